@@ -36,20 +36,28 @@ test: ## Run the tests, on real servers and in virtual time (installs what they 
 test-short: ## Run the quick tests: no RabbitMQ, PostgreSQL or race detector
 	@scripts/test.sh short
 
+.PHONY: test-release
+test-release: ## Run the tests that CI has no time for: full sizes, third-party software, chaos, recovery times (hours)
+	@$(MAKE) --no-print-directory --keep-going -j1 test-long test-infra chaos bench-bounds
+
+# Run the slow suites and the tests with a long form at full size, with the race detector: ONLY=stages
 .PHONY: test-long
-test-long: ## Run the slow suites and the tests with a long form at full size, with the race detector: ONLY=stages
+test-long:
 	@scripts/test.sh long '$(ONLY)'
 
+# Test the release archive, the SDKs' packages, the local stack and the failover setups that CI has time for
 .PHONY: test-setups
-test-setups: ## Test the release archive, the SDKs' packages, the local stack and the failover setups that CI has time for
+test-setups:
 	@scripts/test.sh setups
 
+# Test against proxies, failover setups and third-party software (installs more): ONLY=regexp
 .PHONY: test-infra
-test-infra: ## Test against proxies, failover setups and third-party software (installs more): ONLY=regexp
+test-infra:
 	@scripts/test.sh infra $(if $(ONLY),-run '$(ONLY)')
 
+# Test docker-compose.yml and the image in a copy of the checkout (needs a local Docker engine)
 .PHONY: test-compose
-test-compose: ## Test docker-compose.yml and the image in a copy of the checkout (needs a local Docker engine)
+test-compose:
 	@AETHER_TEST_COMPOSE=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -timeout 1h -v ./test/infra/compose
 
 .PHONY: sim
@@ -59,16 +67,18 @@ sim: ## Run the simulation with random seeds: MINUTES=1; or repeat one: SEED=n R
 		| { status=1; while IFS= read -r line; do case "$$line" in '=== '* | *'--- PASS'*) continue ;; 'latest seeds:'*) seeds=$$line; continue ;; \
 		panic:* | 'fatal error:'*) printf '%s\n' "$$seeds" ;; ok*) status=0 ;; esac; printf '%s\n' "$$line"; done; exit $$status; }
 
+# Run the chaos test: MINUTES=1.25 SEED=1 GATEWAYS=2 NODES=1 (3; 0: embedded) ONLY=regexp
 .PHONY: chaos
-chaos: ## Run the chaos test: MINUTES=1.25 SEED=1 GATEWAYS=2 NODES=1 (3; 0: embedded) ONLY=regexp
+chaos:
 	@MINUTES='$(MINUTES)' SEED='$(SEED)' GATEWAYS='$(GATEWAYS)' NODES='$(NODES)' ONLY='$(ONLY)' scripts/chaos.sh
 
 .PHONY: screenshots
 screenshots: ## Retake the console screenshots in docs/images
 	@BROWSER_PICTURES='$(CURDIR)/docs/images' scripts/test.sh -count=1 -run TestScenarios ./test/browser
 
+# Test the RabbitMQ driver against RabbitMQ 4, in a Debian 13 chroot (root)
 .PHONY: test-rabbitmq4
-test-rabbitmq4: ## Test the RabbitMQ driver against RabbitMQ 4, in a Debian 13 chroot (root)
+test-rabbitmq4:
 	@scripts/rabbitmq4.sh
 
 .PHONY: check
@@ -96,8 +106,9 @@ lint-go:
 	$(LINT) run
 	$(LINT_BENCH) run
 
+# Run only the TypeScript linter and type checks
 .PHONY: lint-ts
-lint-ts: ## Run only the TypeScript linter and type checks
+lint-ts:
 	scripts/npm.sh
 	node_modules/.bin/biome lint --error-on-warnings
 	node_modules/.bin/tsc -p web/sdk --noEmit
@@ -105,28 +116,32 @@ lint-ts: ## Run only the TypeScript linter and type checks
 	node_modules/.bin/tsc -p examples/react-chat
 	node_modules/.bin/tsc -p test/conformance/drivers/typescript
 
+# Check the Python code with ruff and mypy, and its generated modules
 .PHONY: python-check
-python-check: ## Check the Python code with ruff and mypy, and its generated modules
+python-check:
 	scripts/python.sh lint
 
 .PHONY: generate
 generate: ## Generate the Go, TypeScript and Python code from proto/ (needs Node and protoc)
 	scripts/generate.sh
 
+# Check that the generated code matches proto/ (needs Node)
 .PHONY: generate-check
-generate-check: ## Check that the generated code matches proto/ (needs Node)
+generate-check:
 	scripts/generate-check.sh
 
 .PHONY: console
 console: ## Build internal/api/console/assets from web/console and web/sdk (needs Node)
 	scripts/console.sh
 
+# Check that the built console matches its sources (needs Node)
 .PHONY: console-check
-console-check: ## Check that the built console matches its sources (needs Node)
+console-check:
 	scripts/console.sh check
 
+# Validate docker-compose.yml with Docker Compose (needs it, or micromamba)
 .PHONY: compose-check
-compose-check: ## Validate docker-compose.yml with Docker Compose (needs it, or micromamba)
+compose-check:
 	scripts/compose-check.sh
 
 .PHONY: tidy-check
@@ -139,24 +154,28 @@ tidy-check:
 fuzz: ## Run each fuzz test for FUZZTIME (10s)
 	@scripts/fuzz.sh $(FUZZTIME)
 
+# Test rings, fair queues and tracked sends against their models: 5 seeds, a million steps each
 .PHONY: model
-model: ## Test rings, fair queues and tracked sends against their models: 5 seeds, a million steps each
+model:
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/router/delivery/...
 
 .PHONY: bench
 bench: ## Write bench/report.md (about 25 minutes, on an idle machine); QUICK=1: 6 minutes, with few samples
 	scripts/go.sh run -C bench . -report report.md $(if $(QUICK),-quick)
 
+# Check recovery times and latencies on real servers (needs an idle machine): ONLY=stages
 .PHONY: bench-bounds
-bench-bounds: ## Check recovery times and latencies on real servers (needs an idle machine): ONLY=stages
+bench-bounds:
 	@scripts/test.sh bounds '$(ONLY)'
 
+# Stream 200 answers through `serve`, and check that disk, memory, goroutines and descriptors level off: MINUTES=30
 .PHONY: soak
-soak: ## Stream 200 answers through `serve`, and check that disk, memory, goroutines and descriptors level off: MINUTES=30
+soak:
 	scripts/go.sh run -C bench . -soak $(or $(MINUTES),30)m
 
+# Print and check the statements, rows, blocks and bytes that stored calls cost
 .PHONY: storage-costs
-storage-costs: ## Print and check the statements, rows, blocks and bytes that stored calls cost
+storage-costs:
 	@AETHER_TEST_INFRA=1 AETHER_TEST_LONG=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -v -run 'TestCostOf' ./internal/store/tables
 
 .PHONY: deps

@@ -158,7 +158,7 @@ services:
       postgres: {condition: service_healthy}
 
   rabbitmq:
-    image: rabbitmq:4.1
+    image: rabbitmq:4.2
     restart: unless-stopped
     # The node's data belong to its name.
     hostname: rabbitmq

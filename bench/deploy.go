@@ -43,7 +43,9 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 		return d, err
 	case nameLimit, nameClaim: // the workload starts its server
 		return d, nil
-	case nameDBOS:
+	case nameRestate:
+		return d, d.startRestate(ctx)
+	case nameDBOS, nameCheckpointer:
 		d.services, err = startDurableServices(s.broker)
 		return d, err
 	case nameRabbitMQ:

@@ -57,7 +57,7 @@ func parseFlags(args []string) (options, error) {
 	set.IntVar(&o.mute, "mute", 0, "sessions that do not read (default 100, with -quick 20)")
 	set.IntVar(&o.churn, "churn", 0, "identities that connect and disconnect (default 5000, with -full 20000, with -quick 500)")
 	set.IntVar(&o.shrink, "shrink", 0, "divide the sizes of the Python, JetStream, stalled and offline cells by this; only full size has targets (default 1, with -quick 50)")
-	cells := set.String("cells", "", "a comma-separated subset of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream from Go, and "+fromPython+" the six from Python")
+	cells := set.String("cells", "", "a comma-separated subset of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream from Go, "+fromPython+" the six from Python, and "+defaultPath+" the six with durable runtimes")
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
 	set.StringVar(&o.profile, "cpuprofile-gateway", "", "write CPU and heap profiles of the gateways, and CPU profiles of the clients, to this directory")
 	set.StringVar(&o.json, "json", "", "also write the report to this file, as JSON")
@@ -90,9 +90,12 @@ func parseFlags(args []string) (options, error) {
 	if err != nil {
 		return o, err
 	}
-	o.cells, err = list(*cells, append([]string{fromPython, versusJetStream}, every...)...)
+	o.cells, err = list(*cells, append([]string{defaultPath, fromPython, versusJetStream}, every...)...)
 	if slices.Contains(o.cells, fromPython) {
-		o.cells = append(o.cells, pythonNames()...)
+		o.cells = append(o.cells, namesOf(pythonWorks)...)
+	}
+	if slices.Contains(o.cells, defaultPath) {
+		o.cells = append(o.cells, namesOf(durableWorks)...)
 	}
 	if slices.Contains(o.cells, versusJetStream) {
 		o.cells = append(o.cells, versusNames...)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -27,40 +28,43 @@ const (
 	pythonTimeout = 3 * time.Minute
 )
 
-// pythonWork is a workload of python/workloads.py.
+// pythonWork is a workload that python/main.py runs.
 type pythonWork struct {
 	name, title string // the title has a verb for the size
 	size        int
 	unit        string // of the processor time
-	// target is the first baseline's time divided by the gateway's.
+	// Each target is the time of the baseline at its index divided by the gateway's.
 	baselines []string
-	target    float64
+	targets   []float64
 }
 
 var pythonWorks = []pythonWork{
-	{"token-1", "write to reader, %d answer at 50 tokens/s, p50", 1, "token", []string{nameJetStream}, 0.5},
-	{"token-200", "write to reader, %d answers at 50 tokens/s, p50", 200, "token", []string{nameJetStream}, 0.25},
-	{"first-token", "call to first token, p50 of %d", 500, "call", []string{nameJetStream, nameLimit, nameClaim}, 0.4},
-	{"python-calls", "%d calls of one token, 32 at a time", 3200, "call", []string{nameJetStream, nameLimit}, 0.4},
-	{"messages", "%d messages of 256 B, 256 in flight", 20_000, "message", []string{nameJetStream}, 1.2},
-	{"steps", "%d calls of ten empty steps, 32 at a time", 320, "call", []string{nameDBOS}, 2},
+	{"token-1", "write to reader, %d answer at 50 tokens/s, p50", 1, "token", []string{nameJetStream}, []float64{0.5}},
+	{"token-200", "write to reader, %d answers at 50 tokens/s, p50", 200, "token", []string{nameJetStream}, []float64{0.25}},
+	{"first-token", "call to first token, p50 of %d", 500, "call", []string{nameJetStream, nameLimit, nameClaim}, []float64{0.4}},
+	{"python-calls", "%d calls of one token, 32 at a time", 3200, "call", []string{nameJetStream, nameLimit}, []float64{0.4}},
+	{"messages", "%d messages of 256 B, 256 in flight", 20_000, "message", []string{nameJetStream}, []float64{1.2}},
+	{"steps", "%d calls of ten empty steps, 32 at a time", 320, "call", []string{nameDBOS}, []float64{2}},
 }
 
-var baselineTitles = map[string]string{nameJetStream: "JetStream", nameLimit: "the limit", nameClaim: "the limit with a claim", nameDBOS: "DBOS"}
+var baselineTitles = map[string]string{
+	nameJetStream: "JetStream", nameLimit: "the limit", nameClaim: "the limit with a claim", nameDBOS: "DBOS",
+	nameRestate: "Restate", nameCheckpointer: "the checkpointer",
+}
 
-func pythonNames() (names []string) {
-	for _, w := range pythonWorks {
+func namesOf(works []pythonWork) (names []string) {
+	for _, w := range works {
 		names = append(names, w.name)
 	}
 	return names
 }
 
-// pythonCells returns a cell for each workload.
-func pythonCells(o options) (cells []cell) {
-	for _, w := range pythonWorks {
+// pythonCells returns a cell for each workload, on some kinds of gateway.
+func pythonCells(o options, works []pythonWork, gateways ...string) (cells []cell) {
+	for _, w := range works {
 		w.size = shrunk(w.size, o.shrink)
 		c := cell{
-			Name: w.name, Title: fmt.Sprintf(w.title, w.size), Systems: append([]string{nameRabbitMQ, nameEmbedded}, w.baselines...),
+			Name: w.name, Title: fmt.Sprintf(w.title, w.size), Systems: slices.Concat(gateways, w.baselines),
 			Shrunk: o.shrink > 1, takes: deployTime + 4*time.Second,
 		}
 		if !c.Shrunk {
@@ -88,7 +92,7 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 	switch d.system {
 	case nameLimit, nameClaim:
 		roles = []string{"server", "agent", "caller"}
-	case nameDBOS:
+	case nameDBOS, nameCheckpointer:
 		addr, roles = d.services.database.URL(), []string{"caller"}
 	case nameRabbitMQ, nameEmbedded:
 		library = "aether"
@@ -155,9 +159,9 @@ const aboutPython = "The caller and the agent are two Python processes, with the
 	"DBOS runs its workflows in the caller's process, on the same PostgreSQL setup as the gateway. The other processes are mainly PostgreSQL and RabbitMQ."
 
 // python returns the figures of the Python cells.
-func (r *report) python() (rows []row) {
+func (r *report) python(works []pythonWork) (rows []row) {
 	took := func(o *outcome) float64 { return float64(o.Took) / 1e3 }
-	for _, work := range pythonWorks {
+	for _, work := range works {
 		c, first := r.cell(work.name), work.baselines[0]
 		for _, b := range backends {
 			var own []row
@@ -168,10 +172,12 @@ func (r *report) python() (rows []row) {
 				own = append(own, w)
 			}
 			switch {
-			case len(own) > 1 && own[0].Ratio < work.target && own[1].Ratio >= ofLimit:
+			case len(own) > 1 && work.baselines[1] == nameLimit && own[0].Ratio < work.targets[0] && own[1].Ratio >= ofLimit:
 				own[1].Target = c.judged(atLeast(ofLimit))
 			case first != nameDBOS || b.system == nameRabbitMQ: // dev has no PostgreSQL
-				own[0].Target = c.judged(atLeast(work.target))
+				for i, target := range work.targets {
+					own[i].Target = c.judged(atLeast(target))
+				}
 			}
 			rows = append(rows, own...)
 			for _, role := range []string{"caller", "agent", "server"} {

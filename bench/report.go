@@ -43,7 +43,8 @@ func bounds(relay, raw []float64) []float64 {
 // sections are all figures, in the order of the report.
 func (r *report) sections() []section {
 	all := []section{
-		{"Calls from Python", aboutPython, r.python()},
+		{"Default calls and chat turns", aboutDurable, r.python(durableWorks)},
+		{"Calls from Python", aboutPython, r.python(pythonWorks)},
 		{"Against NATS JetStream", aboutVersus, r.againstJetStream()},
 		{"Ten times the size", aboutTenfold, r.tenfold()},
 		{"Throughput", "The benchmark's own client sends batches of 256-byte messages at saturation. `gateway` is `serve`, and `embedded` is `dev`. A message counts once it is stored, delivered and confirmed. `bound` is the throughput of `relay` and `raw` in series: 1/(1/relay + 1/raw).", r.throughputs()},

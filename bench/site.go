@@ -27,7 +27,7 @@ const (
 // systemNames are all systems.
 var systemNames = []string{
 	nameRelay, nameRaw, nameRabbitMQ, nameEmbedded, nameRelayStream, nameRelaySQLite,
-	namePrepared, nameJetStream, nameJetStreamSync, nameRiver, nameLimit, nameClaim, nameDBOS,
+	namePrepared, nameJetStream, nameJetStreamSync, nameRiver, nameLimit, nameClaim, nameDBOS, nameRestate, nameCheckpointer,
 	nameReverseProxy, nameHTTPJoin, nameHTTPTwo, nameHTTPTwoJoin,
 }
 

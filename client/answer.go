@@ -3,12 +3,14 @@ package client
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"iter"
 	"math"
 	"strings"
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -73,6 +75,7 @@ type Answer struct {
 	status    TaskStatus
 	text      strings.Builder
 	files     []*File
+	lastJSON  []byte
 	question  atomic.Pointer[questionName] // the last that was read
 	queued    atomic.Pointer[string]       // see QueueReason
 	early     atomic.Pointer[feed]         // the subscription that began with the call, until it is read
@@ -113,27 +116,53 @@ func (a *Answer) Task(ctx context.Context) (*TaskInfo, error) { return a.c.Task(
 // goes to the caller instead, and the error has CodeReleased.
 func (a *Answer) Events(ctx context.Context) iter.Seq2[AnswerEvent, error] {
 	return func(yield func(AnswerEvent, error) bool) {
-		stopped := false
-		read := a.readEvents
-		if a.child != nil {
-			read = func(ctx context.Context, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
-				return a.child.read(ctx, a, after, yield)
-			}
-		}
-		last, err := read(ctx, a.seq, func(e AnswerEvent) bool {
+		err := a.read(ctx, func(e AnswerEvent) bool {
 			a.note(&e)
-			stopped = !yield(e, nil)
-			return !stopped
+			return yield(e, nil)
 		})
-		if stopped {
-			return
-		}
-		if err == nil {
-			err = a.outcome(last)
-		}
 		if err != nil {
 			yield(AnswerEvent{}, err)
 		}
+	}
+}
+
+// read yields the next events, and returns the call's outcome. It returns nil if yield stopped it.
+func (a *Answer) read(ctx context.Context, yield func(AnswerEvent) bool) error {
+	if a.child != nil {
+		return a.child.read(ctx, a, yield)
+	}
+	feed := a.batches(a.ID, a.seq)
+	defer feed.close()
+	for {
+		batch, err := feed.next(ctx)
+		if err != nil {
+			return err
+		}
+		for _, stored := range batch.GetEvents() {
+			event, err := a.fetchEvent(ctx, stored)
+			if err != nil {
+				return err
+			}
+			a.pass(stored)
+			if !yield(event) {
+				return nil
+			}
+		}
+		if batch.GetStatus() != nil {
+			return a.outcome(batch.GetStatus())
+		}
+	}
+}
+
+func (a *Answer) fetchEvent(ctx context.Context, stored *aetherv1.StoredEvent) (AnswerEvent, error) {
+	return transfers{c: a.c, endUser: a.endUser}.event(ctx, stored)
+}
+
+// pass notes where the next subscription continues.
+func (a *Answer) pass(e *aetherv1.StoredEvent) {
+	a.position = e.GetPosition()
+	if e.GetSeq() != 0 {
+		a.passed = eventMark{e.GetSeq(), e.GetAtMs()}
 	}
 }
 
@@ -141,7 +170,10 @@ func (a *Answer) note(e *AnswerEvent) {
 	a.seq, a.status = cmp.Or(e.Seq, a.seq), cmp.Or(e.Status, a.status)
 	if e.Kind == EventReset {
 		a.text.Reset()
-		a.files = nil
+		a.files, a.lastJSON = nil, nil
+	}
+	if e.Kind == EventData && len(e.Files) == 0 && isJSON(e.MediaType) {
+		a.lastJSON = e.Data
 	}
 	if e.Kind == EventData {
 		a.files = append(a.files, e.Files...)
@@ -184,8 +216,8 @@ func (a *Answer) endedWith(code Code, reason string) *Error {
 		return &Error{Code: code, Message: reason}
 	}
 	return &Error{
-		Code: code, Message: "child " + a.ID + " at " + a.child.to + ": " + reason,
-		Details: map[string]string{"call": a.ID, "to": a.child.to},
+		Code: code, Message: "child " + a.child.source + " at " + a.child.to + ": " + reason,
+		Details: map[string]string{"call": a.child.source, "to": a.child.to},
 	}
 }
 
@@ -198,6 +230,23 @@ func (a *Answer) Text(ctx context.Context) (string, error) {
 		}
 	}
 	return a.text.String(), nil
+}
+
+// JSON reads the remaining events, and decodes the last valid part of the type application/json into v.
+// CodeInvalidArgument: there is no such part, or it does not fit v. The other errors are those of [Answer.Events].
+func (a *Answer) JSON(ctx context.Context, v any) error {
+	_, err := a.Text(ctx)
+	if err != nil {
+		return err
+	}
+	if a.lastJSON == nil {
+		return refused(CodeInvalidArgument, "the answer has no JSON part")
+	}
+	err = json.Unmarshal(a.lastJSON, v)
+	if err != nil {
+		return refused(CodeInvalidArgument, "the answer's JSON is no %T: %v", v, err)
+	}
+	return nil
 }
 
 // Reply answers the last question that was read, and the call continues. If none was read,
@@ -222,8 +271,8 @@ func (a *Answer) ReplyFiles(ctx context.Context, question uint64, text string, f
 func (a *Answer) replyToLast(ctx context.Context, mediaType string, data []byte, files ...*File) error {
 	question := a.lastQuestion()
 	if question.id == 0 && a.after > 0 {
-		stored := &Answer{ID: a.ID, c: a.c, endUser: a.endUser}
-		_, err := stored.readEvents(ctx, a.after-1, func(e AnswerEvent) bool {
+		stored := &Answer{ID: a.ID, c: a.c, endUser: a.endUser, seq: a.after - 1}
+		err := stored.read(ctx, func(e AnswerEvent) bool {
 			question.id = e.Question
 			return false
 		})
@@ -253,6 +302,10 @@ func (a *Answer) reply(ctx context.Context, question questionName, mediaType str
 	if e := a.c.checkContent(mediaType, data); e != nil {
 		return e
 	}
+	return a.child.change(ctx, journal.Reply, func(ctx context.Context) error { return a.sendReply(ctx, question, mediaType, data, files) })
+}
+
+func (a *Answer) sendReply(ctx context.Context, question questionName, mediaType string, data []byte, files []*File) error {
 	a.dropEarly() // it would end at the question
 	x := transfers{c: a.c, endUser: a.endUser, workspace: a.workspace}
 	if a.workspace == "" {
@@ -272,10 +325,13 @@ func (a *Answer) reply(ctx context.Context, question questionName, mediaType str
 // Cancel cancels the call and the context of its handler. The output so far stays
 // readable. Cancelling a call that has ended has no effect.
 func (a *Answer) Cancel(ctx context.Context) error {
-	err := a.c.operateCall(ctx, false, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: a.ID, EndUser: a.endUser})
-	if CodeOf(err) == CodeInvalidArgument { // only an ended task cannot be cancelled
-		err = nil
-	}
+	err := a.child.change(ctx, journal.Cancel, func(ctx context.Context) error {
+		err := a.c.operateCall(ctx, false, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: a.ID, EndUser: a.endUser})
+		if CodeOf(err) == CodeInvalidArgument { // only an ended task cannot be cancelled
+			return nil
+		}
+		return err
+	})
 	if err == nil && a.child != nil {
 		a.child.settled.Store(true)
 	}

@@ -1,18 +1,29 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
 	"sync/atomic"
 
+	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
 // Detached lets a child of [Call.Call] outlive its parent. It does not inherit the deadline.
 func Detached() CallOption {
 	return func(r *aetherv1.CreateTaskRequest) {
-		r.Call.Parent = &aetherv1.CallParent{Link: aetherv1.CallParent_LINK_DETACHED}
+		r.Call.Parent = &aetherv1.CallParent{Link: aetherv1.CallParent_LINK_DETACHED, AfterEnd: r.GetCall().GetParent().GetAfterEnd()}
+	}
+}
+
+// AfterEnd makes a child of [Call.Call] the clean-up of its parent, which runs no more code once it is
+// cancelled. The child is [Detached]. It starts when its parent has ended, and sees [Call.ParentStatus]. The
+// parent can cancel it, but not read it.
+func AfterEnd() CallOption {
+	return func(r *aetherv1.CreateTaskRequest) {
+		r.Call.Parent = &aetherv1.CallParent{Link: aetherv1.CallParent_LINK_DETACHED, AfterEnd: true}
 	}
 }
 
@@ -21,7 +32,8 @@ func Detached() CallOption {
 // trace context. While the handler reads the answer, a descendant may run in its slot.
 //
 // When the handler runs again, its nth call with the same target and content returns the nth such
-// child. A new attempt makes the failed and cancelled children again. CodeCallLimit: the tree is too
+// child. A resumable handler finds a child with [WithCallKey] even if the request has changed. A new attempt
+// makes the failed and cancelled children again, under the rule of [RunStep]. CodeCallLimit: the tree is too
 // deep or too large.
 func (call *Call) Call(ctx context.Context, to, text string, opts ...CallOption) (*Answer, error) {
 	return call.callChild(ctx, to, text, false, opts)
@@ -46,49 +58,140 @@ func (call *Call) callChild(ctx context.Context, to, text string, relay bool, op
 	if err := call.turn.over(); err != nil {
 		return nil, err
 	}
-	link := aetherv1.CallParent_LINK_CHILD
-	if r.GetCall().GetParent() != nil {
-		link = aetherv1.CallParent_LINK_DETACHED
+	parent := cmp.Or(r.GetCall().GetParent(), &aetherv1.CallParent{Link: aetherv1.CallParent_LINK_CHILD})
+	parent.TaskId, parent.Turn, r.Call.Parent = call.ID, call.Turn(), parent
+	if relay && parent.GetAfterEnd() {
+		return nil, refused(CodeInvalidArgument, "a child with AfterEnd starts too late to be relayed")
 	}
-	done, err := call.c.spillRequest(ctx, r, call.ID)
+	live := r.GetCall().GetSubscribe().GetLive() && !relay // a replay finds relayed events by their seq
+	ch := &child{parent: call, to: to, relays: relay, afterEnd: parent.GetAfterEnd()}
+	create := ch.createUnordered
+	if call.turn.resumption.ordered() {
+		create = ch.createInOrder
+	}
+	err := create(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	defer done()
-	all := &call.turn.children
-	content := digest([]byte(to), []byte(r.GetCall().GetMediaType()), r.GetPayload(), fingerprint(r.GetCall().GetFiles()))
-	ordinal := all.takeOrdinal(content)
-	r.Call.Parent = &aetherv1.CallParent{TaskId: call.ID, Turn: call.out.turn, Link: link, Ordinal: ordinal}
-	a, err := call.c.createCall(ctx, r, extensionApps)
-	if err != nil {
-		all.returnOrdinal(content, ordinal)
-		return nil, err
-	}
-	a.child = &child{parent: call, id: a.ID, to: to, detached: link == aetherv1.CallParent_LINK_DETACHED}
-	if relay {
-		a.child, a.live = all.relay(a.child), false // a replay finds relayed events by their seq
+	a := &Answer{ID: cmp.Or(ch.successor, ch.source), c: call.c, endUser: r.GetCall().GetEndUser(), live: live, child: ch}
+	if relay && parent.GetLink() == aetherv1.CallParent_LINK_CHILD {
+		ch.delivered.Store(&childPosition{source: ch.source})
+		call.turn.children.addRelay(a)
 	}
 	return a, nil
+}
+
+// child is a call that a handler has made with [Call.Call] or [Call.Relay].
+type child struct {
+	parent           *Call
+	to               string
+	creation         string // the id of that operation; empty without an order
+	successor        string // the call with which this attempt has replaced it, or ""
+	relays, afterEnd bool
+	settled          atomic.Bool // the handler has read its end, or has cancelled it
+
+	// delivered is where finishRelays continues. A goroutine of the handler may still read at that time.
+	delivered atomic.Pointer[childPosition]
+
+	// These belong to the reader of the answer.
+	source string // the call whose events it has got
+	behind bool   // the child may have events from before this run
+}
+
+type childPosition struct {
+	source string
+	seq    uint64
+}
+
+// contentName is equal for requests with the same target and content, although each upload has a new id.
+func (ch *child) contentName(r *aetherv1.CreateTaskRequest) string {
+	parts := [][]byte{[]byte(ch.to), []byte(r.GetCall().GetMediaType()), r.GetPayload()}
+	for _, file := range r.GetCall().GetFiles() {
+		parts = append(parts, file.GetSha256(), []byte(file.GetName()), []byte(file.GetMediaType()))
+	}
+	return journal.Digest(parts...)
+}
+
+func (ch *child) createUnordered(ctx context.Context, r *aetherv1.CreateTaskRequest) (err error) {
+	all, content := &ch.parent.turn.children, ch.contentName(r)
+	ordinal := all.takeOrdinal(content)
+	ch.source, err = ch.create(ctx, r, ordinal)
+	if err != nil {
+		all.returnOrdinal(content, ordinal)
+	}
+	return err
+}
+
+func (ch *child) createInOrder(ctx context.Context, r *aetherv1.CreateTaskRequest) error {
+	run := ch.parent.turn.resumption
+	op := &journal.Operation{Type: journal.Child, Name: ch.contentName(r), Key: r.GetIdempotencyKey()}
+	op.Load = func(result *journal.Result) error {
+		if op.Stale && !result.GetFailed() { // the gateway retries or replaces a child that has failed
+			ch.successor, _ = ch.create(run.ctx, r, uint32(op.Number)) // otherwise the handler reads it as it is
+		}
+		return nil
+	}
+	id, err := run.request(ctx, op, func(ctx context.Context) ([]byte, error) {
+		id, err := ch.create(ctx, r, uint32(op.Number))
+		return []byte(id), err
+	})
+	ch.source, ch.creation, ch.behind = string(id), op.ID, !op.New
+	return err
+}
+
+func (ch *child) create(ctx context.Context, r *aetherv1.CreateTaskRequest, ordinal uint32) (id string, err error) {
+	c, extension := ch.parent.c, extensionApps
+	if ch.afterEnd {
+		extension = extensionJournal
+	}
+	r.Call.Parent.Ordinal = ordinal
+	done, err := c.spillRequest(ctx, r, ch.parent.ID)
+	if err != nil {
+		return "", err
+	}
+	defer done()
+	a, err := c.createCall(ctx, r, extension)
+	if err != nil {
+		return "", err
+	}
+	return a.ID, nil
+}
+
+// change cancels a call or replies to it, and does that once for a resumable parent. ch may be nil.
+func (ch *child) change(ctx context.Context, kind journal.Type, send func(context.Context) error) error {
+	if ch == nil || !ch.parent.turn.resumption.ordered() || ch.parent.currentStep(ctx) != nil {
+		return send(ctx)
+	}
+	run := ch.parent.turn.resumption
+	if run.ctx.Err() != nil && !ch.parent.Released() { // after a release, the next run still needs the child
+		return send(ctx)
+	}
+	_, err := run.request(ctx, &journal.Operation{Type: kind, Name: ch.creation}, func(ctx context.Context) ([]byte, error) {
+		return nil, send(ctx)
+	})
+	return err
 }
 
 // over returns why the handler may no longer act for its call, or nil. The gateway fences a turn
 // only once it has the turn's last operation.
 func (t *callTurn) over() error {
 	switch {
-	case t.replay != nil && t.replay.ctx.Err() != nil:
-		return writeError(context.Cause(t.replay.ctx))
+	case t.resumption != nil && t.resumption.ctx.Err() != nil:
+		return writeError(context.Cause(t.resumption.ctx))
 	case isClosed(t.handled):
 		return refused(CodeTurnEnded, "the handler has returned")
 	}
 	return nil
 }
 
-// children are the child calls of one run of a handler. The gateway bounds their number. The zero
-// value is ready, and it is safe for concurrent use.
+// children are the child calls of one run of a handler. The gateway bounds their number. It is
+// safe for concurrent use.
 type children struct {
+	relaying chan struct{} // a lock, so that no second reader of a child overtakes its reset
+
 	mu       sync.Mutex
-	ordinals map[string][]bool // by target and content: the ordinals in use
-	relayed  []*child
+	ordinals map[string][]bool // by target and content: the ordinals in use, if the call has no order
+	relayed  []*Answer         // without the detached ones
 }
 
 // takeOrdinal returns the lowest ordinal that is not in use.
@@ -115,21 +218,10 @@ func (cs *children) returnOrdinal(content string, n uint32) {
 	cs.ordinals[content][n] = false
 }
 
-// relay starts to relay a child. If a key has returned that call before, it returns the earlier child.
-func (cs *children) relay(ch *child) *child {
+func (cs *children) addRelay(a *Answer) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	if i := slices.IndexFunc(cs.relayed, func(other *child) bool { return other.id == ch.id }); i >= 0 {
-		return cs.relayed[i]
-	}
-	var copied uint64
-	if r := ch.parent.turn.replay; r != nil {
-		copied = r.relayed[ch.id]
-	}
-	ch.copied = make(chan uint64, 1)
-	ch.copied <- copied
-	cs.relayed = append(cs.relayed, ch)
-	return ch
+	cs.relayed = append(cs.relayed, a)
 }
 
 // finishRelays copies the output that the handler has not read.
@@ -137,93 +229,20 @@ func (cs *children) finishRelays(ctx context.Context) error {
 	cs.mu.Lock()
 	relayed := cs.relayed
 	cs.mu.Unlock()
-	for _, ch := range relayed {
-		if ch.detached || ch.settled.Load() {
+	for _, a := range relayed {
+		// A key can return one call several times.
+		if slices.ContainsFunc(relayed, func(same *Answer) bool { return same.ID == a.ID && same.child.settled.Load() }) {
 			continue
 		}
-		rest := &Answer{ID: ch.id, c: ch.parent.c, child: ch, seq: <-ch.copied}
-		ch.copied <- rest.seq
-		for _, err := range rest.Events(ctx) {
+		from := a.child.delivered.Load()
+		rest := &child{
+			parent: a.child.parent, to: a.child.to, creation: a.child.creation, successor: a.child.successor, relays: true, source: from.source,
+		}
+		for _, err := range (&Answer{ID: a.ID, c: a.c, endUser: a.endUser, child: rest, seq: from.seq}).Events(ctx) {
 			if err != nil {
 				return err
 			}
 		}
 	}
 	return nil
-}
-
-// child is a call that a handler has made with [Call.Call] or [Call.Relay].
-type child struct {
-	parent   *Call
-	id, to   string
-	detached bool
-	// copied holds the seq of the last event that was relayed, and is the lock of the relay. It is nil
-	// if the child is not relayed.
-	copied  chan uint64
-	settled atomic.Bool // the handler has read its end, or has cancelled it
-}
-
-// read is [Answer.readEvents] for a child. It relays the output, and passes a question up.
-func (ch *child) read(ctx context.Context, a *Answer, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
-	r := ch.parent.turn.replay
-	if ch.parent.outsideStep(ctx, "") != nil { // a release would wait for this very step
-		r = nil
-	}
-	if r != nil {
-		defer r.read(ctx, ch.id)()
-	}
-	var relayErr error
-	last, err := a.readEvents(ctx, after, func(e AnswerEvent) bool {
-		relayErr = ch.relay(e)
-		return relayErr == nil && yield(e)
-	})
-	switch status := statusOf(last.GetStatus()); {
-	case relayErr != nil:
-		return nil, relayErr
-	case err != nil && r != nil && r.ctx.Err() != nil:
-		return nil, r.interrupted(ctx)
-	case status.Over():
-		ch.settled.Store(true)
-	case r != nil && status == TaskWaitingInput && !last.GetPaused():
-		_, err = r.wait(ctx, waitFor(string(last.GetData()), &aetherv1.WaitSpec{
-			Reason: aetherv1.WaitReason_WAIT_REASON_INPUT, ChildId: ch.id, ChildQuestion: last.GetSeq(),
-		}))
-	}
-	return last, err
-}
-
-// relay copies an event into the parent's output, unless an earlier run or reader has.
-func (ch *child) relay(e AnswerEvent) (err error) {
-	if ch.copied == nil {
-		return nil
-	}
-	copied := <-ch.copied
-	defer func() { ch.copied <- copied }()
-	if e.Seq <= copied {
-		return nil
-	}
-	out := ch.parent.out
-	event := &aetherv1.StoredEvent{Name: e.Name, MediaType: e.MediaType, Data: slices.Clone(e.Data), ChildId: ch.id, ChildSeq: e.Seq, OriginSeq: e.OriginSeq}
-	switch e.Kind {
-	case EventText:
-		event.Kind = aetherv1.StoredEvent_KIND_TEXT
-		err = out.relay(event)
-	case EventData:
-		event.Kind = aetherv1.StoredEvent_KIND_DATA
-		event.Files = refsOf(e.Files...)
-		if e.DataFile != nil {
-			event.Files = refsOf(e.DataFile)
-			event.Files[0].Content = true
-		}
-		if len(event.Files) > 0 {
-			event.MediaType, event.Data = "", nil
-		}
-		err = out.relay(event)
-	case EventReset:
-		err = out.void(ch.parent.turn.ctx, "", ch.id)
-	}
-	if err == nil {
-		copied = e.Seq
-	}
-	return err
 }

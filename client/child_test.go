@@ -77,7 +77,7 @@ func TestUnreadRelaysAreReadWhenTheHandlerReturns(t *testing.T) {
 		s.assign("call", &aetherv1.CallAssignment{})
 		s.want(
 			`call handled, LINK_CHILD 0 of "call"`, `call stopped, LINK_CHILD 0 of "call"`, "cancel", `call detached, LINK_DETACHED 0 of "call"`,
-			`call begun, LINK_CHILD 0 of "call"`, "begun/:ab@2", "fail client: CLIENT_CALL_FAILED: child begun at tb::demo::x: x",
+			`call begun, LINK_CHILD 0 of "call"`, "begun/:ab@2", "fail child begun at tb::demo::x: x",
 		)
 	})
 }

@@ -45,7 +45,8 @@
 // streams and stores the answer; [Client.Attach] reads it again from any process.
 //
 // A handler calls other agents with [Call.Call]. With [ServeResumable] it survives crashes and
-// deploys: [RunStep] stores results, and [Call.Ask] and [Call.Sleep] wait without a worker.
+// deploys: [RunStep] stores results, and [Call.Ask] and [Call.Sleep] wait without a worker. [First], [All]
+// and [Call.Timeout] are races, branches and time limits that a replay repeats.
 //
 // # Staying connected
 //

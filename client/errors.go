@@ -75,13 +75,16 @@ const (
 	// CodeNeedsInput: a call waits for [Answer.Reply]. Message is the question's text.
 	CodeNeedsInput Code = "CLIENT_NEEDS_INPUT"
 	// CodeStepFailed: the function of [RunStep] failed, in this run or an earlier one.
-	// Message is the text of its error, and the detail "step" is the step's name.
+	// Message is the text of its error. The detail "step" is the step's name, and "type" is the
+	// error's type, such as *fs.PathError.
 	CodeStepFailed Code = "CLIENT_STEP_FAILED"
 	// CodeQuestionExpired: [Call.Ask] got no reply in time.
 	CodeQuestionExpired Code = "CLIENT_QUESTION_EXPIRED"
 	// CodeReleased: a resumable call has released its worker, and continues in a later run
 	// of the handler. The handler should return; its result is ignored.
 	CodeReleased Code = "CLIENT_RELEASED"
+	// CodeDiverged: a resumable handler differs from its earlier runs, and cannot continue safely.
+	CodeDiverged Code = "CLIENT_DIVERGED"
 )
 
 // ErrClosed is in the chain of errors of calls on a closed client.
@@ -112,6 +115,7 @@ type Error struct {
 	idempotent bool // a send: a retry with the same id is deduplicated
 	terminal   bool // a connection: the failure is permanent
 	cause      error
+	stack      string // a step: where the handler ran it
 }
 
 // Error implements error.

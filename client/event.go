@@ -89,6 +89,11 @@ func textOf(mediaType string, data []byte) string {
 	return ""
 }
 
+func isJSON(mediaType string) bool {
+	essence, _, _ := strings.Cut(mediaType, ";")
+	return strings.EqualFold(strings.TrimSpace(essence), mediaJSON)
+}
+
 // checkContent rejects a request, reply or part that the gateway cannot accept.
 func (c *Client) checkContent(mediaType string, data []byte) *Error {
 	if mediaType == "" && !utf8.Valid(data) {

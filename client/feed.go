@@ -1,7 +1,6 @@
 package client
 
 import (
-	"cmp"
 	"context"
 	"strconv"
 	"strings"
@@ -129,87 +128,109 @@ func (m eventMark) timeOf(seq uint64) int64 {
 	return m.atMS
 }
 
-// readEvents yields the events of the call after a seq, and returns the status with which
-// the call ended or waits. Both results are nil if yield stopped it.
-func (a *Answer) readEvents(ctx context.Context, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
-	for stopped := false; !stopped; {
-		var unfetched error
-		end, err := a.readFeed(ctx, after, func(e *aetherv1.StoredEvent) bool {
-			var event AnswerEvent
-			if event, unfetched = (transfers{c: a.c, endUser: a.endUser}).event(ctx, e); unfetched != nil {
-				return false
-			}
-			after, a.position = cmp.Or(e.GetSeq(), after), e.GetPosition()
-			if e.GetSeq() != 0 {
-				a.passed = eventMark{e.GetSeq(), e.GetAtMs()}
-			}
-			stopped = !yield(event)
-			return !stopped
-		})
-		switch err = cmp.Or(unfetched, err); {
-		case err != nil:
-			return nil, err
-		case end.GetStatus() != nil:
-			return end.GetStatus(), nil
-		case end.GetEnd() == aetherv1.TaskEventBatch_END_ERROR:
-			return nil, &Error{Code: Code(end.GetErrorCode()), Message: end.GetErrorMessage()}
-		}
-	}
-	return nil, nil
+// batchReader reads the events of a call across subscriptions and sessions. It belongs to one goroutine.
+type batchReader struct {
+	answer *Answer
+	id     string
+	// storedOnly makes the next subscription end when it has sent the stored events.
+	storedOnly bool
+
+	// The last event that next has returned.
+	after    uint64
+	passed   eventMark
+	position *aetherv1.LivePosition
+
+	feed  *feed
+	taken []*aetherv1.TaskEventBatch
 }
 
-// subscribe returns a feed of the events after a seq. The caller cancels it, also after an error.
-func (a *Answer) subscribe(ctx context.Context, after uint64) (f *feed, err error) {
-	if ctx.Err() == nil {
-		if f = a.takeEarly(); f != nil {
-			return f, nil
+// batches returns a reader of the events after a seq, of this call or of one that has replaced it. The
+// caller closes it.
+func (a *Answer) batches(id string, after uint64) *batchReader {
+	return &batchReader{answer: a, id: id, after: after, passed: a.passed, position: a.position}
+}
+
+// close ends the subscription. r may be nil.
+func (r *batchReader) close() {
+	if r != nil {
+		r.answer.c.feeds.cancel(r.feed)
+		r.feed = nil
+	}
+}
+
+// next returns a batch, which may be empty. The last has the status with which the call ended or waits.
+func (r *batchReader) next(ctx context.Context) (*aetherv1.TaskEventBatch, error) {
+	for len(r.taken) == 0 {
+		err := r.receive(ctx)
+		if err != nil {
+			return nil, err
 		}
 	}
-	c := a.c
+	b := r.taken[0]
+	r.taken = r.taken[1:]
+	r.answer.noteQueueReason(b)
+	for _, e := range b.GetEvents() {
+		r.position = e.GetPosition()
+		if e.GetSeq() != 0 {
+			r.after, r.passed = e.GetSeq(), eventMark{e.GetSeq(), e.GetAtMs()}
+		}
+	}
+	if b.GetEnd() != aetherv1.TaskEventBatch_END_UNSPECIFIED {
+		r.close()
+	}
+	if b.GetEnd() == aetherv1.TaskEventBatch_END_ERROR {
+		return nil, &Error{Code: Code(b.GetErrorCode()), Message: b.GetErrorMessage()}
+	}
+	return b, nil
+}
+
+// receive waits for batches, or for the end of the session.
+func (r *batchReader) receive(ctx context.Context) error {
+	if r.feed == nil {
+		err := r.subscribe(ctx)
+		if err != nil {
+			return err
+		}
+	}
+	select {
+	case <-r.feed.ready:
+		r.taken = r.answer.c.feeds.take(r.feed)
+	case <-r.feed.link.ctx.Done():
+		r.close()
+	case <-ctx.Done():
+		return gaveUp("the answer has not ended", ctx.Err())
+	}
+	return nil
+}
+
+func (r *batchReader) subscribe(ctx context.Context) error {
+	a, c := r.answer, r.answer.c
+	if ctx.Err() == nil {
+		r.feed = a.takeEarly()
+	}
+	if r.feed != nil {
+		return nil
+	}
+	until := aetherv1.SubscribeTaskEvents_UNTIL_WAITING
+	if r.storedOnly {
+		until = aetherv1.SubscribeTaskEvents_UNTIL_STORED
+	}
 	var id string
 	// Each try has a subscription of its own, so that no event arrives twice.
 	trying := func(l *link) {
-		c.feeds.close(f)
-		f = c.feeds.open(l)
-		id = f.id
+		c.feeds.close(r.feed)
+		r.feed = c.feeds.open(l)
+		id = r.feed.id
 	}
-	_, err = c.persist(ctx, query{
+	_, err := c.persist(ctx, query{
 		frame: func(request string) *aetherv1.UpstreamMessage {
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: &aetherv1.SubscribeTaskEvents{
-				RequestId: request, SubscriptionId: id, TaskId: a.ID, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
-				MaxBytes: feedBytes, OmitTask: true, EndUser: a.endUser, Live: a.live, Position: a.position,
-				AfterAtMs: a.passed.timeOf(after), ExplainQueue: true,
+				RequestId: request, SubscriptionId: id, TaskId: r.id, AfterSeq: r.after, Until: until,
+				MaxBytes: feedBytes, OmitTask: true, EndUser: a.endUser, Live: a.live, Position: r.position,
+				AfterAtMs: r.passed.timeOf(r.after), ExplainQueue: true,
 			}}}
 		},
 		trying: trying, idempotent: always, patient: true, extension: callExtension(a.endUser != ""),
 	})
-	return f, err
-}
-
-// readFeed reads one subscription and returns its last batch. That is nil if the
-// session ended or yield stopped it.
-func (a *Answer) readFeed(ctx context.Context, after uint64, yield func(*aetherv1.StoredEvent) bool) (*aetherv1.TaskEventBatch, error) {
-	f, err := a.subscribe(ctx, after)
-	defer a.c.feeds.cancel(f)
-	for err == nil {
-		select {
-		case <-f.ready:
-		case <-f.link.ctx.Done():
-			return nil, nil
-		case <-ctx.Done():
-			return nil, gaveUp("the answer has not ended", ctx.Err())
-		}
-		for _, b := range a.c.feeds.take(f) {
-			a.noteQueueReason(b)
-			for _, e := range b.GetEvents() {
-				if !yield(e) {
-					return nil, nil
-				}
-			}
-			if b.GetEnd() != aetherv1.TaskEventBatch_END_UNSPECIFIED {
-				return b, nil
-			}
-		}
-	}
-	return nil, err
+	return err
 }

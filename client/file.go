@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"fmt"
 	"io"
 	"math"
 	"slices"
@@ -125,14 +124,17 @@ func (call *Call) AttachFile(f *File) error {
 }
 
 func (call *Call) writeUploaded(name string, upload func() ([]*aetherv1.FileRef, error)) error {
-	if skipped, err := call.out.skipPart(call.step, name); skipped || err != nil {
+	step, done := call.writing()
+	defer done()
+	skipped, err := call.out.skipFile(step, name)
+	if skipped || err != nil {
 		return err
 	}
 	files, err := upload()
 	if err != nil {
 		return err
 	}
-	return call.out.whole(call.step, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name, Files: files})
+	return call.out.whole(step, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name, Files: files})
 }
 
 func (call *Call) transfers() transfers {
@@ -163,14 +165,6 @@ func (x transfers) files(refs ...*aetherv1.FileRef) (files []*File) {
 		})
 	}
 	return files
-}
-
-// fingerprint is equal for files with the same content, although each upload has a new id.
-func fingerprint(refs []*aetherv1.FileRef) (text []byte) {
-	for _, r := range refs {
-		text = fmt.Appendf(text, "%x %q %q %t ", r.GetSha256(), r.GetName(), r.GetMediaType(), r.GetContent())
-	}
-	return text
 }
 
 // contentLimit is the size above which the client rejects content. The gateway limits a file.

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"io"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -60,6 +59,8 @@ type Call struct {
 	User, EndUser string
 	// ParentID is the call whose handler made this one, or "".
 	ParentID string
+	// ParentStatus is how the parent has ended, in a call that it made with [AfterEnd].
+	ParentStatus TaskStatus
 	// Traceparent is the W3C trace context, or "".
 	Traceparent string
 	// Deadline is when the gateway fails the call; zero means never.
@@ -86,7 +87,7 @@ func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 	info := a.GetCall()
 	call := &Call{
 		User: info.GetUser(), EndUser: info.GetEndUser(), ParentID: info.GetParentId(), Traceparent: info.GetTraceparent(),
-		Deadline: timeOfMS(info.GetDeadlineAtMs()), ConversationScope: info.GetConversationScope(), turn: t,
+		Deadline: timeOfMS(info.GetDeadlineAtMs()), ConversationScope: info.GetConversationScope(), ParentStatus: statusOf(info.GetParentStatus()), turn: t,
 		ID: a.GetTaskId(), Caller: info.GetCaller(), ContextID: info.GetContextId(), Attempt: int(a.GetAttempt()), Metadata: a.GetMetadata(),
 		Data: a.GetPayload(), MediaType: info.GetMediaType(), c: c, out: newOutput(c, a.GetTaskId(), a.GetTurn()),
 	}
@@ -101,10 +102,10 @@ func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 
 // Write appends UTF-8 text to the main output. A character may be split across
 // writes. CodeInvalidArgument: p is not valid UTF-8, and nothing was written.
-func (call *Call) Write(p []byte) (int, error) { return call.out.text(call.step, "", p) }
+func (call *Call) Write(p []byte) (int, error) { return call.writeText("", p) }
 
 // WriteString is [Call.Write] for a string.
-func (call *Call) WriteString(s string) (int, error) { return call.out.text(call.step, "", []byte(s)) }
+func (call *Call) WriteString(s string) (int, error) { return call.writeText("", []byte(s)) }
 
 // Output returns a writer for a further text output, such as "reasoning".
 func (call *Call) Output(name string) io.Writer { return namedOutput{call, name} }
@@ -114,7 +115,13 @@ type namedOutput struct {
 	name string
 }
 
-func (w namedOutput) Write(p []byte) (int, error) { return w.call.out.text(w.call.step, w.name, p) }
+func (w namedOutput) Write(p []byte) (int, error) { return w.call.writeText(w.name, p) }
+
+func (call *Call) writeText(name string, p []byte) (int, error) {
+	step, done := call.writing()
+	defer done()
+	return call.out.text(step, name, p)
+}
 
 // WriteData adds a whole part to the output with that name, which may be empty. A URL
 // has the media type text/uri-list. WriteData copies data.
@@ -122,15 +129,17 @@ func (call *Call) WriteData(name, mediaType string, data []byte) error {
 	if e := cmp.Or(checkText("the output's name", name, maxTaskText), call.c.checkContent(mediaType, data)); e != nil {
 		return e
 	}
-	switch essence, _, _ := strings.Cut(mediaType, ";"); {
+	switch {
 	case mediaType == "":
 		return refused(CodeInvalidArgument, "the media type is empty")
-	case strings.EqualFold(strings.TrimSpace(essence), "application/json") && !json.Valid(data):
+	case isJSON(mediaType) && !json.Valid(data):
 		return refused(CodeInvalidArgument, "the data is not valid JSON")
 	case len(data) > call.c.payloadLimit():
 		return call.writeUploaded(name, func() ([]*aetherv1.FileRef, error) { return call.transfers().spill(call.turn.ctx, &mediaType, &data) })
 	}
-	return call.out.whole(call.step, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name, MediaType: mediaType, Data: slices.Clone(data)})
+	step, done := call.writing()
+	defer done()
+	return call.out.whole(step, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name, MediaType: mediaType, Data: slices.Clone(data)})
 }
 
 // Turn counts the times that the gateway has assigned the call to a worker, from 1.
@@ -141,7 +150,7 @@ func (call *Call) Turn() uint64 { return call.out.turn }
 // attempt. The gateway truncates the question to 16 KiB. A resumable handler uses
 // [Call.Ask] instead.
 func (call *Call) NeedsInput(question string) error {
-	if call.turn.replay != nil {
+	if call.turn.resumption != nil {
 		return refused(CodeInvalidArgument, "a resumable handler asks with Call.Ask, not with NeedsInput")
 	}
 	return needsInput(question)
@@ -179,19 +188,20 @@ type callTurn struct {
 	handled, done chan struct{}
 	confirmation  confirmation
 
-	borrowed bool    // it runs in the slot of a waiting ancestor
-	replay   *replay // nil unless the call is resumable
-	children children
-	files    []*aetherv1.FileRef // of the request or reply
+	borrowed   bool        // it runs in the slot of a waiting ancestor
+	resumption *resumption // nil unless the call is resumable
+	children   children
+	files      []*aetherv1.FileRef // of the request or reply
 }
 
 func newCallTurn(c *Client, s *callServer, a *aetherv1.TaskAssignment) *callTurn {
 	t := &callTurn{server: s, handled: make(chan struct{}), done: make(chan struct{}), borrowed: a.GetCall().GetBorrowed()}
 	t.ctx, t.end = context.WithCancelCause(c.ctx)
 	t.confirmation = newConfirmation()
+	t.children.relaying = make(chan struct{}, 1)
 	t.call = newCall(c, t, a)
 	if a.GetCall().GetResumable() {
-		t.replay = newReplay(t.call.out, a.GetCall().GetReplay())
+		t.resumption = newResumption(t, a)
 	}
 	return t
 }
@@ -203,8 +213,13 @@ func errTurnEnded() *Error {
 func lostTurn(err error) bool { return CodeOf(err) == CodeTurnEnded || CodeOf(err) == CodeNotFound }
 
 func (t *callTurn) operate(op *aetherv1.TaskOperation) error {
+	return t.call.c.operateCall(t.ctx, true, t.address(op))
+}
+
+// address makes an operation one of this turn.
+func (t *callTurn) address(op *aetherv1.TaskOperation) *aetherv1.TaskOperation {
 	op.TaskId, op.Turn, op.Reason = t.call.ID, t.call.out.turn, diagnostic.Clean(op.GetReason(), diagnostic.MaxReason)
-	return t.call.c.operateCall(t.ctx, true, op)
+	return op
 }
 
 // run runs the handler of a claimed turn, and returns the turn's last operation.
@@ -229,10 +244,10 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 	}()
 	var op *aetherv1.TaskOperation
 	released := false
-	if t.replay != nil {
-		op, released = t.resume(ctx, s)
+	if t.resumption != nil {
+		op, released = t.resumption.resume(ctx, s)
 	} else {
-		op = t.handle(ctx, s)
+		op, _ = t.handle(ctx, s)
 	}
 	var closed error = refused(CodeTurnEnded, "the handler has returned")
 	if ctx.Err() != nil { // the handler may have returned before the AfterFunc above has run
@@ -263,7 +278,8 @@ func (s *callServer) outcomeOf(err error) *aetherv1.TaskOperation {
 	}
 	f := failureOf(err)
 	final, isFinal := errors.AsType[*finalError](err)
-	op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: f.reason, Final: isFinal || f.verdict == dropped, RetryAfterMs: f.delayMS()}
+	op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: callReason(err), Final: isFinal || f.verdict == dropped, RetryAfterMs: f.delayMS()}
+	op.Failure = handlerFailure(s.handler, err)
 	switch {
 	case s.ctx.Err() != nil && errors.Is(err, s.ctx.Err()):
 		op.Reason = workerStopped
@@ -276,7 +292,10 @@ func (s *callServer) outcomeOf(err error) *aetherv1.TaskOperation {
 // insteadOf fails the attempt with an error of the SDK. It keeps the handler's options for the next
 // attempt.
 func insteadOf(op *aetherv1.TaskOperation, err error) *aetherv1.TaskOperation {
-	return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: err.Error(), Final: op.GetFinal(), RetryAfterMs: op.GetRetryAfterMs()}
+	return &aetherv1.TaskOperation{
+		Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: err.Error(), Final: op.GetFinal(), RetryAfterMs: op.GetRetryAfterMs(),
+		Failure: &aetherv1.HandlerFailure{Traceback: op.GetFailure().GetTraceback()},
+	}
 }
 
 // writeError is the error of a write after the handler's context has ended.
@@ -287,22 +306,26 @@ func writeError(cause error) error {
 	return gaveUp(workerStopped, cause)
 }
 
-// handle calls the handler in a goroutine of its own, which runtime.Goexit may end.
-func (t *callTurn) handle(ctx context.Context, s *callServer) *aetherv1.TaskOperation {
+// handle calls the handler in a goroutine of its own, which runtime.Goexit may end. It returns the
+// handler's error, and the operation for that.
+func (t *callTurn) handle(ctx context.Context, s *callServer) (op *aetherv1.TaskOperation, err error) {
 	if err := s.ctx.Err(); err != nil { // Serve may have returned during the claim
-		return s.outcomeOf(err)
+		return s.outcomeOf(err), err
 	}
-	outcome := make(chan *aetherv1.TaskOperation, 1)
+	returned := make(chan struct{})
 	go func() {
-		var op *aetherv1.TaskOperation
 		defer func() {
 			if op == nil {
-				op = s.outcomeOf(crashed(t.call.c.opts.Logger, recover(), "call handler", "task", t.call.ID))
+				err = t.call.crashed(recover(), "call handler")
+				op = s.outcomeOf(err)
 			}
-			outcome <- op
+			close(returned)
 		}()
+		if t.resumption != nil {
+			t.resumption.Enter()
+		}
 		ctx := context.WithValue(ctx, handlerKey{t.call.c}, t.call)
-		err := t.call.fetch(ctx)
+		err = t.call.fetch(ctx)
 		if err == nil {
 			err = t.confirm(ctx)
 		}
@@ -314,12 +337,17 @@ func (t *callTurn) handle(ctx context.Context, s *callServer) *aetherv1.TaskOper
 		}
 		op = s.outcomeOf(err)
 	}()
-	return <-outcome
+	<-returned
+	return op, err
 }
 
 // finish sends the turn's last operation. If the gateway rejects it, the attempt fails.
 func (t *callTurn) finish(op *aetherv1.TaskOperation) {
-	err := t.operate(op)
+	end := t.operate
+	if t.resumption != nil {
+		end = t.resumption.end
+	}
+	err := end(op)
 	if err != nil && !lostTurn(err) && t.ctx.Err() == nil {
 		op = insteadOf(op, err)
 		err = t.operate(op)

@@ -9,12 +9,13 @@ import (
 // The wire extensions that the client declares; aether.v1.ExtensionDeclaration
 // describes them.
 const (
-	extensionJobs  = "urn:aether:jobs"
-	extensionFlow  = "urn:aether:flow"
-	extensionTasks = "urn:aether:tasks"
-	extensionCalls = "urn:aether:calls"
-	extensionApps  = "urn:aether:apps"
-	extensionLive  = "urn:aether:live"
+	extensionJobs    = "urn:aether:jobs"
+	extensionFlow    = "urn:aether:flow"
+	extensionTasks   = "urn:aether:tasks"
+	extensionCalls   = "urn:aether:calls"
+	extensionApps    = "urn:aether:apps"
+	extensionJournal = "urn:aether:journal"
+	extensionLive    = "urn:aether:live"
 )
 
 // init is the first frame of a stream.
@@ -23,7 +24,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 		Credentials: credential, ResumeSessionId: resume, Workspace: c.startIn(),
 		ClientSdk: "aether-go", ClientVersion: c.opts.Name, ClientBuildInfo: buildInfo(),
 		ClientInstance: c.instance, Card: c.opts.Card, Liveness: aetherv1.Liveness_LIVENESS_ENFORCED,
-		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}},
+		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}, {Uri: extensionJournal}},
 		Delivery: &aetherv1.DeliveryOptions{
 			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
 			Filters: c.filters.proto(), Prefetch: c.recv.firstPrefetch(), Durable: c.opts.Durable,

@@ -38,17 +38,24 @@ type liveWriter struct {
 
 // show sends live readers the data that has just become the end of the last event. The lock is held.
 func (o *output) show(e *aetherv1.StoredEvent, data []byte) {
-	w, previous := &o.live, o.live.lastBytes
-	w.lastBytes, w.spent = uint64(len(e.GetData())), w.spent+pieceCost+len(data)
-	plain := e.GetKind() == aetherv1.StoredEvent_KIND_TEXT && e.GetMediaType() == "" && e.GetOriginSeq() == 0
-	if plain && w.audience != aetherv1.Audience_AUDIENCE_STORED && w.spent <= liveBudget {
-		o.c.serving.pieces.put(o.c, &aetherv1.LivePiece{
-			TaskId: o.task, Turn: o.turn, Event: o.added, Offset: w.lastBytes - uint64(len(data)), PreviousBytes: previous, Name: e.GetName(), Text: data,
-		})
+	live := &o.live
+	previousBytes := live.lastBytes
+	live.lastBytes = uint64(len(e.GetData()))
+	live.spent += pieceCost + len(data)
+
+	plainText := e.GetKind() == aetherv1.StoredEvent_KIND_TEXT && e.GetMediaType() == "" && e.GetOriginSeq() == 0
+	mayHaveLiveReaders := live.audience != aetherv1.Audience_AUDIENCE_STORED
+	if !plainText || !mayHaveLiveReaders || live.spent > liveBudget || len(o.repairs) > 0 {
+		// Readers get this data only from the next append. No later piece may overtake it, so the
+		// budget counts as exhausted until then.
+		live.spent = liveBudget + 1
+		signalOnce(o.wake)
 		return
 	}
-	w.spent = liveBudget + 1
-	signalOnce(o.wake)
+	o.c.serving.pieces.put(o.c, &aetherv1.LivePiece{
+		TaskId: o.task, Turn: o.turn, Event: o.added, Name: e.GetName(), Text: data,
+		Offset: live.lastBytes - uint64(len(data)), PreviousBytes: previousBytes,
+	})
 }
 
 // relaxed reports whether the next append can wait for liveInterval.
@@ -72,6 +79,7 @@ func (o *output) linger(until time.Time, finish <-chan struct{}) {
 	}
 }
 
+// readerJoined ends the delay of a turn's next append, because the new reader has missed its pieces.
 func (sv *serving) readerJoined(r *aetherv1.ReaderJoined) {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
@@ -95,12 +103,14 @@ type pieceQueue struct {
 func (q *pieceQueue) put(c *Client, p *aetherv1.LivePiece) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.pieces = append(q.pieces, p); !q.sending {
+	q.pieces = append(q.pieces, p)
+	if !q.sending {
 		q.sending = true
 		go q.send(c)
 	}
 }
 
+// take empties the queue. If it returns nothing, the sending goroutine must end.
 func (q *pieceQueue) take() []*aetherv1.LivePiece {
 	q.mu.Lock()
 	defer q.mu.Unlock()

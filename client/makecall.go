@@ -165,7 +165,7 @@ func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) 
 	}
 	call := r.GetCall()
 	if call.GetParent() != nil {
-		return nil, refused(CodeInvalidArgument, "Detached is an option of Call.Call, not of Client.Call")
+		return nil, refused(CodeInvalidArgument, "Detached and AfterEnd are options of Call.Call, not of Client.Call")
 	}
 	// After the handler's end the gateway makes no link, but it needs the parent to keep users with one context id apart.
 	parent := c.handlerCall(ctx)

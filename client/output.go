@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -28,6 +29,8 @@ type output struct {
 	c    *Client
 	task string
 	turn uint64
+	// transcript decides what each write adds to the stored output.
+	transcript *journal.Transcript
 	// wake signals new events, or a new session that must check the turn. urgent ends
 	// the coalescing early. Both have capacity 1.
 	wake, urgent chan struct{}
@@ -38,14 +41,14 @@ type output struct {
 	events   []*aetherv1.StoredEvent
 	buffered int
 	live     liveWriter
-	flushing int                                // the callers of flush that wait
-	added    uint64                             // the number of events of the turn
-	partial  map[textStream][]byte              // the first bytes of an incomplete character
-	stored   map[string]*aetherv1.WrittenOutput // by name: what a replay still has to skip
-	unsent   error                              // why no further event will be appended
-	check    bool                               // the next request is sent even if it is empty
-	err      error                              // of every further write
-	dropped  bool                               // a write outside a step has returned err
+	flushing int                      // the callers of flush that wait
+	added    uint64                   // the number of events of the turn
+	partial  map[textStream][]byte    // the first bytes of an incomplete character
+	repairs  []*aetherv1.RepairOutput // oldest first
+	unsent   error                    // why no further event will be appended
+	check    bool                     // the next request is sent even if it is empty
+	err      error                    // of every further write
+	dropped  bool                     // a write outside a step has returned err
 }
 
 // textStream is an output as one step writes it. The step is nil outside steps.
@@ -59,10 +62,11 @@ type stepOutput struct {
 	name         string
 	wrote, ended bool
 	dropped      error // a write has returned it
+	state        stepState
 }
 
 func newOutput(c *Client, task string, turn uint64) *output {
-	o := &output{c: c, task: task, turn: turn, wake: make(chan struct{}, 1), urgent: make(chan struct{}, 1), partial: map[textStream][]byte{}}
+	o := &output{c: c, task: task, turn: turn, transcript: journal.NewTranscript(), wake: make(chan struct{}, 1), urgent: make(chan struct{}, 1), partial: map[textStream][]byte{}}
 	o.room.L = &o.mu
 	return o
 }
@@ -90,7 +94,7 @@ func (o *output) text(step *stepOutput, name string, p []byte) (int, error) {
 	if e := checkText("the output's name", name, maxTaskText); e != nil {
 		return 0, e
 	}
-	limit := max(o.c.payloadLimit(), utf8.UTFMax)
+	limit := o.c.payloadLimit()
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if err := o.awaitRoom(step); err != nil {
@@ -104,21 +108,30 @@ func (o *output) text(step *stepOutput, name string, p []byte) (int, error) {
 	if delete(o.partial, stream); len(rest) > 0 {
 		o.partial[stream] = rest
 	}
-	if stored := o.stored[name]; stored != nil && step == nil {
-		n := min(stored.TextBytes, uint64(len(text)))
-		stored.TextBytes, text = stored.TextBytes-n, text[n:]
-		for len(text) > 0 && !utf8.RuneStart(text[0]) { // this run's text differs from the stored one
-			text = text[1:]
-		}
-	}
-	for len(text) > 0 {
-		piece, _ := splitIncomplete(text[:min(len(text), limit)])
-		text = text[len(piece):]
-		if o.join(step.writes(), "", name, piece, limit) == nil {
-			o.add(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT, Name: name, Data: slices.Clip(piece), Step: step.writes()})
-		}
+	if len(text) > 0 {
+		o.buffer(o.transcript.Add(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT, Name: name, Data: text, Step: step.writes()}), limit)
 	}
 	return len(p), nil
+}
+
+// buffer adds what the transcript has returned. It splits and joins text. The lock is held.
+func (o *output) buffer(pieces []journal.Piece, limit int) {
+	for _, p := range pieces {
+		switch e := p.Event; {
+		case e == nil:
+			o.addRepair(p.Repair)
+		case e.GetKind() != aetherv1.StoredEvent_KIND_TEXT || e.GetOriginSeq() != 0:
+			o.add(e)
+		case e.GetChildId() != "":
+			o.addText(e, limit)
+		default:
+			for text := e.GetData(); len(text) > 0; {
+				piece, _ := splitIncomplete(text[:min(len(text), max(limit, utf8.UTFMax))])
+				text = text[len(piece):]
+				o.addText(&aetherv1.StoredEvent{Kind: e.GetKind(), Name: e.GetName(), Data: slices.Clip(piece), Step: e.GetStep()}, limit)
+			}
+		}
+	}
 }
 
 // writes records that a step has output, and returns its name; "" outside a step.
@@ -130,21 +143,21 @@ func (s *stepOutput) writes() string {
 	return s.name
 }
 
-// join appends text to the last buffered event and returns that. It returns nil if the event has
-// another source, is repeated output, or has no room. The lock is held.
-func (o *output) join(step, child, name string, text []byte, limit int) *aetherv1.StoredEvent {
-	if len(o.events) == 0 {
-		return nil
+// addText appends text to the last buffered event, unless that has another source, is repeated output, has
+// no room, or precedes a repair. The lock is held.
+func (o *output) addText(e *aetherv1.StoredEvent, limit int) {
+	var last *aetherv1.StoredEvent
+	if len(o.events) > 0 && !o.endsWithRepair() {
+		last = o.events[len(o.events)-1]
 	}
-	last := o.events[len(o.events)-1]
-	if last.GetKind() != aetherv1.StoredEvent_KIND_TEXT || last.GetName() != name || last.GetStep() != step || last.GetChildId() != child ||
-		last.GetOriginSeq() != 0 || len(last.GetData())+len(text) > limit {
-		return nil
+	sameStream := last.GetKind() == e.GetKind() && last.GetName() == e.GetName() && last.GetStep() == e.GetStep() && last.GetChildId() == e.GetChildId()
+	if !sameStream || last.GetOriginSeq() != 0 || len(last.GetData())+len(e.GetData()) > limit {
+		o.add(e)
+		return
 	}
-	last.Data = append(last.Data, text...)
-	o.buffered += len(text)
-	o.show(last, text)
-	return last
+	last.Data, last.ChildSeq = append(last.Data, e.GetData()...), e.GetChildSeq()
+	o.buffered += len(e.GetData())
+	o.show(last, e.GetData())
 }
 
 // splitIncomplete cuts off the start of a character at the end of b.
@@ -160,62 +173,29 @@ func splitIncomplete(b []byte) (whole, rest []byte) {
 	return b, nil
 }
 
-// whole buffers a DATA event of the handler.
+// whole buffers a DATA event of the handler, or any event of a child.
 func (o *output) whole(step *stepOutput, e *aetherv1.StoredEvent) error {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if err := o.awaitRoom(step); err != nil || o.takeStoredPart(step, e.GetName()) {
-		return err
-	}
-	e.Step = step.writes()
-	o.add(e)
-	return nil
-}
-
-// skipPart reports whether a replay skips the next part, before the part is made.
-func (o *output) skipPart(step *stepOutput, name string) (bool, error) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	err := o.awaitRoom(step)
-	return err == nil && o.takeStoredPart(step, name), err
-}
-
-// takeStoredPart needs the lock.
-func (o *output) takeStoredPart(step *stepOutput, name string) bool {
-	stored := o.stored[name]
-	if stored.GetParts() == 0 || step != nil {
-		return false
-	}
-	stored.Parts--
-	return true
-}
-
-// relay buffers an event of a child.
-func (o *output) relay(e *aetherv1.StoredEvent) error {
 	limit := o.c.payloadLimit()
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if err := o.awaitRoom(nil); err != nil {
+	if err := o.awaitRoom(step); err != nil {
 		return err
 	}
-	if e.GetKind() == aetherv1.StoredEvent_KIND_TEXT && e.GetOriginSeq() == 0 {
-		if last := o.join("", e.GetChildId(), e.GetName(), e.GetData(), limit); last != nil {
-			last.ChildSeq = e.GetChildSeq()
-			return nil
-		}
-	}
-	o.add(e)
+	e.Step = step.writes()
+	o.buffer(o.transcript.Add(e), limit)
 	return nil
 }
 
-// skip makes the writes outside steps omit the output that earlier runs have stored.
-func (o *output) skip(written []*aetherv1.WrittenOutput) {
+// skipFile reports whether a replay has skipped the next part, a file, before its upload.
+func (o *output) skipFile(step *stepOutput, name string) (bool, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.stored = make(map[string]*aetherv1.WrittenOutput, len(written))
-	for _, w := range written {
-		o.stored[w.GetName()] = w
+	err := o.awaitRoom(step)
+	if err != nil || step != nil || !o.transcript.SkipsPart(name) {
+		return false, err
 	}
+	o.transcript.Add(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name})
+	return true, nil
 }
 
 // endStep rejects the further writes of a step, after which its fields do not change. It reports
@@ -242,7 +222,7 @@ func (o *output) flush() error {
 	defer o.mu.Unlock()
 	o.flushing++
 	defer func() { o.flushing-- }()
-	for want := o.added; o.offset < want; o.room.Wait() {
+	for want := o.added; o.offset < want || len(o.repairs) > 0; o.room.Wait() {
 		if o.unsent != nil {
 			return o.unsent
 		}
@@ -307,13 +287,13 @@ func (o *output) close(err error) error {
 }
 
 // take removes the events of the next request. due is false if no request is needed,
-// and more reports that events remain.
+// and more reports that events or repairs remain.
 func (o *output) take() (events []*aetherv1.StoredEvent, due, more bool) {
 	limit := o.c.payloadLimit()
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	n, size := 0, 0
-	for ; n < min(len(o.events), maxAppended) && (n == 0 || size+len(o.events[n].GetData()) <= limit); n++ {
+	for ; n < min(o.eventsBeforeRepair(), maxAppended) && (n == 0 || size+len(o.events[n].GetData()) <= limit); n++ {
 		size += len(o.events[n].GetData())
 	}
 	events, due = slices.Clone(o.events[:n]), n > 0 || o.check
@@ -321,7 +301,7 @@ func (o *output) take() (events []*aetherv1.StoredEvent, due, more bool) {
 	o.live.spent, o.live.outdated = 0, false
 	o.buffered -= size + n*eventCost
 	o.room.Broadcast()
-	return events, due, len(o.events) > 0
+	return events, due, len(o.events) > 0 || len(o.repairs) > 0
 }
 
 // send appends the output until finish is closed, and returns the events that are
@@ -350,6 +330,9 @@ func (o *output) send(ctx context.Context, finish <-chan struct{}) (_ []*aetherv
 			o.linger(last.Add(liveInterval), finish)
 		}
 		finished := isClosed(finish)
+		if err := o.sendRepairs(ctx); err != nil {
+			return nil, err
+		}
 		events, due, remain := o.take()
 		if more = remain; finished && !more {
 			return events, nil

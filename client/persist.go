@@ -61,7 +61,7 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 			q.trying(l)
 		}
 		send := l.sendFrame
-		if q.extension == extensionCalls || q.extension == extensionApps { // the gateway runs these concurrently, so they need no order
+		if q.extension == extensionCalls || q.extension == extensionApps || q.extension == extensionJournal { // the gateway runs these concurrently, so they need no order
 			send = l.postFrame
 		}
 		answer, e := l.call(ctx, send, q.frame, q.failed)
@@ -91,6 +91,11 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 // appRequest makes an idempotent request of the extension urn:aether:apps. patient is as in [query].
 func (c *Client) appRequest(ctx context.Context, patient bool, frame func(id string) *aetherv1.UpstreamMessage) (*aetherv1.DownstreamMessage, error) {
 	return c.persist(ctx, query{frame: frame, idempotent: always, patient: patient, extension: extensionApps})
+}
+
+// journalRequest makes an idempotent request of the extension urn:aether:journal.
+func (c *Client) journalRequest(ctx context.Context, frame func(id string) *aetherv1.UpstreamMessage) (*aetherv1.DownstreamMessage, error) {
+	return c.persist(ctx, query{frame: frame, idempotent: always, patient: true, extension: extensionJournal})
 }
 
 // paged yields the items of a list that fetch returns page by page. An error is the last pair.

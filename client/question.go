@@ -10,6 +10,9 @@ import (
 	"strings"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
+	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
@@ -22,10 +25,15 @@ const maxQuestionData, maxQuestionList = 256 << 10, 64
 type AskOption func(*asking)
 
 type asking struct {
+	key                string
 	data               any
 	choices, approvers []string
 	timeoutMS          int64
 }
+
+// AskKey names a question, so that its reply stays valid if the handler does something else before it in a
+// later run. The reply still belongs to the question's content.
+func AskKey(key string) AskOption { return func(a *asking) { a.key = key } }
 
 // AskData adds a value as JSON, at most 256 KiB, for example the details of an action to approve.
 func AskData(v any) AskOption { return func(a *asking) { a.data = v } }
@@ -64,7 +72,7 @@ type Reply struct {
 //
 // Ask waits for the running steps, ends the handler's context, and returns an error with
 // CodeReleased. After the reply, the handler runs again and Ask returns the reply. After the
-// timeout it returns CodeQuestionExpired.
+// timeout it returns CodeQuestionExpired, and if the gateway rejects the question, that error.
 //
 // A reply belongs to the text, data, choices and approvers of its question. If a later run asks
 // something else, the user is asked again. So compute these from the request and from steps.
@@ -78,18 +86,34 @@ func (call *Call) Ask(ctx context.Context, text string, opts ...AskOption) (Repl
 	if e := cmp.Or(misuse, e); e != nil {
 		return Reply{}, e
 	}
-	ended, err := r.wait(ctx, waitFor(text, spec))
-	reply := ended.GetReply()
+	name, label := journal.QuestionName(a.key, text, spec.GetQuestion())
+	if r.keySeed != "" {
+		spec.Key = name
+	}
+	op := r.waitOperation(text, spec)
+	if r.ordered() {
+		op.Type, op.Label = journal.Ask, label
+	}
+	var reply aetherv1.StoredEvent
+	var in AnswerEvent
+	op.Load = func(result *journal.Result) error {
+		err := proto.Unmarshal(result.GetData(), &reply)
+		if err == nil {
+			in, err = call.transfers().event(r.ctx, &reply)
+		}
+		return err
+	}
+	result, err := r.do(ctx, op)
 	switch {
 	case err != nil:
 		return Reply{}, err
-	case reply == nil:
+	case result.GetFailed():
 		return Reply{}, &Error{Code: CodeQuestionExpired, Message: "the question got no reply in time"}
 	}
-	in, err := call.transfers().event(ctx, reply)
-	return Reply{Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files, Note: reply.GetNote()}, err
+	return Reply{Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files, Note: reply.GetNote()}, nil
 }
 
+// waitSpec returns the question with the key that it has in a call of the old form.
 func (a *asking) waitSpec(text string) (*aetherv1.WaitSpec, *Error) {
 	q := &aetherv1.Question{Choices: a.choices, Approvers: a.approvers}
 	if a.data != nil {
@@ -104,6 +128,7 @@ func (a *asking) waitSpec(text string) (*aetherv1.WaitSpec, *Error) {
 	}
 	if e := cmp.Or(
 		checkText("the question", text, diagnostic.MaxReason), // a user must not approve a truncated text
+		checkText("the key", a.key, maxTaskText),
 		checkSize("the question's data", len(q.GetData()), maxQuestionData), checkList("choices", a.choices), checkList("approvers", a.approvers),
 	); e != nil {
 		return nil, e
@@ -111,6 +136,9 @@ func (a *asking) waitSpec(text string) (*aetherv1.WaitSpec, *Error) {
 	spec := &aetherv1.WaitSpec{
 		Reason: aetherv1.WaitReason_WAIT_REASON_INPUT, TimeoutMs: a.timeoutMS,
 		Key: digest([]byte(text), q.GetData(), []byte(strings.Join(a.choices, "\x00")), []byte(strings.Join(slices.Sorted(slices.Values(a.approvers)), "\x00"))),
+	}
+	if a.key != "" {
+		spec.Key = journal.Digest(a.key, spec.GetKey())
 	}
 	if a.data != nil || a.choices != nil || a.approvers != nil {
 		spec.Question = q

@@ -168,7 +168,7 @@ func TestHowAStepEnds(t *testing.T) {
 		want []string
 	}{
 		"a value is decoded":  {func(*Call) (any, error) { return struct{ N int }{1}, nil }, []string{`save s={"N":1}`, "/:map[N:1]", "complete"}},
-		"an error is stored":  {func(*Call) (any, error) { return 1, down }, []string{"save s failed: down", "fail client: CLIENT_STEP_FAILED: down"}},
+		"an error is stored":  {func(*Call) (any, error) { return 1, down }, []string{"save s failed: down", "fail down"}},
 		"RetryAfter passes":   {func(*Call) (any, error) { return 1, RetryAfter(down, time.Second) }, []string{"void s", "fail down"}},
 		"Drop passes":         {func(*Call) (any, error) { return 1, Drop(down) }, []string{"void s", "fail " + Drop(down).Error()}},
 		"Reject passes":       {func(call *Call) (any, error) { return 1, call.Reject("no") }, []string{"void s", "reject no"}},
@@ -199,7 +199,7 @@ func TestHowAStepEnds(t *testing.T) {
 }
 
 func failedWith(reason string) []string {
-	return []string{"save s failed: " + reason, "fail client: CLIENT_STEP_FAILED: " + reason}
+	return []string{"save s failed: " + reason, "fail " + reason}
 }
 
 func TestStoredResultsAreReplayed(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -24,7 +25,7 @@ func ServeAttempts(n int) ServeOption { return func(s *callServer) { s.attempts 
 
 // ServeResumable declares that the handler's side effects are in steps; see [RunStep]. After a
 // question, a sleep, a deploy or a crash, any replica runs the handler again from its first
-// line. Stored steps then return at once, and stored output is not repeated.
+// line. It then gets the stored results in their old order, and stored output is not repeated.
 func ServeResumable() ServeOption { return func(s *callServer) { s.resumable = true } }
 
 // ServeWhenBusy sets the default for the calls of one conversation. Without it, that is
@@ -61,7 +62,8 @@ type callServer struct {
 
 // serving is a client's part as a worker for calls.
 type serving struct {
-	pieces pieceQueue
+	pieces   pieceQueue
+	journals journal.Cache
 
 	announcing chan struct{} // a lock, so that no announcement overtakes a newer one
 
@@ -179,8 +181,8 @@ func (c *Client) stopServing(s *callServer) []*callTurn {
 func (c *Client) drainCalls() <-chan struct{} {
 	turns, drained := c.stopServing(nil), make(chan struct{})
 	for _, t := range turns {
-		if t.replay != nil {
-			t.replay.stop()
+		if t.resumption != nil {
+			t.resumption.Drain()
 		}
 	}
 	go func() {
@@ -208,7 +210,7 @@ func (c *Client) abandonCalls() {
 		all.Go(func() {
 			if t.started.Load() && !isClosed(t.handled) {
 				op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: t.call.ID, Turn: t.call.out.turn, Reason: workerStopped}
-				if t.replay != nil {
+				if t.resumption != nil {
 					op.Op = aetherv1.TaskOperation_OP_TYPE_REJECT
 				}
 				_ = c.operateCall(ctx, true, op) // the grace window ends the call otherwise
@@ -256,7 +258,7 @@ func (sv *serving) extension() string {
 func (sv *serving) capacity() *aetherv1.ServeCalls {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
-	r := &aetherv1.ServeCalls{Resumable: sv.mode.resumable, WhenBusy: sv.mode.whenBusy}
+	r := &aetherv1.ServeCalls{Resumable: sv.mode.resumable, Journal: sv.mode.resumable, WhenBusy: sv.mode.whenBusy}
 	if s := sv.server; s != nil {
 		n := min(s.lingering(), s.concurrency)
 		r.Concurrency, r.Lingering, r.MaxAttempts = uint32(s.concurrency-n), uint32(n), uint32(s.attempts)
@@ -340,9 +342,9 @@ func (sv *serving) releaseCall(r *aetherv1.ReleaseCall) {
 	sv.mu.Lock()
 	t := sv.latest[r.GetTaskId()]
 	sv.mu.Unlock()
-	if t != nil && t.replay != nil && t.call.out.turn == cmp.Or(r.GetTurn(), r.GetOptionalTurn()) {
+	if t != nil && t.resumption != nil && t.call.out.turn == cmp.Or(r.GetTurn(), r.GetOptionalTurn()) {
 		deadlock := r.GetTurn() != 0
-		t.replay.yieldSlot(deadlock)
+		t.resumption.YieldSlot(deadlock)
 	}
 }
 
@@ -380,7 +382,7 @@ func (sv *serving) acquire(t *callTurn) bool {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
 	s := t.server
-	if s == nil || s != sv.server && (!t.borrowed || s.resumable) || s.ctx.Err() != nil || t.replay != nil && !s.resumable {
+	if s == nil || s != sv.server && (!t.borrowed || s.resumable) || s.ctx.Err() != nil || t.resumption != nil && !s.resumable {
 		return false
 	}
 	if t.borrowed {

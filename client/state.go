@@ -1,17 +1,21 @@
 package client
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"iter"
 
+	"google.golang.org/protobuf/proto"
+
+	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
 // State is the private store of one conversation and target, for example for a framework's
 // checkpoints. A call starts from the state of the last completed call, so a failed or replaced call
-// leaves no trace. A call sees its own writes in all its runs, so a resumable handler updates a value
-// inside a step. A key has at most 256 bytes. State is safe for concurrent use.
+// leaves no trace. A call sees its own writes. Those of a step are stored with its result, or not at all.
+// A key has at most 256 bytes, and a value 16 MiB. State is safe for concurrent use.
 type State struct{ call *Call }
 
 // State returns the state of the call's conversation. A call without a conversation starts with an
@@ -20,7 +24,7 @@ func (call *Call) State() State { return State{call} }
 
 // Get returns the value of a key, and whether the key exists.
 func (s State) Get(ctx context.Context, key string) (value []byte, found bool, err error) {
-	response, err := s.operate(ctx, aetherv1.CallStateOperation_OP_TYPE_GET, key, nil, "")
+	response, err := s.read(ctx, "get", &aetherv1.CallStateOperation{Op: aetherv1.CallStateOperation_OP_TYPE_GET, Key: key})
 	if len(response.GetEntries()) == 0 {
 		return nil, false, err
 	}
@@ -29,21 +33,19 @@ func (s State) Get(ctx context.Context, key string) (value []byte, found bool, e
 
 // Put stores a value. CodeCallLimit: the state is full.
 func (s State) Put(ctx context.Context, key string, value []byte) error {
-	_, err := s.operate(ctx, aetherv1.CallStateOperation_OP_TYPE_PUT, key, value, "")
-	return err
+	return s.change(ctx, "put", &journal.StateChange{Key: key, Value: bytes.Clone(value)})
 }
 
 // Delete removes a key. It succeeds if the key does not exist.
 func (s State) Delete(ctx context.Context, key string) error {
-	_, err := s.operate(ctx, aetherv1.CallStateOperation_OP_TYPE_DELETE, key, nil, "")
-	return err
+	return s.change(ctx, "delete", &journal.StateChange{Key: key, Delete: true})
 }
 
 // Items yields the entries whose keys begin with prefix, in the order of their keys. An error is the
 // last pair.
 func (s State) Items(ctx context.Context, prefix string) iter.Seq2[KeyValue, error] {
 	return paged(func(after string) (items []KeyValue, next string, err error) {
-		response, err := s.operate(ctx, aetherv1.CallStateOperation_OP_TYPE_LIST, prefix, nil, after)
+		response, err := s.read(ctx, "list", &aetherv1.CallStateOperation{Op: aetherv1.CallStateOperation_OP_TYPE_LIST, Key: prefix, After: after})
 		for _, entry := range response.GetEntries() {
 			items = append(items, KeyValue{Key: entry.GetKey(), Value: entry.GetValue()})
 			if response.GetMore() {
@@ -54,18 +56,129 @@ func (s State) Items(ctx context.Context, prefix string) iter.Seq2[KeyValue, err
 	})
 }
 
-func (s State) operate(ctx context.Context, op aetherv1.CallStateOperation_OpType, key string, value []byte, after string) (*aetherv1.CallStateResponse, error) {
-	call := s.call
-	if e := cmp.Or(checkText("the key", key, maxTaskText), checkSize("the value", len(value), call.c.payloadLimit())); e != nil {
-		return nil, e
+func (s State) check(key string, value []byte) error {
+	limit := maxStateValue
+	if l, down := s.call.c.connected(); down == nil && !l.supports(extensionJournal) {
+		limit = s.call.c.payloadLimit()
 	}
-	if err := call.turn.over(); err != nil {
+	if e := cmp.Or(checkText("the key", key, maxTaskText), checkSize("the value", len(value), limit)); e != nil {
+		return e
+	}
+	return s.call.turn.over()
+}
+
+func (s State) change(ctx context.Context, verb string, change *journal.StateChange) error {
+	err := cmp.Or(requireLabel("the key", change.GetKey()), s.check(change.GetKey(), change.GetValue()))
+	if err != nil {
+		return err
+	}
+	r := s.call.turn.resumption
+	if !r.ordered() {
+		return s.store(ctx, change)
+	}
+	if step := s.call.currentStep(ctx); step != nil {
+		return r.changes.add(step, change)
+	}
+	op := &journal.Operation{Type: journal.Put, Name: journal.Digest(verb, change.GetKey())}
+	_, err = r.request(ctx, op, func(ctx context.Context) ([]byte, error) {
+		r.changes.overwrite(change.GetKey())
+		return nil, s.store(ctx, change)
+	})
+	return err
+}
+
+// store applies one change by itself. A large value travels as a file.
+func (s State) store(ctx context.Context, change *journal.StateChange) error {
+	request := &aetherv1.CallStateOperation{Op: aetherv1.CallStateOperation_OP_TYPE_PUT, Key: change.GetKey(), Value: change.GetValue()}
+	if change.GetDelete() {
+		request.Op = aetherv1.CallStateOperation_OP_TYPE_DELETE
+	}
+	files, err := s.call.transfers().spill(ctx, new(mediaBytes), &request.Value)
+	if err != nil {
+		return err
+	}
+	if len(files) > 0 {
+		request.File = files[0]
+		defer s.call.transfers().abandon(ctx, files...)
+	}
+	_, err = s.send(ctx, request)
+	return err
+}
+
+func (s State) read(ctx context.Context, verb string, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
+	r, err := s.call.turn.resumption, s.check(request.GetKey(), nil)
+	switch {
+	case err != nil:
+		return nil, err
+	case !r.ordered():
+		return s.fetch(ctx, request)
+	case s.call.currentStep(ctx) != nil:
+		return s.fetchWithChanges(ctx, request)
+	}
+	op := &journal.Operation{Type: journal.Get, Name: journal.Digest(verb, request.GetKey(), request.GetAfter())}
+	data, err := r.request(ctx, op, func(ctx context.Context) ([]byte, error) {
+		page, err := s.fetchWithChanges(ctx, request)
+		if err != nil {
+			return nil, err
+		}
+		return proto.Marshal(page)
+	})
+	if err != nil {
 		return nil, err
 	}
-	frame, err := call.c.appRequest(ctx, true, func(id string) *aetherv1.UpstreamMessage {
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CallStateOp{CallStateOp: &aetherv1.CallStateOperation{
-			RequestId: id, TaskId: call.ID, Turn: call.out.turn, Op: op, Key: key, Value: value, After: after,
-		}}}
+	page := &aetherv1.CallStateResponse{}
+	return page, proto.Unmarshal(data, page)
+}
+
+// fetchWithChanges also shows what running steps have changed.
+func (s State) fetchWithChanges(ctx context.Context, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
+	pending := &s.call.turn.resumption.changes
+	for {
+		changes := map[string]*journal.StateChange{}
+		pending.collect(request, changes) // their steps may end during the request
+		page, err := s.fetch(ctx, request)
+		if err != nil {
+			return nil, err
+		}
+		pending.collect(request, changes)
+		stored, entries := page.GetEntries(), withChanges(page, changes)
+		if len(entries) > 0 || len(stored) == 0 || !page.GetMore() {
+			return &aetherv1.CallStateResponse{Entries: entries, More: page.GetMore()}, nil
+		}
+		request.After = stored[len(stored)-1].GetKey()
+	}
+}
+
+// fetch returns a page with whole values. It starts again if one changes between its slices.
+func (s State) fetch(ctx context.Context, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
+	page, err := s.send(ctx, request)
+	for _, entry := range page.GetEntries() {
+		for uint64(len(entry.GetValue())) < entry.GetSize() {
+			next, err := s.send(ctx, &aetherv1.CallStateOperation{Op: aetherv1.CallStateOperation_OP_TYPE_GET, Key: entry.GetKey(), Offset: uint64(len(entry.GetValue()))})
+			if err != nil {
+				return nil, err
+			}
+			if len(next.GetEntries()) == 0 || !bytes.Equal(next.GetEntries()[0].GetSha256(), entry.GetSha256()) {
+				return s.fetch(ctx, request)
+			}
+			entry.Value = append(entry.Value, next.GetEntries()[0].GetValue()...)
+		}
+	}
+	return page, err
+}
+
+func (s State) send(ctx context.Context, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
+	request.TaskId, request.Turn, request.Sliced = s.call.ID, s.call.Turn(), true
+	extension := extensionApps
+	if request.GetFile() != nil {
+		extension = extensionJournal
+	}
+	frame, err := s.call.c.persist(ctx, query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			request.RequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CallStateOp{CallStateOp: request}}
+		},
+		idempotent: always, patient: true, extension: extension,
 	})
 	return frame.GetCallState(), err
 }

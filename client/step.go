@@ -9,10 +9,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 const (
@@ -22,140 +22,92 @@ const (
 	mediaJSON, mediaBytes = "application/json", "application/octet-stream"
 )
 
+// StepOptions are a step's name and options, for [RunStepWith].
+type StepOptions struct {
+	// Name is unique in the call.
+	Name string
+	// Attempts is the number of tries before the handler sees a failure, up to 100. The default is 1. All
+	// tries have one [Call.StepKey], and none starts before the last has returned.
+	Attempts int
+	// Timeout ends the context of a try after that time; 0 means never.
+	Timeout time.Duration
+	// Backoff is about the delay before the second try. It doubles, up to a minute. The default is 500 ms.
+	Backoff time.Duration
+}
+
 // RunStep runs fn once for a call, and stores its result. When the handler runs again, RunStep
-// returns the stored result at once. It needs [ServeResumable]. Steps may run concurrently.
+// returns the stored result. It needs [ServeResumable]. Steps may run concurrently.
 //
 // The name identifies the step, and must be unique in the call. A []byte result is stored as it is,
 // and any other as JSON. The first run also returns the value as decoded from the stored bytes.
 //
-// fn gets a Call of its own, and must write through that. Its output is valid only if its result is
-// stored. If the worker dies before that, fn runs again with the same [Call.StepKey]. fn cannot use
-// RunStep, [Call.Ask], [Call.Sleep] or [Call.Call].
+// fn gets a Call of its own, and should write through that. Its output and its changes of the [State] are
+// valid only if its result is stored. If the worker dies before that, fn runs again with the same
+// [Call.StepKey]. fn cannot use RunStep, [Call.Ask], [Call.Sleep] or [Call.Call].
 //
-// An error of fn is stored, and returned with CodeStepFailed in this run and later ones. So is a
-// result that cannot be encoded or exceeds the payload limit. A new attempt runs failed steps again.
-// Errors of [RetryAfter], [Drop], [Call.Fail] and [Call.Reject] pass through and are not stored,
-// and so does any error after ctx has ended.
+// An error of fn is stored, and returned with CodeStepFailed in this run and later ones. A new attempt runs
+// the step again, unless the handler has gone on to another step, child or question. A result that cannot
+// be encoded or uploaded is CodeStepFailed too, and no attempt repeats that step.
+//
+// Errors of [RetryAfter], [Drop], [Call.Fail] and [Call.Reject] pass through. If the handler returns that of
+// RetryAfter, the call sleeps and repeats the step, up to ten times without a new attempt. If fn fails after
+// ctx has ended, RunStep returns an error that wraps the context's.
 func RunStep[T any](ctx context.Context, call *Call, name string, fn func(ctx context.Context, call *Call) (T, error)) (T, error) {
-	var zero T
+	return RunStepWith(ctx, call, StepOptions{Name: name}, fn)
+}
+
+// RunStepWith is [RunStep] with retries and a timeout.
+func RunStepWith[T any](ctx context.Context, call *Call, o StepOptions, fn func(ctx context.Context, call *Call) (T, error)) (T, error) {
+	var zero, value T
 	r, e := call.resumable(ctx, "RunStep")
-	if e := cmp.Or(e, checkText("the step's name", name, maxTaskText)); e != nil {
+	switch e := cmp.Or(e, checkText("the step's name", o.Name, maxTaskText)); {
+	case e != nil:
 		return zero, e
-	}
-	if name == "" || fn == nil {
+	case o.Name == "" || fn == nil:
 		return zero, refused(CodeInvalidArgument, "a step needs a name and a function")
+	case o.Attempts < 0 || o.Attempts > maxAttempts:
+		return zero, refused(CodeInvalidArgument, "the attempts must be 1 to %d", maxAttempts)
+	case o.Timeout < 0 || o.Backoff < 0:
+		return zero, refused(CodeInvalidArgument, "a step's timeout and backoff must not be negative")
 	}
-	step, err := r.beginStep(ctx, name)
-	if step == nil && err == nil {
-		step, err = call.runStep(ctx, name, func(ctx context.Context, call *Call) (*aetherv1.CallStep, error) {
-			value, err := fn(ctx, call)
-			if err != nil {
-				return nil, err
-			}
-			return encodeStep(name, value, call.c.contentLimit()), nil
-		})
-	} else if err == nil {
-		_, err = call.transfers().fetch(ctx, step.GetFiles(), &step.MediaType, &step.Data)
+	var mismatch error
+	s := &stepRun{StepOptions: o, call: call, run: r}
+	s.decode = func(step *aetherv1.CallStep) { value, mismatch = decodeStep[T](step) }
+	s.invoke = func(ctx context.Context, call *Call) (*aetherv1.CallStep, error) {
+		result, err := fn(ctx, call)
+		if err != nil {
+			return nil, err
+		}
+		return encodeStep(result, call.c.contentLimit())
 	}
+	err := s.execute(ctx)
 	switch {
 	case err != nil:
 		return zero, err
-	case step.GetFailed():
-		return zero, &Error{Code: CodeStepFailed, Message: string(step.GetData()), Details: map[string]string{"step": name}}
-	}
-	value, err := decodeStep[T](step)
-	if err != nil {
-		return zero, refused(CodeInvalidArgument, "the stored result of the step %q is no %T: %v", name, zero, err)
+	case mismatch != nil:
+		err = refused(CodeInvalidArgument, "the stored result of the step %q is no %T: %v", o.Name, zero, mismatch)
+		return zero, s.abort(r.ctx, err) // the handler must not take a success for a failure
 	}
 	return value, nil
 }
 
-// runStep runs a step that has begun, and returns its result once that is stored.
-func (call *Call) runStep(ctx context.Context, name string, fn func(context.Context, *Call) (*aetherv1.CallStep, error)) (*aetherv1.CallStep, error) {
-	t, out := call.turn, call.out
-	inner := *call
-	inner.step, inner.StepKey = &stepOutput{name: name}, digest([]byte(call.ID), []byte(name))
-	ctx, cancel := context.WithCancelCause(context.WithValue(ctx, handlerKey{call.c}, &inner))
-	defer cancel(nil)
-	defer context.AfterFunc(t.replay.ctx, func() { cancel(context.Cause(t.replay.ctx)) })()
-	saved := false
-	defer func() { // fn may panic
-		if out.endStep(inner.step); !saved && inner.step.wrote {
-			_ = out.void(t.ctx, name, "") // a failure fails the attempt
-		}
-		t.replay.endStep()
-	}()
-
-	err := t.confirm(ctx)
-	if err != nil {
-		return nil, err
-	}
-	step, err := fn(ctx, &inner)
-	split := out.endStep(inner.step)
-	switch {
-	case inner.step.dropped != nil:
-		return nil, inner.step.dropped
-	case err != nil && (ctx.Err() != nil || t.replay.ctx.Err() != nil || directsAttempt(err)):
-		return nil, err
-	case err != nil:
-		step = failedStep(name, err)
-	case split:
-		step = failedStep(name, errors.New("the step's output ends inside a UTF-8 character"))
-	}
-	stored := &aetherv1.CallStep{Name: name, MediaType: step.GetMediaType(), Data: step.GetData(), Failed: step.GetFailed()}
-	if stored.Files, err = call.transfers().spill(t.ctx, &stored.MediaType, &stored.Data); err != nil {
-		if t.server.ctx.Err() != nil { // the worker has stopped waiting for the file store
-			return nil, err
-		}
-		step = failedStep(name, fmt.Errorf("the step's result cannot be stored: %w", err))
-		stored = step
-	}
-	if inner.step.wrote {
-		if err := out.flush(); err != nil {
-			return nil, err
-		}
-	}
-	// The side effect has happened, so only the end of the turn stops this request.
-	_, err = call.c.appRequest(t.ctx, true, func(id string) *aetherv1.UpstreamMessage {
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SaveStep{SaveStep: &aetherv1.SaveStep{
-			RequestId: id, TaskId: call.ID, Turn: out.turn, Step: stored, Offset: out.confirmed(),
-		}}}
-	})
-	if lostTurn(err) {
-		t.end(errTurnEnded())
-	}
-	saved = err == nil
-	return step, err
-}
-
-// directsAttempt reports whether an error says how the attempt should end.
-func directsAttempt(err error) bool {
-	_, retries := errors.AsType[*retryError](err)
-	_, final := errors.AsType[*finalError](err)
-	return retries || final || isDrop(err)
-}
-
-func failedStep(name string, err error) *aetherv1.CallStep {
-	return &aetherv1.CallStep{Name: name, Failed: true, Data: []byte(diagnostic.Clean(err.Error(), diagnostic.MaxReason))}
-}
-
-// encodeStep returns a failed step for a result that a replay could not return.
-func encodeStep[T any](name string, value T, limit int) *aetherv1.CallStep {
-	step := &aetherv1.CallStep{Name: name}
+// encodeStep rejects a result that a replay could not return.
+func encodeStep[T any](value T, limit int) (*aetherv1.CallStep, error) {
+	step := &aetherv1.CallStep{}
 	var err error
 	if data, isBytes := any(&value).(*[]byte); isBytes {
-		step.MediaType, step.Data = mediaBytes, *data
+		step.MediaType, step.Data = mediaBytes, slices.Clone(*data) // the cache may keep it
 	} else if step.Data, err = json.Marshal(&value); err == nil {
 		step.MediaType = mediaJSON
 		_, err = decodeStep[T](step)
 	}
 	if err != nil {
-		return failedStep(name, fmt.Errorf("the step's result cannot be stored as JSON: %w", err))
+		return nil, unstorableError{fmt.Errorf("the step's result cannot be stored as JSON: %w", err)}
 	}
 	if e := checkSize("the step's result", len(step.GetData()), limit); e != nil {
-		return failedStep(name, errors.New(e.Message))
+		return nil, unstorableError{errors.New(e.Message)}
 	}
-	return step
+	return step, nil
 }
 
 func decodeStep[T any](step *aetherv1.CallStep) (value T, err error) {
@@ -170,7 +122,8 @@ func decodeStep[T any](step *aetherv1.CallStep) (value T, err error) {
 	return value, err
 }
 
-// digest is the SHA-256 of a list, in base64url. Stored keys depend on it, so it must not change.
+// digest is the SHA-256 of a list, in base64url. The keys of calls in the old form depend on it, so it must
+// not change.
 func digest(parts ...[]byte) string {
 	h := sha256.New()
 	for _, part := range parts {
@@ -178,43 +131,4 @@ func digest(parts ...[]byte) string {
 		h.Write(part)
 	}
 	return base64.RawURLEncoding.EncodeToString(h.Sum(nil))
-}
-
-// Sleep continues the call after d, and holds no worker meanwhile. It needs [ServeResumable].
-//
-// Sleep waits for the running steps, ends the handler's context, and returns an error with
-// CodeReleased. When the time is up, the handler runs again and Sleep returns nil. If d is not
-// positive, it returns nil at once.
-func (call *Call) Sleep(ctx context.Context, d time.Duration) error {
-	r, e := call.resumable(ctx, "Sleep")
-	if e != nil {
-		return e
-	}
-	ms := ceilMS(d)
-	if ms == 0 {
-		return nil
-	}
-	_, err := r.wait(ctx, waitFor("", &aetherv1.WaitSpec{
-		Reason: aetherv1.WaitReason_WAIT_REASON_HIBERNATION, Key: fmt.Sprintf("sleep:%d", ms), TimeoutMs: ms,
-	}))
-	return err
-}
-
-// resumable returns the call's replay, or why the handler cannot use a function here.
-func (call *Call) resumable(ctx context.Context, function string) (*replay, *Error) {
-	switch t := call.turn; {
-	case t.replay != nil:
-		return t.replay, call.outsideStep(ctx, function)
-	case t.server.resumable:
-		return nil, refused(CodeInvalidArgument, "%s is not possible in this call, which a handler without ServeResumable began", function)
-	}
-	return nil, refused(CodeInvalidArgument, "%s needs the option ServeResumable", function)
-}
-
-// outsideStep rejects the use of a function inside a step, which a replay would skip.
-func (call *Call) outsideStep(ctx context.Context, function string) *Error {
-	if of := call.c.handlerCall(ctx); call.step != nil || of != nil && of.turn == call.turn && of.step != nil {
-		return refused(CodeInvalidArgument, "%s is not possible inside a step", function)
-	}
-	return nil
 }

@@ -15,7 +15,7 @@ done
 temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 trap 'exit 1' HUP INT TERM
-export AETHER_TEST_GATEWAY="$temp/gateway"
+export AETHER_TEST_CHAOS=1 AETHER_TEST_GATEWAY="$temp/gateway"
 race=-race
 [ "${RACE:-1}" != 0 ] || race=-race=false
 scripts/go.sh build "$race" -ldflags=-w -o "$AETHER_TEST_GATEWAY" ./cmd/gateway

@@ -48,7 +48,7 @@ doing "installation of the npm packages" scripts/npm.sh
 
 # A developer's gateway settings must not reach the tests.
 for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
-	case "$name" in AETHER_TEST_LONG | AETHER_TEST_BOUNDS | AETHER_TEST_INFRA | AETHER_TEST_FSYNC | AETHER_VECTORS) ;; *) unset "$name" ;; esac
+	case "$name" in AETHER_TEST_LONG | AETHER_TEST_BOUNDS | AETHER_TEST_INFRA | AETHER_TEST_SETUPS | AETHER_TEST_FSYNC | AETHER_VECTORS) ;; *) unset "$name" ;; esac
 done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.
@@ -73,22 +73,9 @@ quick() {
 	scripts/go.sh list ./... | grep -vxF "$(scripts/go.sh list $slow)"
 }
 
-# scripts/chaos.sh runs these tests.
-chaos='TestRound|TestDatabaseLosesItsLastSeconds'
-# These tests build a release or a whole installation. The tiers setups and long run them.
-installations='TestLeaderKilled|TestLocalStack|TestInstalledPackagesRunACall'
-skipped="$chaos|TestDefects"
-
-# The tests of test/infra that CI runs. They need no further software but SeaweedFS.
-setups='TestSentinelFailoverLosesNothing|TestSentinelMistakesAreNamed|TestRedisClusterIsRefused|TestRedisUserWithoutRightsIsRefused'
-setups="$setups|TestSwitchoverBetweenListedHosts|TestBrowsersOutlastADatabaseOutageBehindHAProxy|TestRabbitMQWithTLS|TestLargestFileThroughTwoGateways"
-setups="$setups|TestUploadPassesThroughAJoinedServer"
-setups="$setups|TestErasureWithS3ContinuesAfterCrashes"
-setups="^($setups)\$|^TestRollingRestartLosesNothing\$/^HAProxy\$"
-
 # Linking takes half as long without debug information. The linter vets.
 go_test() {
-	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m -skip "^($skipped)\$" "$@"
+	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m "$@"
 }
 
 # Runs a command whose linkers and tests trade memory for processor time.
@@ -173,18 +160,19 @@ computing_suites() {
 	stage "race detector" roomy go_test -race -tags unit -p 4 $(quick)
 }
 
+# Runs the Go tests that call testtier.Setup.
+# shellcheck disable=SC2046,SC2086 # lists
 production_setups() {
-	stage installations go_test -count=1 -p 2 -run "^($installations)\$" ./test/e2e ./test/packages ./scripts
-	stage infra go_test -count=1 -parallel 3 -run "$setups" ./test/infra ./test/protocols/mcp
-	stage "storage costs" go_test -count=1 ./internal/store/tables
+	files=$(git grep --untracked -lF 'testtier.Setup(' -- '*_test.go')
+	tests=$(awk -F '[ (]' '/^func / { name = $2 } /testtier\.Setup\(/ { print name }' $files | paste -sd '|' -)
+	stage "production setups" go_test -count=1 -p 2 -parallel 3 -run "^($tests)\$" $(dirname $files | sort -u | sed 's|^|./|')
 }
 
 installed_packages() {
+	export AETHER_TEST_INFRA=1
 	stage "TypeScript package" scripts/web.sh package
 	stage "Python package" scripts/python.sh test tests/test_install.py
 	stage "Python frameworks" scripts/python.sh test tests/frameworks
-	stage "launcher with TLS" go_test -count=1 -run '^TestLauncherWithTLSAndAnAPIKey$' ./test/infra
-	stage "sign-in and example application" go_test -count=1 ./test/infra/oidc
 }
 
 # measure NAME PACKAGE TESTS is a stage of the bounds tier. It prints each measurement.
@@ -203,7 +191,6 @@ short)
 	stage benchmark bench_test -short
 	;;
 all)
-	skipped="$skipped|$installations"
 	prefer_memory
 	build_gateway
 	stage compile compile
@@ -213,7 +200,7 @@ all)
 	;;
 long)
 	export AETHER_TEST_LONG=1
-	skipped=$chaos stages=${2:-.}
+	stages=${2:-.}
 	build_gateway -race
 	stage packages go_test -race -count=1 -p 2 -parallel 4 -timeout 1h $(slow -v '/(test/|scripts$|docs$)') $(sized)
 	# The gateway has the race detector; the clients of these tests need none.
@@ -238,7 +225,7 @@ bounds)
 	measure tracker ./internal/router/delivery/tracker '^TestLeaveIsIndexed$'
 	;;
 setups)
-	export AETHER_TEST_INFRA=1
+	export AETHER_TEST_SETUPS=1
 	build_gateway
 	beside production_setups installed_packages
 	;;

@@ -10,14 +10,17 @@ import json
 import os
 import sys
 
+import conversations
 import workloads
+
+CELLS = workloads.CELLS | conversations.CELLS
 
 
 async def main(system: str, role: str, cell: str, size: str) -> None:
     module = importlib.import_module(f"with_{system}")
     async with getattr(module, role)(os.environ["BENCH_ADDR"], cell) as opened:
         if role == "caller":
-            print(json.dumps(await workloads.CELLS[cell](opened, int(size))), flush=True)
+            print(json.dumps(await CELLS[cell](opened, int(size))), flush=True)
         else:
             print(f"ready grpc={opened or ''}", flush=True)
         await asyncio.Event().wait()

@@ -1,15 +1,18 @@
 """The workloads on a gateway. BENCH_AGENT is the workspace and the implementation."""
 
+import asyncio
 import contextlib
 import os
 from collections.abc import AsyncIterator
 
+import conversations
 import workloads
 
 import aether
 
 _NAME = os.environ["BENCH_AGENT"]
 _TARGET = f"ag::{_NAME.replace('/', '::')}::agent"
+_POOL = f"tb::{_NAME.replace('/', '::')}"
 
 
 class Caller:
@@ -21,6 +24,10 @@ class Caller:
             if event.text:
                 yield event.text
 
+    async def converse(self, conversation: str, request: str) -> str:
+        answer = await self._client.call(_POOL, request, context_id=conversation, live=True)
+        return await answer.text()
+
     async def send(self, payload: bytes) -> None:
         await self._client.send(_TARGET, payload)
 
@@ -31,24 +38,48 @@ async def caller(addr: str, cell: str) -> AsyncIterator[Caller]:
         yield Caller(client)
 
 
-async def _empty() -> None:
-    pass
+def _serve_workloads(client: aether.Client, cell: str) -> None:
+    behaviour = workloads.Agent()
+    steps = workloads.steps_of(cell)
+
+    @client.serve(concurrency=256, resumable=steps > 0 or cell in conversations.CELLS)
+    async def answer(call: aether.Call) -> None:
+        for index in range(steps):
+            await call.step(str(index), workloads.empty)
+        await behaviour.answer(call.text, call.write)
+
+    @client.on_message
+    async def receive(message: aether.Message) -> None:
+        behaviour.receive(message.payload)
+
+
+def _serve_children(client: aether.Client) -> None:
+    @client.serve(concurrency=256, resumable=True)
+    async def answer(call: aether.Call) -> str:
+        async def child() -> str:
+            return await (await call.call(_POOL, call.text)).text()
+
+        if call.parent_id:
+            return call.text
+        return "".join(await asyncio.gather(*(child() for _ in range(conversations.CHILDREN))))
+
+
+def _serve_chat(client: aether.Client) -> None:
+    # The other cells do without LangGraph's objects, which would slow their garbage collection.
+    import chat
+
+    from aether import langgraph
+
+    langgraph.serve(client, chat.graph().compile(), concurrency=conversations.TURNS_AT_ONCE)
 
 
 @contextlib.asynccontextmanager
 async def agent(addr: str, cell: str) -> AsyncIterator[None]:
-    behaviour = workloads.Agent()
-    steps = workloads.STEPS if cell == "steps" else 0
     async with aether.connect(addr=addr, agent=f"{_NAME}/agent") as client:
-
-        @client.serve(concurrency=256, resumable=steps > 0)
-        async def answer(call: aether.Call) -> None:
-            for index in range(steps):
-                await call.step(str(index), _empty)
-            await behaviour.answer(call.text, call.write)
-
-        @client.on_message
-        async def receive(message: aether.Message) -> None:
-            behaviour.receive(message.payload)
-
+        if cell in conversations.CHAT_CELLS:
+            _serve_chat(client)
+        elif cell == "children":
+            _serve_children(client)
+        else:
+            _serve_workloads(client, cell)
         yield

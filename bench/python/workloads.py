@@ -48,6 +48,14 @@ class Agent:
                 await write(request)
 
 
+def steps_of(cell: str) -> int:
+    return STEPS if cell in ("steps", "default-steps") else 0
+
+
+async def empty() -> None:
+    """Is the function of each step."""
+
+
 async def _echo(caller: Caller, request: object) -> int:
     """Makes a call, and returns the nanoseconds to its first text."""
     began, first, answer = time.monotonic_ns(), 0, ""
@@ -66,7 +74,7 @@ async def _begin(caller: Caller) -> int:
     return time.monotonic_ns()
 
 
-async def _each(count: int, at_once: int, work: Callable[[int], Awaitable[object]]) -> None:
+async def each(count: int, at_once: int, work: Callable[[int], Awaitable[object]]) -> None:
     indexes = iter(range(count))
 
     async def lane() -> None:
@@ -92,7 +100,7 @@ async def tokens(caller: Caller, answers: int) -> Result:
         if indexes != list(range(TOKENS)):
             raise ValueError(f"answer {answer} has the tokens {indexes}")
 
-    await _each(answers, answers, read)
+    await each(answers, answers, read)
     return {"nanoseconds": statistics.median_low(latencies), "count": len(latencies)}
 
 
@@ -104,13 +112,13 @@ async def first_token(caller: Caller, count: int) -> Result:
 
 async def calls(caller: Caller, count: int) -> Result:
     began = await _begin(caller)
-    await _each(count, CALLS_AT_ONCE, lambda index: _echo(caller, index))
+    await each(count, CALLS_AT_ONCE, lambda index: _echo(caller, index))
     return {"nanoseconds": time.monotonic_ns() - began, "count": count}
 
 
 async def messages(caller: Caller, count: int) -> Result:
     began = await _begin(caller)
-    await _each(count, MESSAGES_AT_ONCE, lambda index: caller.send(b"%*d" % (MESSAGE_BYTES, index)))
+    await each(count, MESSAGES_AT_ONCE, lambda index: caller.send(b"%*d" % (MESSAGE_BYTES, index)))
     await _echo(caller, f"await {count}")
     return {"nanoseconds": time.monotonic_ns() - began, "count": count}
 

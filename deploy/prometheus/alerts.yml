@@ -22,12 +22,19 @@ groups:
           summary: Gateway {{ $labels.instance }} does not answer.
           description: Check its process and its log.
       - alert: AetherDependencyDown
-        expr: aether_dependency_up == 0
+        expr: aether_dependency_up{dependency!="files"} == 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: Gateway {{ $labels.instance }} cannot use {{ $labels.dependency }}.
           description: Read /readyz on its ops port for the reason.
+      - alert: AetherFileStoreDown
+        expr: aether_dependency_up{dependency="files"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: Gateway {{ $labels.instance }} cannot use the file store, so calls with files fail.
+          description: "`gateway status` has the reason."
       - alert: AetherSendsFailing
         expr: |
           sum by (job, namespace) (rate(aether_sends_total{outcome="failed"}[5m]))
@@ -107,12 +114,34 @@ groups:
         annotations:
           summary: More than 5% of the calls fail.
           description: "`gateway calls list --state failed` shows the errors."
+      - alert: AetherAgentFailing
+        # An agent's series begins with its first call, and increase() misses the first value of a series.
+        # So a new series counts in full.
+        expr: |
+          sum by (job, namespace, agent) (
+            (aether_agent_calls_ended_total{outcome="failed"} unless aether_agent_calls_ended_total{outcome="failed"} offset 15m)
+            or increase(aether_agent_calls_ended_total{outcome="failed"}[15m])) >= 3
+          > 0.2 * sum by (job, namespace, agent) (
+            (aether_agent_calls_ended_total unless aether_agent_calls_ended_total offset 15m)
+            or increase(aether_agent_calls_ended_total[15m]))
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: More than 20% of the calls to {{ $labels.agent }} fail.
+          description: "`gateway calls list --state failed` shows the causes, and `gateway agents pause {{ $labels.agent }}` holds new calls."
+      - alert: AetherAgentPaused
+        expr: max by (job, namespace, agent) (aether_agent_paused) == 1
+        for: 60m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.agent }} has been paused for an hour."
+          description: "`gateway agents resume {{ $labels.agent }}` lets its calls run."
       - alert: AetherCallsStalled
-        expr: max by (job, namespace) (aether_calls_queued_oldest_age_seconds) > 60
+        expr: max by (job, namespace, agent) (aether_agent_queued_oldest_age_seconds) > 60 unless on (job, namespace, agent) aether_agent_paused
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Calls wait for a worker for more than a minute.
+          summary: Calls wait for a worker of {{ $labels.agent }} for more than a minute.
           description: "`gateway calls list --state queued` shows the reasons."
       - alert: AetherWorkerUnresponsive
         expr: sum by (job, namespace) (aether_calls_unresponsive) > 0
@@ -121,6 +150,12 @@ groups:
         annotations:
           summary: A worker holds calls, but its event loop does not run.
           description: The gateway's log names the unresponsive worker. Restart it to move its calls.
+      - alert: AetherWebhookFailing
+        expr: max by (job, namespace) (aether_webhooks_oldest_age_seconds) > 600
+        labels: {severity: warning}
+        annotations:
+          summary: A webhook has waited for more than ten minutes.
+          description: The gateway's log names the endpoint and its error.
       - alert: AetherFirstTokenSlow
         expr: histogram_quantile(0.95, sum by (job, namespace, le) (rate(aether_call_first_token_seconds_bucket[10m]))) > 30
         for: 5m

@@ -201,7 +201,9 @@ tests:
     input_series:
       - {series: 'aether_calls_ended_total{job="a", outcome="failed"}', values: 0+10x20}
       - {series: 'aether_calls_ended_total{job="a", outcome="completed"}', values: 0+90x20}
-      - {series: 'aether_calls_queued_oldest_age_seconds{job="a"}', values: 90x20}
+      - {series: 'aether_agent_queued_oldest_age_seconds{job="a", agent="tb::w::busy"}', values: 90x20}
+      - {series: 'aether_agent_queued_oldest_age_seconds{job="a", agent="tb::w::paused"}', values: 90x20}
+      - {series: 'aether_agent_paused{job="a", agent="tb::w::paused"}', values: 1x20}
       - {series: 'aether_calls_unresponsive{job="a"}', values: 1x20}
       - {series: 'aether_calls_unresponsive{job="healthy"}', values: 0x20}
       - {series: 'aether_call_first_token_seconds_bucket{job="a", le="30"}', values: 0+50x20}
@@ -209,7 +211,7 @@ tests:
       - {series: 'aether_call_first_token_seconds_bucket{job="a", le="+Inf"}', values: 0+100x20}
       - {series: 'aether_calls_ended_total{job="healthy", outcome="failed"}', values: 0+1x20}
       - {series: 'aether_calls_ended_total{job="healthy", outcome="completed"}', values: 0+90x20}
-      - {series: 'aether_calls_queued_oldest_age_seconds{job="healthy"}', values: 5x20}
+      - {series: 'aether_agent_queued_oldest_age_seconds{job="healthy", agent="tb::w::busy"}', values: 5x20}
       - {series: 'aether_call_first_token_seconds_bucket{job="healthy", le="30"}', values: 0+99x20}
       - {series: 'aether_call_first_token_seconds_bucket{job="healthy", le="60"}', values: 0+100x20}
       - {series: 'aether_call_first_token_seconds_bucket{job="healthy", le="+Inf"}', values: 0+100x20}
@@ -226,9 +228,9 @@ tests:
       - alertname: AetherCallsStalled
         eval_time: 10m
         exp_alerts:
-          - exp_labels: {severity: warning, job: a}
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::busy"}
             exp_annotations:
-              summary: Calls wait for a worker for more than a minute.
+              summary: Calls wait for a worker of tb::w::busy for more than a minute.
               description: "`gateway calls list --state queued` shows the reasons."
       - {alertname: AetherWorkerUnresponsive, eval_time: 1m}
       - alertname: AetherWorkerUnresponsive
@@ -246,3 +248,57 @@ tests:
             exp_annotations:
               summary: More than 5% of the answers begin after 30 seconds.
               description: Add replicas, or keep one running.
+  - interval: 1m
+    input_series:
+      - {series: 'aether_agent_calls_ended_total{job="a", agent="tb::w::large", outcome="completed"}', values: 0+1000x70}
+      - {series: 'aether_agent_calls_ended_total{job="a", agent="tb::w::large", outcome="failed"}', values: 0+5x70}
+      - {series: 'aether_agent_calls_ended_total{job="a", agent="tb::w::small", outcome="completed"}', values: 0+1x19 20x50}
+      - {series: 'aether_agent_calls_ended_total{job="a", agent="tb::w::small", outcome="failed"}', values: 0x19 1+1x9 10x40}
+      - {series: 'aether_agent_calls_ended_total{job="a", agent="tb::w::new", outcome="failed"}', values: _x20 4x50}
+      - {series: 'aether_agent_calls_ended_total{job="a", agent="tb::w::once", outcome="failed"}', values: _x20 1x50}
+      - {series: 'aether_agent_paused{job="a", agent="tb::w::small"}', values: 1x70}
+      - {series: 'aether_dependency_up{job="a", instance="1", dependency="files"}', values: 0x70}
+    alert_rule_test:
+      - {alertname: AetherAgentFailing, eval_time: 19m}
+      - alertname: AetherAgentFailing
+        eval_time: 27m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::small"}
+            exp_annotations:
+              summary: More than 20% of the calls to tb::w::small fail.
+              description: "`gateway calls list --state failed` shows the causes, and `gateway agents pause tb::w::small` holds new calls."
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::new"}
+            exp_annotations:
+              summary: More than 20% of the calls to tb::w::new fail.
+              description: "`gateway calls list --state failed` shows the causes, and `gateway agents pause tb::w::new` holds new calls."
+      - {alertname: AetherAgentFailing, eval_time: 50m}
+      - {alertname: AetherAgentPaused, eval_time: 59m}
+      - alertname: AetherAgentPaused
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::small"}
+            exp_annotations:
+              summary: tb::w::small has been paused for an hour.
+              description: "`gateway agents resume tb::w::small` lets its calls run."
+      - {alertname: AetherDependencyDown, eval_time: 5m}
+      - {alertname: AetherFileStoreDown, eval_time: 1m}
+      - alertname: AetherFileStoreDown
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a, instance: "1", dependency: files}
+            exp_annotations:
+              summary: Gateway 1 cannot use the file store, so calls with files fail.
+              description: "`gateway status` has the reason."
+
+  - interval: 1m
+    input_series:
+      - {series: 'aether_webhooks_oldest_age_seconds{job="a"}', values: 0+60x15}
+    alert_rule_test:
+      - {alertname: AetherWebhookFailing, eval_time: 9m}
+      - alertname: AetherWebhookFailing
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: A webhook has waited for more than ten minutes.
+              description: The gateway's log names the endpoint and its error.

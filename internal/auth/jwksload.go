@@ -2,7 +2,6 @@ package auth
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -12,9 +11,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/base/input"
 )
-
-// discoveryPath follows an issuer's URL (OpenID Connect Discovery 1.0, section 4).
-const discoveryPath = "/.well-known/openid-configuration"
 
 // parseKeysURL checks a URL from which the gateway takes keys.
 func parseKeysURL(text string) (*url.URL, error) {
@@ -40,63 +36,46 @@ func IsLoopback(host string) bool {
 func (j *JWKS) load(ctx context.Context) ([]Key, []string, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	from := j.o.URL
+	from, f := j.o.URL, fetcher{client: j.http, tokenFile: j.o.TokenFile}
 	if j.o.Discover {
-		var err error
-		if from, err = j.discover(ctx); err != nil {
+		d, err := f.discover(ctx, j.o.Issuer)
+		if err == nil {
+			err = d.CheckEndpoint("jwks_uri", d.KeysURL)
+		}
+		if err != nil {
 			return nil, nil, fmt.Errorf("discovery: %w", err)
 		}
+		from = d.KeysURL
 	}
-	document, err := j.get(ctx, from)
+	document, err := f.get(ctx, from)
 	if err != nil {
 		return nil, nil, err
 	}
 	return parseJWKS(document)
 }
 
-// discover returns the URL of the key set from the issuer's OpenID configuration.
-func (j *JWKS) discover(ctx context.Context) (string, error) {
-	document, err := j.get(ctx, j.o.URL)
-	if err != nil {
-		return "", err
-	}
-	var found struct {
-		Issuer string `json:"issuer"`
-		Keys   string `json:"jwks_uri"`
-	}
-	if json.Unmarshal(document, &found) != nil || found.Keys == "" {
-		return "", errors.New("the response is not an OpenID configuration")
-	}
-	if found.Issuer != j.o.Issuer {
-		return "", fmt.Errorf("the provider's issuer is %.512q, not %q; they must match exactly", found.Issuer, j.o.Issuer)
-	}
-	u, err := parseKeysURL(found.Keys)
-	if err != nil {
-		return "", fmt.Errorf("jwks_uri: %w", err)
-	}
-	// A remote provider must not direct requests to this machine's plain ports.
-	if own, _ := url.Parse(j.o.URL); u.Scheme != "https" && own.Scheme == "https" {
-		return "", errors.New("jwks_uri must begin with https://, like the issuer")
-	}
-	return found.Keys, nil
+// fetcher reads the documents of a provider. tokenFile has a bearer token for them, or is empty.
+type fetcher struct {
+	client    *http.Client
+	tokenFile string
 }
 
 // get returns the text at a URL.
-func (j *JWKS) get(ctx context.Context, from string) ([]byte, error) {
+func (f fetcher) get(ctx context.Context, from string) ([]byte, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, from, nil)
 	if err != nil {
 		return nil, errors.New("its URL is not usable")
 	}
 	request.Header.Set("Accept", "application/jwk-set+json, application/json")
-	if j.o.TokenFile != "" {
+	if f.tokenFile != "" {
 		// Read each time, because Kubernetes rotates the file.
-		token, err := input.ReadValue(j.o.TokenFile, maxKeyFile)
+		token, err := input.ReadValue(f.tokenFile, maxKeyFile)
 		if err != nil {
 			return nil, err
 		}
 		request.Header.Set("Authorization", "Bearer "+token)
 	}
-	response, err := j.http.Do(request)
+	response, err := f.client.Do(request)
 	if err != nil {
 		return nil, withoutURL(err)
 	}

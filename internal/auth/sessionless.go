@@ -57,3 +57,6 @@ func (c *Credential) Source(p *acl.Principal) string {
 	}
 	return "credential " + c.Fingerprint
 }
+
+// CoversReplicas reports whether the credential is that of a service, and covers each of its specifiers.
+func (c *Credential) CoversReplicas() bool { return c.Kind == KindService && matchesEvery(c.Spec) }

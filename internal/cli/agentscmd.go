@@ -14,8 +14,12 @@ import (
 )
 
 type agentsCmd struct {
-	List   agentsListCmd   `cmd:"" help:"List the agents that have a card, with their URLs."`
-	Remove agentsRemoveCmd `cmd:"" help:"Remove a card, so that the agent cannot be called over HTTP until it announces one again."`
+	List     agentsListCmd     `cmd:"" help:"List the agents that have a card, with their URLs."`
+	Remove   agentsRemoveCmd   `cmd:"" help:"Remove a card, so that the agent cannot be called over HTTP until it announces one again."`
+	Pause    agentsPauseCmd    `cmd:"" help:"Keep the calls to an address queued, on all gateways. Running calls continue."`
+	Resume   agentsResumeCmd   `cmd:"" help:"End a pause. The limits of the address stay."`
+	Limit    agentsLimitCmd    `cmd:"" help:"Limit the calls to an address that run at once, across all replicas and gateways."`
+	Controls agentsControlsCmd `cmd:"" help:"List the addresses that are paused or limited."`
 }
 
 type agentsListCmd struct {

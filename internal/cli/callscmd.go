@@ -13,6 +13,8 @@ type callsCmd struct {
 	List   callsListCmd   `cmd:"" help:"List calls, newest first, with the reason why each is queued."`
 	Tree   callsTreeCmd   `cmd:"" help:"Show the tree of a call, with its children and the names of their steps."`
 	Steps  callsStepsCmd  `cmd:"" help:"Show the stored steps of a call, with their results."`
+	Errors callsErrorsCmd `cmd:"" help:"Show the causes and tracebacks of a call's failed attempts."`
+	Retry  callsRetryCmd  `cmd:"" help:"Retry a failed root call, or all that match. Finished steps do not run again."`
 	Cancel callsCancelCmd `cmd:"" help:"Cancel a call, or all open calls that match, with their trees."`
 }
 

@@ -31,6 +31,8 @@ type callTree struct {
 	*adminv1.Call
 	steps    []*adminv1.CallStep
 	children []*callTree
+	// divergences are the runs that differed from the journal.
+	divergences []*adminv1.CallDivergence
 }
 
 // Run prints trees from their roots.
@@ -123,10 +125,9 @@ func readTree(ctx context.Context, o *operator, root *adminv1.Call, nodes map[st
 	calls = slices.DeleteFunc(calls, func(c *adminv1.Call) bool { return c.GetLink() == "" })
 	for _, call := range append(calls, root) {
 		node := &callTree{Call: call}
-		if nodes[call.GetCallId()] = node; call.GetStepCount() > 0 {
-			if node.steps, err = listSteps(ctx, o, call.GetCallId(), false); err != nil {
-				return err
-			}
+		nodes[call.GetCallId()] = node
+		if err := node.readSteps(ctx, o); err != nil {
+			return err
 		}
 	}
 	for _, call := range slices.Backward(calls) {
@@ -135,6 +136,16 @@ func readTree(ctx context.Context, o *operator, root *adminv1.Call, nodes map[st
 		}
 	}
 	return nil
+}
+
+// readSteps adds the steps and the divergences.
+func (t *callTree) readSteps(ctx context.Context, o *operator) (err error) {
+	stepsOf := func(page *adminv1.ListCallStepsResponse) []*adminv1.CallStep {
+		t.divergences = append(t.divergences, page.GetDivergences()...)
+		return page.GetSteps()
+	}
+	t.steps, err = gather(ctx, o, o.ListCallSteps, &adminv1.ListCallStepsRequest{CallId: t.GetCallId()}, everything, stepsOf)
+	return err
 }
 
 func listSteps(ctx context.Context, o *operator, id string, withData bool) ([]*adminv1.CallStep, error) {
@@ -155,6 +166,13 @@ func (t *callTree) appendRows(rows [][]string, branch, indent string) [][]string
 		name += " (" + link + ")"
 	}
 	rows = append(rows, []string{branch + name, t.GetStatus(), t.GetTarget(), t.GetReason()})
+	for i, d := range t.divergences {
+		fork := "├─ "
+		if i == len(t.divergences)-1 && len(t.steps)+len(t.children) == 0 {
+			fork = "└─ "
+		}
+		rows = append(rows, []string{indent + fork + "replay", "diverged", "", "the handler " + cmp.Or(d.GetDescription(), "differs from its journal")})
+	}
 	steps := slices.SortedStableFunc(slices.Values(t.steps), func(a, b *adminv1.CallStep) int { return cmp.Compare(a.GetAtMs(), b.GetAtMs()) })
 	for children := t.children; len(steps)+len(children) > 0; {
 		branch, below := indent+"├─ ", indent+"│  "
@@ -179,6 +197,11 @@ func treeObjects(trees []*callTree) []map[string]any {
 		}
 		o := object(t.Call)
 		o["steps"], o["children"] = steps, treeObjects(t.children)
+		divergences := []map[string]any{}
+		for _, d := range t.divergences {
+			divergences = append(divergences, object(d))
+		}
+		o["divergences"] = divergences
 		objects = append(objects, o)
 	}
 	return objects

@@ -128,7 +128,7 @@ func openTLS(cfg *config.Config, log *slog.Logger) (*tlsfile.Server, error) {
 	return t, nil
 }
 
-// withCredentialProblems adds the problems of the configured keys, TLS files and certificates.
+// withCredentialProblems adds the problems of the configured keys, TLS files, certificates and webhooks.
 func withCredentialProblems(cfg *config.Config, err error) error {
 	var problems config.Problems
 	if err != nil && !errors.As(err, &problems) {
@@ -162,6 +162,8 @@ func withCredentialProblems(cfg *config.Config, err error) error {
 		_, err := tlsfile.Open(nil, tlsfile.Files{Cert: cfg.TLS.CertFile, Key: cfg.TLS.KeyFile, ClientCA: cfg.TLS.ClientCA})
 		add("tls.cert_file", err)
 	}
+	_, webhookProblems := webhookEndpoints(cfg)
+	problems = append(problems, webhookProblems...)
 	_, certificatesErr := auth.NewCertificates(nil, certificateEntries(cfg)...)
 	add("auth.certificates", certificatesErr)
 	if len(problems) == 0 {

@@ -12,6 +12,18 @@ import (
 // logCheck names the log as a dependency, and begins the names of its partitions' checks.
 const logCheck = "log"
 
+// filesCheck names the file store as a dependency.
+const filesCheck = "files"
+
+// dependencies returns the last result of each check.
+func (g *running) dependencies() []ops.Result {
+	results := g.health.Last()
+	if files := g.files.Load(); files != nil {
+		return append(slices.Clip(results), *files)
+	}
+	return results
+}
+
 func partitionCheck(n int) string { return fmt.Sprintf("%s partition %d", logCheck, n) }
 
 // dependenciesUp reports for each dependency whether all its checks pass.

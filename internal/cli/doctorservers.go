@@ -30,6 +30,9 @@ func examineConfig(r *report, cfg *config.Config, problems config.Problems) {
 	for _, note := range slices.Concat(cfg.Warnings(), cfg.Notes(), keyNotes(cfg), exposedPasswords(cfg)) {
 		r.add(levelWarning, note.String(), "")
 	}
+	if !cfg.Tasks.HideErrors && !cfg.IsSet("tasks.hide_errors") {
+		r.add(levelWarning, "users get the text of a handler's exception, which can quote a secret", "set tasks.hide_errors to true, or to false if that is intended")
+	}
 	for _, path := range exposed(keyFiles(cfg)) {
 		r.add(levelWarning, exposedText(path), "")
 	}

@@ -1,12 +1,16 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"net/url"
 	"os"
+	"time"
 
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/blob/s3"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
 // devFilesDir has the files of calls, in the data directory of dev.
@@ -28,4 +32,15 @@ func (b *backend) openFiles(location string) (err error) {
 		return fmt.Errorf("files.url: %w", err)
 	}
 	return nil
+}
+
+// filesJob checks the file store with a test file. It is rare, because a bucket charges for each request. The
+// result does not affect readiness: messages and most calls need no file, and all gateways would fail at once.
+func (g *running) filesJob() maintenance.Job {
+	g.files.Store(&ops.Result{Name: filesCheck})
+	return maintenance.Job{Name: "check the file store", Every: 30 * time.Second, Timeout: filesTimeout, Run: func(ctx context.Context) error {
+		err := g.health.Redact(probeFiles(ctx, g.backend.files))
+		g.files.Store(&ops.Result{Name: filesCheck, Err: err})
+		return err
+	}}
 }

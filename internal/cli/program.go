@@ -69,6 +69,7 @@ type commands struct {
 	Topics    topicsCmd        `cmd:"" help:"List addresses with their message rate and backlog."`
 	Mail      backlogCmd       `cmd:"" name:"backlog" aliases:"mail" help:"Rank the backlogs of pending messages, or inspect, skip or replay one."`
 	Dead      deadCmd          `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
+	Schedules schedulesCmd     `cmd:"" help:"List the schedules of all callers, or delete one."`
 	Pools     poolsCmd         `cmd:"" help:"List worker pools with their backlog, or delete a pool."`
 	Workspace workspaceCmd     `cmd:"" help:"Manage workspaces and their members."`
 	Key       keyCmd           `cmd:"" help:"Create, list and revoke API keys."`

@@ -120,6 +120,9 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	beside, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	jobs.Add(g.healthJob())
+	if g.backend.files != nil {
+		jobs.Add(g.filesJob())
+	}
 	if s.serving != nil {
 		wg.Go(func() { s.serving(beside, g) })
 	}

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -29,6 +30,8 @@ type runCmd struct {
 	Idle        string   `default:"5m" placeholder:"DURATION" help:"Drain a replica above MIN after this long without work; 0 keeps it running (default: 5m)."`
 	StopTimeout string   `default:"35s" placeholder:"DURATION" help:"The time between SIGTERM and SIGKILL (default: 35s)."`
 	PassEnv     []string `placeholder:"NAME" help:"Pass this environment variable to the command, although it may hold a secret of the gateway or the launcher. Repeatable."`
+	Watch       bool     `help:"Restart the replicas when the program, a source file that the command names, or one below the working directory changes."`
+	WatchPath   []string `placeholder:"PATH" sep:"none" help:"Restart the replicas when this file, or any file below this directory, changes. Repeatable."`
 	Command     []string `arg:"" help:"After --, the command that starts one replica."`
 
 	Addr      string `placeholder:"HOST:PORT" help:"gRPC address of the gateway, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
@@ -57,8 +60,16 @@ func (c *runCmd) Run(p *program, parsed *kong.Context) error {
 	if command.StopTimeout, err = config.ParseDuration(c.StopTimeout); err != nil || command.StopTimeout <= 0 {
 		return usagef("--stop-timeout: %q is not a positive duration", c.StopTimeout)
 	}
-	if _, err := exec.LookPath(c.Command[0]); err != nil {
+	executable, err := exec.LookPath(c.Command[0])
+	if err != nil {
 		return fmt.Errorf("cannot run the command: %w", err)
+	}
+	if c.Watch || len(c.WatchPath) > 0 {
+		watcher, err := c.watcher(executable)
+		if err != nil {
+			return fmt.Errorf("cannot watch: %w", err)
+		}
+		o.Changed = watcher.Changed
 	}
 	token, _, err := p.givenToken(c.Token, c.TokenFile)
 	if err != nil {
@@ -81,6 +92,19 @@ func (c *runCmd) Run(p *program, parsed *kong.Context) error {
 	o.Gateway, o.Process = conn, command.Run
 	o.Ready = func() { fmt.Fprintf(p.stdout, "running %s with %d..%d replicas\n", printable(o.Address), o.Min, o.Max) }
 	return adviseLauncher(p, a, runLauncher(ctx, p, o))
+}
+
+func (c *runCmd) watcher(executable string) (*launcher.Watcher, error) {
+	if !c.Watch {
+		return launcher.Watch("", c.WatchPath)
+	}
+	paths := append([]string{executable}, c.WatchPath...)
+	for _, arg := range c.Command[1:] {
+		if _, err := os.Stat(arg); err == nil && launcher.IsSource(arg) {
+			paths = append(paths, arg)
+		}
+	}
+	return launcher.Watch(".", paths)
 }
 
 // runLauncher returns at a second signal without waiting. The guards of the process groups then end the replicas.

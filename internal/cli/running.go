@@ -32,6 +32,7 @@ type running struct {
 	log    *slog.Logger
 	health *ops.Health
 	ready  atomic.Bool
+	files  atomic.Pointer[ops.Result] // the last check of the file store; nil without one
 
 	stopping atomic.Bool
 	waits    *waits
@@ -87,6 +88,11 @@ func startHTTP(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *
 func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *credentials) error {
 	cfg, log := g.cfg, g.log
 	g.backend = b
+	endpoints, problems := webhookEndpoints(cfg)
+	if len(problems) > 0 {
+		_ = lis.Close()
+		return problems
+	}
 	g.routes.SignIn.Use(c.verifier, c.signIn)
 	for _, name := range slices.Sorted(maps.Keys(b.checks)) {
 		g.health.Register(name, b.checks[name])
@@ -100,6 +106,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	o.Verifier, o.TLS, o.Direct, o.Frontend = c.verifier, g.tls, g.routes.Direct, g.routes.Frontend
 	o.Name, o.Version, o.Logger, o.Tracer, o.State = instanceID(cfg), version.Version(), log, g.tracer, g.state
 	o.Console = &consoleAccess{codes: g.routes.Codes, addr: g.httpAddr, tls: g.tls != nil}
+	o.Webhooks.Endpoints = endpoints
 	core := gateway.New(o)
 	g.core.Store(core)
 	g.health.Unregister(logCheck)
@@ -223,7 +230,7 @@ func (g *running) counts() metrics.Counts {
 	if core := g.core.Load(); core != nil {
 		c = core.Counts()
 	}
-	c.Ready, c.Up = g.ready.Load(), dependenciesUp(g.health.Last())
+	c.Ready, c.Up = g.ready.Load(), dependenciesUp(g.dependencies())
 	return c
 }
 

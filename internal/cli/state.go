@@ -7,7 +7,7 @@ import (
 // state returns the gateway's readiness and the last state of each dependency, for the operators'
 // overview.
 func (g *running) state() (ready bool, parts []*adminv1.Dependency) {
-	for _, r := range g.health.Last() {
+	for _, r := range g.dependencies() {
 		d := &adminv1.Dependency{Name: r.Name, Ok: r.Err == nil}
 		if r.Err != nil {
 			d.Reason = r.Err.Error()

@@ -20,7 +20,8 @@ func openTracer(ctx context.Context, cfg *config.Config, log *slog.Logger) *trac
 	if to.Endpoint != "" {
 		t, err = tracing.Open(ctx, tracing.Options{
 			Endpoint: to.Endpoint, HTTP: to.HTTP, Instance: instanceID(cfg), Version: version.Version(), Failed: tracingFailed(log),
-			OneIn: cfg.Tracing.OneIn, StandardSampler: os.Getenv("OTEL_TRACES_SAMPLER") != "" && !cfg.IsSet("tracing.one_in"),
+			OneIn: cfg.Tracing.OneIn, CallsOneIn: cfg.Tracing.CallsOneIn,
+			StandardSampler: os.Getenv("OTEL_TRACES_SAMPLER") != "" && !cfg.IsSet("tracing.one_in") && !cfg.IsSet("tracing.calls_one_in"),
 		})
 	}
 	if err != nil {
@@ -33,7 +34,7 @@ func openTracer(ctx context.Context, cfg *config.Config, log *slog.Logger) *trac
 // traceDestination returns the collector of tracing.endpoint, or else that of the OTEL_ variables.
 func traceDestination(cfg *config.Config, getenv func(string) string) (tracing.Destination, error) {
 	if cfg.Tracing.Endpoint != "" {
-		return tracing.Destination{Endpoint: cfg.Tracing.Endpoint}, nil
+		return tracing.FromURL(cfg.Tracing.Endpoint)
 	}
 	return tracing.FromEnvironment(getenv)
 }

@@ -54,6 +54,10 @@ func assign(k *Key, field, raw any) error {
 		providers, err := parseProviders(raw)
 		*to = providers
 		return err
+	case *[]Webhook:
+		webhooks, err := parseWebhooks(raw)
+		*to = webhooks
+		return err
 	case *[]Origin:
 		origins, err := parseOrigins(raw)
 		if err != nil {

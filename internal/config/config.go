@@ -169,15 +169,17 @@ type Config struct {
 	}
 	Tracing struct {
 		// Endpoint is empty if the key is not set.
-		Endpoint string
-		OneIn    int64
+		Endpoint          string
+		OneIn, CallsOneIn int64
 	}
-	Topics []topology.Topic
-	Routes []topology.Route
-	Tasks  struct {
+	Topics   []topology.Topic
+	Routes   []topology.Route
+	Webhooks []Webhook
+	Tasks    struct {
 		StartDeadline, GraceWindow, Retention, MaxAge                               time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
 		MaxOpen, MaxTreeDepth, MaxTreeCalls                                         int64
+		HideErrors                                                                  bool
 	}
 	Files struct {
 		// URL has the scheme file or s3, or is empty.

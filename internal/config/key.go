@@ -28,6 +28,7 @@ const (
 	TypeEntries   Type = "list of entries"
 	TypeTopics    Type = "list of topics"
 	TypeRoutes    Type = "list of routes"
+	TypeWebhooks  Type = "list of webhooks"
 )
 
 // Key describes one configuration key.
@@ -85,7 +86,7 @@ func (k *Key) DefaultIn(m Mode) string {
 // Secret reports whether values of the key may hold a password.
 func (k *Key) Secret() bool { return k.Type == TypeURL || k.Type == TypeURLs }
 
-// example returns a sample value for topics, routes and providers, and "" for other keys.
+// example returns a sample value for topics, routes, providers and webhooks, and "" for other keys.
 func (k *Key) example() string {
 	switch k.Type {
 	case TypeTopics:
@@ -94,6 +95,8 @@ func (k *Key) example() string {
 		return routeExample
 	case TypeProviders:
 		return providerExample
+	case TypeWebhooks:
+		return webhookExample
 	}
 	return ""
 }

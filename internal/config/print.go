@@ -48,6 +48,8 @@ func (c *Config) text(k *Key) string {
 		return strings.Join(*v, ",")
 	case *[]Provider:
 		return providersText(*v)
+	case *[]Webhook:
+		return webhooksText(*v)
 	case *[]Origin:
 		shown := make([]string, len(*v))
 		for i, o := range *v {

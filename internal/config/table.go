@@ -529,6 +529,12 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Routes },
 	},
 	{
+		Name: "webhooks", Type: TypeWebhooks,
+		Doc: "The endpoints that get a request when a call ends or asks: a list of `{name: …, url: …, secret_file: …, workspaces: […], events: […]}`. " +
+			"All gateways of a deployment need the same list. See [webhooks.md](webhooks.md).",
+		field: func(c *Config) any { return &c.Webhooks },
+	},
+	{
 		Name: "tasks.start_deadline", Type: TypeDuration, Default: "60s", Min: int64(100 * time.Millisecond), Max: seconds(86_400),
 		Doc:   "How long a launched worker may take to connect before the gateway retries the launch.",
 		field: func(c *Config) any { return &c.Tasks.StartDeadline },
@@ -581,6 +587,12 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Tasks.MaxTreeCalls },
 	},
 	{
+		Name: "tasks.hide_errors", Type: TypeBool, Default: "false",
+		Doc: "When a handler fails the call of a user or an end user, store a generic text with the call's id as its reason, unless the handler chose " +
+			"the text, as with `Drop`. Operators still read the cause. Turn it on in production, because an exception can quote a secret.",
+		field: func(c *Config) any { return &c.Tasks.HideErrors },
+	},
+	{
 		Name: "tasks.grace_window", Type: TypeDuration, Default: "30s", Min: 0, Max: seconds(86_400),
 		Doc: "How long a task's worker may be offline before the attempt fails. The gateway retries while attempts remain; it relaunches a " +
 			"worker that was launched for a backlog even if that backlog is now empty. A worker launched for a task completes the task " +
@@ -600,7 +612,8 @@ var table = []Key{
 	},
 	{
 		Name: "tracing.endpoint", Type: TypeURL, Schemes: []string{"http", "https"},
-		Doc: "The OpenTelemetry endpoint (OTLP over gRPC) for message spans: `http://HOST:4317`, or `https://` for TLS. Without it, " +
+		Doc: "The OpenTelemetry endpoint for the spans of calls and messages: `http://HOST:4317` for OTLP over gRPC, or `https://` for TLS. " +
+			"The port 4318 or a path selects OTLP over HTTP. Without it, " +
 			"the standard `OTEL_EXPORTER_OTLP_ENDPOINT` applies; without both, tracing is off. A message's trace continues from the `traceparent` in its metadata, and the delivered message carries it on.",
 		field: func(c *Config) any { return &c.Tracing.Endpoint },
 	},
@@ -608,6 +621,11 @@ var table = []Key{
 		Name: "tracing.one_in", Type: TypeInt, Default: "100", Min: 1, Max: 1_000_000_000,
 		Doc:   "Trace one in this many messages that have no trace context. A message with a trace context is traced if that trace is sampled.",
 		field: func(c *Config) any { return &c.Tracing.OneIn },
+	},
+	{
+		Name: "tracing.calls_one_in", Type: TypeInt, Default: "1", Min: 1, Max: 1_000_000_000,
+		Doc:   "Trace one in this many trees of calls whose root has no trace context. Give all gateways the same value.",
+		field: func(c *Config) any { return &c.Tracing.CallsOneIn },
 	},
 	{
 		Name: "shutdown.timeout", Type: TypeDuration, Default: "20s", Min: int64(100 * time.Millisecond), Max: seconds(3600),

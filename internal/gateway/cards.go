@@ -1,6 +1,8 @@
 package gateway
 
 import (
+	"time"
+
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/task/card"
 )
@@ -10,12 +12,14 @@ import (
 func (g *Gateway) startCards(o Options) {
 	g.Cards = &card.Registry{Store: o.Store, AllowPublic: o.PublicCards, Logger: o.Logger}
 	g.frontend = o.Frontend
-	if g.frontend == nil {
-		return
+	if g.frontend != nil {
+		g.Cards.BaseURL = g.frontend.PublicURL()
 	}
-	g.Cards.BaseURL = g.frontend.PublicURL()
+	if o.Now == nil {
+		o.Now = time.Now
+	}
 	g.behindFrontend = httpapi.Services{
 		Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Memory: g.memory, Audit: g.Audit,
-		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Files: g.Files, Now: o.Now,
+		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Files: g.Files, Targets: g.Targets, Now: o.Now,
 	}
 }

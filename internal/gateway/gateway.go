@@ -50,6 +50,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
+	"github.com/aether-gateway/gateway/internal/task/webhook"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
@@ -86,6 +88,8 @@ type Options struct {
 	MaxOpenTasks int
 	// MaxTreeDepth and MaxTreeCalls limit a tree of calls; 0 selects the default.
 	MaxTreeDepth, MaxTreeCalls int
+	// HideErrors is [task.Options.HideErrors].
+	HideErrors bool
 	// FileStore has the bytes of files; nil means no files. MaxFileSize limits one, in bytes.
 	FileStore   blob.Store
 	MaxFileSize int64
@@ -122,11 +126,14 @@ type Options struct {
 	// ByteQuota and AddressQuota bound each workspace; 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
-	// Tracer traces messages. It may be nil. The caller closes it.
+	// Tracer traces calls and messages. It may be nil. The caller closes it.
 	Tracer *tracing.Tracer
 	// Routes and Topics are the declarations of the configuration.
 	Routes []topology.Route
 	Topics []topology.Topic
+
+	// Webhooks holds the endpoints. New fills in its dependencies.
+	Webhooks webhook.Options
 
 	// Keys holds the limits of the key-value service. New fills in its dependencies.
 	Keys kv.Options
@@ -182,6 +189,8 @@ type Gateway struct {
 	Audit     *audit.Recorder
 	Tasks     *task.Service
 	Files     *file.Service
+	Schedules *schedule.Service
+	Webhooks  *webhook.Service
 	Limits    *limits.Limiter // nil: nothing is limited
 	Quota     *quota.Meter
 	Buffers   *delivery.Budget // of all sessions; nil: no limit
@@ -250,12 +259,14 @@ func New(o Options) *Gateway {
 	o.Keys.Rules, o.Keys.Members, o.Keys.Spaces = g.Router.Rules(), g.Router.Members(), g.Router.Workspaces()
 	g.KV = kv.New(o.Keys)
 	g.startFiles(o)
+	g.startWebhooks(o)
 	g.startTasks(o)
 	if o.Workers == nil {
 		o.Workers = g.Tasks
 	}
 	g.startOrchestration(o)
 	g.startCards(o)
+	g.startSchedules(o)
 	o.Verifier = o.Verifier.WithTaskTokens(g.Orchestration)
 	g.Proxy = proxy.New(proxy.Options{
 		Limits: o.Proxy, Network: o.Presence, Peers: g.Peers, Direct: o.Direct, Rules: g.Router.Rules(), Grants: g.Grants, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
@@ -273,7 +284,7 @@ func New(o Options) *Gateway {
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
-		State: o.State, Console: o.Console, Store: o.Store, Files: g.Files, LogRetention: o.Retention, AuditRetention: o.AuditRetention,
+		State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, AuditRetention: o.AuditRetention,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
 	g.Trust.OnChange(func() {
@@ -343,7 +354,7 @@ func (g *Gateway) Ready(ctx context.Context) error {
 	case <-ctx.Done():
 		return router.ErrUnready
 	}
-	for _, loaded := range []<-chan struct{}{g.Trust.Known(), g.Grants.Known()} {
+	for _, loaded := range []<-chan struct{}{g.Trust.Known(), g.Grants.Known(), g.Tasks.Controls().Known()} {
 		select {
 		case <-loaded:
 		case <-ctx.Done():
@@ -389,6 +400,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	defer cancelEnds()
 	g.Server.Stop(ends)
 	g.Maintenance.Close()
+	g.Webhooks.Close()
 	g.Census.Close()
 	g.Orchestration.Close()
 	g.Tasks.Close()

@@ -62,12 +62,17 @@ func (g *Gateway) countServices(c *metrics.Counts) {
 	c.AuditEvents, c.AuditOverflowed, c.AuditFailures = recorded.Recorded, recorded.Overflowed, recorded.Failures
 	c.ProxyCompleted, c.ProxyCancelled, c.ProxyFailed = proxied.Completed.Load(), proxied.Cancelled.Load(), proxied.Failed.Load()
 	c.ProxyCalls, c.ProxyBytes = g.Proxy.Load()
+	c.Webhooks, c.OldestWebhook = loaded(&g.Webhooks.Delivered, &g.Webhooks.Failed, &g.Webhooks.Dropped), g.Webhooks.OldestAge()
 	c.ProxyConnections = g.Proxy.Connections()
 	if t := g.Tasks; t != nil {
 		x := t.Stats()
 		c.Tasks = loaded(&x.Created, &x.Assigned, &x.Completed, &x.Failed, &x.Cancelled, &x.Rejected, &x.Retried)
 		c.EndedCalls = loaded(&x.Calls.Completed, &x.Calls.Failed, &x.Calls.Cancelled)
 		c.FirstToken.Count, c.FirstToken.Sum, c.FirstToken.Buckets = x.FirstToken.Histogram()
+		c.AgentCalls = x.Agents.Read()
+		for _, pool := range t.Controls().PausedPools() {
+			c.PausedAgents = append(c.PausedAgents, metrics.Agent(pool))
+		}
 	}
 	if o := g.Orchestration; o != nil {
 		x, l := o.Stats(), &g.Tasks.Stats().Launches
@@ -119,8 +124,17 @@ func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
 	counts.Go(func() { c.Storage = countStorage(ctx, from, quota) })
 	t := from.Totals(ctx)
 	c.Backlog, c.QueuedTasks, c.HeldDeadLetters = waiting(t.Backlog), waiting(t.Tasks), waiting(t.DeadLetters)
-	if n := t.Calls; n != nil {
-		c.OpenCalls = &metrics.OpenCalls{Running: n.Running, Queued: n.Queued, Waiting: n.Waiting, Age: waiting(census.Total{At: time.Now(), OldestMS: n.OldestMS}).Age}
+	if t.Calls == nil {
+		return
+	}
+	now := time.Now()
+	open := func(n census.Calls) metrics.OpenCalls {
+		return metrics.OpenCalls{Running: n.Running, Queued: n.Queued, Waiting: n.Waiting, Age: waiting(census.Total{At: now, OldestMS: n.OldestMS}).Age}
+	}
+	c.OpenCalls, c.AgentOpenCalls = new(open(*t.Calls)), map[metrics.Agent]metrics.OpenCalls{}
+	byPool, _ := from.Calls(ctx) // Totals has just made this count
+	for pool, n := range byPool {
+		c.AgentOpenCalls[metrics.Agent(pool)] = open(n)
 	}
 }
 

@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"cmp"
-	"context"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -11,11 +10,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/a2a"
 	"github.com/aether-gateway/gateway/internal/api/console"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/api/openai"
+	"github.com/aether-gateway/gateway/internal/api/rest"
 	"github.com/aether-gateway/gateway/internal/api/server"
 	"github.com/aether-gateway/gateway/internal/cluster/direct"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/task/file"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // RoutesOptions configure [Routes]. Config and Logger are required.
@@ -54,6 +54,8 @@ func NewRoutes(o RoutesOptions) *Routes {
 	r.Handlers = map[string]http.Handler{
 		"/":                console.New(r.Codes),
 		a2a.Path:           a2a.New(r.Frontend, o.Logger),
+		rest.Path:          rest.New(r.Frontend),
+		openai.Pattern:     openai.New(r.Frontend),
 		file.Path:          http.HandlerFunc(r.web.ServeFiles),
 		httpapi.UploadPath: http.HandlerFunc(r.Frontend.ServeUpload),
 	}
@@ -95,10 +97,7 @@ func newFrontend(cfg *config.Config, listenerURL string, web *server.Web) *httpa
 func (r *Routes) mountChat() {
 	r.SignIn = console.NewSignIn(r.o.Logger)
 	r.Handlers[console.SignInPath] = r.SignIn
-	// The frontend admits no request before the core exists.
-	r.Handlers[console.AgentsPath] = console.Agents(r.Frontend, func(ctx context.Context, workspace string) ([]address.Address, error) {
-		return r.core.Load().Targets(ctx, workspace)
-	})
+	r.Handlers[console.AgentsPath] = console.Agents(r.Frontend)
 }
 
 // mountDirect lets other gateways connect to the HTTP port. A direct connection replaces the path

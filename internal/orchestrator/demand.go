@@ -51,7 +51,11 @@ func (s *Service) queued(ctx context.Context, a address.Address, most int) (d De
 		return d, err
 	}
 	n, err := s.o.Store.CountQueued(ctx, queue, most)
-	d.QueuedCalls, d.QueuedTasks = n.Calls, n.Tasks
+	if err != nil {
+		return d, err
+	}
+	room, err := s.o.Tasks.Controls().Room(ctx, queue) // no further replica could take the calls beyond it
+	d.QueuedCalls, d.QueuedTasks = min(n.Calls, int64(room.Free())), n.Tasks
 	return d, err
 }
 

@@ -20,6 +20,8 @@ type JournalRecord struct {
 	Digest, Data []byte
 	// Showing names the question that takes a reply after this record, or is empty.
 	Showing string
+	// Diverged marks a record for [CallJournals.DivergedRecords]. Reads do not set it.
+	Diverged bool
 	// Steps and Bytes are the sums of [JournalWrite.Growth] up to this record. The store sets them.
 	Steps, Bytes int64
 }
@@ -29,7 +31,7 @@ func (r *JournalRecord) Size() int64 {
 	return int64(3*TaskEventOverhead + len(r.Showing) + len(r.Data))
 }
 
-// JournalWrite appends a record, together with steps and changes of the state: all or nothing.
+// JournalWrite appends a record, together with steps, output and changes of the state: all or nothing.
 type JournalWrite struct {
 	// Call is the revision that permits the write. Written is as in [TaskWrite].
 	Call    *Task
@@ -38,6 +40,8 @@ type JournalWrite struct {
 	// Steps have different names. Each replaces a failure, but no success.
 	Steps []CallStep
 	State []StateWrite
+	// Output are numbered events. They count as those of [TaskEvents.AppendTaskEvents], and not in Size.
+	Output []TaskEvent
 	// Staged makes the write delete the call's staged parts.
 	Staged bool
 	// Update is a plain update of that revision in the same transaction, or nil. It has its own result.
@@ -45,8 +49,8 @@ type JournalWrite struct {
 	// Alone is as in [TaskWrite]. A write with State must be alone.
 	Alone bool
 
-	// Done is false if the call has another revision or fewer events, if the record is not the next, or if it
-	// exceeds a limit of the journal. An earlier try of the same write may then have stored it.
+	// Done is false if the call has another revision or fewer events, if the record or the output is not the next,
+	// or if it exceeds a limit of the journal. An earlier try of the same write may then have stored it.
 	Done bool
 	// Err is the rejection of this write alone, such as [ErrSaveAlone].
 	Err error
@@ -86,6 +90,8 @@ type CallJournals interface {
 	LastJournalRecord(ctx context.Context, id string, upTo int64) (JournalRecord, error)
 	// JournalRecords returns the records that follow one: the next, and further ones up to maxBytes.
 	JournalRecords(ctx context.Context, id string, after JournalRecord, maxBytes int64) ([]JournalRecord, error)
+	// DivergedRecords returns the seqs of the last records with a divergence, newest first.
+	DivergedRecords(ctx context.Context, id string, limit int) ([]int64, error)
 	// StageJournalPart stores a part of a write, and deletes the parts of other writes. It reports false if
 	// the call has another revision. The error is [ErrFull] beyond [MaxStagedBytes].
 	StageJournalPart(ctx context.Context, call *Task, part JournalRecord) (bool, error)

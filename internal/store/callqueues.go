@@ -36,10 +36,14 @@ type CallSelection struct {
 	After string
 	// Wanted is the number of calls that can be assigned.
 	Wanted int
+	// NoJournals omits the calls that need a worker with the ordered journal.
+	NoJournals bool
 	// Plain omits the calls that need a resumable handler, NoSuspects the suspects, and Skip those with
 	// these ids. The read takes time for each omitted call that it passes.
 	Plain, NoSuspects bool
 	Skip              []string
+	// SkipCallers omits the calls of these root callers, at the same cost.
+	SkipCallers []string
 }
 
 // CallHeads is the front of a queue.

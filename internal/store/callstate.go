@@ -1,6 +1,9 @@
 package store
 
-import "context"
+import (
+	"context"
+	"errors"
+)
 
 // Limits of the state that one call sees.
 const (
@@ -22,7 +25,12 @@ func (e *StateEntry) Size() int64 { return int64(512 + len(e.Key) + len(e.Value)
 type StateRange struct {
 	Prefix, After string
 	Exact         bool
+	// Known is empty, or the SHA-256 of the keys that After skips, each followed by a NUL.
+	Known []byte
 }
+
+// ErrOtherKeys reports that the state does not have exactly the keys of [StateRange.Known].
+var ErrOtherKeys = errors.New("store: the reader knows other keys")
 
 // StateWrite sets or deletes a key.
 type StateWrite struct {
@@ -35,12 +43,17 @@ type StateWrite struct {
 // A call sees its own writes, and below them those of the calls that had completed when it first
 // used the state. The writes of other calls stay private, and those of a replaced call are deleted. So are
 // those of a call that was retried after its end, if they would undo the writes of others.
+//
+// The writes of a call with [Replay.KeepsState] count whenever it has no worker. If it first used the state
+// with that flag, each of its turns also sees the writes that count by then.
 type CallState interface {
 	// ReadState returns up to limit entries as a call sees them, in the order of their keys. Those after
 	// the first have at most maxBytes. It returns [ErrNotFound] if the call does not exist.
 	ReadState(ctx context.Context, call *Task, r StateRange, limit, maxBytes int) (entries []StateEntry, more bool, err error)
 	// HasDraftState reports whether a call has writes that its completion would commit.
 	HasDraftState(ctx context.Context, id string) (bool, error)
+	// HasKeptState reports whether a thread has writes of a call with [Replay.KeepsState].
+	HasKeptState(ctx context.Context, th Thread) (bool, error)
 	// WriteState stores a write of a call, unless allowed returns an error for the stored call. The call
 	// cannot change in between. A write beyond [MaxStateKeys] or [MaxStateBytes] is [ErrFull].
 	WriteState(ctx context.Context, call *Task, w StateWrite, allowed func(*Task) error) error

@@ -15,6 +15,9 @@ type CallStep struct {
 	Bytes int64
 	// SavedMS is when the gateway got the result, in Unix milliseconds.
 	SavedMS int64
+	// DurationMS and Tries are as the worker has reported them, or 0.
+	DurationMS int64
+	Tries      int32
 }
 
 // Size returns what a step adds to the storage of its workspace.

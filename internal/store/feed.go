@@ -15,6 +15,8 @@ const (
 	SubjectGrants Subject = "grants"
 	// SubjectImplementations covers the launch registry.
 	SubjectImplementations Subject = "implementations"
+	// SubjectControls covers the pauses and limits of agents.
+	SubjectControls Subject = "controls"
 )
 
 // Feed signals changes by any gateway, so that caches can refresh. A signal has no content; the

@@ -87,6 +87,7 @@ type Store interface {
 	Tasks
 	KV
 	Files
+	Webhooks
 	// Shares returns how much work of each kind the engine takes at once.
 	Shares() Shares
 	// Ping checks that the engine responds.

@@ -75,6 +75,10 @@ type Replay struct {
 	// Resumable reports that the latest turn runs in such a handler. Required reports that one has
 	// begun the call, so that no other may take it.
 	Resumable, Required bool
+	// Journal reports that this handler's SDK implements the ordered journal. If Required, every later one must.
+	Journal bool
+	// KeepsState reports that the call's state counts before it has completed; see [CallState].
+	KeepsState bool
 	// Plain reports that another kind of handler has made the call wait. Its later attempts continue
 	// from that turn, so they cannot be replayed.
 	Plain bool
@@ -84,6 +88,9 @@ type Replay struct {
 	// Repeated is the size of the output that was repeated without counting against the call's limit.
 	Repeated int64
 }
+
+// NeedsJournal reports whether only an SDK with the ordered journal may continue the call. No other can read kept state.
+func (r Replay) NeedsJournal() bool { return r.Required && (r.Journal || r.KeepsState) }
 
 // Task is a stored task.
 type Task struct {
@@ -291,12 +298,15 @@ type Tasks interface {
 	TaskWriter
 	TaskEvents
 	CallSteps
+	CallFailures
+	AgentControls
 	CallJournals
 	CallHistories
 	Trees
 	CallQueues
 	Demand
 	Conversations
+	Schedules
 
 	// Task returns a task; ok is false if there is none. Only TaskPayload reads the payload;
 	// all other reads omit it.

@@ -12,7 +12,7 @@ type TaskWriter interface {
 	// writes. Each write is stored with all its parts or not at all, whatever happens to the others.
 	//
 	// Either all writes of a group have Output or none has, so that concurrent groups lock in one
-	// order. A launch and a restart need a transaction of their own; see [SaveAlone].
+	// order. A launch, a restart and an admission need a transaction of their own; see [SaveAlone].
 	SaveTasks(ctx context.Context, writes []*TaskWrite) error
 	// ExistingTask returns the task that prevents the creation of t: the one with its id, the one
 	// with its creator's or owner's idempotency key in the workspace, or the active launch of its identity.
@@ -32,14 +32,20 @@ type TaskWrite struct {
 	// Join adds a new call to its conversation, if that needs no decision about other calls.
 	Join *Join
 
-	// Only an update can have the next three parts.
+	// Only an update can have the next six parts.
 
 	// Output are numbered events that precede those of the transition.
 	Output []TaskEvent
 	// Step is stored, or replaces the step with its name.
 	Step *CallStep
+	// Record is appended to the journal. The writer has checked that it is the next, and within the limits.
+	Record *JournalRecord
 	// Restart is set for a new attempt that keeps earlier output or a question.
 	Restart *TaskRestart
+	// Failure is stored, unless its attempt has one.
+	Failure *CallFailure
+	// Admission makes the transaction fail with [ErrHeldBack] unless the call may run.
+	Admission *Admission
 
 	// Written makes an update without Output fail unless the task's turn has that many events. It has
 	// fewer after the database has lost commits. An active launch ignores it.

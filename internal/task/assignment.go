@@ -37,6 +37,7 @@ func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.
 			return nil, err
 		}
 	}
+	a.Payload, _ = machine.SplitPayload(t, a.GetPayload())
 	a.Call, err = s.callAssignment(ctx, t)
 	return a, err
 }
@@ -48,12 +49,16 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	}
 	spec := machine.SpecOf(t)
 	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType, ConversationScope: machine.ConversationScope(t)}
-	a.User, a.EndUser, a.Traceparent, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, spec.Traceparent, unixMilli(t.DeadlineAt), linkedParent(t)
+	a.User, a.EndUser, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, unixMilli(t.DeadlineAt), linkedParent(t)
+	a.Traceparent = cmp.Or(s.traces.Traceparent(t), spec.Traceparent)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs = s.o.Now().UnixMilli()
+	}
+	if t.Replay.Journal {
+		a.KeySeed = cmp.Or(spec.KeySeed, t.ID)
 	}
 	if spec.AfterEnd {
 		status, err := s.parentStatus(ctx, t)

@@ -2,6 +2,7 @@ package task
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"strings"
 
@@ -34,6 +35,18 @@ func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 	}
 	s.actor(c).Own(t, nil)
 	return taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: r.GetCall().GetMediaType(), Data: r.GetPayload()}, s.o.Router.MaxPayload())
+}
+
+// DraftCall checks the request for a call without a parent, and resolves its files. It stores nothing.
+func (s *Service) DraftCall(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, *wireerr.Error) {
+	t, _, err := s.draft(c, r)
+	if err == nil {
+		err = s.draftFiles(ctx, c, r.GetCall(), t)
+	}
+	if err != nil {
+		s.recordRejection(c, "draft call", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+	}
+	return t, err
 }
 
 // sameCall rejects a call whose idempotency key belongs to a different request.

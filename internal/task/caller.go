@@ -25,12 +25,15 @@ type Caller struct {
 	EndUser       string
 	// Files reports that the client can fetch files.
 	Files bool
+	// HTTPService and asFormer are those of [machine.Actor].
+	HTTPService, asFormer bool
 }
 
 // actor returns a caller as the state machine knows it.
 func (s *Service) actor(c *Caller) machine.Actor {
 	a := machine.Actor{Principal: &c.Principal, Implementation: c.Implementation, Apps: c.Apps, Replica: c.Replica, EndUser: c.EndUser}
 	a.Identity, a.Session, a.Gateway = c.Identity, c.Session, s.o.Presence.Self().ID
+	a.HTTPService, a.AsFormer = c.HTTPService, c.asFormer
 	if c.Worker != nil {
 		a.Instance = c.Worker.Instance
 	}

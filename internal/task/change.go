@@ -24,6 +24,8 @@ type update struct {
 	events func(*store.Task) ([]store.TaskEvent, error)
 	// step is stored in the same transaction; it may be nil.
 	step *store.CallStep
+	// record is appended to the journal in the same transaction; it may be nil.
+	record *store.JournalRecord
 	// cached is a recent revision that saves a read, or nil. current rules out its use.
 	cached  *store.Task
 	current bool
@@ -75,7 +77,7 @@ func (s *Service) update(ctx context.Context, id string, u update) (store.Task, 
 			return *before, err
 		}
 		if c.Rejection != nil {
-			u.step = nil
+			u.step, u.record = nil, nil
 		}
 		w, err := s.write(ctx, c, events, u)
 		if err != nil {
@@ -132,6 +134,8 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	before, after, effects := c.Before, &w.Task, c.Effects()
 	s.stats.count(before, after)
+	s.stats.Agents.countTokens(after, w.Output)
+	s.traces.Write(before, w)
 	s.witnesses.noteWrite(w)
 	s.dispatcher.Observe(after)
 	s.transferGrant(before, after)

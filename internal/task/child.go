@@ -15,8 +15,11 @@ import (
 )
 
 // earlierChild returns the call that an earlier run of the parent's handler has made for the drafted
-// child t. If there is none, it returns nil, and t has the idempotency key by which a later run finds it.
+// child t. If there is none, it returns nil, and t has its seed and the key by which a later run finds it.
 func (s *Service) earlierChild(ctx context.Context, r *aetherv1.CreateTaskRequest, parent, t *store.Task) (*store.Task, *wireerr.Error) {
+	if err := s.seedChild(ctx, r, parent, t); err != nil {
+		return nil, s.rejection(err)
+	}
 	ownKey := t.IdempotencyKey != ""
 	if !ownKey {
 		var err error
@@ -42,6 +45,7 @@ func (s *Service) earlierChild(ctx context.Context, r *aetherv1.CreateTaskReques
 			return &child, s.rejection(err)
 		}
 		t.IdempotencyKey = successorKey(found.ID)
+		seedSuccessor(t, &found)
 	}
 }
 

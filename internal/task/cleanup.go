@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -12,6 +13,27 @@ import (
 )
 
 // A clean-up is a child with CallParent.after_end. It is stored as a call that waits for its parent.
+
+const (
+	// lingerNotice is the time in which a worker learns of a call's end, and reports that its handler still runs.
+	lingerNotice = time.Second
+	// maxLinger bounds the wait of a clean-up for such a handler.
+	maxLinger = 5 * time.Minute
+)
+
+// afterParent returns the input for a clean-up whose parent has ended. A step that Stop could not interrupt
+// may still have the effect that the clean-up must undo, so the clean-up waits for it.
+func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine.Input, error) {
+	parent, found, err := s.o.Store.Task(ctx, cleanup.ParentID)
+	if !found || parent.State == store.TaskCompleted || parent.AssignedTo == "" {
+		return machine.DependenciesRead{}, err
+	}
+	age := s.o.Now().Sub(parent.EndedAt)
+	if age < lingerNotice || age < maxLinger && s.dispatcher.Lingers(ctx, parent.AssignedTo) {
+		return machine.ParentLingers{}, nil
+	}
+	return machine.DependenciesRead{}, nil
+}
 
 // watchParent lets the end of its parent start a stored clean-up. The periodic check of waits makes up for a failure.
 func (s *Service) watchParent(ctx context.Context, cleanup *store.Task) {

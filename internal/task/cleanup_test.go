@@ -38,6 +38,30 @@ func TestCleanupStartsOnceWhenItsParentHasEnded(t *testing.T) {
 	})
 }
 
+func TestCleanupWaitsForAHandlerThatStillRuns(t *testing.T) {
+	onStage(t, func(s *stage) {
+		for _, returns := range []bool{true, false} {
+			r := s.orderedRun()
+			cleanup := r.cleanup()
+			report := func(lingering uint32) {
+				s.wantCode(s.a.Tasks.ServeCalls(&r.x.Caller, &aetherv1.ServeCalls{Lingering: lingering}), "")
+			}
+			s.operate(s.b, person("alice"), &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: r.id}, "")
+			time.Sleep(100 * time.Millisecond)
+			report(1)
+			time.Sleep(10 * time.Second)
+			s.wantState(cleanup, store.TaskWaitingDependency)
+			if returns {
+				report(0)
+				time.Sleep(5 * time.Second)
+			} else {
+				time.Sleep(5 * time.Minute)
+			}
+			s.wantState(cleanup, store.TaskQueued)
+		}
+	})
+}
+
 func TestErasureStartsNoCleanup(t *testing.T) {
 	onStage(t, func(s *stage) {
 		worker := s.replica(s.a, "bot", true)

@@ -25,7 +25,7 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 		page, err := s.conversations.History(ctx, reader, call, q)
 		return page, s.rejection(err)
 	}
-	key, rejected := s.ownConversation(c, q.GetWorkspace(), q.GetContextId())
+	key, rejected := s.ownConversation(ctx, c, q.GetWorkspace(), q.GetContextId())
 	if rejected != nil {
 		return nil, rejected
 	}
@@ -35,7 +35,7 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 
 // ListConversations returns a page of the caller's conversations, last used first.
 func (s *Service) ListConversations(ctx context.Context, c *Caller, r *aetherv1.ListConversations) (*aetherv1.ConversationList, *wireerr.Error) {
-	own, rejected := s.ownConversation(c, r.GetWorkspace(), "")
+	own, rejected := s.ownConversation(ctx, c, r.GetWorkspace(), "")
 	if rejected != nil {
 		return nil, rejected
 	}
@@ -45,7 +45,7 @@ func (s *Service) ListConversations(ctx context.Context, c *Caller, r *aetherv1.
 
 // ChangeConversation renames or deletes one of the caller's conversations.
 func (s *Service) ChangeConversation(ctx context.Context, c *Caller, r *aetherv1.ConversationOperation) *wireerr.Error {
-	key, rejected := s.ownConversation(c, r.GetWorkspace(), r.GetContextId())
+	key, rejected := s.ownConversation(ctx, c, r.GetWorkspace(), r.GetContextId())
 	if rejected != nil {
 		return rejected
 	}
@@ -53,11 +53,14 @@ func (s *Service) ChangeConversation(ctx context.Context, c *Caller, r *aetherv1
 }
 
 // ownConversation returns the key of one of the caller's conversations.
-func (s *Service) ownConversation(c *Caller, workspace, contextID string) (store.ConversationKey, *wireerr.Error) {
+func (s *Service) ownConversation(ctx context.Context, c *Caller, workspace, contextID string) (store.ConversationKey, *wireerr.Error) {
 	if len(contextID) > machine.MaxText {
 		return store.ConversationKey{}, wireerr.New(wireerr.InvalidArgument, "context_id has %d bytes; the limit is %d", len(contextID), machine.MaxText)
 	}
 	workspace, err := s.workspace(c, workspace, address.Address{})
+	if err == nil {
+		c, err = s.continuing(ctx, c, workspace, "", contextID)
+	}
 	return store.ConversationKey{Workspace: workspace, Owner: s.actor(c).ConversationOwner(), ContextID: contextID}, err
 }
 

@@ -53,9 +53,16 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 			return response, s.record(ctx, c, r, nil, func(*store.Task, *machine.Record) ([]store.TaskEvent, error) { return nil, nil })
 		}
 	default:
-		keys := store.StateRange{Prefix: r.GetKey(), After: r.GetAfter(), Exact: op == aetherv1.CallStateOperation_OP_TYPE_GET}
+		if err := s.requireReader(ctx, c, &t); err != nil {
+			return nil, s.rejection(err)
+		}
+		keys := store.StateRange{Prefix: r.GetKey(), After: r.GetAfter(), Exact: op == aetherv1.CallStateOperation_OP_TYPE_GET, Known: r.GetKnownSha256()}
 		var entries []store.StateEntry
 		entries, response.More, err = s.o.Store.ReadState(ctx, &t, keys, statePage, maxPageBytes)
+		if errors.Is(err, store.ErrOtherKeys) {
+			return response, nil
+		}
+		response.Known = len(keys.Known) > 0
 		for _, e := range entries {
 			entry, rejected := s.stateEntry(e, r)
 			if rejected != nil {
@@ -68,6 +75,22 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 		return nil, journal.StateFull()
 	}
 	return response, s.rejection(err)
+}
+
+// requireReader takes a call from a released SDK if its thread has kept state. The adapters of that SDK
+// would not find their messages in it. They read the state before they do anything else.
+func (s *Service) requireReader(ctx context.Context, c *Caller, t *store.Task) error {
+	if !t.Replay.Required || t.Replay.NeedsJournal() || !t.InConversation() || c.Worker.ReadsKeptState() {
+		return nil
+	}
+	kept, err := s.o.Store.HasKeptState(ctx, t.Thread())
+	if err != nil || !kept {
+		return err
+	}
+	if _, err := s.Change(ctx, t.ID, machine.UnreadableState{By: s.actor(c), Turn: uint64(t.Turn)}); err != nil {
+		return err
+	}
+	return wireerr.New(wireerr.TurnEnded, machine.UnreadableStateReason)
 }
 
 // uploadedValue reads a value that has travelled as a file.

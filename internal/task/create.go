@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -26,8 +27,14 @@ const (
 
 // CreateFor creates a task for a caller.
 func (s *Service) CreateFor(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
+	return s.CreateWithHistory(ctx, c, r, nil)
+}
+
+// CreateWithHistory is [Service.CreateFor] for a call whose caller supplies the earlier messages, oldest first.
+// A call with a context id disregards them.
+func (s *Service) CreateWithHistory(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
-	if err := s.createFor(ctx, c, r, response); err != nil {
+	if err := s.createFor(ctx, c, r, history, response); err != nil {
 		s.recordRejection(c, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
 		return &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId(), ErrorCode: string(err.Code), ErrorMessage: err.Message}, err
 	}
@@ -35,7 +42,11 @@ func (s *Service) CreateFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	return response, nil
 }
 
-func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, response *aetherv1.CreateTaskResponse) *wireerr.Error {
+func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange, response *aetherv1.CreateTaskResponse) *wireerr.Error {
+	c, err := s.continuing(ctx, c, r.GetWorkspace(), r.GetIdempotencyKey(), r.GetContextId())
+	if err != nil {
+		return err
+	}
 	t, to, err := s.draft(c, r)
 	if err != nil {
 		return err
@@ -47,6 +58,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if err := s.draftFiles(ctx, c, r.GetCall(), t); err != nil {
 		return err
 	}
+	conversation.Supply(t, history, s.o.Router.MaxPayload())
 	if t.IsChild() {
 		earlier, err := s.earlierChild(ctx, r, parent, t)
 		if err != nil {

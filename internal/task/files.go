@@ -57,7 +57,7 @@ func uploader(a machine.Actor) string {
 	if a.Principal.Kind == acl.Task {
 		return a.Identity
 	}
-	return a.Owner()
+	return a.Owners()[0]
 }
 
 func (s *Service) announceFile(ctx context.Context, c *Caller, r *aetherv1.FileRequest) (*aetherv1.FileResponse, error) {
@@ -100,6 +100,9 @@ func (s *Service) linkFile(ctx context.Context, a machine.Actor, ref *aetherv1.F
 // readableFile returns a file that the caller has uploaded or may read through ref's call, and otherwise nil.
 func (s *Service) readableFile(ctx context.Context, a machine.Actor, ref *aetherv1.FileRef) (*store.File, error) {
 	f, err := s.o.Files.Find(ctx, store.FileQuery{ID: ref.GetId(), Uploader: uploader(a)})
+	if f == nil && err == nil && a.FormerOwner() != "" {
+		f, err = s.o.Files.Find(ctx, store.FileQuery{ID: ref.GetId(), Uploader: a.FormerOwner()})
+	}
 	switch {
 	case err != nil, f != nil && acl.CoversWorkspace(a.Principal, f.Workspace):
 		return f, err

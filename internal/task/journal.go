@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,6 +32,13 @@ func (s *Service) ReadJournal(ctx context.Context, c *Caller, r *aetherv1.ReadJo
 		return nil, rejected
 	}
 	page, room := &aetherv1.CallJournal{RequestId: r.GetRequestId()}, int64(maxPageBytes)
+	if r.GetPageToken() == "" && t.Replay.Steps > 0 {
+		last, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
+		if err != nil {
+			return nil, s.rejection(err)
+		}
+		page.LastRecord = uint64(last.Seq)
+	}
 	first, atSteps := strings.CutPrefix(r.GetPageToken(), stepsFrom)
 	if !atSteps {
 		sent, err := strconv.ParseUint("0"+first, 10, 31)

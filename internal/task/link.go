@@ -77,7 +77,8 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 		return nil, rejected
 	}
 	spec, from := machine.SpecOf(t), machine.SpecOf(parent)
-	spec.User, spec.EndUser, spec.Traceparent = from.User, cmp.Or(spec.EndUser, from.EndUser), cmp.Or(spec.Traceparent, from.Traceparent)
+	spec.User, spec.EndUser = from.User, cmp.Or(spec.EndUser, from.EndUser)
+	spec.Traceparent = cmp.Or(spec.Traceparent, s.traces.Traceparent(parent), from.Traceparent)
 	spec.Ancestors = append(from.Ancestors[max(len(from.Ancestors)+1-machine.MaxAncestors, 0):], parent.ID)
 	t.Link, t.ParentID, t.RootID, t.RootCaller = link, parent.ID, parent.RootID, parent.RootCaller
 	if t.IsChild() {

@@ -54,6 +54,11 @@ func serverFault(err *wireerr.Error) bool {
 }
 
 func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*store.Task, *wireerr.Error) {
+	return s.operateWith(ctx, c, op, nil)
+}
+
+// operateWith stores a record of the journal, which may be nil, together with the operation.
+func (s *Service) operateWith(ctx context.Context, c *Caller, op *aetherv1.TaskOperation, record *store.JournalRecord) (*store.Task, *wireerr.Error) {
 	switch {
 	case !known(aetherv1.TaskOperation_OpType_name, int32(op.GetOp())):
 		return nil, wireerr.New(wireerr.InvalidArgument, "op %d of a task is unknown", op.GetOp())
@@ -96,8 +101,10 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_RESUME && len(op.GetEvents()) > 0 {
 		return s.reply(ctx, in)
 	}
-	if err := s.checkRecords(ctx, op); err != nil {
-		return nil, s.rejection(err)
+	if record == nil { // otherwise the journal has found its predecessor
+		if err := s.checkRecords(ctx, op); err != nil {
+			return nil, s.rejection(err)
+		}
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
 		if err := s.checkDetached(ctx, op.GetTaskId()); err != nil {
@@ -105,6 +112,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		}
 	}
 	return s.request(ctx, op.GetTaskId(), update{
+		record:  record,
 		written: s.writtenBeforeEnd(op),
 		cached:  s.cachedTask(op),
 		input: func(t *store.Task) (machine.Input, error) {

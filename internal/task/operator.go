@@ -5,6 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -18,7 +19,11 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 	if err != nil {
 		return nil, s.rejection(err)
 	}
-	return s.explain(ctx, s.dispatcher.Explainer(true), &t), nil
+	found := []store.Task{t}
+	if err := s.revealCauses(ctx, found); err != nil {
+		return nil, s.rejection(err)
+	}
+	return s.explain(ctx, s.dispatcher.Explainer(true), &found[0]), nil
 }
 
 // Command applies an operator's command to any task.
@@ -73,3 +78,6 @@ func (s *Service) CountSteps(ctx context.Context, calls []store.Task) *wireerr.E
 	}
 	return s.rejection(err)
 }
+
+// Controls returns the pauses and limits of agents.
+func (s *Service) Controls() *control.Controls { return s.controls }

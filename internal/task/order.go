@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"math"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -20,7 +21,7 @@ func (s *Service) OpenJournal(ctx context.Context, c *Caller, r *aetherv1.OpenJo
 // WriteJournal appends a record to the ordered journal of a call that the caller holds.
 func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.WriteJournal) *wireerr.Error {
 	changedState, err := s.journals.Write(ctx, heldTurn{s, c, r}, r)
-	if err == nil && !r.GetMore() {
+	if err == nil && !r.GetMore() && r.GetEnd() == nil {
 		s.witnesses.noteRecord(callTurn{r.GetTaskId(), int64(r.GetTurn())}, int64(r.GetSeq()), changedState)
 	}
 	return s.rejection(err)
@@ -100,6 +101,7 @@ func (h heldTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallSt
 	err := h.s.attachFiles(ctx, h.s.actor(h.caller), call, store.FileOfStep, result)
 	return store.CallStep{
 		Name: p.GetName(), Failed: p.GetFailed(), Attempt: call.Attempt, SavedMS: h.s.o.Now().UnixMilli(),
+		DurationMS: max(min(p.GetDurationMs(), h.s.o.Now().Sub(call.CreatedAt).Milliseconds()), 0), Tries: int32(min(p.GetTries(), math.MaxInt32)),
 		MediaType: result.GetMediaType(), Data: result.GetData(), Files: file.Encode(result.GetFiles()),
 	}, err
 }
@@ -120,6 +122,26 @@ func (h heldTurn) AddEvents(ctx context.Context, build func(*taskevent.Journal) 
 		return rejected
 	}
 	return nil
+}
+
+func (h heldTurn) Append(ctx context.Context, offset uint64, events []*aetherv1.StoredEvent, commit taskevent.CommitFunc) error {
+	r := &aetherv1.AppendTaskEvents{TaskId: h.request.GetTaskId(), Turn: h.request.GetTurn(), Offset: offset, Events: events}
+	if _, rejected := h.s.appendWith(ctx, h.caller, r, commit); rejected != nil {
+		return rejected
+	}
+	return nil
+}
+
+func (h heldTurn) End(ctx context.Context, op *aetherv1.TaskOperation, record *store.JournalRecord) error {
+	if _, rejected := h.s.operateWith(ctx, h.caller, op, record); rejected != nil {
+		h.s.recordRejection(h.caller, "task "+opName(op.GetOp()), op.GetTaskId(), rejected)
+		return rejected
+	}
+	return nil
+}
+
+func (h heldTurn) EndedBy(call *store.Task, op *aetherv1.TaskOperation) bool {
+	return (&machine.Operation{By: h.s.actor(h.caller), Request: op}).AppliedTo(call)
 }
 
 func (h heldTurn) CheckWritten(ctx context.Context, call *store.Task, events int64) error {

@@ -11,13 +11,19 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
+
+// journalWorker is [stage.replica] for an SDK with the ordered journal.
+func (s *stage) journalWorker(implementation string) *tasktest.Session {
+	return s.serving(s.a, implementation, &aetherv1.ServeCalls{Concurrency: 4, Resumable: true, Journal: true})
+}
 
 // orderedRun begins a call of Alice.
 func (s *stage) orderedRun() *run {
 	s.t.Helper()
-	worker := s.replica(s.a, "bot", true)
+	worker := s.journalWorker("bot")
 	s.call(person("alice"), "bot", nil)
 	return s.begin(worker)
 }
@@ -100,6 +106,9 @@ func TestBadJournalWriteStoresNothing(t *testing.T) {
 				func(c *change) { c.Steps[0].Name = "" },
 				func(c *change) { c.Steps = append(c.Steps, c.GetSteps()[0]) },
 				func(c *change) { c.State[0].Key = "" },
+				func(c *change) { c.Record.Entries[0].Label = string(make([]byte, 5000)) },
+				func(c *change) { c.Events[0].Kind = aetherv1.StoredEvent_KIND_INPUT },
+				func(c *change) { c.Events = slices.Repeat(c.GetEvents(), 300) },
 			},
 			wireerr.PayloadTooLarge: {
 				func(c *change) { c.Record.Entries = slices.Repeat(c.GetRecord().GetEntries(), 5000) },
@@ -113,7 +122,7 @@ func TestBadJournalWriteStoresNothing(t *testing.T) {
 			}},
 		} {
 			for _, edit := range edits {
-				c := stepChange("b")
+				c := writingChange("b")
 				edit(c)
 				r.writeJournal(r.frameOf(2, c), code)
 			}
@@ -122,6 +131,7 @@ func TestBadJournalWriteStoresNothing(t *testing.T) {
 			func(f *aetherv1.WriteJournal) { f.Seq = 0 },
 			func(f *aetherv1.WriteJournal) { f.Seq = 1 },
 			func(f *aetherv1.WriteJournal) { f.Digest = nil },
+			func(f *aetherv1.WriteJournal) { f.End = r.questionFrame(2).GetEnd() },
 			func(f *aetherv1.WriteJournal) { f.Change = bytes.Repeat([]byte{0xff}, 9) },
 		} {
 			frame := r.frameOf(2, stepChange("b"))
@@ -132,6 +142,7 @@ func TestBadJournalWriteStoresNothing(t *testing.T) {
 		s.wantCode(s.a.Tasks.WriteJournal(s.t.Context(), &other.Caller, r.frameOf(2, stepChange("b"))), wireerr.TurnEnded)
 		_, err := s.a.Tasks.OpenJournal(s.t.Context(), person("alice"), &aetherv1.OpenJournal{TaskId: r.id, Turn: r.turn})
 		s.wantCode(err, wireerr.TurnEnded)
+		s.wantShown(r.id, "", 0)
 		r.wantStored(1, "a")
 	})
 }

@@ -16,6 +16,11 @@ import (
 
 // Append stores output of a task that the caller holds, and returns its last seq.
 func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error) {
+	return s.appendWith(ctx, c, r, nil)
+}
+
+// appendWith is [Service.Append] with a [taskevent.Write.Commit].
+func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents, commit taskevent.CommitFunc) (uint64, *wireerr.Error) {
 	switch {
 	case r.GetTaskId() == "" || len(r.GetTaskId()) > maxID:
 		return 0, machine.NoTask()
@@ -28,7 +33,7 @@ func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskE
 	if err := s.attachOutput(ctx, c, r); err != nil {
 		return 0, s.rejection(err)
 	}
-	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents()}
+	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents(), Commit: commit}
 	resumable := false
 	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error {
 		resumable = t.Replay.Required

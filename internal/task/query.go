@@ -124,6 +124,11 @@ func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f sto
 		return nil, s.filterError(failed)
 	}
 	all = all[min(offset, len(all)):]
+	if explainer.Operator {
+		if err := s.revealCauses(ctx, all); err != nil {
+			return nil, s.storeError(err)
+		}
+	}
 	page := &Page{Total: int32(total)}
 	size := 0
 	for i := range all {

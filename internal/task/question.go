@@ -113,7 +113,7 @@ func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.
 // restart stores a new attempt of a call that keeps some output. If a call that is not resumable was at
 // a question, it waits at that question again. restart returns nil if the change needs only an
 // ordinary write.
-func (s *Service) restart(ctx context.Context, c *machine.Change, events []store.TaskEvent) (*store.TaskWrite, error) {
+func (s *Service) restart(ctx context.Context, c *machine.Change, events []store.TaskEvent, record *store.JournalRecord) (*store.TaskWrite, error) {
 	turns, err := s.keptTurns(ctx, c, events)
 	if err == nil && turns.Question == nil && len(turns.Output) == 0 {
 		return nil, nil
@@ -132,7 +132,7 @@ func (s *Service) restart(ctx context.Context, c *machine.Change, events []store
 		c.AskAgain(turns.Question)
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
-	w := &store.TaskWrite{Task: c.Task, Output: events, Restart: r}
+	w := &store.TaskWrite{Task: c.Task, Output: events, Record: record, Restart: r, Failure: c.Failure}
 	return w, s.commit(ctx, w)
 }
 

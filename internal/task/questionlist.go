@@ -30,7 +30,10 @@ func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.List
 		return nil, wireerr.New(wireerr.InvalidArgument, "page_token or workspace is too long")
 	}
 	a, limit := s.actor(c), int(min(cmp.Or(r.GetLimit(), conversation.DefaultPage), conversation.MaxPage))
-	filters := []store.TaskFilter{{Owner: a.Owner()}, {Awaits: rootCallerKey(a.Owner())}}
+	var filters []store.TaskFilter
+	for _, owner := range a.Owners() {
+		filters = append(filters, store.TaskFilter{Owner: owner}, store.TaskFilter{Awaits: rootCallerKey(owner)})
+	}
 	if c.Principal.Kind == acl.User {
 		filters = append(filters, store.TaskFilter{Awaits: approverKey(c.Principal.Address.UserID())})
 	}
@@ -72,14 +75,14 @@ func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Tas
 	if err != nil || event.Seq == 0 {
 		return nil, ignoreNotFound(err)
 	}
-	own, q := t.Owner == a.Owner() && s.machine.Roles(a, t)&machine.Creator != 0, machine.QuestionOf(event.Detail.Wait)
+	own, q := a.IsOwner(t.Owner) && s.machine.Roles(a, t)&machine.Creator != 0, machine.QuestionOf(event.Detail.Wait)
 	if (q.Restricted() || !own) && !s.machine.Approves(a, t, q) {
 		return nil, nil
 	}
 	open := &aetherv1.OpenQuestion{TaskId: t.ID, Event: taskevent.Wire(&event), Target: machine.QueueAddress(t), Workspace: t.Workspace}
 	if own {
 		open.ContextId = t.ContextID
-	} else if t.RootCaller == a.Owner() {
+	} else if a.IsOwner(t.RootCaller) {
 		above, err := s.listedAbove(ctx, t)
 		if err != nil || above {
 			return nil, err

@@ -64,9 +64,14 @@ func (l *Latencies) Since(since time.Time) (ms []int64) {
 	return ms
 }
 
-// noteFirstOutput measures only the first turn of a root call. A later turn may follow a wait for a person.
+// noteFirstOutput measures only the first turn of a call. A later turn may follow a wait for a person.
 func (s *Service) noteFirstOutput(t *store.Task) {
-	if t != nil && t.IsCall() && t.Link == "" && t.Turn == 1 {
-		s.stats.FirstToken.observe(t.CreatedAt, s.o.Now())
+	if t == nil || !t.IsCall() || t.Turn != 1 {
+		return
+	}
+	now := s.o.Now()
+	s.stats.Agents.of(t).firstToken.observe(t.CreatedAt, now)
+	if t.Link == "" {
+		s.stats.FirstToken.observe(t.CreatedAt, now)
 	}
 }

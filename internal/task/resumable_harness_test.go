@@ -42,10 +42,14 @@ func person(id string) *task.Caller {
 
 // replica connects a new process that serves the pool of an implementation.
 func (s *stage) replica(n *tasktest.Node, implementation string, resumable bool) *tasktest.Session {
+	return s.serving(n, implementation, &aetherv1.ServeCalls{Concurrency: 4, Resumable: resumable})
+}
+
+func (s *stage) serving(n *tasktest.Node, implementation string, how *aetherv1.ServeCalls) *tasktest.Session {
 	x := n.NewSession("ag::w::" + implementation + "::" + uuid.NewString()[:8])
 	x.Apps, x.Worker.Instance = true, uuid.NewString()
 	_ = x.Begin("")
-	s.wantCode(n.Tasks.ServeCalls(&x.Caller, &aetherv1.ServeCalls{Concurrency: 4, Resumable: resumable}), "")
+	s.wantCode(n.Tasks.ServeCalls(&x.Caller, how), "")
 	synctest.Wait()
 	return x
 }

@@ -16,12 +16,15 @@ const gatherSaves = 16
 // write stores a change, unless the task has a later revision.
 func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent, u update) (*store.TaskWrite, error) {
 	if c.RestartsCall() {
-		if w, err := s.restart(ctx, c, events); w != nil || err != nil {
+		if w, err := s.restart(ctx, c, events, u.record); w != nil || err != nil {
 			return w, err
 		}
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
-	w := &store.TaskWrite{Task: c.Task, Output: events, Step: u.step, Written: u.written}
+	w := &store.TaskWrite{Task: c.Task, Output: events, Step: u.step, Record: u.record, Written: u.written, Failure: c.Failure}
+	if s.controls.Governs(c.Before, &c.Task) {
+		return w, s.controls.SaveAssignment(ctx, c.Before, w)
+	}
 	err := s.commit(ctx, w)
 	if errors.Is(err, store.ErrActive) && c.Relaunches() && c.CancelRelaunch() == nil {
 		return s.write(ctx, c, nil, update{})
@@ -62,6 +65,12 @@ func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
 	}
 	if w.Step != nil {
 		size += w.Step.Size()
+	}
+	if w.Record != nil {
+		size += w.Record.Size()
+	}
+	if w.Failure != nil {
+		size += w.Failure.Size()
 	}
 	key := w.Task.ID
 	if w.Join != nil { // a group can add only one call to a conversation

@@ -13,13 +13,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/batch"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/calltrace"
 	"github.com/aether-gateway/gateway/internal/task/chore"
+	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -54,6 +57,12 @@ type Options struct {
 	Rules    acl.Rules // nil: no access rules
 	Peers    dispatch.Peers
 	Presence dispatch.Presence
+	// Feed is [control.Options.Feed].
+	Feed store.Feed
+	// Tracer exports the spans of calls; nil: none.
+	Tracer *tracing.Tracer
+	// HideErrors is [machine.Machine.HideErrors].
+	HideErrors bool
 	// Shares bounds the background work that uses the store at once.
 	Shares store.Shares
 	// Exists reports whether a workspace exists; nil: every workspace exists.
@@ -145,6 +154,8 @@ type Service struct {
 	finishes    batch.Queue[*store.TaskWrite] // the updates with output
 	ended       ended
 	dispatcher  *dispatch.Dispatcher
+	controls    *control.Controls
+	traces      *calltrace.Recorder
 	chores      *chore.Queue
 	later       later
 	heartbeats  heartbeats
@@ -170,7 +181,7 @@ func New(o Options) *Service {
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.machine = machine.Machine{
 		Grace: s.o.Grace, StartDeadline: s.o.StartDeadline, Retention: s.o.Retention,
-		Rules: o.Rules, Decide: o.Router.Decide, Creator: o.Creator, Random: rand.Float64,
+		Rules: o.Rules, Decide: o.Router.Decide, Creator: o.Creator, Random: rand.Float64, HideErrors: o.HideErrors,
 	}
 	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
@@ -178,20 +189,24 @@ func New(o Options) *Service {
 	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: o.Shares.Chores(), Timeout: storeTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
 	s.defineChores()
 	s.witnesses.init()
+	s.traces = calltrace.New(o.Tracer, o.Store, s.chores)
+	s.controls = control.New(control.Options{Store: o.Store, Feed: o.Feed, Peers: o.Peers, Logger: s.o.Logger, Now: s.o.Now})
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.logFailure, Now: s.o.Now,
-		ClaimWait: s.o.ClaimWait, MaxHeld: s.openCeiling(),
+		ClaimWait: s.o.ClaimWait, MaxHeld: s.openCeiling(), Controls: s.controls,
 	})
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
 		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,
-		Supersede: s.supersede, OnMissing: s.noteMissing, ExplainQueues: s.explainQueues,
+		Supersede: s.supersede, OnMissing: s.noteMissing, ExplainQueues: s.explainQueues, OnOutput: s.stats.Agents.countTokens,
 	})
 	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
 		Store: o.Store, Machine: &s.machine, Events: s.events, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,
 	})
-	s.journals = journal.New(s.ctx, journal.Options{Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, Logger: s.o.Logger})
+	s.journals = journal.New(s.ctx, journal.Options{
+		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, Logger: s.o.Logger, OnStep: s.traces.Step,
+	})
 	s.dispatcher.Open(s.events)
 	s.o.Peers.Handle(kindFollow, s.handleFollow)
 	s.stops = []func(){

@@ -129,6 +129,10 @@ type CallPage struct {
 
 // Calls lists the calls that a caller has made.
 func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage, *wireerr.Error) {
+	c, rejected := s.continuing(ctx, c, q.Target.Workspace(), "", q.ContextID)
+	if rejected != nil {
+		return nil, rejected
+	}
 	f := store.TaskFilter{
 		Owner: s.actor(c).Owner(), Workspaces: []string{q.Target.Workspace()}, ContextID: q.ContextID, Phase: q.Phase, ChangedAfter: q.ChangedAfter, ByChange: true,
 	}
@@ -148,7 +152,11 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	if rejected != nil {
 		return nil, rejected
 	}
-	tasks, err := s.o.Store.Tasks(ctx, f, after, limit+1)
+	owners := s.actor(c).Owners()
+	if q.ContextID != "" {
+		owners = []string{f.Owner}
+	}
+	tasks, total, err := s.callsOfOwners(ctx, owners, f, after, limit+1)
 	if err != nil {
 		return nil, s.filterError(err)
 	}
@@ -156,10 +164,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	if len(tasks) > 0 && s.roles(c, &tasks[0]) == 0 {
 		return page, nil // a rule hides the target's tasks
 	}
-	page.Total, err = s.o.Store.CountTasks(ctx, f, MaxTotal)
-	if err != nil {
-		return nil, s.filterError(err)
-	}
+	page.Total = total
 	for i := range tasks {
 		if i == limit || size > maxPageBytes {
 			page.Next = pagetoken.Encode(store.TaskPage{CreatedAt: tasks[i-1].ChangedAt, ID: tasks[i-1].ID}, key)

@@ -18,6 +18,7 @@ type Stats struct {
 	// Calls counts the ends of calls. FirstToken has the times from a request to its first output.
 	Calls      struct{ Completed, Failed, Cancelled atomic.Uint64 }
 	FirstToken Latencies
+	Agents     AgentStats
 }
 
 // Stats returns the counters.
@@ -39,6 +40,9 @@ func (c *Stats) count(before, after *store.Task) {
 	}
 	if before.State == after.State {
 		return
+	}
+	if after.IsCall() && after.State.Over() {
+		c.Agents.countEnd(after)
 	}
 	var calls uint64
 	if after.IsCall() {

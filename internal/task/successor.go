@@ -34,6 +34,7 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	}
 	if t.IsChild() {
 		next.TreeID = t.TreeID
+		seedSuccessor(&next, &t)
 		done, err := s.admitChild(ctx, &next)
 		if err != nil {
 			return nil, err

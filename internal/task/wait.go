@@ -173,6 +173,9 @@ func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
 				return nil, machine.ErrUnchanged
 			}
 			open, err := s.countOpen(ctx, t, on)
+			if err == nil && open == 0 && t.Turn == 0 && machine.IsCleanup(t) {
+				return s.afterParent(ctx, t)
+			}
 			return machine.DependenciesRead{Open: open}, err
 		},
 		events: func(*store.Task) ([]store.TaskEvent, error) { return events, nil },

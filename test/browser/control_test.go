@@ -211,17 +211,13 @@ func (g *gateway) awaitLog(ctx context.Context, pattern string) (string, error) 
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()
 	for {
-		log, err := os.ReadFile(p.log)
-		if err != nil {
-			return "", err
-		}
-		if found := fits.Find(log); found != nil {
+		if found := fits.Find([]byte(p.Log())); found != nil {
 			return string(found), nil
 		}
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			return "", fmt.Errorf("gateway %s does not say %q:\n%s", g.name, pattern, tail(p.log))
+			return "", fmt.Errorf("gateway %s does not say %q:\n%s", g.name, pattern, p.Tail())
 		}
 	}
 }

@@ -8,12 +8,16 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
 // A gateway that corrupts one message in N is detected, each defect by its own rule. The same build
 // without a defect passes. With AETHER_TEST_LONG=1, N is 10,000.
 func TestDefects(t *testing.T) {
+	if !testtier.Long() {
+		testtier.Chaos(t)
+	}
 	every, pace := 150, 10*time.Millisecond
 	if os.Getenv("AETHER_TEST_LONG") != "" {
 		every, pace = 10_000, time.Millisecond

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
@@ -17,6 +18,7 @@ const rollback = "rollback postgres"
 //
 // It is a run of its own because tasks exist only in the database, so the workload has none.
 func TestDatabaseLosesItsLastSeconds(t *testing.T) {
+	testtier.Chaos(t)
 	if *nodesFlag == 0 {
 		t.Fatal("this test needs PostgreSQL; run it with -chaos.nodes 1 or 3")
 	}

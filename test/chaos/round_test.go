@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
@@ -15,6 +16,7 @@ const settleLimit = 60 * time.Second
 
 // TestRound breaks a deployment for as long as the flags say.
 func TestRound(t *testing.T) {
+	testtier.Chaos(t)
 	dir := logs(t)
 	rec := newRecorder()
 	d := deploy(t, rec, dir, *gatewaysFlag, *nodesFlag)

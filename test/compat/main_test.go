@@ -19,6 +19,7 @@ var update = flag.Bool("update", false, "record the newest release's files in te
 var scratch string
 
 func TestMain(m *testing.M) {
+	testtier.Parallel(5)
 	var err error
 	if scratch, err = os.MkdirTemp("", "aether-compat-"); err != nil {
 		panic(err)

@@ -60,7 +60,7 @@ func recordServe(t *testing.T, r *release, fixture string, fill filler) {
 	s, files := newServers(t), t.TempDir()
 	g := s.serve(t, try(r.gateway()).or(t), append([]string{"AETHER_FILES_URL=" + files}, fewAttempts...)...)
 	writeJSON(t, filepath.Join(fixture, "manifest.json"), fill(t, r, g))
-	g.kill()
+	g.Kill()
 	check(t, os.WriteFile(filepath.Join(fixture, "redis.txt"), []byte(s.dumpRedis(t)), 0o644))
 	check(t, os.WriteFile(filepath.Join(fixture, "postgres.sql"), []byte(s.dumpPostgres(t)), 0o644))
 	writeJSON(t, filepath.Join(fixture, "streams.json"), s.dumpStreams(t))

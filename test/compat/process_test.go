@@ -1,84 +1,36 @@
 package compat
 
 import (
-	"bufio"
 	"context"
 	"encoding/json"
-	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"syscall"
 	"testing"
-	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // process is a running program. It is killed when its test ends.
 type process struct {
-	cmd   *exec.Cmd
-	first string        // its first line of standard output
-	done  chan struct{} // closed when it has exited
+	*testservices.Child
+	first string // its first line of standard output
 }
 
-// start runs a program and waits for its first line of output.
+// start runs a program with no other environment than env, and waits for its first line of output.
 func start(t *testing.T, program string, env []string, args ...string) *process {
 	t.Helper()
-	dir := t.TempDir()
-	log := try(os.Create(filepath.Join(dir, "stderr"))).or(t)
-	defer log.Close()
-	p := &process{cmd: exec.Command(program, args...), done: make(chan struct{})}
-	p.cmd.Dir, p.cmd.Env, p.cmd.Stderr = dir, append([]string{}, env...), log
-	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	stdout := try(p.cmd.StdoutPipe()).or(t)
-	started, first := make(chan error), make(chan string, 1)
-	go func() {
-		defer close(p.done)
-		runtime.LockOSThread() // Pdeathsig fires when the starting thread ends.
-		err := p.cmd.Start()
-		if started <- err; err != nil {
-			return
-		}
-		line, _ := bufio.NewReader(stdout).ReadString('\n')
-		first <- line
-		_ = p.cmd.Wait()
-	}()
-	check(t, <-started)
-	t.Cleanup(func() {
-		p.kill()
-		if t.Failed() {
-			text, _ := os.ReadFile(log.Name())
-			t.Logf("log of %s:\n%s", p.cmd, text[max(0, len(text)-8<<10):])
-		}
-	})
-	select {
-	case p.first = <-first:
-	case <-time.After(timeout):
-	}
-	if p.first == "" {
-		t.Fatalf("%s printed nothing", p.cmd)
-	}
-	return p
-}
-
-func (p *process) kill() {
-	_ = p.cmd.Process.Kill()
-	<-p.done
+	cmd := exec.Command(program, args...)
+	cmd.Dir, cmd.Env = t.TempDir(), append([]string{}, env...)
+	child := testservices.Background(t, cmd)
+	return &process{Child: child, first: try(child.FirstLine()).or(t)}
 }
 
 // terminate sends SIGTERM and expects a clean exit.
 func (p *process) terminate(t *testing.T) {
 	t.Helper()
-	check(t, p.cmd.Process.Signal(syscall.SIGTERM))
-	select {
-	case <-p.done:
-		if !p.cmd.ProcessState.Success() {
-			t.Fatalf("%s after SIGTERM: %s", p.cmd, p.cmd.ProcessState)
-		}
-	case <-time.After(timeout):
-		t.Fatalf("%s still runs after SIGTERM", p.cmd)
-	}
+	check(t, p.Stop(syscall.SIGTERM))
 }
 
 // command runs a program to its end with no other environment than env.
@@ -112,9 +64,9 @@ func startGateway(t *testing.T, program, keyFile string, env []string, args ...s
 	t.Helper()
 	g := &gateway{program: program, keyFile: keyFile}
 	g.process = start(t, program, append(append([]string{}, settings...), env...), append(args, anyPorts...)...)
-	if _, err := fmt.Sscanf(g.first, "ready grpc=%s http=%s", &g.grpc, &g.http); err != nil {
-		t.Fatalf("the gateway printed %q: %v", g.first, err)
-	}
+	var err error
+	g.grpc, g.http, err = g.AwaitGateway()
+	check(t, err)
 	return g
 }
 

@@ -50,7 +50,7 @@ func upgradeWithPendingJobs(t *testing.T, r *release) {
 	var ofDrained, ofKilled []string
 	worker := drained.startOldClient(t, r, &ofDrained, "pool", "drained")
 	drained.terminate(t)
-	worker.kill()
+	worker.Kill()
 
 	// The remaining gateway blocks a migration, and keeps serving. Without one, both versions run together.
 	if r.needsMigration(t) {
@@ -59,8 +59,8 @@ func upgradeWithPendingJobs(t *testing.T, r *release) {
 		s.serve(t, program).terminate(t)
 	}
 	worker = killed.startOldClient(t, r, &ofKilled, "pool", "killed")
-	killed.kill()
-	worker.kill()
+	killed.Kill()
+	worker.Kill()
 
 	eventually(t, "the migration succeeds", func() bool {
 		_, err := command(t, program, s.env(), "migrate", "up")

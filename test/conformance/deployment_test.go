@@ -1,8 +1,6 @@
 package conformance
 
 import (
-	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"syscall"
@@ -22,7 +20,7 @@ type deployment struct {
 }
 
 type gateway struct {
-	*process
+	*testservices.Child
 	name, grpc, http string
 	env, args        []string
 }
@@ -52,7 +50,7 @@ func startCluster(t *testing.T, settings ...string) *deployment {
 
 func (d *deployment) startGateway(t *testing.T, name string, args ...string) {
 	g := &gateway{name: name, env: append(slices.Clone(d.env), "AETHER_INSTANCE_ID="+name)}
-	g.grpc, g.http = fmt.Sprint("127.0.0.1:", testservices.FreePort(t)), fmt.Sprint("127.0.0.1:", testservices.FreePort(t))
+	g.grpc, g.http = testservices.FreeAddr(t), testservices.FreeAddr(t)
 	g.args = slices.Concat([]string{testservices.Gateway(t)}, args, []string{"--grpc-addr", g.grpc, "--http-addr", g.http})
 	d.gateways = append(d.gateways, g)
 	g.start(t)
@@ -60,21 +58,13 @@ func (d *deployment) startGateway(t *testing.T, name string, args ...string) {
 
 // restart sends SIGTERM, and starts a new process with the same ports and data.
 func (g *gateway) restart(t *testing.T) {
-	must(t, g.cmd.Process.Signal(syscall.SIGTERM))
-	eventually(t, "the gateway to exit", func() bool { return !g.running() })
+	must(t, g.Stop(syscall.SIGTERM))
 	g.start(t)
 }
 
 func (g *gateway) start(t *testing.T) {
-	g.process = start(t, "gateway "+g.name, command(t, g.env, g.args...))
-	probe := http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
-	eventually(t, "the gateway to be ready", func() bool {
-		if !g.running() {
-			t.Fatal("the gateway ended during its start")
-		}
-		r, err := probe.Get("http://" + g.http + "/readyz")
-		return err == nil && r.Body.Close() == nil && r.StatusCode == http.StatusOK
-	})
+	g.Child = testservices.Background(t, command(t, g.env, g.args...))
+	must(t, g.Await("the readiness", func() bool { return testservices.Ready(g.http, 5*time.Second) }))
 }
 
 func runGateway(t *testing.T, env []string, args ...string) string {

@@ -98,8 +98,25 @@ type Frame struct {
 	//	          Kind is empty for a child, "relay" for a relayed child whose text is read but not
 	//	          written, "detached" for a detached child that is not read, and "plain" for the client's call.
 	//	remember  appends Text to the value of Key in the call's state, and writes the new value.
+	//
+	// The scenarios of the journal need the following too. Python has them in its own suite, so its driver
+	// does not. The Text of "serve", if any, replaces {version} in each request.
+	//
+	//	block     performs Script.
+	//	lock      performs Script under a lock that the branches of this run share.
+	//	all       performs the actions of Script concurrently.
+	//	first     races the actions of Script, performs Next, and writes the winner's Name.
+	//	try       performs Script. After an error it emits "caught" (Reason, a step's type of error as Kind),
+	//	          performs Next, and writes the error's code and a space, unless Kind is "quiet".
+	//	fill      puts Number bytes under Key; measure writes the size of that value.
+	//	step      with Kind "unstorable" returns what JSON cannot encode. With "date" it returns Text as the
+	//	          language's date, and the handler writes the year.
+	//	ask       has Key, and performs Next if the reply is "yes".
+	//	sleep     with Kind "random" sleeps for a random part of DelayMs.
+	//	call      reads the child under a stored time limit of DelayMs, if that is set.
 	Scripted  bool     `json:"scripted,omitempty"`
 	Script    []Frame  `json:"script,omitempty"`
+	Next      []Frame  `json:"next,omitempty"`
 	Approvers []string `json:"approvers,omitempty"`
 	Parent    string   `json:"parent,omitempty"`
 	User      string   `json:"user,omitempty"`

@@ -47,7 +47,7 @@ func treeSurvivesKills(t *testing.T, d *deployment, drivers map[string]*driver, 
 	caller := join(golang, w.user("ann", "tab"), false)
 	killGateway := func(i int) {
 		g := d.gateways[i]
-		g.kill()
+		g.Kill()
 		g.env = append(g.env, "AETHER_INSTANCE_ID="+g.name+w.ws) // with the old id it would wait for that one's lease
 		g.start(t)
 	}

@@ -140,7 +140,7 @@ func answersAreExact(t *testing.T, d *deployment, drivers map[string]*driver) {
 	all(func(s *stream) {
 		within(settle, func() bool { return strings.Contains(s.reader.text(), s.tokens[800]) })
 	})
-	d.gateways[0].kill()
+	d.gateways[0].Kill()
 	killed := time.Now()
 	all(func(s *stream) { s.agent.proxies[0].HoldDown(false) })
 	write(800)

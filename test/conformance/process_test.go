@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// process is a gateway or a driver. The end of its test kills it.
+// process is a driver, which has pipes for its input and output. The end of its test kills it.
 type process struct {
 	cmd    *exec.Cmd
 	exited chan struct{}

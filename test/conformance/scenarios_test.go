@@ -20,11 +20,20 @@ type scenario struct {
 	shows string
 	// lacking are the SDKs without the API that the scenario needs.
 	lacking []string
+	// inOwnSuite names the tests that show it instead of a driver, by SDK.
+	inOwnSuite map[string]ownTest
 	// own gives each run a `gateway dev` of its own, with these settings.
 	own      bool
 	settings []string
 	// scaled runs it on two gateways with the settings of scaledDown.
 	scaled bool
+}
+
+// ownTest is a test in an SDK's own suite.
+type ownTest struct{ file, name string }
+
+func inPython(module, name string) map[string]ownTest {
+	return map[string]ownTest{python: {"sdk/python/tests/test_" + module + ".py", "test_" + name}}
 }
 
 // The limits of scaledDown.
@@ -109,6 +118,29 @@ var scenarios = []scenario{
 	{run: callersTakeTurns, shows: "One user's backlog does not delay another user's call"},
 	{run: floodOfOneCaller, shows: "One user's flood blocks no other user, and one command cancels it", scaled: true},
 
+	{run: equalQuestions, shows: "Equal questions of two branches keep their replies", inOwnSuite: inPython("journal", "equal_questions_of_two_branches_keep_their_replies")},
+	{run: raceKeepsItsWinner, shows: "A race has the same winner in a replay", inOwnSuite: inPython("journal", "race_keeps_its_winner")},
+	{run: timeoutStays, shows: "A child that timed out stays timed out", inOwnSuite: inPython("journal", "child_that_timed_out_stays_timed_out")},
+	{run: rejectedChild, shows: "A rejected child stays rejected", inOwnSuite: inPython("journal", "rejected_child_stays_rejected")},
+	{run: changedGreeting, shows: "Changed output is repaired, and a question without a key is asked again", inOwnSuite: inPython("journal", "deploy_that_changes_the_greeting_repairs_the_text")},
+	{run: handledFailure, shows: "No attempt repeats a step whose fallback has run", inOwnSuite: inPython("journal", "handled_failure_is_final")},
+	{run: typedResult, shows: "A step's result has its type in each run", inOwnSuite: inPython("step_options", "typed_results_are_alike_in_each_run")},
+	{run: unstorableResult, shows: "No attempt repeats a step whose result cannot be stored", inOwnSuite: inPython("step_options", "result_that_cannot_be_stored_is_not_tried_again")},
+	{run: stepRetryAfter, shows: "A step that asks for a later try costs no attempt", inOwnSuite: inPython("step_options", "retry_after_repeats_a_step_ten_times_without_an_attempt")},
+	{run: varyingSleeps, shows: "Random, negative and month-long sleeps each happen once", inOwnSuite: inPython("journal", "each_sleep_is_fixed_by_its_first_run")},
+	{run: concurrentSleeps, shows: "Branches sleep at the same time", inOwnSuite: inPython("journal", "branches_sleep_together")},
+	{run: stateOfAFailedStep, shows: "A failed step leaves no trace in the state", inOwnSuite: inPython("journal", "state_of_a_step_is_stored_with_its_result_or_not_at_all")},
+	{run: rewordedChild, shows: "A child with a key survives a new wording", inOwnSuite: inPython("journal", "child_with_a_key_survives_a_new_wording")},
+	{run: oneCallInThreeSDKs, shows: "A call moves through all three SDKs, with the same step keys and no repeated question"},
+	{run: rejectedQuestion, shows: "A handler can catch the rejection of its question", inOwnSuite: inPython("questions", "rejected_and_expired_questions_raise_in_the_handler")},
+	{run: failureType, shows: "A step's failure has the same type and text in each run", inOwnSuite: inPython("step_options", "failure_has_its_type_and_a_cause_in_each_run")},
+	{run: largeState, shows: "The state takes values beyond the payload limit", own: true, settings: []string{"AETHER_FILES_MAX_SIZE=16MB"}, inOwnSuite: inPython("journal", "state_takes_values_beyond_a_frame")},
+	{shows: "Replays read only what is new", inOwnSuite: map[string]ownTest{
+		golang:     {"test/sim/handlers/operations_test.go", "TestReplaysReadOnlyWhatIsNew"},
+		python:     {"sdk/python/tests/test_journal.py", "test_replays_read_only_what_is_new"},
+		typescript: {"web/sdk/test/journal.test.ts", "reads no result again on the worker that has stored it"},
+	}},
+
 	{run: badArguments, shows: "Invalid or oversized arguments get typed errors, and the session survives"},
 	{run: badOutput, shows: "Split characters are joined; invalid or oversized output gets typed errors"},
 	{run: lateOutput, shows: "Output for a call that the worker has lost gets a typed error"},
@@ -147,13 +179,13 @@ func TestConformance(t *testing.T) {
 
 func runScenarios(t *testing.T, shared *deployment, drivers map[string]*driver, scaled bool) {
 	for _, s := range scenarios {
-		if s.scaled != scaled {
+		if s.scaled != scaled || s.run == nil {
 			continue
 		}
 		t.Run(s.name(), func(t *testing.T) {
 			t.Parallel()
 			for _, sdk := range sdks {
-				if !slices.Contains(s.lacking, sdk) {
+				if _, elsewhere := s.inOwnSuite[sdk]; !elsewhere && !slices.Contains(s.lacking, sdk) {
 					t.Run(sdk, func(t *testing.T) {
 						t.Parallel()
 						d := shared
@@ -165,6 +197,19 @@ func runScenarios(t *testing.T, shared *deployment, drivers map[string]*driver, 
 				}
 			}
 		})
+	}
+}
+
+func TestOwnSuitesHaveTheirScenarios(t *testing.T) {
+	t.Parallel()
+	for _, s := range scenarios {
+		for _, test := range s.inOwnSuite {
+			source, err := os.ReadFile("../../" + test.file)
+			must(t, err)
+			if !strings.Contains(string(source), test.name) {
+				t.Errorf("%s lacks %q, which shows: %s", test.file, test.name, s.shows)
+			}
+		}
 	}
 }
 

@@ -1,10 +1,11 @@
 package e2e
 
 import (
-	"net/http"
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // gateway is a deployment: a gateway and its storage. Its process may be killed and restarted.
@@ -86,20 +87,12 @@ func (g *gateway) restart() {
 // kill ends the process with SIGKILL. It clears the addresses, because another test's gateway may
 // get the ports.
 func (g *gateway) kill() {
-	g.process.kill()
+	g.Kill()
 	g.grpc, g.http = "", ""
 }
 
 // ready reports whether /readyz succeeds.
-func (g *gateway) ready() bool {
-	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
-	r, err := client.Get("http://" + g.http + "/readyz")
-	if err != nil {
-		return false
-	}
-	_ = r.Body.Close()
-	return r.StatusCode == http.StatusOK
-}
+func (g *gateway) ready() bool { return testservices.Ready(g.http, patience) }
 
 // awaitReady waits until /readyz reports the given state.
 func (g *gateway) awaitReady(tb testing.TB, ready bool) {

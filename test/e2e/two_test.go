@@ -128,12 +128,12 @@ func testStoppedGateway(t *testing.T, d *two) {
 	for range 20 {
 		stale.read()
 	}
-	testservices.Freeze(t, d.a.pid)
+	testservices.Freeze(t, d.a.PID())
 	// The frozen gateway reads these frames when it resumes, and then the session ends.
 	check(t, stale.send(chat(target.name, "from the past")))
 	check(t, stale.acknowledge(20))
 	next := reconnect(t, d.b, held, client(1000))
-	check(t, syscall.Kill(d.a.pid, syscall.SIGCONT))
+	check(t, syscall.Kill(d.a.PID(), syscall.SIGCONT))
 	if err := stale.end(); err.Code() != codes.Unavailable && err.Code() != codes.Aborted {
 		t.Errorf("the stream of the stopped gateway ended with %v", err)
 	}

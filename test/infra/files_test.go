@@ -20,6 +20,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // A fileStore returns files.url, and a function that counts the store's files.
@@ -90,7 +91,8 @@ func (b brokenDisk) Read(p []byte) (int, error) {
 }
 
 func TestLargestFileThroughTwoGateways(t *testing.T) {
-	begin(t)
+	testtier.Setup(t)
+	t.Parallel()
 	data := make([]byte, 100<<20+1)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(data)
 	for name, store := range map[string]fileStore{"directory": sharedDirectory, "S3": seaweedBucket} {

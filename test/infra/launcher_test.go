@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // crashingReplica kills its first process, and answers with a file's text and its environment.
@@ -38,7 +39,8 @@ func installPython(t *testing.T) string {
 }
 
 func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
-	begin(t)
+	testtier.Setup(t)
+	t.Parallel()
 	python := installPython(t)
 	sdk, err := filepath.Abs("../../sdk/python/src")
 	must(t, err)

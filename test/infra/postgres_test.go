@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // urlAt returns the URL of a database at other hosts.
@@ -49,7 +50,8 @@ func TestDatabaseNamePointsToAStandbyForAWhile(t *testing.T) {
 
 // The old primary stays up and keeps its connections, but accepts no writes.
 func TestSwitchoverBetweenListedHosts(t *testing.T) {
-	begin(t)
+	testtier.Setup(t)
+	t.Parallel()
 	primary := testservices.NewPostgres(t)
 	standby := primary.Standby()
 	primary.Set("synchronous_standby_names", "*")

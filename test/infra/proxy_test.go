@@ -11,6 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 
@@ -100,7 +101,8 @@ func (d *deployment) browse(p *proxy, agent *client.Client) (converse func()) {
 }
 
 func TestBrowsersOutlastADatabaseOutageBehindHAProxy(t *testing.T) {
-	begin(t)
+	testtier.Setup(t)
+	t.Parallel()
 	db := testservices.NewPostgres(t)
 	d := deploy(t, "AETHER_POSTGRES_URL="+db.URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL())
 	a, b := d.pair()

@@ -12,13 +12,15 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // offline is an agent that is not connected.
 const offline = "ag::w::offline::1"
 
 func TestRabbitMQWithTLS(t *testing.T) {
-	begin(t)
+	testtier.Setup(t)
+	t.Parallel()
 	c, port := newCertificates(t), testservices.FreePort(t)
 	testservices.NewBroker(t, "stream.listeners.ssl.1 = "+loopback(port), "ssl_options.cacertfile = "+c.ca,
 		"ssl_options.certfile = "+c.serverCert, "ssl_options.keyfile = "+c.serverKey,

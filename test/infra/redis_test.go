@@ -100,7 +100,7 @@ func (s *sentinelSetup) settings(sentinels ...*redisNode) []string {
 }
 
 func TestSentinelFailoverLosesNothing(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	for name, fault := range map[string]func(*sentinelSetup){
 		"the master dies": func(s *sentinelSetup) { s.servers[0].Signal(syscall.SIGKILL) },
 		"the master hangs with the gateways' Sentinel": func(s *sentinelSetup) {
@@ -135,7 +135,8 @@ func TestSentinelFailoverLosesNothing(t *testing.T) {
 }
 
 func TestSentinelMistakesAreNamed(t *testing.T) {
-	begin(t)
+	testtier.Setup(t)
+	t.Parallel()
 	s := startSentinels(t)
 	d := deploy(t, s.settings(s.sentinels...)...)
 	if report := d.run(0, "doctor"); strings.Contains(report, "warning  redis") {
@@ -154,7 +155,8 @@ func TestSentinelMistakesAreNamed(t *testing.T) {
 }
 
 func TestRedisClusterIsRefused(t *testing.T) {
-	begin(t)
+	testtier.Setup(t)
+	t.Parallel()
 	var nodes [2]*redisNode
 	var buses [2]int
 	for i := range nodes {
@@ -173,7 +175,8 @@ func TestRedisClusterIsRefused(t *testing.T) {
 }
 
 func TestRedisUserWithoutRightsIsRefused(t *testing.T) {
-	begin(t)
+	testtier.Setup(t)
+	t.Parallel()
 	d := deploy(t)
 	for without, want := range map[string]string{"resetchannels": "subscribe", "-info": "INFO"} {
 		server := startRedis(t, "port PORT\n"+documentedUser(t)+" "+without)

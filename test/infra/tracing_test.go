@@ -6,18 +6,23 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"slices"
+	"sync"
 	"sync/atomic"
 	"testing"
 
 	collector "go.opentelemetry.io/proto/otlp/collector/trace/v1"
+	tracev1 "go.opentelemetry.io/proto/otlp/trace/v1"
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 )
 
-// spanSink is an OTLP collector that keeps the attributes of the last resource.
+// spanSink is an OTLP collector that keeps all spans, and the attributes of the last resource.
 type spanSink struct {
 	collector.UnimplementedTraceServiceServer
 	resource atomic.Pointer[string]
+	mu       sync.Mutex
+	spans    []*tracev1.Span
 }
 
 func (s *spanSink) Export(_ context.Context, r *collector.ExportTraceServiceRequest) (*collector.ExportTraceServiceResponse, error) {
@@ -26,7 +31,20 @@ func (s *spanSink) Export(_ context.Context, r *collector.ExportTraceServiceRequ
 		text += a.GetKey() + "=" + a.GetValue().GetStringValue() + "\n"
 	}
 	s.resource.Store(&text)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, resource := range r.GetResourceSpans() {
+		for _, scope := range resource.GetScopeSpans() {
+			s.spans = append(s.spans, scope.GetSpans()...)
+		}
+	}
 	return &collector.ExportTraceServiceResponse{}, nil
+}
+
+func (s *spanSink) received() []*tracev1.Span {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.spans)
 }
 
 func (s *spanSink) ServeHTTP(w http.ResponseWriter, r *http.Request) {

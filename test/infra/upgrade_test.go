@@ -9,7 +9,7 @@ import (
 )
 
 func TestRollingRestartLosesNothing(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	for name, front := range map[string]func(t *testing.T, a, b *gateway) []string{
 		"direct":  func(_ *testing.T, a, b *gateway) []string { return []string{a.grpc, b.grpc} },
 		"HAProxy": func(t *testing.T, a, b *gateway) []string { return []string{haproxy(t, a, b).grpc} },
@@ -18,6 +18,9 @@ func TestRollingRestartLosesNothing(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "HAProxy" {
+				testtier.Infra(t)
+			}
 			t.Parallel()
 			d := deploy(t, "AETHER_REDIS_URL="+testservices.Redis(t).URL())
 			a, b := d.pair()

@@ -13,6 +13,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // createKey returns a new API key for the workspace.
@@ -55,7 +56,8 @@ func rowsWith(table, word string) int {
 }
 
 func TestErasureWithS3ContinuesAfterCrashes(t *testing.T) {
-	begin(t)
+	testtier.Setup(t)
+	t.Parallel()
 	bucket, objects := seaweedBucket(t)
 	database := testservices.Postgres(t).URL()
 	d := deploy(t, "AETHER_POSTGRES_URL="+database, "AETHER_FILES_URL="+bucket, "AETHER_RETRY_MAX_ATTEMPTS=1")

@@ -3,7 +3,6 @@ package packages
 import (
 	"bufio"
 	"context"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -11,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -117,14 +115,8 @@ func runCalls(t *testing.T, gateway, agent string) {
 	dir, err := os.MkdirTemp("", "aether-packages-") //nolint:usetesting // a data directory needs a short path
 	must(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
-	addr := fmt.Sprint("127.0.0.1:", testservices.FreePort(t))
-	start(t, dir, []string{"AETHER_OPS_ADDR=off"}, gateway, "dev", "--grpc-addr", addr, "--http-addr", fmt.Sprint("127.0.0.1:", testservices.FreePort(t)))
-	env := []string{"AETHER_ADDR=" + addr}
-	for began := time.Now(); command(t.Context(), dir, env, gateway, "tasks", "list").Run() != nil; time.Sleep(50 * time.Millisecond) {
-		if time.Since(began) > testtier.HangGuard {
-			t.Fatal("the gateway did not start")
-		}
-	}
+	running := testservices.StartGateway(t, command(t.Context(), dir, []string{"AETHER_OPS_ADDR=off"}, gateway, "dev"))
+	env := []string{"AETHER_ADDR=" + running.GRPC}
 	token, _ := run(t, dir, nil, gateway, "token", "create", "--kind", "agent", "--workspace", "demo", "--impl", "hello", "--spec", "1")
 	if line, err := start(t, dir, append(env, "AETHER_TOKEN="+token), agent).ReadString('\n'); line != "hello, SDK\n" {
 		t.Fatalf("the agent printed %q: %v", line, err)
@@ -137,7 +129,7 @@ func runCalls(t *testing.T, gateway, agent string) {
 }
 
 func TestInstalledPackagesRunACall(t *testing.T) {
-	testtier.SkipShort(t)
+	testtier.Setup(t)
 	env, project := publish(t), t.TempDir()
 	must(t, os.CopyFS(project, os.DirFS("testdata/agent")))
 	run(t, project, env, "go", "mod", "init", "example.invalid/agent")

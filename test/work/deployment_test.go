@@ -105,7 +105,7 @@ func newDeployment(t *testing.T, s *servers, exclusive bool) *deployment {
 	t.Cleanup(func() {
 		for i, g := range s.gateways {
 			if t.Failed() {
-				t.Logf("end of the log of gateway %d:\n%s", i, g.logTail())
+				t.Logf("end of the log of gateway %d:\n%s", i, g.Tail())
 			}
 		}
 	})
@@ -154,12 +154,12 @@ func (d *deployment) stop(s syscall.Signal) {
 		d.t.Fatal("a test that stops gateways needs onOwn")
 	}
 	for _, g := range d.gateways {
-		g.signal(s)
+		g.Signal(s)
 	}
 	for i, g := range d.gateways {
-		g.awaitExit(d.t)
-		if s == syscall.SIGTERM && !g.state.Success() {
-			d.t.Errorf("gateway %d after SIGTERM: %v", i, g.state)
+		err := g.Wait()
+		if s == syscall.SIGTERM && err != nil {
+			d.t.Errorf("gateway %d after SIGTERM: %v", i, err)
 		}
 	}
 }

@@ -25,7 +25,7 @@ const result = await build({
   minify: true,
   charset: "utf8",
   legalComments: "none",
-  banner: { js: "/*! With Preact, markdown-it, linkify-it, mdurl, punycode.js, uc.micro (MIT), entities (BSD-2-Clause), @bufbuild/protobuf (Apache-2.0 AND BSD-3-Clause), @connectrpc/connect (Apache-2.0) */" },
+  banner: { js: "/*! With Preact, markdown-it, linkify-it, mdurl, punycode.js, sugar-high, uc.micro, @noble/hashes (MIT), entities (BSD-2-Clause), @bufbuild/protobuf (Apache-2.0 AND BSD-3-Clause), @connectrpc/connect (Apache-2.0) */" },
   logLevel: "warning",
 });
 

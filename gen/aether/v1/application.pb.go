@@ -242,6 +242,8 @@ type CallJournal struct {
 	Relayed map[string]uint64 `protobuf:"bytes,5,rep,name=relayed,proto3" json:"relayed,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	// Empty on the last page.
 	NextPageToken string `protobuf:"bytes,6,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// Extension urn:aether:journal. On the first page: the WriteJournal.seq of the call's last record.
+	LastRecord    uint64 `protobuf:"varint,210,opt,name=last_record,json=lastRecord,proto3" json:"last_record,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -318,6 +320,13 @@ func (x *CallJournal) GetNextPageToken() string {
 	return ""
 }
 
+func (x *CallJournal) GetLastRecord() uint64 {
+	if x != nil {
+		return x.LastRecord
+	}
+	return 0
+}
+
 // CallStep is the result of a step.
 type CallStep struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -328,6 +337,10 @@ type CallStep struct {
 	// At most max_payload_bytes. Of a failed step: the text of the error.
 	Data   []byte `protobuf:"bytes,3,opt,name=data,proto3" json:"data,omitempty"`
 	Failed bool   `protobuf:"varint,4,opt,name=failed,proto3" json:"failed,omitempty"`
+	// For operators and traces: the time from the start of the first try to the result, and the number
+	// of tries. Both are 0 if the worker does not report them. The gateway does not return them.
+	DurationMs int64  `protobuf:"varint,5,opt,name=duration_ms,json=durationMs,proto3" json:"duration_ms,omitempty"`
+	Tries      uint32 `protobuf:"varint,6,opt,name=tries,proto3" json:"tries,omitempty"`
 	// Extension urn:aether:files. At most one file, which is the content.
 	Files         []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -390,6 +403,20 @@ func (x *CallStep) GetFailed() bool {
 		return x.Failed
 	}
 	return false
+}
+
+func (x *CallStep) GetDurationMs() int64 {
+	if x != nil {
+		return x.DurationMs
+	}
+	return 0
+}
+
+func (x *CallStep) GetTries() uint32 {
+	if x != nil {
+		return x.Tries
+	}
+	return 0
 }
 
 func (x *CallStep) GetFiles() []*FileRef {
@@ -1357,8 +1384,11 @@ type CallStateOperation struct {
 	File *FileRef `protobuf:"bytes,210,opt,name=file,proto3" json:"file,omitempty"`
 	// The sender reads a value of more than 2 MiB in slices, with GET and offset. For other senders, a
 	// value that exceeds a frame is ERR_PAYLOAD_TOO_LARGE.
-	Sliced        bool   `protobuf:"varint,211,opt,name=sliced,proto3" json:"sliced,omitempty"`
-	Offset        uint64 `protobuf:"varint,212,opt,name=offset,proto3" json:"offset,omitempty"`
+	Sliced bool   `protobuf:"varint,211,opt,name=sliced,proto3" json:"sliced,omitempty"`
+	Offset uint64 `protobuf:"varint,212,opt,name=offset,proto3" json:"offset,omitempty"`
+	// With LIST, for a sender that caches values which never change: the SHA-256 of the keys that after
+	// skips, each followed by a NUL. If the state has other keys, the response is empty.
+	KnownSha256   []byte `protobuf:"bytes,213,opt,name=known_sha256,json=knownSha256,proto3" json:"known_sha256,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1463,6 +1493,13 @@ func (x *CallStateOperation) GetOffset() uint64 {
 	return 0
 }
 
+func (x *CallStateOperation) GetKnownSha256() []byte {
+	if x != nil {
+		return x.KnownSha256
+	}
+	return nil
+}
+
 // CallStateResponse answers a CallStateOperation.
 type CallStateResponse struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -1470,7 +1507,9 @@ type CallStateResponse struct {
 	// Empty after a GET of a key that does not exist.
 	Entries []*CallStateResponse_Entry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// A LIST has further entries.
-	More          bool `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`
+	More bool `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`
+	// The request's known_sha256 is right.
+	Known         bool `protobuf:"varint,210,opt,name=known,proto3" json:"known,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1522,6 +1561,13 @@ func (x *CallStateResponse) GetEntries() []*CallStateResponse_Entry {
 func (x *CallStateResponse) GetMore() bool {
 	if x != nil {
 		return x.More
+	}
+	return false
+}
+
+func (x *CallStateResponse) GetKnown() bool {
+	if x != nil {
+		return x.Known
 	}
 	return false
 }
@@ -1607,7 +1653,7 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x04 \x01(\tR\tpageToken\"\xda\x02\n" +
+	"page_token\x18\x04 \x01(\tR\tpageToken\"\xfc\x02\n" +
 	"\vCallJournal\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12)\n" +
@@ -1615,16 +1661,21 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x05waits\x18\x03 \x03(\v2\x14.aether.v1.EndedWaitR\x05waits\x122\n" +
 	"\awritten\x18\x04 \x03(\v2\x18.aether.v1.WrittenOutputR\awritten\x12=\n" +
 	"\arelayed\x18\x05 \x03(\v2#.aether.v1.CallJournal.RelayedEntryR\arelayed\x12&\n" +
-	"\x0fnext_page_token\x18\x06 \x01(\tR\rnextPageToken\x1a:\n" +
+	"\x0fnext_page_token\x18\x06 \x01(\tR\rnextPageToken\x12 \n" +
+	"\vlast_record\x18\xd2\x01 \x01(\x04R\n" +
+	"lastRecord\x1a:\n" +
 	"\fRelayedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x94\x01\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xcb\x01\n" +
 	"\bCallStep\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x02 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x03 \x01(\fR\x04data\x12\x16\n" +
-	"\x06failed\x18\x04 \x01(\bR\x06failed\x12)\n" +
+	"\x06failed\x18\x04 \x01(\bR\x06failed\x12\x1f\n" +
+	"\vduration_ms\x18\x05 \x01(\x03R\n" +
+	"durationMs\x12\x14\n" +
+	"\x05tries\x18\x06 \x01(\rR\x05tries\x12)\n" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"K\n" +
 	"\tEndedWait\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12,\n" +
@@ -1711,7 +1762,7 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_RENAME\x10\x01\x12\x12\n" +
-	"\x0eOP_TYPE_DELETE\x10\x02\"\x9a\x03\n" +
+	"\x0eOP_TYPE_DELETE\x10\x02\"\xbe\x03\n" +
 	"\x12CallStateOperation\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
@@ -1723,18 +1774,20 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x05after\x18\a \x01(\tR\x05after\x12'\n" +
 	"\x04file\x18\xd2\x01 \x01(\v2\x12.aether.v1.FileRefR\x04file\x12\x17\n" +
 	"\x06sliced\x18\xd3\x01 \x01(\bR\x06sliced\x12\x17\n" +
-	"\x06offset\x18\xd4\x01 \x01(\x04R\x06offset\"i\n" +
+	"\x06offset\x18\xd4\x01 \x01(\x04R\x06offset\x12\"\n" +
+	"\fknown_sha256\x18\xd5\x01 \x01(\fR\vknownSha256\"i\n" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_TYPE_GET\x10\x01\x12\x0f\n" +
 	"\vOP_TYPE_PUT\x10\x02\x12\x12\n" +
 	"\x0eOP_TYPE_DELETE\x10\x03\x12\x10\n" +
-	"\fOP_TYPE_LIST\x10\x04\"\xe3\x01\n" +
+	"\fOP_TYPE_LIST\x10\x04\"\xfa\x01\n" +
 	"\x11CallStateResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12<\n" +
 	"\aentries\x18\x02 \x03(\v2\".aether.v1.CallStateResponse.EntryR\aentries\x12\x12\n" +
-	"\x04more\x18\x03 \x01(\bR\x04more\x1a]\n" +
+	"\x04more\x18\x03 \x01(\bR\x04more\x12\x15\n" +
+	"\x05known\x18\xd2\x01 \x01(\bR\x05known\x1a]\n" +
 	"\x05Entry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value\x12\x13\n" +

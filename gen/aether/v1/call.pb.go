@@ -202,7 +202,14 @@ type ServeCalls struct {
 	Resumable bool `protobuf:"varint,140,opt,name=resumable,proto3" json:"resumable,omitempty"`
 	// The default for calls to this worker's address and pool, which the gateway stores. Unspecified
 	// means QUEUE for a resumable handler, and PARALLEL otherwise.
-	WhenBusy      WhenBusy `protobuf:"varint,141,opt,name=when_busy,json=whenBusy,proto3,enum=aether.v1.WhenBusy" json:"when_busy,omitempty"`
+	WhenBusy WhenBusy `protobuf:"varint,141,opt,name=when_busy,json=whenBusy,proto3,enum=aether.v1.WhenBusy" json:"when_busy,omitempty"`
+	// With resumable: the worker implements journal.proto.
+	Journal bool `protobuf:"varint,210,opt,name=journal,proto3" json:"journal,omitempty"`
+	// With resumable and journal. The state that a call writes counts whenever the call has no worker,
+	// also at a question, a failure or a cancellation, and each turn sees what counts by then. A new
+	// root call cancels such a call if its sender could have answered the open question. A worker
+	// without journal that reads such state in a resumable call gets ERR_TURN_ENDED.
+	KeepState     bool `protobuf:"varint,211,opt,name=keep_state,json=keepState,proto3" json:"keep_state,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -277,6 +284,20 @@ func (x *ServeCalls) GetWhenBusy() WhenBusy {
 		return x.WhenBusy
 	}
 	return WhenBusy_WHEN_BUSY_UNSPECIFIED
+}
+
+func (x *ServeCalls) GetJournal() bool {
+	if x != nil {
+		return x.Journal
+	}
+	return false
+}
+
+func (x *ServeCalls) GetKeepState() bool {
+	if x != nil {
+		return x.KeepState
+	}
+	return false
 }
 
 // ServeCallsResponse confirms a ServeCalls.
@@ -1175,7 +1196,7 @@ var File_aether_v1_call_proto protoreflect.FileDescriptor
 
 const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/live.proto\x1a\x14aether/v1/task.proto\"\xe0\x01\n" +
+	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/live.proto\x1a\x14aether/v1/task.proto\"\x9b\x02\n" +
 	"\n" +
 	"ServeCalls\x12\x1d\n" +
 	"\n" +
@@ -1184,7 +1205,10 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\fmax_attempts\x18\x03 \x01(\rR\vmaxAttempts\x12\x1c\n" +
 	"\tlingering\x18\x04 \x01(\rR\tlingering\x12\x1d\n" +
 	"\tresumable\x18\x8c\x01 \x01(\bR\tresumable\x121\n" +
-	"\twhen_busy\x18\x8d\x01 \x01(\x0e2\x13.aether.v1.WhenBusyR\bwhenBusy\"3\n" +
+	"\twhen_busy\x18\x8d\x01 \x01(\x0e2\x13.aether.v1.WhenBusyR\bwhenBusy\x12\x19\n" +
+	"\ajournal\x18\xd2\x01 \x01(\bR\ajournal\x12\x1e\n" +
+	"\n" +
+	"keep_state\x18\xd3\x01 \x01(\bR\tkeepState\"3\n" +
 	"\x12ServeCallsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\"8\n" +

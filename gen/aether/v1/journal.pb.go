@@ -7,8 +7,8 @@
 // The order in which a resumable handler did and saw things: the extension urn:aether:journal. A
 // client declares it together with urn:aether:apps. docs/reference/journal.md is the specification.
 //
-// The order adds to the steps, waits and output of application.proto. So a worker without the
-// extension can continue any call, which has no order from then on.
+// The order adds to the steps, waits and output of application.proto. A call that a worker with
+// ServeCalls.journal has begun goes only to such workers.
 //
 // The sender of each request must hold the turn. The errors are those of AppendTaskEvents.
 
@@ -53,21 +53,24 @@ const (
 	// The bytes from position on of a result.data that is too large for one record. The END or RESULT
 	// that follows has the last bytes, and their position.
 	JournalEntry_KIND_PART JournalEntry_Kind = 9
+	// The next RETRY voids this operation's failure, although other operations have begun since.
+	JournalEntry_KIND_REOPEN JournalEntry_Kind = 10
 )
 
 // Enum value maps for JournalEntry_Kind.
 var (
 	JournalEntry_Kind_name = map[int32]string{
-		0: "KIND_UNSPECIFIED",
-		1: "KIND_BEGIN",
-		2: "KIND_END",
-		3: "KIND_ABANDON",
-		4: "KIND_WRITE",
-		5: "KIND_SHOW",
-		6: "KIND_RESULT",
-		7: "KIND_CUT",
-		8: "KIND_RETRY",
-		9: "KIND_PART",
+		0:  "KIND_UNSPECIFIED",
+		1:  "KIND_BEGIN",
+		2:  "KIND_END",
+		3:  "KIND_ABANDON",
+		4:  "KIND_WRITE",
+		5:  "KIND_SHOW",
+		6:  "KIND_RESULT",
+		7:  "KIND_CUT",
+		8:  "KIND_RETRY",
+		9:  "KIND_PART",
+		10: "KIND_REOPEN",
 	}
 	JournalEntry_Kind_value = map[string]int32{
 		"KIND_UNSPECIFIED": 0,
@@ -80,6 +83,7 @@ var (
 		"KIND_CUT":         7,
 		"KIND_RETRY":       8,
 		"KIND_PART":        9,
+		"KIND_REOPEN":      10,
 	}
 )
 
@@ -118,7 +122,7 @@ type JournalEntry struct {
 	Id string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
 	// How long a replay waits for the handler to repeat the entry, besides a margin.
 	WaitMs int64 `protobuf:"varint,3,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`
-	// By the gateway's clock. Of a timer's BEGIN, a SHOW, a CUT and a RETRY.
+	// By the gateway's clock. Of a timer's BEGIN, a SHOW, a CUT and a RETRY; optional in others.
 	AtMs int64 `protobuf:"varint,4,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
 	// Of a timer's BEGIN.
 	DurationMs int64 `protobuf:"varint,5,opt,name=duration_ms,json=durationMs,proto3" json:"duration_ms,omitempty"`
@@ -129,12 +133,12 @@ type JournalEntry struct {
 	// Of a WRITE, a SHOW and a question's BEGIN.
 	Output *OutputMark `protobuf:"bytes,8,opt,name=output,proto3" json:"output,omitempty"`
 	// Of a question's BEGIN: a digest of its key or its data, if it has one. Of a SHOW: its
-	// WaitSpec.showing.
+	// WaitSpec.showing. Of a CUT: what the handler did, such as "returns early", for the operator.
 	Label  string         `protobuf:"bytes,9,opt,name=label,proto3" json:"label,omitempty"`
 	Result *JournalResult `protobuf:"bytes,10,opt,name=result,proto3" json:"result,omitempty"`
 	// Of a RETRY: the call's attempt.
 	Attempt int32 `protobuf:"varint,11,opt,name=attempt,proto3" json:"attempt,omitempty"`
-	// Of a BEGIN: the handler had not been quiet since its last outcome.
+	// Of a BEGIN or an ABANDON: the handler had not been quiet since its last outcome.
 	Prompt        bool `protobuf:"varint,12,opt,name=prompt,proto3" json:"prompt,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -561,11 +565,13 @@ func (x *JournalRecord) GetEntries() []*JournalEntry {
 type JournalChange struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Record *JournalRecord         `protobuf:"bytes,1,opt,name=record,proto3" json:"record,omitempty"`
-	// Each replaces a failure of its name. The worker has stored or voided their output before.
+	// Each replaces a failure of its name. Their output is in events, or was stored or voided before.
 	Steps []*CallStep                  `protobuf:"bytes,2,rep,name=steps,proto3" json:"steps,omitempty"`
 	State []*JournalChange_StateChange `protobuf:"bytes,3,rep,name=state,proto3" json:"state,omitempty"`
 	// The WaitSpec.showing of the question that still takes a reply, or empty.
-	Showing       string `protobuf:"bytes,4,opt,name=showing,proto3" json:"showing,omitempty"`
+	Showing string `protobuf:"bytes,4,opt,name=showing,proto3" json:"showing,omitempty"`
+	// Output that follows WriteJournal.offset. The rules and errors are those of AppendTaskEvents.
+	Events        []*StoredEvent `protobuf:"bytes,5,rep,name=events,proto3" json:"events,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -628,6 +634,13 @@ func (x *JournalChange) GetShowing() string {
 	return ""
 }
 
+func (x *JournalChange) GetEvents() []*StoredEvent {
+	if x != nil {
+		return x.Events
+	}
+	return nil
+}
+
 // WriteJournal appends a record. The worker keeps one in flight per call. A resent frame has no
 // second effect. The response is a CallDone.
 //
@@ -648,7 +661,11 @@ type WriteJournal struct {
 	Part   uint32 `protobuf:"varint,7,opt,name=part,proto3" json:"part,omitempty"`
 	More   bool   `protobuf:"varint,8,opt,name=more,proto3" json:"more,omitempty"`
 	// The events of this turn that the gateway has confirmed.
-	Offset        uint64 `protobuf:"varint,9,opt,name=offset,proto3" json:"offset,omitempty"`
+	Offset uint64 `protobuf:"varint,9,opt,name=offset,proto3" json:"offset,omitempty"`
+	// A COMPLETE, FAIL, WAIT_FOR or REJECT of the same task and turn, with an operation_id. The gateway
+	// stores the change and applies the operation, or does neither. The change is then one part with only
+	// record and showing; the last output is in the operation's events.
+	End           *TaskOperation `protobuf:"bytes,10,opt,name=end,proto3" json:"end,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -746,6 +763,13 @@ func (x *WriteJournal) GetOffset() uint64 {
 	return 0
 }
 
+func (x *WriteJournal) GetEnd() *TaskOperation {
+	if x != nil {
+		return x.End
+	}
+	return nil
+}
+
 // OpenJournal reads the records that the worker lacks. The last page voids the output of the steps
 // that have no result, so the worker reads it before it writes.
 type OpenJournal struct {
@@ -836,7 +860,7 @@ type JournalPage struct {
 	Digest []byte `protobuf:"bytes,4,opt,name=digest,proto3" json:"digest,omitempty"`
 	// Another page follows. Only the last one has the fields below.
 	More bool `protobuf:"varint,5,opt,name=more,proto3" json:"more,omitempty"`
-	// A worker has stored a step or a wait outside the order. The worker uses ReadJournal instead.
+	// The call has the old form, or a step or a wait outside the order. The worker uses ReadJournal instead.
 	Unordered bool `protobuf:"varint,6,opt,name=unordered,proto3" json:"unordered,omitempty"`
 	// The end of the question JournalChange.showing: its INPUT event, or a STATUS if it has expired.
 	Closing *StoredEvent `protobuf:"bytes,7,opt,name=closing,proto3" json:"closing,omitempty"`
@@ -1289,7 +1313,7 @@ var File_aether_v1_journal_proto protoreflect.FileDescriptor
 
 const file_aether_v1_journal_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/journal.proto\x12\taether.v1\x1a\x1baether/v1/application.proto\x1a\x14aether/v1/task.proto\"\xa6\x04\n" +
+	"\x17aether/v1/journal.proto\x12\taether.v1\x1a\x1baether/v1/application.proto\x1a\x14aether/v1/task.proto\"\xb7\x04\n" +
 	"\fJournalEntry\x120\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1c.aether.v1.JournalEntry.KindR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x17\n" +
@@ -1304,7 +1328,7 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\x06result\x18\n" +
 	" \x01(\v2\x18.aether.v1.JournalResultR\x06result\x12\x18\n" +
 	"\aattempt\x18\v \x01(\x05R\aattempt\x12\x16\n" +
-	"\x06prompt\x18\f \x01(\bR\x06prompt\"\xa9\x01\n" +
+	"\x06prompt\x18\f \x01(\bR\x06prompt\"\xba\x01\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -1318,7 +1342,9 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\bKIND_CUT\x10\a\x12\x0e\n" +
 	"\n" +
 	"KIND_RETRY\x10\b\x12\r\n" +
-	"\tKIND_PART\x10\t\"\xf5\x01\n" +
+	"\tKIND_PART\x10\t\x12\x0f\n" +
+	"\vKIND_REOPEN\x10\n" +
+	"\"\xf5\x01\n" +
 	"\rJournalResult\x12\x12\n" +
 	"\x04data\x18\x01 \x01(\fR\x04data\x12\x16\n" +
 	"\x06failed\x18\x02 \x01(\bR\x06failed\x12-\n" +
@@ -1344,16 +1370,17 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\x06digest\x18\x02 \x01(\fR\x06digest\x12\x16\n" +
 	"\x06pieces\x18\x03 \x01(\aR\x06pieces\"B\n" +
 	"\rJournalRecord\x121\n" +
-	"\aentries\x18\x01 \x03(\v2\x17.aether.v1.JournalEntryR\aentries\"\x91\x02\n" +
+	"\aentries\x18\x01 \x03(\v2\x17.aether.v1.JournalEntryR\aentries\"\xc1\x02\n" +
 	"\rJournalChange\x120\n" +
 	"\x06record\x18\x01 \x01(\v2\x18.aether.v1.JournalRecordR\x06record\x12)\n" +
 	"\x05steps\x18\x02 \x03(\v2\x13.aether.v1.CallStepR\x05steps\x12:\n" +
 	"\x05state\x18\x03 \x03(\v2$.aether.v1.JournalChange.StateChangeR\x05state\x12\x18\n" +
-	"\ashowing\x18\x04 \x01(\tR\ashowing\x1aM\n" +
+	"\ashowing\x18\x04 \x01(\tR\ashowing\x12.\n" +
+	"\x06events\x18\x05 \x03(\v2\x16.aether.v1.StoredEventR\x06events\x1aM\n" +
 	"\vStateChange\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value\x12\x16\n" +
-	"\x06delete\x18\x03 \x01(\bR\x06delete\"\xdc\x01\n" +
+	"\x06delete\x18\x03 \x01(\bR\x06delete\"\x88\x02\n" +
 	"\fWriteJournal\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
@@ -1364,7 +1391,9 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\x06change\x18\x06 \x01(\fR\x06change\x12\x12\n" +
 	"\x04part\x18\a \x01(\rR\x04part\x12\x12\n" +
 	"\x04more\x18\b \x01(\bR\x04more\x12\x16\n" +
-	"\x06offset\x18\t \x01(\x04R\x06offset\"\x8e\x01\n" +
+	"\x06offset\x18\t \x01(\x04R\x06offset\x12*\n" +
+	"\x03end\x18\n" +
+	" \x01(\v2\x18.aether.v1.TaskOperationR\x03end\"\x8e\x01\n" +
 	"\vOpenJournal\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
@@ -1441,7 +1470,8 @@ var file_aether_v1_journal_proto_goTypes = []any{
 	(*JournalChange_StateChange)(nil), // 15: aether.v1.JournalChange.StateChange
 	(*CallStep)(nil),                  // 16: aether.v1.CallStep
 	(*StoredEvent)(nil),               // 17: aether.v1.StoredEvent
-	(*WrittenOutput)(nil),             // 18: aether.v1.WrittenOutput
+	(*TaskOperation)(nil),             // 18: aether.v1.TaskOperation
+	(*WrittenOutput)(nil),             // 19: aether.v1.WrittenOutput
 }
 var file_aether_v1_journal_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.JournalEntry.kind:type_name -> aether.v1.JournalEntry.Kind
@@ -1453,17 +1483,19 @@ var file_aether_v1_journal_proto_depIdxs = []int32{
 	5,  // 6: aether.v1.JournalChange.record:type_name -> aether.v1.JournalRecord
 	16, // 7: aether.v1.JournalChange.steps:type_name -> aether.v1.CallStep
 	15, // 8: aether.v1.JournalChange.state:type_name -> aether.v1.JournalChange.StateChange
-	5,  // 9: aether.v1.JournalPage.records:type_name -> aether.v1.JournalRecord
-	17, // 10: aether.v1.JournalPage.closing:type_name -> aether.v1.StoredEvent
-	10, // 11: aether.v1.JournalPage.own:type_name -> aether.v1.OwnOutput
-	11, // 12: aether.v1.JournalPage.sources:type_name -> aether.v1.OutputSource
-	18, // 13: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
-	11, // 14: aether.v1.RepairOutput.restore:type_name -> aether.v1.OutputSource
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	17, // 9: aether.v1.JournalChange.events:type_name -> aether.v1.StoredEvent
+	18, // 10: aether.v1.WriteJournal.end:type_name -> aether.v1.TaskOperation
+	5,  // 11: aether.v1.JournalPage.records:type_name -> aether.v1.JournalRecord
+	17, // 12: aether.v1.JournalPage.closing:type_name -> aether.v1.StoredEvent
+	10, // 13: aether.v1.JournalPage.own:type_name -> aether.v1.OwnOutput
+	11, // 14: aether.v1.JournalPage.sources:type_name -> aether.v1.OutputSource
+	19, // 15: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
+	11, // 16: aether.v1.RepairOutput.restore:type_name -> aether.v1.OutputSource
+	17, // [17:17] is the sub-list for method output_type
+	17, // [17:17] is the sub-list for method input_type
+	17, // [17:17] is the sub-list for extension type_name
+	17, // [17:17] is the sub-list for extension extendee
+	0,  // [0:17] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_journal_proto_init() }

@@ -740,7 +740,7 @@ func (x TaskSubscriptionOperation_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskSubscriptionOperation_OpType.Descriptor instead.
 func (TaskSubscriptionOperation_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{19, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{20, 0}
 }
 
 // CreateTaskRequest creates a task. The gateway responds if request_id is set.
@@ -1287,7 +1287,10 @@ type CallAssignment struct {
 	// The gateway's clock, by which the timers of a resumable call are due; in Unix ms.
 	NowMs int64 `protobuf:"varint,210,opt,name=now_ms,json=nowMs,proto3" json:"now_ms,omitempty"`
 	// How the parent of a call with CallParent.after_end has ended.
-	ParentStatus  TaskStatus `protobuf:"varint,211,opt,name=parent_status,json=parentStatus,proto3,enum=aether.v1.TaskStatus" json:"parent_status,omitempty"`
+	ParentStatus TaskStatus `protobuf:"varint,211,opt,name=parent_status,json=parentStatus,proto3,enum=aether.v1.TaskStatus" json:"parent_status,omitempty"`
+	// The source of the call's step keys. It is set if a worker with ServeCalls.journal begins or has
+	// begun the call. Any other call has the old form: no order, and each SDK's own keys.
+	KeySeed       string `protobuf:"bytes,212,opt,name=key_seed,json=keySeed,proto3" json:"key_seed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1439,6 +1442,13 @@ func (x *CallAssignment) GetParentStatus() TaskStatus {
 		return x.ParentStatus
 	}
 	return TaskStatus_TASK_STATUS_UNSPECIFIED
+}
+
+func (x *CallAssignment) GetKeySeed() string {
+	if x != nil {
+		return x.KeySeed
+	}
+	return ""
 }
 
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
@@ -2598,7 +2608,9 @@ type TaskOperation struct {
 	// that has lost commits can give the id of a lost question to another one, but never its token.
 	QuestionToken string `protobuf:"bytes,200,opt,name=question_token,json=questionToken,proto3" json:"question_token,omitempty"`
 	// As CallRequest.end_user. If set, a call of another end user is ERR_NOT_FOUND.
-	EndUser       string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	EndUser string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	// With FAIL of a call. Without it, the reason of a final failure counts as chosen.
+	Failure       *HandlerFailure `protobuf:"bytes,220,opt,name=failure,proto3" json:"failure,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2752,6 +2764,68 @@ func (x *TaskOperation) GetEndUser() string {
 	return ""
 }
 
+func (x *TaskOperation) GetFailure() *HandlerFailure {
+	if x != nil {
+		return x.Failure
+	}
+	return nil
+}
+
+// HandlerFailure describes the error with which the handler of a call has ended.
+type HandlerFailure struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Where the error arose. Only operators read it. The gateway keeps both ends of one above 16 KiB.
+	Traceback string `protobuf:"bytes,1,opt,name=traceback,proto3" json:"traceback,omitempty"`
+	// The handler chose the reason for its caller, so tasks.hide_errors does not replace it.
+	Chosen        bool `protobuf:"varint,2,opt,name=chosen,proto3" json:"chosen,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HandlerFailure) Reset() {
+	*x = HandlerFailure{}
+	mi := &file_aether_v1_task_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HandlerFailure) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HandlerFailure) ProtoMessage() {}
+
+func (x *HandlerFailure) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HandlerFailure.ProtoReflect.Descriptor instead.
+func (*HandlerFailure) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *HandlerFailure) GetTraceback() string {
+	if x != nil {
+		return x.Traceback
+	}
+	return ""
+}
+
+func (x *HandlerFailure) GetChosen() bool {
+	if x != nil {
+		return x.Chosen
+	}
+	return false
+}
+
 // TaskOperationResponse answers a TaskOperation.
 type TaskOperationResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2766,7 +2840,7 @@ type TaskOperationResponse struct {
 
 func (x *TaskOperationResponse) Reset() {
 	*x = TaskOperationResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[14]
+	mi := &file_aether_v1_task_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2778,7 +2852,7 @@ func (x *TaskOperationResponse) String() string {
 func (*TaskOperationResponse) ProtoMessage() {}
 
 func (x *TaskOperationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[14]
+	mi := &file_aether_v1_task_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2791,7 +2865,7 @@ func (x *TaskOperationResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskOperationResponse.ProtoReflect.Descriptor instead.
 func (*TaskOperationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{14}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *TaskOperationResponse) GetSuccess() bool {
@@ -2886,7 +2960,7 @@ type TaskInfo struct {
 
 func (x *TaskInfo) Reset() {
 	*x = TaskInfo{}
-	mi := &file_aether_v1_task_proto_msgTypes[15]
+	mi := &file_aether_v1_task_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2898,7 +2972,7 @@ func (x *TaskInfo) String() string {
 func (*TaskInfo) ProtoMessage() {}
 
 func (x *TaskInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[15]
+	mi := &file_aether_v1_task_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2911,7 +2985,7 @@ func (x *TaskInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskInfo.ProtoReflect.Descriptor instead.
 func (*TaskInfo) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{15}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *TaskInfo) GetTaskId() string {
@@ -3240,7 +3314,7 @@ type WaitSpec struct {
 
 func (x *WaitSpec) Reset() {
 	*x = WaitSpec{}
-	mi := &file_aether_v1_task_proto_msgTypes[16]
+	mi := &file_aether_v1_task_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3252,7 +3326,7 @@ func (x *WaitSpec) String() string {
 func (*WaitSpec) ProtoMessage() {}
 
 func (x *WaitSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[16]
+	mi := &file_aether_v1_task_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3265,7 +3339,7 @@ func (x *WaitSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WaitSpec.ProtoReflect.Descriptor instead.
 func (*WaitSpec) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{16}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *WaitSpec) GetReason() WaitReason {
@@ -3393,7 +3467,7 @@ type HibernationDescriptor struct {
 
 func (x *HibernationDescriptor) Reset() {
 	*x = HibernationDescriptor{}
-	mi := &file_aether_v1_task_proto_msgTypes[17]
+	mi := &file_aether_v1_task_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3405,7 +3479,7 @@ func (x *HibernationDescriptor) String() string {
 func (*HibernationDescriptor) ProtoMessage() {}
 
 func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[17]
+	mi := &file_aether_v1_task_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3418,7 +3492,7 @@ func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HibernationDescriptor.ProtoReflect.Descriptor instead.
 func (*HibernationDescriptor) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{17}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *HibernationDescriptor) GetCheckpointKey() string {
@@ -3460,7 +3534,7 @@ type TaskHibernated struct {
 
 func (x *TaskHibernated) Reset() {
 	*x = TaskHibernated{}
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3472,7 +3546,7 @@ func (x *TaskHibernated) String() string {
 func (*TaskHibernated) ProtoMessage() {}
 
 func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3485,7 +3559,7 @@ func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskHibernated.ProtoReflect.Descriptor instead.
 func (*TaskHibernated) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *TaskHibernated) GetTaskId() string {
@@ -3518,7 +3592,7 @@ type TaskSubscriptionOperation struct {
 
 func (x *TaskSubscriptionOperation) Reset() {
 	*x = TaskSubscriptionOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3530,7 +3604,7 @@ func (x *TaskSubscriptionOperation) String() string {
 func (*TaskSubscriptionOperation) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3543,7 +3617,7 @@ func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskSubscriptionOperation.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *TaskSubscriptionOperation) GetOp() TaskSubscriptionOperation_OpType {
@@ -3602,7 +3676,7 @@ type TaskSubscriptionOperationResponse struct {
 
 func (x *TaskSubscriptionOperationResponse) Reset() {
 	*x = TaskSubscriptionOperationResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3614,7 +3688,7 @@ func (x *TaskSubscriptionOperationResponse) String() string {
 func (*TaskSubscriptionOperationResponse) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3627,7 +3701,7 @@ func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use TaskSubscriptionOperationResponse.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *TaskSubscriptionOperationResponse) GetSuccess() bool {
@@ -3688,7 +3762,7 @@ type TaskEvent struct {
 
 func (x *TaskEvent) Reset() {
 	*x = TaskEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3700,7 +3774,7 @@ func (x *TaskEvent) String() string {
 func (*TaskEvent) ProtoMessage() {}
 
 func (x *TaskEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3713,7 +3787,7 @@ func (x *TaskEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskEvent.ProtoReflect.Descriptor instead.
 func (*TaskEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *TaskEvent) GetTaskId() string {
@@ -3834,7 +3908,7 @@ type TaskStatusChangedEvent struct {
 
 func (x *TaskStatusChangedEvent) Reset() {
 	*x = TaskStatusChangedEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3846,7 +3920,7 @@ func (x *TaskStatusChangedEvent) String() string {
 func (*TaskStatusChangedEvent) ProtoMessage() {}
 
 func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3859,7 +3933,7 @@ func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskStatusChangedEvent.ProtoReflect.Descriptor instead.
 func (*TaskStatusChangedEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *TaskStatusChangedEvent) GetFromStatus() TaskStatus {
@@ -3897,7 +3971,7 @@ type TaskProgressEvent struct {
 
 func (x *TaskProgressEvent) Reset() {
 	*x = TaskProgressEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[23]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3909,7 +3983,7 @@ func (x *TaskProgressEvent) String() string {
 func (*TaskProgressEvent) ProtoMessage() {}
 
 func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[23]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3922,7 +3996,7 @@ func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskProgressEvent.ProtoReflect.Descriptor instead.
 func (*TaskProgressEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{23}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *TaskProgressEvent) GetState() string {
@@ -3965,7 +4039,7 @@ type TaskChildLifecycleEvent struct {
 
 func (x *TaskChildLifecycleEvent) Reset() {
 	*x = TaskChildLifecycleEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3977,7 +4051,7 @@ func (x *TaskChildLifecycleEvent) String() string {
 func (*TaskChildLifecycleEvent) ProtoMessage() {}
 
 func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3990,7 +4064,7 @@ func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskChildLifecycleEvent.ProtoReflect.Descriptor instead.
 func (*TaskChildLifecycleEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *TaskChildLifecycleEvent) GetChildTaskId() string {
@@ -4024,7 +4098,7 @@ type TaskAuthorityRequestEventRelay struct {
 
 func (x *TaskAuthorityRequestEventRelay) Reset() {
 	*x = TaskAuthorityRequestEventRelay{}
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4036,7 +4110,7 @@ func (x *TaskAuthorityRequestEventRelay) String() string {
 func (*TaskAuthorityRequestEventRelay) ProtoMessage() {}
 
 func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4049,7 +4123,7 @@ func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskAuthorityRequestEventRelay.ProtoReflect.Descriptor instead.
 func (*TaskAuthorityRequestEventRelay) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *TaskAuthorityRequestEventRelay) GetEvent() *AuthorityRequestEvent {
@@ -4073,7 +4147,7 @@ type RunningTasks struct {
 
 func (x *RunningTasks) Reset() {
 	*x = RunningTasks{}
-	mi := &file_aether_v1_task_proto_msgTypes[26]
+	mi := &file_aether_v1_task_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4085,7 +4159,7 @@ func (x *RunningTasks) String() string {
 func (*RunningTasks) ProtoMessage() {}
 
 func (x *RunningTasks) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[26]
+	mi := &file_aether_v1_task_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4098,7 +4172,7 @@ func (x *RunningTasks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningTasks.ProtoReflect.Descriptor instead.
 func (*RunningTasks) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{26}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *RunningTasks) GetTurns() map[string]uint64 {
@@ -4119,7 +4193,7 @@ type WorkflowOperation struct {
 
 func (x *WorkflowOperation) Reset() {
 	*x = WorkflowOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[27]
+	mi := &file_aether_v1_task_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4131,7 +4205,7 @@ func (x *WorkflowOperation) String() string {
 func (*WorkflowOperation) ProtoMessage() {}
 
 func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[27]
+	mi := &file_aether_v1_task_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4144,7 +4218,7 @@ func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowOperation.ProtoReflect.Descriptor instead.
 func (*WorkflowOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{27}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *WorkflowOperation) GetRequestId() string {
@@ -4166,7 +4240,7 @@ type WorkflowResponse struct {
 
 func (x *WorkflowResponse) Reset() {
 	*x = WorkflowResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[28]
+	mi := &file_aether_v1_task_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4178,7 +4252,7 @@ func (x *WorkflowResponse) String() string {
 func (*WorkflowResponse) ProtoMessage() {}
 
 func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[28]
+	mi := &file_aether_v1_task_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4191,7 +4265,7 @@ func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowResponse.ProtoReflect.Descriptor instead.
 func (*WorkflowResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{28}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *WorkflowResponse) GetSuccess() bool {
@@ -4228,7 +4302,7 @@ type CallSubscription struct {
 
 func (x *CallSubscription) Reset() {
 	*x = CallSubscription{}
-	mi := &file_aether_v1_task_proto_msgTypes[29]
+	mi := &file_aether_v1_task_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4240,7 +4314,7 @@ func (x *CallSubscription) String() string {
 func (*CallSubscription) ProtoMessage() {}
 
 func (x *CallSubscription) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[29]
+	mi := &file_aether_v1_task_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4253,7 +4327,7 @@ func (x *CallSubscription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallSubscription.ProtoReflect.Descriptor instead.
 func (*CallSubscription) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{29}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *CallSubscription) GetSubscriptionId() string {
@@ -4355,7 +4429,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
 	"\x0eDecisionsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xd0\x04\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xec\x04\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4375,7 +4449,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x12\x1c\n" +
 	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\x12\x16\n" +
 	"\x06now_ms\x18\xd2\x01 \x01(\x03R\x05nowMs\x12;\n" +
-	"\rparent_status\x18\xd3\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\fparentStatus\"\xe6\x05\n" +
+	"\rparent_status\x18\xd3\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\fparentStatus\x12\x1a\n" +
+	"\bkey_seed\x18\xd4\x01 \x01(\tR\akeySeed\"\xe6\x05\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4524,7 +4599,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"totalCount\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\x12&\n" +
-	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xf1\x05\n" +
+	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xa7\x06\n" +
 	"\rTaskOperation\x12/\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1f.aether.v1.TaskOperation.OpTypeR\x02op\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -4543,7 +4618,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tomit_task\x18r \x01(\bR\bomitTask\x12\x1a\n" +
 	"\bquestion\x18s \x01(\x04R\bquestion\x12&\n" +
 	"\x0equestion_token\x18\xc8\x01 \x01(\tR\rquestionToken\x12\x1a\n" +
-	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\"\xbb\x01\n" +
+	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\x124\n" +
+	"\afailure\x18\xdc\x01 \x01(\v2\x19.aether.v1.HandlerFailureR\afailure\"\xbb\x01\n" +
 	"\x06OpType\x12\x11\n" +
 	"\rOP_TYPE_RETRY\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_CANCEL\x10\x01\x12\x14\n" +
@@ -4553,7 +4629,10 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x10OP_TYPE_WAIT_FOR\x10\x05\x12\x12\n" +
 	"\x0eOP_TYPE_RESUME\x10\x06\x12\x12\n" +
 	"\x0eOP_TYPE_REJECT\x10\a\x12\x11\n" +
-	"\rOP_TYPE_CLAIM\x10\b\"\xa9\x01\n" +
+	"\rOP_TYPE_CLAIM\x10\b\"F\n" +
+	"\x0eHandlerFailure\x12\x1c\n" +
+	"\ttraceback\x18\x01 \x01(\tR\ttraceback\x12\x16\n" +
+	"\x06chosen\x18\x02 \x01(\bR\x06chosen\"\xa9\x01\n" +
 	"\x15TaskOperationResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x18\n" +
 	"\amessage\x18\x02 \x01(\tR\amessage\x12\x14\n" +
@@ -4778,7 +4857,7 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 12)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 40)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -4806,42 +4885,43 @@ var file_aether_v1_task_proto_goTypes = []any{
 	(*TaskFilter)(nil),                        // 23: aether.v1.TaskFilter
 	(*TaskQueryResponse)(nil),                 // 24: aether.v1.TaskQueryResponse
 	(*TaskOperation)(nil),                     // 25: aether.v1.TaskOperation
-	(*TaskOperationResponse)(nil),             // 26: aether.v1.TaskOperationResponse
-	(*TaskInfo)(nil),                          // 27: aether.v1.TaskInfo
-	(*WaitSpec)(nil),                          // 28: aether.v1.WaitSpec
-	(*HibernationDescriptor)(nil),             // 29: aether.v1.HibernationDescriptor
-	(*TaskHibernated)(nil),                    // 30: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperation)(nil),         // 31: aether.v1.TaskSubscriptionOperation
-	(*TaskSubscriptionOperationResponse)(nil), // 32: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 33: aether.v1.TaskEvent
-	(*TaskStatusChangedEvent)(nil),            // 34: aether.v1.TaskStatusChangedEvent
-	(*TaskProgressEvent)(nil),                 // 35: aether.v1.TaskProgressEvent
-	(*TaskChildLifecycleEvent)(nil),           // 36: aether.v1.TaskChildLifecycleEvent
-	(*TaskAuthorityRequestEventRelay)(nil),    // 37: aether.v1.TaskAuthorityRequestEventRelay
-	(*RunningTasks)(nil),                      // 38: aether.v1.RunningTasks
-	(*WorkflowOperation)(nil),                 // 39: aether.v1.WorkflowOperation
-	(*WorkflowResponse)(nil),                  // 40: aether.v1.WorkflowResponse
-	(*CallSubscription)(nil),                  // 41: aether.v1.CallSubscription
-	nil,                                       // 42: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	nil,                                       // 43: aether.v1.CreateTaskRequest.MetadataEntry
-	nil,                                       // 44: aether.v1.Question.DecisionsEntry
-	nil,                                       // 45: aether.v1.TaskAssignment.MetadataEntry
-	nil,                                       // 46: aether.v1.TaskAssignment.LaunchParamsEntry
-	nil,                                       // 47: aether.v1.TaskInfo.MetadataEntry
-	nil,                                       // 48: aether.v1.WaitSpec.InputMatchEntry
-	nil,                                       // 49: aether.v1.TaskProgressEvent.MetadataEntry
-	nil,                                       // 50: aether.v1.RunningTasks.TurnsEntry
-	(*AuthorizationContext)(nil),              // 51: aether.v1.AuthorizationContext
-	(*FileRef)(nil),                           // 52: aether.v1.FileRef
-	(*LivePosition)(nil),                      // 53: aether.v1.LivePosition
-	(*PrincipalRef)(nil),                      // 54: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 55: aether.v1.AuthorityRequestEvent
+	(*HandlerFailure)(nil),                    // 26: aether.v1.HandlerFailure
+	(*TaskOperationResponse)(nil),             // 27: aether.v1.TaskOperationResponse
+	(*TaskInfo)(nil),                          // 28: aether.v1.TaskInfo
+	(*WaitSpec)(nil),                          // 29: aether.v1.WaitSpec
+	(*HibernationDescriptor)(nil),             // 30: aether.v1.HibernationDescriptor
+	(*TaskHibernated)(nil),                    // 31: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperation)(nil),         // 32: aether.v1.TaskSubscriptionOperation
+	(*TaskSubscriptionOperationResponse)(nil), // 33: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 34: aether.v1.TaskEvent
+	(*TaskStatusChangedEvent)(nil),            // 35: aether.v1.TaskStatusChangedEvent
+	(*TaskProgressEvent)(nil),                 // 36: aether.v1.TaskProgressEvent
+	(*TaskChildLifecycleEvent)(nil),           // 37: aether.v1.TaskChildLifecycleEvent
+	(*TaskAuthorityRequestEventRelay)(nil),    // 38: aether.v1.TaskAuthorityRequestEventRelay
+	(*RunningTasks)(nil),                      // 39: aether.v1.RunningTasks
+	(*WorkflowOperation)(nil),                 // 40: aether.v1.WorkflowOperation
+	(*WorkflowResponse)(nil),                  // 41: aether.v1.WorkflowResponse
+	(*CallSubscription)(nil),                  // 42: aether.v1.CallSubscription
+	nil,                                       // 43: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	nil,                                       // 44: aether.v1.CreateTaskRequest.MetadataEntry
+	nil,                                       // 45: aether.v1.Question.DecisionsEntry
+	nil,                                       // 46: aether.v1.TaskAssignment.MetadataEntry
+	nil,                                       // 47: aether.v1.TaskAssignment.LaunchParamsEntry
+	nil,                                       // 48: aether.v1.TaskInfo.MetadataEntry
+	nil,                                       // 49: aether.v1.WaitSpec.InputMatchEntry
+	nil,                                       // 50: aether.v1.TaskProgressEvent.MetadataEntry
+	nil,                                       // 51: aether.v1.RunningTasks.TurnsEntry
+	(*AuthorizationContext)(nil),              // 52: aether.v1.AuthorizationContext
+	(*FileRef)(nil),                           // 53: aether.v1.FileRef
+	(*LivePosition)(nil),                      // 54: aether.v1.LivePosition
+	(*PrincipalRef)(nil),                      // 55: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 56: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
-	42, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	43, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	51, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	43, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	44, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
+	52, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
 	19, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
@@ -4849,22 +4929,22 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	13, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
 	14, // 9: aether.v1.CallRequest.parent:type_name -> aether.v1.CallParent
 	6,  // 10: aether.v1.CallRequest.when_busy:type_name -> aether.v1.WhenBusy
-	52, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
-	41, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
+	53, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
+	42, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
 	7,  // 13: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
-	44, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
+	45, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
 	17, // 15: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
-	52, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
+	53, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
 	3,  // 17: aether.v1.CallAssignment.parent_status:type_name -> aether.v1.TaskStatus
 	8,  // 18: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
 	3,  // 19: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
 	15, // 20: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
-	52, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
-	53, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
+	53, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
+	54, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
 	4,  // 23: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
 	3,  // 24: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	45, // 25: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	46, // 26: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	46, // 25: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	47, // 26: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
 	1,  // 27: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
 	3,  // 28: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
 	16, // 29: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
@@ -4875,42 +4955,43 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	1,  // 34: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
 	1,  // 35: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
 	3,  // 36: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	54, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	55, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
 	2,  // 38: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
 	2,  // 39: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
-	27, // 40: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
-	27, // 41: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
+	28, // 40: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
+	28, // 41: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
 	10, // 42: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
-	28, // 43: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
+	29, // 43: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
 	17, // 44: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
-	27, // 45: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
-	3,  // 46: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	47, // 47: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
-	1,  // 48: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
-	28, // 49: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
-	2,  // 50: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
-	20, // 51: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	5,  // 52: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	48, // 53: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	29, // 54: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	15, // 55: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
-	29, // 56: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 57: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	34, // 58: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	35, // 59: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	36, // 60: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	37, // 61: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 62: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 63: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	49, // 64: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 65: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	55, // 66: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	50, // 67: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	68, // [68:68] is the sub-list for method output_type
-	68, // [68:68] is the sub-list for method input_type
-	68, // [68:68] is the sub-list for extension type_name
-	68, // [68:68] is the sub-list for extension extendee
-	0,  // [0:68] is the sub-list for field type_name
+	26, // 45: aether.v1.TaskOperation.failure:type_name -> aether.v1.HandlerFailure
+	28, // 46: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
+	3,  // 47: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
+	48, // 48: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	1,  // 49: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
+	29, // 50: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
+	2,  // 51: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
+	20, // 52: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	5,  // 53: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	49, // 54: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	30, // 55: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	15, // 56: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
+	30, // 57: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 58: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	35, // 59: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	36, // 60: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	37, // 61: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	38, // 62: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 63: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 64: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	50, // 65: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 66: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	56, // 67: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	51, // 68: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	69, // [69:69] is the sub-list for method output_type
+	69, // [69:69] is the sub-list for method input_type
+	69, // [69:69] is the sub-list for extension type_name
+	69, // [69:69] is the sub-list for extension extendee
+	0,  // [0:69] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -4921,7 +5002,7 @@ func file_aether_v1_task_proto_init() {
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_file_proto_init()
 	file_aether_v1_live_proto_init()
-	file_aether_v1_task_proto_msgTypes[21].OneofWrappers = []any{
+	file_aether_v1_task_proto_msgTypes[22].OneofWrappers = []any{
 		(*TaskEvent_StatusChanged)(nil),
 		(*TaskEvent_Progress)(nil),
 		(*TaskEvent_ChildLifecycle)(nil),
@@ -4933,7 +5014,7 @@ func file_aether_v1_task_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
 			NumEnums:      12,
-			NumMessages:   39,
+			NumMessages:   40,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

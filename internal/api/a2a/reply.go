@@ -52,26 +52,33 @@ func (x *agentRequest) approve(ctx context.Context, r *a2a.SendMessageRequest) e
 		return err
 	}
 	id := r.Message.TaskID
-	asked := func(question uint64) (*httpapi.Call, error) {
-		return x.read(ctx, id, func(ctx context.Context, id string) (*httpapi.Call, error) {
-			return x.caller.Approval(ctx, id, question)
-		})
-	}
-	call, unseen := asked(in.Question)
-	switch first, err := x.firstDelivery(ctx, id, in); {
-	case err != nil:
+	// The question is read before the search, so that a concurrent duplicate cannot reach a later one.
+	// An error counts only if the message is no retry, because a retry finds its question closed.
+	call, readErr := x.readApproval(ctx, id, in.Question)
+	repeatedInput, err := x.firstDelivery(ctx, id, in)
+	if err != nil {
 		return x.taskFailed(id, err)
-	case first != 0:
-		_, err := asked(first - 1)
+	}
+	if repeatedInput != 0 {
+		// A retry succeeds only for an approver of the question that precedes the repeated input.
+		_, err := x.readApproval(ctx, id, repeatedInput-1)
 		return err
-	case unseen != nil:
-		return unseen
+	}
+	if readErr != nil {
+		return readErr
 	}
 	in.Question = call.Question().GetSeq()
 	if err := x.caller.Reply(ctx, string(id), in); err != nil {
 		return x.taskFailed(id, err)
 	}
 	return nil
+}
+
+// readApproval reads a call as the approver of one of its questions; 0 means the open one.
+func (x *agentRequest) readApproval(ctx context.Context, id a2a.TaskID, question uint64) (*httpapi.Call, error) {
+	return x.read(ctx, id, func(ctx context.Context, id string) (*httpapi.Call, error) {
+		return x.caller.Approval(ctx, id, question)
+	})
 }
 
 // receipt is all that an approver learns of the call after a reply.
@@ -96,10 +103,18 @@ func (x *agentRequest) firstDelivery(ctx context.Context, id a2a.TaskID, in http
 			return false
 		}
 		files := e.GetFiles()
-		if len(files) > 0 && files[0].GetContent() {
-			return sameFiles(in, files[1:]) &&
-				(transcript.Embeds("", in.Data, files[0]) || in.MediaType == transcript.RequestType && x.caller.MatchContent(ctx, e, sameParts))
+		storedAsFile := len(files) > 0 && files[0].GetContent()
+		if !storedAsFile {
+			return sameFiles(in, files) && (sameParts(e) || machine.StoredAs(in.Data, e))
 		}
-		return sameFiles(in, files) && (sameParts(e) || machine.StoredAs(in.Data, e))
+		content, attachments := files[0], files[1:]
+		if !sameFiles(in, attachments) {
+			return false
+		}
+		if transcript.Embeds("", in.Data, content) {
+			return true
+		}
+		// The bytes differ, but the parts may still be equal. This comparison reads the file.
+		return in.MediaType == transcript.RequestType && x.caller.MatchContent(ctx, e, sameParts)
 	})
 }

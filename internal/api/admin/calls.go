@@ -153,10 +153,14 @@ func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsReq
 	response := &adminv1.ListCallStepsResponse{NextPageToken: next}
 	for _, x := range steps {
 		step := &adminv1.CallStep{Name: x.Name, Attempt: x.Attempt, Failed: x.Failed, MediaType: x.MediaType, Data: x.Data, AtMs: x.SavedMS}
+		step.DurationMs, step.Tries = x.DurationMS, x.Tries
 		if r.GetIncludeData() {
 			step.Files = callFiles(x.Files)
 		}
 		response.Steps = append(response.Steps, step)
 	}
-	return response, nil
+	if r.GetPageToken() == "" {
+		response.Divergences, err = s.divergences(ctx, r.GetCallId())
+	}
+	return response, err
 }

@@ -101,8 +101,11 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 			return err
 		}
 	}
+	_, err := s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{Owner: p.caller})
+	if err != nil {
+		return err
+	}
 	// The files are counted first, because the periodic expiry may delete those of erased calls.
-	var err error
 	if erased.Files, err = s.countFiles(ctx, p); err != nil {
 		return err
 	}

@@ -61,7 +61,7 @@ func (s *Service) ExportUser(r *adminv1.ExportUserRequest, stream grpc.ServerStr
 	defer cancel()
 	defer context.AfterFunc(s.closing, cancel)()
 	x := &export{Service: s, person: p, stream: stream, internal: r.GetInternal(), seenFiles: map[string]bool{}}
-	parts := []func(context.Context) error{x.writeCalls, x.writeConversations, x.writeFiles, x.writeKeys}
+	parts := []func(context.Context) error{x.writeCalls, x.writeConversations, x.writeFiles, x.writeKeys, x.writeSchedules}
 	if !p.endUser {
 		parts = append(parts, x.writeAccess)
 	}
@@ -147,7 +147,7 @@ func (x *export) writeCall(ctx context.Context, t *store.Task) error {
 		x.line(r.with(e.GetData()))
 	}
 	if x.internal {
-		err = errors.Join(x.writeSteps(ctx, t.ID), x.writeState(ctx, t.ID))
+		err = errors.Join(x.writeSteps(ctx, t.ID), x.writeJournal(ctx, t.ID), x.writeState(ctx, t.ID))
 	}
 	return errors.Join(err, x.findFiles(ctx, store.FileQuery{TaskID: t.ID, Steps: x.internal}))
 }

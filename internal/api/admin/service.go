@@ -25,6 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
 )
 
 // Sessions manages the sessions of this gateway.
@@ -70,6 +71,7 @@ type Options struct {
 	Storage     *quota.Meter
 	Rules       Rules
 	Spaces      Spaces
+	Schedules   *schedule.Service
 	// Store and Files hold the data of users. An erasure reports the two retentions; 0 is no limit.
 	Store                        store.Store
 	Files                        *file.Service

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -27,6 +28,9 @@ import (
 
 // Tasks manages the tasks of all clients; see [task.Service].
 type Tasks interface {
+	Controls() *control.Controls
+	Failures(ctx context.Context, id string) ([]store.CallFailure, *wireerr.Error)
+	RetryCalls(ctx context.Context, r task.BulkRetry, token string) ([]task.Retried, string, *wireerr.Error)
 	EachPage(ctx context.Context, f store.TaskFilter, visit func([]store.Task) error) error
 	Erase(ctx context.Context, f store.TaskFilter) (int64, error)
 	EraseReplicaOutput(ctx context.Context) error

@@ -1,16 +1,13 @@
 package console
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -25,8 +22,6 @@ const (
 	providerTimeout = 10 * time.Second
 	// discoveryLife is how long a provider's configuration is cached.
 	discoveryLife = 5 * time.Minute
-	// maxDiscovery bounds that configuration, in bytes.
-	maxDiscovery = 1 << 20
 )
 
 // Provider is an OpenID Connect provider at which the console is a registered client. It is safe
@@ -44,14 +39,9 @@ type Provider struct {
 	cached     atomic.Pointer[discovery]
 }
 
-// discovery is the part of a provider's OpenID configuration that a sign-in needs.
+// discovery is a provider's OpenID configuration, with the time at which it was read.
 type discovery struct {
-	Issuer   string `json:"issuer"`
-	AuthURL  string `json:"authorization_endpoint"`
-	TokenURL string `json:"token_endpoint"`
-	// NamesIssuer reports that each authorization response has the parameter iss (RFC 9207).
-	NamesIssuer bool `json:"authorization_response_iss_parameter_supported"`
-
+	*auth.Discovery
 	at time.Time
 }
 
@@ -67,35 +57,16 @@ func (p *Provider) discover(ctx context.Context) (*discovery, error) {
 	if d := p.cached.Load(); d != nil && time.Since(d.at) < discoveryLife {
 		return d, nil
 	}
-	if !p.secure(p.Issuer) {
-		return nil, errors.New("the issuer must begin with https://")
+	found, err := auth.Discover(ctx, p.client(), p.Issuer)
+	if err == nil {
+		err = cmp.Or(found.CheckEndpoint("authorization_endpoint", found.AuthURL), found.CheckEndpoint("token_endpoint", found.TokenURL))
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimSuffix(p.Issuer, "/")+"/.well-known/openid-configuration", nil)
 	if err != nil {
 		return nil, err
 	}
-	response, err := p.client().Do(request)
-	if err != nil {
-		return nil, err
-	}
-	defer response.Body.Close()
-	d := &discovery{at: time.Now()}
-	switch err := json.NewDecoder(io.LimitReader(response.Body, maxDiscovery)).Decode(d); {
-	case err != nil || response.StatusCode != http.StatusOK:
-		return nil, fmt.Errorf("the response with status %d is not an OpenID configuration", response.StatusCode)
-	case d.Issuer != p.Issuer:
-		return nil, fmt.Errorf("the provider's issuer is %.512q", d.Issuer)
-	case !p.secure(d.AuthURL) || !p.secure(d.TokenURL):
-		return nil, errors.New("authorization_endpoint and token_endpoint must begin with https://")
-	}
+	d := &discovery{found, time.Now()}
 	p.cached.Store(d)
 	return d, nil
-}
-
-// secure reports whether a URL may carry credentials. Only a provider on loopback may use plain HTTP.
-func (p *Provider) secure(endpoint string) bool {
-	u, err := url.Parse(endpoint)
-	return err == nil && (u.Scheme == "https" || u.Scheme == "http" && auth.IsLoopback(u.Hostname()) && strings.HasPrefix(p.Issuer, "http://"))
 }
 
 // config returns the OAuth client of the page at an origin. The provider checks its redirect URI.

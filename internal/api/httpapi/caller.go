@@ -40,6 +40,7 @@ type Caller struct {
 	task       *task.Caller
 	workspace  string
 	baseURL    string // of the links in its responses
+	linksOnly  bool   // see Route
 	generation uint32
 	accounts   []*limits.Account // one for each operation
 	charge     *charge
@@ -70,14 +71,59 @@ func (s *Services) admit(r *http.Request, workspace string) (*Caller, error) {
 	if err := c.check(); err != nil {
 		return nil, c.denied("http request", workspace, err)
 	}
+	endUser, err := c.endUserOf(r)
+	if err != nil {
+		return nil, c.denied("http request", workspace, err)
+	}
 	if err := c.openAccount(r.Context()); err != nil {
 		return nil, c.denied("http request", workspace, err)
 	}
 	trace := propagation.MapCarrier{}
 	propagation.TraceContext{}.Inject(propagation.TraceContext{}.Extract(context.Background(), propagation.HeaderCarrier(r.Header)), trace)
-	c.Trace = trace
-	c.task = &task.Caller{Identity: c.Identity, Session: uuid.NewString(), Principal: c.Principal, Implementation: c.credential.Impl}
+	c.Trace, c.task = trace, c.asTaskCaller(endUser)
 	return c, nil
+}
+
+func (c *Caller) asTaskCaller(endUser string) *task.Caller {
+	isReplica := c.credential.CoversReplicas()
+	return &task.Caller{
+		Identity: c.Identity, Session: uuid.NewString(), Principal: c.Principal, Implementation: c.credential.Impl,
+		HTTPService: c.Principal.Kind == acl.Service, Apps: isReplica, Replica: isReplica, EndUser: endUser, Files: true,
+	}
+}
+
+// EndUserHeader names the person for whom a service makes a request.
+const EndUserHeader = "Aether-End-User"
+
+// endUserOf returns the end user that a request names, or "". It rejects an empty name, because all
+// people for whom a backend has failed to fill it in would share their calls.
+func (c *Caller) endUserOf(r *http.Request) (string, *wireerr.Error) {
+	switch names := r.Header.Values(EndUserHeader); {
+	case len(names) == 0:
+		return "", nil
+	case c.Principal.Kind != acl.Service:
+		return "", wireerr.InvalidField(EndUserHeader, "only a service may name an end user")
+	case len(names) > 1 || names[0] == "":
+		return "", wireerr.InvalidField(EndUserHeader, "the header must have one value, which is not empty")
+	default:
+		return names[0], wireerr.From(CheckName(EndUserHeader, names[0]))
+	}
+}
+
+// Workspace returns the workspace that the request's URL names.
+func (c *Caller) Workspace() string { return c.workspace }
+
+// IsPerson reports whether the caller is one user, or a service that acts for one end user.
+func (c *Caller) IsPerson() bool { return c.Principal.Kind == acl.User || c.task.EndUser != "" }
+
+// Dismissed reports whether the gateway has ended the response, because it stops or the credential has ended.
+func (c *Caller) Dismissed() bool {
+	select {
+	case <-c.ended:
+		return true
+	default:
+		return false
+	}
 }
 
 // openAccount counts one more operation as a session.
@@ -158,6 +204,11 @@ func (c *Caller) bind(ctx context.Context, request auth.Request) (err error) {
 	if err != nil {
 		return err
 	}
+	return c.bindIdentity()
+}
+
+// bindIdentity sets the identity and the principal of a verified credential.
+func (c *Caller) bindIdentity() (err error) {
 	if c.credential.IsOperator() {
 		return fmt.Errorf("%w: an operator's credential cannot make calls", auth.ErrNotCovered)
 	}

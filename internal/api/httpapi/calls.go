@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -30,6 +31,17 @@ type Request struct {
 	Data      []byte
 	Files     []File
 	Metadata  map[string]string
+
+	// The zero value of each option is the agent's or the gateway's default.
+	Attempts int32
+	Deadline time.Duration
+	WhenBusy aetherv1.WhenBusy
+	Priority aetherv1.TaskPriority
+	Replaces string
+	// Label lets [Caller.Find] find the call.
+	Label string
+	// History has the earlier messages of a call without a ContextID, oldest first.
+	History []conversation.Exchange
 }
 
 // Input is a caller's further message to a call.
@@ -64,31 +76,49 @@ func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
 	if e.Card.GetProtocol() == aetherv1.AgentCard_PROTOCOL_MCP {
 		return "", wireerr.New(wireerr.InvalidArgument, "%s is an MCP server, which takes no calls; its URL is %s", r.To, c.s.Cards.URL(&e))
 	}
+	r.Attempts = int32(e.Card.GetMaxAttempts())
+	return c.Create(ctx, r)
+}
+
+// Create makes a call as an SDK does, and returns its id. The target needs no card.
+func (c *Caller) Create(ctx context.Context, r Request) (id string, err error) {
+	err = c.withRequest(ctx, r, func(ctx context.Context, create *aetherv1.CreateTaskRequest) error {
+		maps.Copy(create.Metadata, c.Trace)
+		created, rejected := c.s.Tasks.CreateWithHistory(ctx, c.task, create, r.History)
+		id = created.GetTaskId()
+		if len(r.History) == 0 { // otherwise the stored payload is longer
+			c.noteStarted(id, create)
+		}
+		return asError(rejected)
+	})
+	return id, err
+}
+
+// withRequest uploads the files of a request, and passes its wire form to use, with a context for the store.
+func (c *Caller) withRequest(ctx context.Context, r Request, use func(context.Context, *aetherv1.CreateTaskRequest) error) error {
 	create := &aetherv1.CreateTaskRequest{
 		TaskType: r.Type, Workspace: r.To.Workspace(), ContextId: r.ContextID, IdempotencyKey: r.Key, Metadata: map[string]string{},
-		SeparateLaunch: true,
+		SeparateLaunch: true, Priority: r.Priority, CorrelationId: r.Label,
 	}
 	maps.Copy(create.Metadata, r.Metadata)
-	maps.Copy(create.Metadata, c.Trace)
 	if r.To.Prefix() == address.PrefixTaskBroadcast {
 		create.AssignmentMode, create.TargetImplementation = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, r.To.Implementation()
 	} else {
 		create.AssignmentMode, create.TargetAgentId = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, r.To.String()
 	}
-	if n := e.Card.GetMaxAttempts(); n > 0 {
-		create.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: int32(n)}
+	if r.Attempts > 0 {
+		create.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: r.Attempts}
 	}
 	content := &aetherv1.StoredEvent{MediaType: r.MediaType, Data: r.Data}
-	err = c.withFiles(ctx, content, r.Files, func() error {
+	return c.withFiles(ctx, content, r.Files, func() error {
 		ctx, cancel := forStore(ctx)
 		defer cancel()
-		create.Payload, create.Call = content.GetData(), &aetherv1.CallRequest{MediaType: content.GetMediaType(), Files: content.GetFiles()}
-		created, rejected := c.s.Tasks.CreateFor(ctx, c.task, create)
-		id = created.GetTaskId()
-		c.noteStarted(id, create)
-		return asError(rejected)
+		create.Payload = content.GetData()
+		create.Call = &aetherv1.CallRequest{
+			MediaType: content.GetMediaType(), Files: content.GetFiles(), DeadlineMs: r.Deadline.Milliseconds(), WhenBusy: r.WhenBusy, Replaces: r.Replaces,
+		}
+		return use(ctx, create)
 	})
-	return id, err
 }
 
 // Outline returns a call of the route's workspace without its request and events. Another
@@ -103,6 +133,20 @@ func (c *Caller) Outline(ctx context.Context, id string) (*Call, error) {
 	return call, asError(err)
 }
 
+// Find returns the outline of the caller's newest call that matches, or nil.
+func (c *Caller) Find(ctx context.Context, q task.CallQuery) (*Call, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	call, err := c.s.Tasks.FindCall(ctx, c.task, c.workspace, q)
+	return call, asError(err)
+}
+
+// Owns reports whether a call is the caller's own. An access rule can let it read others.
+func (c *Caller) Owns(call *Call) bool { return c.s.Tasks.Owns(c.task, &call.Task) }
+
+// Now returns the gateway's time.
+func (c *Caller) Now() time.Time { return c.s.Now() }
+
 // listReserve is charged for a page of calls before its size is known, in bytes.
 const listReserve = responseCopies * 2 << 20
 
@@ -111,7 +155,7 @@ const listReserve = responseCopies * 2 << 20
 func (c *Caller) fill(ctx context.Context, call *Call) (int64, error) {
 	last, _, err := c.s.Events.LastTaskEvent(ctx, call.Task.ID, "")
 	if err != nil {
-		return 0, wireerr.New(wireerr.Unavailable, "the task cannot be read now; retry").After(time.Second).Because(err)
+		return 0, errUnreadable(err)
 	}
 	reserved := responseCopies * last.Bytes
 	if err := c.charge.hold(reserved); err != nil {
@@ -126,6 +170,10 @@ func (c *Caller) fill(ctx context.Context, call *Call) (int64, error) {
 	}
 	files, err := c.completeCalls(ctx, call)
 	return charged + files, err
+}
+
+func errUnreadable(cause error) error {
+	return wireerr.New(wireerr.Unavailable, "the task cannot be read now; retry").After(time.Second).Because(cause)
 }
 
 // Read returns a call with its request and its output so far. It is ERR_RATE_LIMITED while the

@@ -125,7 +125,7 @@ func (r *fileReader) complete(ctx context.Context, e *aetherv1.StoredEvent) (*ae
 		}
 	}
 	ref := e.GetFiles()[0]
-	size, isPlaceholder := int64(ref.GetSize()), ref.GetContent() || e.GetKind() == aetherv1.StoredEvent_KIND_DATA
+	size, isPlaceholder := int64(ref.GetSize()), ref.GetContent() || e.GetKind() == aetherv1.StoredEvent_KIND_DATA && !r.c.linksOnly
 	if !isPlaceholder || r.links[ref.GetId()] == "" || r.inlined+size > maxInline || !r.hold(size) {
 		return e, nil
 	}
@@ -181,4 +181,18 @@ func (c *Caller) completing(ctx context.Context, yield func(Update, error) bool)
 // MatchContent calls matches with an event that has its bytes in place of a placeholder, if they can be read.
 func (c *Caller) MatchContent(ctx context.Context, e *aetherv1.StoredEvent, matches func(*aetherv1.StoredEvent) bool) bool {
 	return c.completing(ctx, func(u Update, err error) bool { return err == nil && matches(u.Event) })(Update{Event: e}, nil)
+}
+
+// FilesOf returns the files that the reader of an event has to fetch, on a route with LinksOnly. hasContent
+// is false if the event's data is only the placeholder of such a file.
+func FilesOf(e *aetherv1.StoredEvent) (files []*aetherv1.FileRef, hasContent bool) {
+	switch files = e.GetFiles(); {
+	case len(files) == 0:
+		return nil, true
+	case !files[0].GetContent():
+		return files, e.GetKind() != aetherv1.StoredEvent_KIND_DATA
+	case files[0].GetSize() == uint64(len(e.GetData())):
+		return files[1:], true
+	}
+	return files, false
 }

@@ -22,6 +22,10 @@ type Update struct {
 	Last bool
 	// Links has the download URLs of the event's files, by id.
 	Links map[string]string
+	// Position is that of a live reader after the event.
+	Position *aetherv1.LivePosition
+	// QueueReason says why the call has not started; see [Caller.Stream].
+	QueueReason string
 }
 
 const (
@@ -88,6 +92,14 @@ func (c *Caller) FollowToEnd(ctx context.Context, id string, after uint64, live 
 	return c.follow(ctx, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: after, Live: live})
 }
 
+// Stream is a live [Caller.Follow] from a position. It also yields updates without an event: one when the
+// gateway has accepted the position, and one for each new QueueReason.
+func (c *Caller) Stream(ctx context.Context, id string, from *aetherv1.LivePosition) iter.Seq2[Update, error] {
+	return c.follow(ctx, &aetherv1.SubscribeTaskEvents{
+		TaskId: id, AfterSeq: from.GetSeq(), Position: from, Live: true, ExplainQueue: true, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
+	})
+}
+
 func (c *Caller) follow(ctx context.Context, r *aetherv1.SubscribeTaskEvents) iter.Seq2[Update, error] {
 	return func(yield func(Update, error) bool) {
 		for backoffs := 0; ; backoffs++ {
@@ -119,6 +131,12 @@ func (c *Caller) followOnce(ctx context.Context, r *aetherv1.SubscribeTaskEvents
 	if err := c.subscribe(ctx, proto.CloneOf(r), to); err != nil {
 		return false, err
 	}
+	if r.GetExplainQueue() {
+		wanted := yield(Update{}, nil)
+		if !wanted {
+			return false, nil
+		}
+	}
 	for {
 		select {
 		case <-c.ended:
@@ -145,15 +163,18 @@ func (c *Caller) followOnce(ctx context.Context, r *aetherv1.SubscribeTaskEvents
 
 // yieldBatch advances r past a batch, and reports whether further ones are wanted.
 func yieldBatch(b *aetherv1.TaskEventBatch, r *aetherv1.SubscribeTaskEvents, yield func(Update, error) bool) bool {
+	if b.GetQueueReason() != "" && !yield(Update{QueueReason: b.GetQueueReason()}, nil) {
+		return false
+	}
 	for _, e := range b.GetEvents() {
 		r.AfterSeq, r.Position = e.GetSeq(), e.GetPosition()
 		last := b.GetStatus() != nil && e.GetSeq() == b.GetStatus().GetSeq()
-		if !last && !yield(Update{Event: e}, nil) {
+		if !last && !yield(Update{Event: e, Position: r.GetPosition()}, nil) {
 			return false
 		}
 	}
 	if b.GetStatus() != nil {
-		yield(Update{Event: b.GetStatus(), Last: true}, nil)
+		yield(Update{Event: b.GetStatus(), Last: true, Position: r.GetPosition()}, nil)
 	}
 	return b.GetStatus() == nil
 }
@@ -182,4 +203,20 @@ func (c *Caller) Wait(ctx context.Context, id string, limit time.Duration) (*Cal
 		}
 	}
 	return read(ctx, id)
+}
+
+// EndsAt reports whether a position is at the last stored event of a call.
+func (c *Caller) EndsAt(ctx context.Context, id string, position *aetherv1.LivePosition) (bool, error) {
+	if _, err := c.Outline(ctx, id); err != nil {
+		return false, err
+	}
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	last, _, err := c.s.Events.LastTaskEvent(ctx, id, "")
+	if err != nil {
+		return false, errUnreadable(err)
+	}
+	// A database that has lost commits may have given the seq to another event.
+	sameTime := position.GetAtMs() == 0 || position.GetAtMs() == last.At.UnixMilli()
+	return uint64(last.Seq) == position.GetSeq() && sameTime, nil
 }

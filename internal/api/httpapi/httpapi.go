@@ -2,7 +2,7 @@
 // credential, limits and body, and gives the handler a [Caller], which makes and reads calls with
 // the same permissions as a session.
 //
-// It knows no protocol: packages a2a and mcp build on it.
+// It knows no protocol: packages a2a, mcp, rest and openai build on it.
 package httpapi
 
 import (
@@ -25,6 +25,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -58,16 +60,19 @@ type Services struct {
 	Revocations interface {
 		Revoked(c *auth.Credential, identity string) error
 	}
-	Failures *auth.Failures
-	Limits   *limits.Limiter
-	Memory   *budget.Budget
-	Audit    *audit.Recorder
-	Router   *router.Router
-	Tasks    *task.Service
-	Events   store.TaskEvents
-	Cards    *card.Registry
-	Files    *file.Service
-	Now      func() time.Time
+	Failures  *auth.Failures
+	Limits    *limits.Limiter
+	Memory    *budget.Budget
+	Audit     *audit.Recorder
+	Router    *router.Router
+	Tasks     *task.Service
+	Events    store.TaskEvents
+	Cards     *card.Registry
+	Files     *file.Service
+	Schedules *schedule.Service
+	// Targets returns the agents and pools of a workspace that are connected or can be launched.
+	Targets func(ctx context.Context, workspace string) ([]address.Address, error)
+	Now     func() time.Time
 }
 
 // Frontend admits requests. It is safe for concurrent use.
@@ -163,6 +168,8 @@ type Route struct {
 	// Decoded returns the memory that the handler needs for a stored event, beyond copies of its data. It
 	// may be nil.
 	Decoded func(*aetherv1.StoredEvent) int64
+	// LinksOnly leaves the files that an agent writes out of the events. They have only their links.
+	LinksOnly bool
 	// Reject writes the status and the body of a rejection; nil writes plain text.
 	Reject func(http.ResponseWriter, *http.Request, *Rejection)
 
@@ -181,6 +188,8 @@ var statuses = map[wireerr.Code]int{
 	wireerr.PayloadTooLarge: http.StatusRequestEntityTooLarge, wireerr.OutputTooLarge: http.StatusRequestEntityTooLarge, wireerr.InvalidArgument: http.StatusBadRequest,
 	wireerr.RateLimited: http.StatusTooManyRequests, wireerr.WorkspaceRateLimited: http.StatusTooManyRequests,
 	wireerr.QuotaExceeded: http.StatusTooManyRequests, wireerr.Unavailable: http.StatusServiceUnavailable, wireerr.NotImplemented: http.StatusNotImplemented,
+	wireerr.KeyReused: http.StatusConflict, wireerr.StaleQuestion: http.StatusConflict, wireerr.ConversationBusy: http.StatusConflict,
+	wireerr.TurnEnded: http.StatusConflict, wireerr.CallLimit: http.StatusConflict, wireerr.OutOfRange: http.StatusBadRequest,
 }
 
 // RejectionOf returns an error of this package with its HTTP status.
@@ -273,7 +282,7 @@ func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, ne
 	c.charge, held.claim = held, s.Memory.Claim(c.credential.Source(&c.Principal))
 	defer held.claim.Release()
 	out := &writer{ResponseWriter: w, control: http.NewResponseController(w), timeout: f.o.WriteTimeout, charge: held}
-	c.baseURL = f.BaseURL(r)
+	c.baseURL, c.linksOnly = f.BaseURL(r), route.LinksOnly
 	body, rejected := f.bodyOf(c, out, r, route)
 	if rejected != nil {
 		return rejected

@@ -2,8 +2,13 @@ package httpapi
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -35,6 +40,24 @@ func (c *Caller) ReadOrApproval(ctx context.Context, id string) (*Call, error) {
 // IsNotFound reports whether an error, which may be nil, is ERR_NOT_FOUND.
 func IsNotFound(err error) bool { return err != nil && wireerr.From(err).Code == wireerr.NotFound }
 
+// IsClosed reports whether an error of [Caller.Reply], which may be nil, says that the question is not open.
+func IsClosed(err error) bool {
+	e := wireerr.From(err)
+	return e != nil && (e.Code == wireerr.StaleQuestion || e.Code == wireerr.TurnEnded || errors.Is(err, machine.ErrNoQuestion))
+}
+
+// QuestionID returns one text for the id and the token of a question.
+func QuestionID(question *aetherv1.StoredEvent) string {
+	return fmt.Sprintf("%d-%s", question.GetSeq(), question.GetQuestionToken())
+}
+
+// ParseQuestionID returns an input without content for the result of [QuestionID].
+func ParseQuestionID(id string) (in Input, ok bool) {
+	number, token, found := strings.Cut(id, "-")
+	seq, err := strconv.ParseUint(number, 10, 60)
+	return Input{Question: seq, QuestionToken: token}, found && err == nil && seq > 0
+}
+
 // Reply answers a question of the caller's own call, or one that the caller names as its approver. It is
 // ERR_TURN_ENDED if the caller's own call has ended.
 func (c *Caller) Reply(ctx context.Context, id string, in Input) error {
@@ -54,4 +77,9 @@ func (c *Caller) FindInput(ctx context.Context, id string, matches func(*aetherv
 	defer cancel()
 	seq, err := c.s.Tasks.FindInput(ctx, c.task, id, matches)
 	return seq, asError(err)
+}
+
+// Asks reports whether an event, which may be nil, is a question.
+func Asks(e *aetherv1.StoredEvent) bool {
+	return e.GetStatus() == aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT && !e.GetPaused() || e.GetStatus() == aetherv1.TaskStatus_TASK_STATUS_WAITING_AUTHORITY
 }

@@ -28,7 +28,7 @@ func (f *Frontend) checkSite(w http.ResponseWriter, r *http.Request) (preflight 
 	if r.Method != http.MethodOptions {
 		return false, nil
 	}
-	h.Set("Access-Control-Allow-Methods", "GET, POST, DELETE, PUT")
+	h.Set("Access-Control-Allow-Methods", "GET, POST, DELETE, PUT, PATCH")
 	h.Set("Access-Control-Allow-Headers", "authorization, *") // the wildcard does not cover authorization
 	h.Set("Access-Control-Max-Age", "600")
 	w.WriteHeader(http.StatusNoContent)

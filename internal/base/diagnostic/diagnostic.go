@@ -3,6 +3,7 @@
 package diagnostic
 
 import (
+	"math"
 	"strings"
 	"unicode/utf8"
 )
@@ -26,4 +27,17 @@ func Clean(s string, limit int) string {
 		end--
 	}
 	return s[:end] + Mark
+}
+
+// CleanEnds is [Clean] for a text whose end matters as much as its start, such as a traceback. It cuts the middle.
+func CleanEnds(s string, limit int) string {
+	s = Clean(s, math.MaxInt)
+	if len(s) <= limit {
+		return s
+	}
+	tail := len(s) - limit/2
+	for tail < len(s) && !utf8.RuneStart(s[tail]) {
+		tail++
+	}
+	return Clean(s, limit/2-1) + "\n" + s[tail:]
 }

@@ -66,7 +66,7 @@ func (c *Connector) answer(ctx context.Context, call *client.Call) error {
 		_, err := c.gateway.CancelTask(ctx, call.ID, cmp.Or(reason, "the A2A server cancelled the task"))
 		return err
 	default:
-		return call.Fail(cmp.Or(reason, "the A2A server's task failed"))
+		return failForGood(call, cmp.Or(reason, "the A2A server's task failed"))
 	}
 }
 
@@ -86,8 +86,12 @@ func (t *turn) abandon(ctx context.Context, err error) error {
 	if t.logCause(t.call, err); ctx.Err() == nil {
 		t.server.Logger().Warn("a task failed", "task", t.call.ID, "error", err.Error())
 	}
-	return t.call.Fail(err.Error())
+	return failForGood(t.call, err.Error())
 }
+
+// failForGood ends a call with a text that may be a raw exception of the server. The SDK does not count a
+// wrapped error as chosen for the caller, so tasks.hide_errors applies.
+func failForGood(call *client.Call, reason string) error { return errors.Join(call.Fail(reason)) }
 
 // run brings the call to an outcome.
 func (t *turn) run(ctx context.Context) error {

@@ -36,7 +36,7 @@ type Exit struct {
 	Success       bool
 }
 
-// Options configure [Run]. All are required.
+// Options configure [Run]. All but Changed are required.
 type Options struct {
 	Gateway  Gateway
 	Address  string
@@ -46,6 +46,8 @@ type Options struct {
 	// Process runs one replica, and drains it when ctx ends. It calls exited once, as early as it can,
 	// and returns when nothing is left of the replica.
 	Process func(ctx context.Context, start *aetherv1.LauncherStatus_Start, exited func(Exit))
+	// Changed returns a file whose change calls for new replicas, or "".
+	Changed func() string
 	// Ready is called when the gateway has accepted the first report.
 	Ready  func()
 	Logger *slog.Logger
@@ -120,6 +122,7 @@ func (l *launcher) step(ctx context.Context, ready func()) error {
 	now := time.Now()
 	l.observe(status, now)
 	l.drainUnneeded(status, now)
+	l.restartIfChanged()
 	for range l.wanted(status, now) {
 		if status, err = l.report(ctx, true); status.GetStart() == nil {
 			return err
@@ -127,6 +130,22 @@ func (l *launcher) step(ctx context.Context, ready func()) error {
 		l.start(ctx, status.GetStart())
 	}
 	return nil
+}
+
+// restartIfChanged drains all replicas after a change of their files. It also ends the backoff, because the
+// change may be the fix.
+func (l *launcher) restartIfChanged() {
+	if l.Changed == nil {
+		return
+	}
+	file := l.Changed()
+	if file == "" {
+		return
+	}
+	l.failure, l.failures, l.notBefore, l.ignored = "", 0, time.Time{}, 0
+	for _, r := range l.replicas {
+		l.drain(r, file+" has changed")
+	}
 }
 
 func (l *launcher) report(ctx context.Context, start bool) (*aetherv1.LauncherStatus, error) {

@@ -20,18 +20,18 @@ const startTime, idle = 2 * time.Second, time.Minute
 
 // pool is a gateway whose replicas connect after startTime, and take one call each and no messages.
 type pool struct {
-	mu              sync.Mutex
-	calls, messages uint32
-	activity        uint64
-	broken, revoked bool
-	success         bool
-	err             error
-	started         map[string]time.Time
-	alive           int
-	exits           []*aetherv1.LauncherReport_Exit
-	failure         string
-	kill            chan struct{}
-	result          chan error
+	mu               sync.Mutex
+	calls, messages  uint32
+	activity         uint64
+	broken, revoked  bool
+	success          bool
+	err              error
+	started          map[string]time.Time
+	alive            int
+	exits            []*aetherv1.LauncherReport_Exit
+	failure, changed string
+	kill             chan struct{}
+	result           chan error
 }
 
 func (*pool) Err() error { return nil }
@@ -107,6 +107,10 @@ func withLauncher(t *testing.T, least, most int, test func(*testing.T, *pool)) {
 	synctest.Test(t, func(t *testing.T) {
 		p := &pool{started: map[string]time.Time{}, kill: make(chan struct{}), result: make(chan error, 1)}
 		o := Options{Gateway: p, Min: least, Max: most, Idle: idle, Process: p.process, Ready: func() {}, Logger: slog.New(slog.DiscardHandler)}
+		o.Changed = func() (file string) {
+			p.with(func() { file, p.changed = p.changed, "" })
+			return file
+		}
 		go func() { p.result <- Run(t.Context(), o) }()
 		p.expect(t, 2*idle, least, least)
 		test(t, p)

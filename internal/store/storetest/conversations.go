@@ -1,6 +1,7 @@
 package storetest
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"maps"
@@ -24,6 +25,7 @@ var conversationTests = []test{
 	{"ListConversations", listConversations},
 	{"PinHistory", pinHistory},
 	{"CallState", callState},
+	{"KeptState", keptState},
 	{"StateOfARetriedCall", stateOfARetriedCall},
 	{"DescendantsOfReplacedCalls", descendantsOfReplacedCalls},
 	{"CallStateLimit", callStateLimit},
@@ -353,6 +355,37 @@ func callState(t *testing.T, b *fixture) {
 	b.wantStateBytes(4*512 + 13)
 	b.succeeds(b.s.DeleteTasks(t.Context(), []string{"third"}))
 	b.wantStateBytes(0)
+}
+
+func keptState(t *testing.T, b *fixture) {
+	keeping := func(n int, id string) *store.Task {
+		call := tripCall(n, id)
+		call.Turn, call.Replay.KeepsState = 1, true
+		return b.addCall(call)
+	}
+	first, second := keeping(1, "first"), keeping(2, "second")
+	wantKept := func(want bool) {
+		t.Helper()
+		if got, err := b.s.HasKeptState(t.Context(), first.Thread()); got != want || err != nil {
+			t.Fatalf("HasKeptState = %v, %v; want %v", got, err, want)
+		}
+	}
+	wantKept(false)
+	b.setState(first, "a=1", "b=1")
+	wantKept(true)
+	b.setState(second, "b=2")
+	b.endCall("second", store.TaskFailed, 3)
+	b.wantState(first, store.StateRange{}, "a=1 b=1")
+	first.Turn++
+	b.wantState(first, store.StateRange{}, "a=1 b=2")
+
+	known := sha256.Sum256([]byte("a\x00"))
+	if page, _, err := b.s.ReadState(t.Context(), first, store.StateRange{After: "a", Known: known[:]}, 10, 1<<20); len(page) != 1 || err != nil {
+		t.Errorf("after the known keys: got %v, %v", page, err)
+	}
+	if _, _, err := b.s.ReadState(t.Context(), first, store.StateRange{After: "b", Known: known[:]}, 10, 1<<20); !errors.Is(err, store.ErrOtherKeys) {
+		t.Errorf("after an unknown key: got %v", err)
+	}
 }
 
 func callStateLimit(t *testing.T, b *fixture) {

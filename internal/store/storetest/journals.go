@@ -2,6 +2,7 @@ package storetest
 
 import (
 	"errors"
+	"slices"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -73,4 +74,44 @@ func journalsAreAtomicAndCountUntilTheyArePurged(t *testing.T, b *fixture) {
 		t.Fatal(err)
 	}
 	b.wantUsage("w", store.UsageTaskEvents, other.Size())
+}
+
+func recordsAreAtomicWithOutputAndTransitions(t *testing.T, b *fixture) {
+	ctx, call := t.Context(), task(0, "a")
+	call.Owner, call.Replay.Steps = "us::ann", 1
+	b.createTask(call)
+	record := func(seq int64) store.JournalRecord {
+		return store.JournalRecord{Seq: seq, Digest: []byte("d"), Data: make([]byte, 10_000), Diverged: true}
+	}
+	write := func(seq int64, output []store.TaskEvent, done bool) {
+		t.Helper()
+		w := &store.JournalWrite{Call: new(b.task("a")), Record: record(seq), Output: output}
+		err := b.s.WriteJournals(ctx, []*store.JournalWrite{w})
+		if err != nil || w.Err != nil || w.Done != done {
+			t.Fatalf("record %d: done is %t: %v", seq, w.Done, errors.Join(err, w.Err))
+		}
+	}
+	output, stale := b.following("a", "text", `{"input_tokens":5}`), b.task("a")
+	output[1].Kind, output[1].MediaType = store.EventData, store.UsageMediaType
+	write(2, output, false)
+	write(1, output, true)
+	write(2, output, false)
+	for seq := int64(2); seq <= 3; seq++ {
+		_, done, err := Save(ctx, b.s, store.TaskWrite{Task: stale, Record: new(record(seq))})
+		if err != nil || done != (seq == 2) {
+			t.Fatalf("the update with record %d: done is %t: %v", seq, done, err)
+		}
+	}
+	if seqs, err := b.s.DivergedRecords(ctx, "a", 9); !slices.Equal(seqs, []int64{2, 1}) || len(b.history("a")) != 3 {
+		t.Errorf("the records are %v, and the events %q: %v", seqs, b.history("a"), err)
+	}
+	for _, state := range []string{"stored", "deleted"} {
+		totals, err := b.s.CallTotals(ctx, store.TotalsQuery{By: "workspace", Day: store.DayOf(call.CreatedAt.UnixMilli())})
+		if len(totals) != 1 || totals[0].Bytes/10_000 != 2 || totals[0].Input != 5 {
+			t.Errorf("the usage of a %s call is %+v: %v", state, totals, err)
+		}
+		if err := b.s.DeleteTasks(ctx, []string{"a"}); err != nil {
+			t.Fatal(err)
+		}
+	}
 }

@@ -12,39 +12,49 @@ import (
 )
 
 const (
-	insertRecord  = `insert into call_journal (task_id, seq, workspace, digest, showing, write_id, steps, bytes, size, data) `
+	insertRecord  = `insert into call_journal (task_id, seq, workspace, digest, showing, write_id, steps, bytes, size, data, diverged) `
 	recordColumns = `select seq, digest, showing, steps, bytes`
 	lastRecord    = recordColumns + ` from call_journal where task_id = $1 and seq between 1 and $2 order by seq desc limit 1`
 	// nextRecords bounds the seq too, so that a page does not scan the rest of a long journal.
 	nextRecords = recordColumns + `, data from call_journal
 		where task_id = $1 and seq between $2 and $2 + 8191 and (seq = $2 or bytes <= $3) order by seq`
+	divergedRecords = `select seq from call_journal where task_id = $1 and diverged = 1 order by seq desc limit $2`
 
 	lockRevision     = `select rev from tasks where id = $1`
 	isPart           = `task_id = $1 and seq < 0`
 	deleteOtherParts = `delete from call_journal where ` + isPart + ` and digest <> $2`
-	insertPart       = insertRecord + `values ($1, $2, $3, $4, '', '', 0, 0, $5, $6) on conflict do nothing`
+	insertPart       = insertRecord + `values ($1, $2, $3, $4, '', '', 0, 0, $5, $6, 0) on conflict do nothing`
 	measureParts     = `select cast(coalesce(sum(size), 0) as bigint) from call_journal where ` + isPart
 	selectParts      = `select data from call_journal where ` + isPart + ` and digest = $2 order by seq desc`
 )
 
-// appendRecordsFrom returns the insert of the records n that follow their predecessors p within the limits.
-func appendRecordsFrom(source string) string {
-	return insertRecord + `select n.id, n.seq, t.workspace, n.digest, n.showing, $11,
-			coalesce(p.steps, 0) + n.steps, coalesce(p.bytes, 0) + n.bytes, n.size, n.data
-		from ` + source + ` join tasks t on t.id = n.id left join call_journal p on p.task_id = n.id and p.seq = n.seq - 1
-		where t.rev = n.rev and (n.seq = 1 or p.seq is not null) and ` + hasWritten("t", "n.written") + `
-			and coalesce(p.steps, 0) + n.steps <= ` + strconv.Itoa(store.MaxCallSteps) + `
-			and coalesce(p.bytes, 0) + n.bytes <= ` + strconv.Itoa(store.MaxJournalBytes)
+// appendRecordsIf returns the insert of the records n that follow their predecessors p within the limits, and
+// whose tasks t meet a condition.
+func appendRecordsIf(condition string) *Bulk {
+	insertFrom := func(source string) string {
+		return insertRecord + `select n.id, n.seq, t.workspace, n.digest, n.showing, $13,
+				coalesce(p.steps, 0) + n.steps, coalesce(p.bytes, 0) + n.bytes, n.size, n.data, n.diverged
+			from ` + source + ` join tasks t on t.id = n.id left join call_journal p on p.task_id = n.id and p.seq = n.seq - 1
+			where (n.seq = 1 or p.seq is not null) and ` + condition + `
+				and coalesce(p.steps, 0) + n.steps <= ` + strconv.Itoa(store.MaxCallSteps) + `
+				and coalesce(p.bytes, 0) + n.bytes <= ` + strconv.Itoa(store.MaxJournalBytes)
+	}
+	return &Bulk{
+		Echo: true,
+		Row: insertFrom(`(select $1 as id, $2 as rev, $3 as written, $4 as seq, $5 as digest, $6 as showing,
+			$7 as steps, $8 as bytes, $9 as size, $10 as data, $11 as diverged, $12 as first_event) as n`) + ` on conflict do nothing`,
+		Rows: insertFrom(`unnest($1::text[], $2::bigint[], $3::bigint[], $4::bigint[], $5::bytea[], $6::text[],
+			$7::bigint[], $8::bigint[], $9::bigint[], $10::bytea[], $11::bigint[], $12::bigint[])
+			as n (id, rev, written, seq, digest, showing, steps, bytes, size, data, diverged, first_event)`) + `
+			order by n.id collate "C" for no key update of t on conflict do nothing returning task_id`,
+	}
 }
 
-var appendRecords = &Bulk{
-	Echo: true,
-	Row: appendRecordsFrom(`(select $1 as id, $2 as rev, $3 as written, $4 as seq, $5 as digest, $6 as showing,
-		$7 as steps, $8 as bytes, $9 as size, $10 as data) as n`) + ` on conflict do nothing`,
-	Rows: appendRecordsFrom(`unnest($1::text[], $2::bigint[], $3::bigint[], $4::bigint[], $5::bytea[], $6::text[],
-		$7::bigint[], $8::bigint[], $9::bigint[], $10::bytea[]) as n (id, rev, written, seq, digest, showing, steps, bytes, size, data)`) + `
-		order by n.id collate "C" for no key update of t on conflict do nothing returning task_id`,
-}
+var appendRecords = appendRecordsIf(`t.rev = n.rev and ` + hasWritten("t", "n.written") + ` and (n.first_event = 0
+	or n.first_event - 1 = (select e.seq from task_events e where e.task_id = n.id order by e.seq desc limit 1))`)
+
+// appendWrittenRecords stores the records of the tasks that this pipeline has written.
+var appendWrittenRecords = appendRecordsIf(`t.write_id = $13`)
 
 // appendedBy returns the condition that a call's last record has a write id.
 func appendedBy(call, writeID string) string {
@@ -52,8 +62,21 @@ func appendedBy(call, writeID string) string {
 }
 
 var putRecordedSteps = &Bulk{
-	Row:  insertStep + stepRow + ` where ` + appendedBy("$1", "$11") + replaceStep + ` where call_steps.failed = 1`,
-	Rows: insertStep + stepRows + ` where ` + appendedBy("s.task_id", "$11") + replaceStep + ` where call_steps.failed = 1`,
+	Row:  insertStep + stepRow + ` where ` + appendedBy("$1", "$13") + replaceStep + ` where call_steps.failed = 1`,
+	Rows: insertStep + stepRows + ` where ` + appendedBy("s.task_id", "$13") + replaceStep + ` where call_steps.failed = 1`,
+}
+
+// insertRecordedEvents stores the output of appended records. The lock of the call excludes every other writer
+// but an append of the same turn, which must have the same events.
+var insertRecordedEvents = &Bulk{
+	Row:  insertEventIf(appendedBy("$1", "$14")),
+	Rows: insertEvent + `select * from ` + eventArrays + ` as e (task_id) where ` + appendedBy("e.task_id", "$14") + ` on conflict do nothing`,
+}
+
+var addRecordedTokens = &Bulk{
+	Row: `insert into call_tokens (task_id, input_tokens, output_tokens) select $1, $2, $3 where ` + appendedBy("$1", "$4") + orAddTokens,
+	Rows: `insert into call_tokens (task_id, input_tokens, output_tokens) select * from unnest($1::text[], $2::bigint[], $3::bigint[]) as k (id)
+		where ` + appendedBy("k.id", "$4") + orAddTokens,
 }
 
 var deleteParts = &Bulk{
@@ -103,6 +126,11 @@ func prepareJournal(w *store.JournalWrite) error {
 	if len(w.State) > 0 && !w.Alone {
 		return store.ErrSaveAlone
 	}
+	if len(w.Output) > 0 {
+		if err := checkEvents(w.Output); err != nil {
+			return err
+		}
+	}
 	texts := []string{w.Call.ID, w.Record.Showing}
 	for i := range w.Steps {
 		texts = append(texts, w.Steps[i].Name, w.Steps[i].MediaType)
@@ -116,21 +144,52 @@ func prepareJournal(w *store.JournalWrite) error {
 	return prepare(w.Update)
 }
 
-// journalSteps returns the statements that store the writes without their state, and that set Done.
-func (t *Tables) journalSteps(writes []*store.JournalWrite, writeID string) []Step {
-	var ids, showings, staged, updated []string
-	var revs, written, seqs, stepCounts, byteCounts, sizes []int64
+// recordArgs returns the arguments of a statement from appendRecordsIf.
+func recordArgs(writes []*store.JournalWrite, writeID string) []any {
+	var ids, showings []string
+	var revs, written, seqs, stepCounts, byteCounts, sizes, diverged, firstEvents []int64
 	var digests, data [][]byte
-	var steps stepArgs
-	updates := taskWrites{}
 	for _, w := range writes {
 		r := &w.Record
 		stepCount, byteCount := w.Growth()
-		w.Done = false
+		var firstEvent int64
+		if len(w.Output) > 0 {
+			firstEvent = w.Output[0].Seq
+		}
 		ids, revs, written = append(ids, w.Call.ID), append(revs, w.Call.Rev), append(written, w.Written)
 		seqs, digests, showings = append(seqs, r.Seq), append(digests, r.Digest), append(showings, r.Showing)
 		stepCounts, byteCounts = append(stepCounts, stepCount), append(byteCounts, byteCount)
 		sizes, data = append(sizes, r.Size()), append(data, r.Data)
+		diverged, firstEvents = append(diverged, flag(r.Diverged)), append(firstEvents, firstEvent)
+	}
+	return []any{ids, revs, written, seqs, digests, showings, stepCounts, byteCounts, sizes, data, diverged, firstEvents, writeID}
+}
+
+// saveRecords returns the statement that stores [store.TaskWrite.Record], if any write has one.
+func (ws taskWrites) saveRecords(ids []string, writeID string) []Step {
+	var writes []*store.JournalWrite
+	for _, id := range ids {
+		if w := ws[id]; w.Record != nil {
+			writes = append(writes, &store.JournalWrite{Call: &w.Task, Record: *w.Record})
+		}
+	}
+	if len(writes) == 0 {
+		return nil
+	}
+	return []Step{{appendWrittenRecords, len(writes), ws.markDone, recordArgs(writes, writeID)}}
+}
+
+// journalSteps returns the statements that store the writes without their state, and that set Done.
+func (t *Tables) journalSteps(writes []*store.JournalWrite, writeID string) []Step {
+	var ids, staged, updated []string
+	var events []store.TaskEvent
+	var steps stepArgs
+	var tokens tokenArgs
+	updates := taskWrites{}
+	for _, w := range writes {
+		w.Done = false
+		ids, events = append(ids, w.Call.ID), append(events, w.Output...)
+		tokens.add(w.Output)
 		for i := range w.Steps {
 			steps.add(w.Call, &w.Steps[i])
 		}
@@ -150,7 +209,9 @@ func (t *Tables) journalSteps(writes []*store.JournalWrite, writeID string) []St
 		return err
 	}
 	return append([]Step{
-		{appendRecords, len(ids), markDone, []any{ids, revs, written, seqs, digests, showings, stepCounts, byteCounts, sizes, data, writeID}},
+		{appendRecords, len(ids), markDone, recordArgs(writes, writeID)},
+		{insertRecordedEvents, len(events), nil, append(eventArgs(events), writeID)},
+		tokens.statement(addRecordedTokens, writeID),
 		steps.statement(putRecordedSteps, writeID),
 		{deleteParts, len(staged), nil, []any{staged, writeID}},
 	}, t.writeSteps(updates, updated, writeID)...)
@@ -178,6 +239,11 @@ func (t *Tables) JournalRecords(ctx context.Context, id string, after store.Jour
 		})
 	})
 	return records, err
+}
+
+// DivergedRecords implements [store.CallJournals].
+func (t *Tables) DivergedRecords(ctx context.Context, id string, limit int) ([]int64, error) {
+	return readRows(ctx, t, "find the divergences of a call", divergedRecords, []any{id, limit}, func(seq *int64) []any { return []any{seq} })
 }
 
 // StageJournalPart implements [store.CallJournals].

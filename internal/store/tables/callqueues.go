@@ -68,10 +68,14 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 	if s.Plain {
 		q.where = append(q.where, "needs_resumable = 0")
 	}
+	if s.NoJournals {
+		q.where = append(q.where, "(needs_resumable = 0 or needs_journal + keeps_state = 0)")
+	}
 	if s.NoSuspects {
 		q.where = append(q.where, "losses < "+strconv.Itoa(store.SuspectLosses))
 	}
 	among(q, "id", " not in ", s.Skip)
+	among(q, "root_caller", " not in ", s.SkipCallers)
 	if err := checkTexts(q.texts...); err != nil {
 		return store.CallHeads{}, err
 	}

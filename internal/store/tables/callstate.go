@@ -1,7 +1,9 @@
 package tables
 
 import (
+	"bytes"
 	"context"
+	"crypto/sha256"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -10,36 +12,37 @@ import (
 // A row of call_state is one call's last write of a key. Its version is pending until the call has
 // completed and commitState has numbered it, so a completion costs no extra statement. A call sees its
 // own rows and those up to its base version; of these, the highest version of a key counts.
+//
+// The rows of a call that keeps its state are numbered whenever it has no worker, and each of its turns has a new base.
 
 const (
 	// pending is above every number, so a call's new writes hide all others.
 	pending = `9223372036854775807`
 
-	// inView takes a thread's key, a call's id and its base.
-	inView = `s.workspace = $1 and s.owner = $2 and s.context_id = $3 and s.implementation = $4 and s.target = $5
-		and (s.version <= $7 or s.task_id = $6) and s.deleted = 0
+	// isVisible and inView take a thread's key, a call's id and its base.
+	isVisible = `s.workspace = $1 and s.owner = $2 and s.context_id = $3 and s.implementation = $4 and s.target = $5
+		and (s.version <= $7 or s.task_id = $6)`
+	inView = isVisible + ` and s.deleted = 0
 		and not exists (select 1 from call_state n where ` + sameKey + ` and n.version > s.version and (n.version <= $7 or n.task_id = $6))`
 	sameKey = `n.workspace = s.workspace and n.owner = s.owner and n.context_id = s.context_id
 		and n.implementation = s.implementation and n.target = s.target and n.key = s.key`
 
 	measureView = `select count(*), cast(coalesce(sum(size), 0) as bigint) from call_state s where ` + inView
-	selectSize  = `select size from call_state s where ` + inView + ` and s.key = $8`
+	listKeys    = `select key from call_state s where ` + inView + ` and s.key >= $8 and s.key <= $9 order by s.key`
 	selectValue = `select key, value from call_state s where ` + inView + ` and s.key = $8`
 	// listState bounds the keys first, so that it reads no value beyond the page.
 	listState  = `select key, size from call_state s where ` + inView + ` and s.key >= $8 and s.key > $9 order by s.key limit $10`
 	listValues = `select key, value from call_state s where ` + inView + ` and s.key >= $8 and s.key <= $9 order by s.key`
 
-	selectBase = `select base, keys, bytes from call_state_bases where task_id = $1`
-	insertBase = `insert into call_state_bases (task_id, base, keys, bytes) values ($1, $2, $3, $4) on conflict do nothing`
-	updateBase = `update call_state_bases set keys = $2, bytes = $3 where task_id = $1`
-
-	deletePending = `delete from call_state where task_id = $1 and key = $2 and version = ` + pending
-	insertPending = `insert into call_state (workspace, owner, context_id, implementation, target, task_id, key, version, deleted, size, value)
-		values ($1, $2, $3, $4, $5, $6, $7, ` + pending + `, $8, $9, $10)`
+	selectBase = `select base, keys, bytes, turn from call_state_bases where task_id = $1`
+	upsertBase = `insert into call_state_bases as b (task_id, base, keys, bytes, turn) values ($1, $2, $3, $4, $5) on conflict (task_id)
+		do update set base = excluded.base, keys = excluded.keys, bytes = excluded.bytes, turn = excluded.turn where b.turn between 1 and excluded.turn - 1`
 
 	lockVersion      = `select state_version from conversations where ` + isConversation
-	completedWriters = `select id, attempt from tasks where state = 'completed' and id in
-		(select task_id from call_state where ` + isConversation + ` and version = ` + pending + `) order by ended_at, id`
+	completedWriters = `select id, case when attempt > 1 and keeps_state = 0 then 1 else 0 end from tasks
+		where (state = 'completed' or keeps_state = 1 and state not in ('assigned', 'running')) and id in
+		(select task_id from call_state where ` + isConversation + ` and version = ` + pending + `)
+		order by case when ended_at > 0 then ended_at else changed_at end, id`
 	commitWrites = `update call_state set version = $2 where task_id = $1 and version = ` + pending
 	setVersion   = `update conversations set state_version = $4 where ` + isConversation
 
@@ -69,6 +72,7 @@ type stateView struct {
 	thread            store.Thread
 	call              string
 	base, keys, bytes int64
+	turn              int64 // the last turn for which base is valid; 0 means all
 }
 
 func (v *stateView) args(more ...any) []any {
@@ -76,10 +80,10 @@ func (v *stateView) args(more ...any) []any {
 }
 
 func (v *stateView) read(r Reader) (found bool, err error) {
-	return one(r, selectBase, []any{v.call}, &v.base, &v.keys, &v.bytes)
+	return one(r, selectBase, []any{v.call}, &v.base, &v.keys, &v.bytes, &v.turn)
 }
 
-// viewOf returns a call's view. Its first use fixes the base.
+// viewOf returns a call's view. Its first use fixes the base, or else the first use in each turn.
 func (t *Tables) viewOf(ctx context.Context, call *store.Task) (*stateView, error) {
 	const what = "open the state of a call"
 	v := &stateView{thread: call.Thread(), call: call.ID}
@@ -91,7 +95,7 @@ func (t *Tables) viewOf(ctx context.Context, call *store.Task) (*stateView, erro
 		found, err = v.read(r)
 		return err
 	})
-	if err != nil || found {
+	if err != nil || found && (v.turn == 0 || v.turn >= call.Turn) {
 		return v, err
 	}
 	return v, t.db.Transact(ctx, what, func(w Writer) (err error) {
@@ -104,16 +108,18 @@ func (t *Tables) viewOf(ctx context.Context, call *store.Task) (*stateView, erro
 		if _, err := one(w, measureView, v.args(), &v.keys, &v.bytes); err != nil {
 			return err
 		}
-		if _, err := w.Exec(insertBase, v.call, v.base, v.keys, v.bytes); err != nil {
+		v.turn = call.Turn * flag(call.Replay.KeepsState)
+		stored, err := w.Exec(upsertBase, v.call, v.base, v.keys, v.bytes, v.turn)
+		if err != nil || stored > 0 {
 			return err
 		}
-		_, err = v.read(w) // a concurrent request may have been first
+		_, err = v.read(w) // a concurrent request was first
 		return err
 	})
 }
 
-// commitState locks a conversation, and numbers the writes of its completed calls in the order of
-// their ends. It returns the last version.
+// commitState locks a conversation, and numbers the writes that count, in the order in which
+// their calls stopped. It returns the last version.
 func (t *Tables) commitState(w Writer, key store.ConversationKey) (version int64, err error) {
 	if found, err := one(w, lockVersion+t.o.ForUpdate, keyArgs(key), &version); err != nil || !found {
 		return 0, err
@@ -121,7 +127,7 @@ func (t *Tables) commitState(w Writer, key store.ConversationKey) (version int64
 	var writers []stateWriter
 	err = w.Query(completedWriters, keyArgs(key), func(scan Scan) error {
 		var call stateWriter
-		err := scan(&call.id, &call.attempt)
+		err := scan(&call.id, &call.retried)
 		writers = append(writers, call)
 		return err
 	})
@@ -138,16 +144,16 @@ func (t *Tables) commitState(w Writer, key store.ConversationKey) (version int64
 	return version, err
 }
 
-// stateWriter is a completed call with pending writes.
+// stateWriter is a call whose pending writes count.
 type stateWriter struct {
 	id      string
-	attempt int64
+	retried int64 // 1 if its view may be older than its last attempt
 }
 
 // commit gives the call's writes a version. It deletes them instead if they would undo the turns that
 // completed between the call's failure and its retry.
 func (call stateWriter) commit(w Writer, version int64) error {
-	if call.attempt > 1 {
+	if call.retried != 0 {
 		outdated, err := one(w, isOutdated, []any{call.id}, new(int64))
 		if err != nil {
 			return err
@@ -186,6 +192,9 @@ func (t *Tables) ReadState(ctx context.Context, call *store.Task, keys store.Sta
 	}
 	err = t.db.Read(ctx, "read the state of a call", func(r Reader) (err error) {
 		entries = nil
+		if err := v.checkKnown(r, keys); err != nil {
+			return err
+		}
 		query, args := selectValue, v.args(keys.Prefix)
 		if !keys.Exact {
 			var page []string
@@ -207,6 +216,26 @@ func (t *Tables) ReadState(ctx context.Context, call *store.Task, keys store.Sta
 	return entries, more, nil
 }
 
+// checkKnown returns [store.ErrOtherKeys] unless the reader has the keys that a range skips.
+func (v *stateView) checkKnown(r Reader, keys store.StateRange) error {
+	if len(keys.Known) == 0 {
+		return nil
+	}
+	sum := sha256.New()
+	err := r.Query(listKeys, v.args(keys.Prefix, keys.After), func(scan Scan) error {
+		var key string
+		err := scan(&key)
+		if strings.HasPrefix(key, keys.Prefix) {
+			sum.Write([]byte(key + "\x00"))
+		}
+		return err
+	})
+	if err == nil && !bytes.Equal(sum.Sum(nil), keys.Known) {
+		return store.ErrOtherKeys
+	}
+	return err
+}
+
 // page returns the keys of one page of a range.
 func (v *stateView) page(r Reader, keys store.StateRange, limit, maxBytes int) (page []string, more bool, err error) {
 	err = r.Query(listState, v.args(keys.Prefix, keys.After, limit+1), func(scan Scan) error {
@@ -224,78 +253,6 @@ func (v *stateView) page(r Reader, keys store.StateRange, limit, maxBytes int) (
 	return page, more, err
 }
 
-// WriteState implements [store.CallState].
-func (t *Tables) WriteState(ctx context.Context, call *store.Task, write store.StateWrite, allowed func(*store.Task) error) error {
-	if err := checkTexts(write.Key); err != nil {
-		return err
-	}
-	v, err := t.viewOf(ctx, call)
-	if err != nil {
-		return err
-	}
-	return t.db.Transact(ctx, "write the state of a call", func(w Writer) error {
-		if err := t.lockCall(w, call.ID); err != nil {
-			return err
-		}
-		stored, _, err := readTask(w, selectTask, call.ID)
-		if err != nil {
-			return err
-		}
-		if err := allowed(&stored); err != nil {
-			return err
-		}
-		return v.writeAll(w, []store.StateWrite{write})
-	})
-}
-
-// writeAll stores writes of a call that the transaction has locked.
-func (v *stateView) writeAll(w Writer, writes []store.StateWrite) error {
-	if _, err := v.read(w); err != nil {
-		return err
-	}
-	for _, write := range writes {
-		if err := v.write(w, write); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// write stores a write and the view's new size.
-func (v *stateView) write(w Writer, write store.StateWrite) error {
-	var old, size int64
-	existed, err := one(w, selectSize, v.args(write.Key), &old)
-	if err != nil || write.Delete && !existed {
-		return err
-	}
-	if write.Delete {
-		write.Value = nil
-	} else {
-		size = write.Size()
-	}
-	keys, bytes := v.keys+flag(!write.Delete)-flag(existed), v.bytes+size-old
-	if keys > store.MaxStateKeys || bytes > store.MaxStateBytes {
-		return store.ErrFull
-	}
-	v.keys, v.bytes = keys, bytes
-	if _, err := w.Exec(updateBase, v.call, keys, bytes); err != nil {
-		return err
-	}
-	if _, err := w.Exec(deletePending, v.call, write.Key); err != nil {
-		return err
-	}
-	if write.Delete { // a key that only this call has written needs no tombstone
-		if inherited, err := one(w, selectSize, v.args(write.Key), &old); err != nil || !inherited {
-			return err
-		}
-	}
-	if write.Value == nil {
-		write.Value = []byte{}
-	}
-	_, err = w.Exec(insertPending, threadArgs(v.thread, v.call, write.Key, flag(write.Delete), write.Size(), write.Value)...)
-	return err
-}
-
 const selectDraft = `select key from call_state where task_id = $1 and version = ` + pending + ` limit 1`
 
 // HasDraftState implements [store.CallState].
@@ -305,4 +262,13 @@ func (t *Tables) HasDraftState(ctx context.Context, id string) (bool, error) {
 	}
 	keys, err := readRows(ctx, t, "look for the state of a call", selectDraft, []any{id}, func(key *string) []any { return []any{key} })
 	return len(keys) > 0, err
+}
+
+const selectKeeper = `select id from tasks where ` + ofConversation + ` and implementation = $4 and target = $5 and keeps_state = 1
+	and (select 1 from call_state where task_id = tasks.id limit 1) is not null order by created_at desc, id desc limit 1`
+
+// HasKeptState implements [store.CallState].
+func (t *Tables) HasKeptState(ctx context.Context, th store.Thread) (bool, error) {
+	ids, err := readRows(ctx, t, "look for kept state", selectKeeper, threadArgs(th), func(id *string) []any { return []any{id} })
+	return len(ids) > 0, err
 }

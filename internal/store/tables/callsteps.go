@@ -7,19 +7,20 @@ import (
 )
 
 const (
-	insertStep  = `insert into call_steps (task_id, name, workspace, attempt, failed, media_type, size, data, files, saved_at) `
+	insertStep  = `insert into call_steps (task_id, name, workspace, attempt, failed, media_type, size, data, files, saved_at, duration, tries) `
 	replaceStep = ` on conflict (task_id, name) do update set attempt = excluded.attempt, failed = excluded.failed,
-			media_type = excluded.media_type, size = excluded.size, data = excluded.data, files = excluded.files, saved_at = excluded.saved_at`
-	stepColumns = `select name, attempt, failed, media_type, size, files, saved_at`
+			media_type = excluded.media_type, size = excluded.size, data = excluded.data, files = excluded.files, saved_at = excluded.saved_at,
+			duration = excluded.duration, tries = excluded.tries`
+	stepColumns = `select name, attempt, failed, media_type, size, files, saved_at, duration, tries`
 
-	stepRow  = `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10`
-	stepRows = `select * from unnest($1::text[], $2::text[], $3::text[], $4::bigint[], $5::bigint[], $6::text[], $7::bigint[], $8::bytea[], $9::text[], $10::bigint[])
-		as s (task_id)`
+	stepRow  = `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12`
+	stepRows = `select * from unnest($1::text[], $2::text[], $3::text[], $4::bigint[], $5::bigint[], $6::text[], $7::bigint[], $8::bytea[], $9::text[], $10::bigint[],
+		$11::bigint[], $12::bigint[]) as s (task_id)`
 )
 
 var putSteps = &Bulk{
-	Row:  insertStep + stepRow + ` where (select write_id from tasks where id = $1) = $11` + replaceStep,
-	Rows: insertStep + stepRows + ` where (select write_id from tasks where id = s.task_id) = $11` + replaceStep,
+	Row:  insertStep + stepRow + ` where (select write_id from tasks where id = $1) = $13` + replaceStep,
+	Rows: insertStep + stepRows + ` where (select write_id from tasks where id = s.task_id) = $13` + replaceStep,
 }
 
 var countSteps = &Bulk{
@@ -31,6 +32,7 @@ var countSteps = &Bulk{
 type stepArgs struct {
 	tasks, names, workspaces, types, files []string
 	attempts, failed, sizes, times         []int64
+	durations, tries                       []int64
 	data                                   [][]byte
 }
 
@@ -41,11 +43,12 @@ func (a *stepArgs) add(call *store.Task, s *store.CallStep) {
 	}
 	a.tasks, a.names, a.workspaces = append(a.tasks, call.ID), append(a.names, s.Name), append(a.workspaces, call.Workspace)
 	a.attempts, a.failed, a.times = append(a.attempts, int64(s.Attempt)), append(a.failed, flag(s.Failed)), append(a.times, s.SavedMS)
+	a.durations, a.tries = append(a.durations, s.DurationMS), append(a.tries, int64(s.Tries))
 	a.types, a.sizes, a.data, a.files = append(a.types, s.MediaType), append(a.sizes, s.Size()), append(a.data, data), append(a.files, s.Files)
 }
 
 func (a *stepArgs) statement(put *Bulk, writeID string) Step {
-	return Step{put, len(a.tasks), nil, []any{a.tasks, a.names, a.workspaces, a.attempts, a.failed, a.types, a.sizes, a.data, a.files, a.times, writeID}}
+	return Step{put, len(a.tasks), nil, []any{a.tasks, a.names, a.workspaces, a.attempts, a.failed, a.types, a.sizes, a.data, a.files, a.times, a.durations, a.tries, writeID}}
 }
 
 // saveSteps returns the statement that stores the steps of the tasks that a write has updated.
@@ -98,7 +101,7 @@ func (t *Tables) CallSteps(ctx context.Context, q store.StepQuery) (steps []stor
 		row := func(scan Scan) error {
 			var s store.CallStep
 			var failed int64
-			targets := []any{&s.Name, &s.Attempt, &failed, &s.MediaType, &s.Bytes, &s.Files, &s.SavedMS}
+			targets := []any{&s.Name, &s.Attempt, &failed, &s.MediaType, &s.Bytes, &s.Files, &s.SavedMS, &s.DurationMS, &s.Tries}
 			if q.WithData {
 				targets = append(targets, &s.Data)
 			}

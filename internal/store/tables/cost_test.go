@@ -94,7 +94,7 @@ func (e *engine) history(s *tables.Tables, ids []string) error {
 }
 
 func TestCostOfAnswers(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		const page = 100
 		ctx, empty := t.Context(), e.disk()
@@ -160,7 +160,7 @@ func (e *engine) list(f store.TaskFilter, matches int) (page, withTotal cost) {
 }
 
 func TestCostOfLists(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		demo, failed := []string{"demo"}, []store.TaskState{store.TaskFailed, store.TaskQueued}
 		few, most := [2]int{listPage, listPage}, [2]int{usualSize - listPage, 10*usualSize - listPage}
@@ -205,7 +205,7 @@ func TestCostOfLists(t *testing.T) {
 }
 
 func TestCostOfQuota(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	eachEngine(t, func(t *testing.T, e *engine) {
 		e.add(20, "ann", store.TaskRunning, nil)
 		var costs [2]cost

@@ -3,6 +3,7 @@ package tables
 import (
 	"context"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -130,6 +131,8 @@ type Options struct {
 type Tables struct {
 	db DB
 	o  Options
+	// announcer is nil without webhooks.
+	announcer atomic.Pointer[store.Announcer]
 }
 
 // New returns the tables in db.
@@ -165,10 +168,15 @@ const expireBatch = 1000
 // outer condition, because PostgreSQL rechecks a concurrently updated row only against the
 // outer one.
 func (t *Tables) expire(ctx context.Context, what, query string, before time.Time) (int64, error) {
+	return t.deleteInBatches(ctx, what, query, before.UnixMilli(), expireBatch)
+}
+
+// deleteInBatches repeats a statement that deletes up to expireBatch rows, until it finds fewer.
+func (t *Tables) deleteInBatches(ctx context.Context, what, query string, args ...any) (int64, error) {
 	for total := int64(0); ; {
 		var removed int64
 		err := t.db.Write(ctx, what, func(w Writer) (err error) {
-			removed, err = w.Exec(query, before.UnixMilli(), expireBatch)
+			removed, err = w.Exec(query, args...)
 			return err
 		})
 		if err != nil {

@@ -19,9 +19,10 @@ const (
 	advanceFile = `update files set state = $2, sha256 = $3, due_at = $4 where id = $1 and state = $5 and due_at > $6`
 	fileState   = `select state from files where id = $1`
 
-	// fileKeepers returns whether a stored call contains a file, and the time of its newest link.
+	// fileKeepers returns whether a stored call contains a file, whether a schedule does, and the time of its newest link.
 	fileKeepers = `select
 		coalesce((select 1 from file_links l join tasks t on t.id = l.task_id where l.file_id = $1 and l.role <> 'handler' limit 1), 0),
+		coalesce((select 1 from file_links l join schedules s on s.version = l.task_id where l.file_id = $1 limit 1), 0),
 		coalesce((select max(linked_at) from file_links where file_id = $1 and role <> 'handler'), 0)`
 
 	// These select the ids of the files of the call with the id ?.
@@ -146,9 +147,9 @@ func (t *Tables) ExpireFile(ctx context.Context, id string, force bool, now time
 		if expired = state == store.FileExpired; state == "" || expired {
 			return err
 		}
-		var contained, linkedAt int64
+		var contained, scheduled, linkedAt int64
 		if !force {
-			if _, err := one(w, fileKeepers, []any{id}, &contained, &linkedAt); err != nil {
+			if _, err := one(w, fileKeepers, []any{id}, &contained, &scheduled, &linkedAt); err != nil {
 				return err
 			}
 		}
@@ -156,6 +157,8 @@ func (t *Tables) ExpireFile(ctx context.Context, id string, force bool, now time
 		switch {
 		case contained != 0:
 			due = 0
+		case scheduled != 0:
+			due = millis(now.Add(scheduledFileRecheck))
 		case linkedAt == 0 || due <= millis(now):
 			state, due, expired = store.FileExpired, 1, true
 		}

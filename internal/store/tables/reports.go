@@ -103,6 +103,9 @@ func (t *Tables) ForgetCaller(ctx context.Context, caller string) error {
 		if err == nil {
 			_, err = w.Exec(deleteTotals, caller)
 		}
+		if err == nil {
+			_, err = w.Exec(deleteWebhooksOf, caller)
+		}
 		return err
 	})
 }

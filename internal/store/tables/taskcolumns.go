@@ -99,6 +99,8 @@ var taskColumns = []taskColumn{
 	{"kept", fixed, func(t *taskRow) any { return &t.kept }},
 	{"precedence", fixed, func(t *taskRow) any { return &t.Precedence }},
 	{"gate", mutable, func(t *taskRow) any { return (*string)(&t.Gate) }},
+	{"needs_journal", mutable, func(t *taskRow) any { return &t.Replay.Journal }},
+	{"keeps_state", mutable, func(t *taskRow) any { return &t.Replay.KeepsState }},
 }
 
 // readColumns omit the payload, which may be large.

@@ -92,14 +92,28 @@ func markCounted(last *store.TaskEvent) (charge int64) {
 
 // tokenStep returns the statement that counts the model tokens which the output reports.
 func tokenStep(writes []*store.TaskWrite, writeID string) Step {
-	var ids []string
-	var input, output []int64
+	var tokens tokenArgs
 	for _, w := range writes {
-		if n := tokensOf(w.Output); n != (store.Tokens{}) {
-			ids, input, output = append(ids, w.Task.ID), append(input, n.Input), append(output, n.Output)
-		}
+		tokens.add(w.Output)
 	}
-	return Step{addWrittenTokens, len(ids), nil, []any{ids, input, output, writeID}}
+	return tokens.statement(addWrittenTokens, writeID)
+}
+
+// tokenArgs are the model tokens of some calls.
+type tokenArgs struct {
+	ids           []string
+	input, output []int64
+}
+
+// add takes the new events of one call.
+func (a *tokenArgs) add(events []store.TaskEvent) {
+	if n := tokensOf(events); n != (store.Tokens{}) {
+		a.ids, a.input, a.output = append(a.ids, events[0].TaskID), append(a.input, n.Input), append(a.output, n.Output)
+	}
+}
+
+func (a *tokenArgs) statement(insert *Bulk, writeID string) Step {
+	return Step{insert, len(a.ids), nil, []any{a.ids, a.input, a.output, writeID}}
 }
 
 // requeued returns the task of a restart as it is between the two attempts.

@@ -115,7 +115,8 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 			{updateLaunches, len(launches), ws.markDone, []any{launches}},
 		},
 		t.outputSteps(withOutput, writeID, ws.markDone),
-		[]Step{ws.saveSteps(ids, writeID), writtenEvents(first, writeID)},
+		[]Step{ws.saveSteps(ids, writeID), ws.saveFailures(ids, writeID), t.webhookStep(ws, ids, writeID), writtenEvents(first, writeID)},
+		ws.saveRecords(ids, writeID),
 		appendSteps(transitions, writeID, ws.addEvent),
 	)
 }
@@ -179,7 +180,7 @@ func (ws taskWrites) addEvent(scan Scan) error {
 	return err
 }
 
-// SaveTasks implements [store.TaskWriter]. It takes one round trip, unless a write is a restart.
+// SaveTasks implements [store.TaskWriter]. It takes one round trip, unless a write is a restart or has an admission.
 func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
 	ws, ids := make(taskWrites, len(writes)), make([]string, 0, len(writes))
 	write := t.db.Write
@@ -188,7 +189,7 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 		if w.Err == nil {
 			ws[w.Task.ID], ids = w, append(ids, w.Task.ID)
 		}
-		if w.Restart != nil {
+		if w.Restart != nil || w.Admission != nil {
 			write = t.db.Transact
 		}
 	}
@@ -198,6 +199,9 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	slices.Sort(ids) // concurrent transactions lock in one order
 	var tried []string
 	err := write(ctx, "save tasks", func(w Writer) error {
+		if err := t.checkAdmissions(w, ws); err != nil {
+			return err
+		}
 		// A try whose response was lost may have committed, even while this one waited for its locks.
 		// Each try has its own id, so that this one then adds no events.
 		writeID := uuid.NewString()
@@ -229,6 +233,12 @@ func prepare(w *store.TaskWrite) error {
 	}
 	if w.Step != nil {
 		err = cmp.Or(err, checkTexts(w.Step.Name, w.Step.MediaType))
+	}
+	if w.Failure != nil {
+		err = cmp.Or(err, checkTexts(w.Failure.Cause, w.Failure.Traceback))
+	}
+	if w.Record != nil {
+		err = cmp.Or(err, checkTexts(w.Record.Showing))
 	}
 	if w.Restart != nil {
 		err = cmp.Or(err, checkTexts(w.Restart.Reason))

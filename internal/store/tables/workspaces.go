@@ -156,6 +156,12 @@ func (t *Tables) DeleteWorkspace(ctx context.Context, name string) (deleted bool
 		if err := endGrants(w, name, now); err != nil {
 			return err
 		}
+		if err := endControls(w, name); err != nil {
+			return err
+		}
+		if _, err := deleteSchedules(w, store.ScheduleFilter{Workspace: name}); err != nil {
+			return err
+		}
 		if err := endImplementations(w, name); err != nil {
 			return err
 		}

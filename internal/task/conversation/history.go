@@ -36,7 +36,11 @@ func (s *Service) History(ctx context.Context, r Reader, call *store.Task, q *ae
 		return nil, machine.NoTask()
 	}
 	if call.ContextID == "" || call.Gate == store.GateReplaced {
-		return s.page(ctx, r, store.TaskFilter{IDs: []string{call.ID}}, call, q)
+		page, err := s.page(ctx, r, store.TaskFilter{IDs: []string{call.ID}}, call, q)
+		if err != nil {
+			return nil, err
+		}
+		return page, s.addSupplied(ctx, page, call, q.GetLimit())
 	}
 	return s.page(ctx, r, CallsOf(call.Thread().ConversationKey), call, q)
 }
@@ -100,7 +104,7 @@ func MayReadHistory(has machine.Role, t *store.Task) bool {
 
 // Hidden reports whether a rule hides a call from a reader of its conversation.
 func (s *Service) Hidden(a machine.Actor, t *store.Task) bool {
-	return t.Owner == a.Owner() && !t.IsChild() && s.o.Machine.Roles(a, t) == 0
+	return a.IsOwner(t.Owner) && !t.IsChild() && s.o.Machine.Roles(a, t) == 0
 }
 
 // Entry returns any task with its request and all its folded events, whose size is bounded.
@@ -130,6 +134,7 @@ func (s *Service) entry(ctx context.Context, reader *contents, calls []store.Tas
 
 // RequestOf returns the request of a call as an event.
 func RequestOf(t *store.Task, payload []byte) *aetherv1.StoredEvent {
+	payload, _ = machine.SplitPayload(t, payload)
 	return &aetherv1.StoredEvent{
 		Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: machine.SpecOf(t).MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
 		Files: file.Decode(machine.FilesOf(t), t.ID),

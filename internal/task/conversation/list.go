@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"google.golang.org/protobuf/proto"
@@ -30,7 +31,7 @@ func (s *Service) List(ctx context.Context, a machine.Actor, own store.Conversat
 		return nil, rejected
 	}
 	limit := int(min(cmp.Or(r.GetLimit(), DefaultPage), MaxPage))
-	all, err := s.o.Store.ListConversations(ctx, own.Workspace, own.Owner, after, limit+1)
+	all, err := s.listWithFormer(ctx, a, own, after, limit+1)
 	if err != nil {
 		return nil, err
 	}
@@ -51,8 +52,35 @@ func (s *Service) List(ctx context.Context, a machine.Actor, own store.Conversat
 	return page, nil
 }
 
-// conversationInfo returns nil for a conversation whose last call is gone or hidden by a rule.
+// listWithFormer returns the next limit conversations of an owner and those of the actor's former owner, last used first.
+func (s *Service) listWithFormer(ctx context.Context, a machine.Actor, own store.ConversationKey, after store.TaskPage, limit int) ([]store.Conversation, error) {
+	all, err := s.o.Store.ListConversations(ctx, own.Workspace, own.Owner, after, limit)
+	if err != nil || a.FormerOwner() == "" {
+		return all, err
+	}
+	former, err := s.o.Store.ListConversations(ctx, own.Workspace, a.FormerOwner(), after, limit)
+	all = append(all, former...)
+	slices.SortFunc(all, func(a, b store.Conversation) int {
+		return cmp.Or(b.UsedAt.Compare(a.UsedAt), cmp.Compare(b.LastID, a.LastID))
+	})
+	return all, err
+}
+
+// Exists reports whether a conversation has a call.
+func (s *Service) Exists(ctx context.Context, key store.ConversationKey) (bool, error) {
+	found, err := s.o.Store.Tasks(ctx, CallsOf(key), store.TaskPage{}, 1)
+	return len(found) > 0, err
+}
+
+// conversationInfo returns nil for a conversation whose last call is gone or hidden by a rule, or whose
+// context id names a conversation of the actor's former owner instead.
 func (s *Service) conversationInfo(ctx context.Context, a machine.Actor, stored *store.Conversation) (*aetherv1.ConversationInfo, error) {
+	if former := a.FormerOwner(); former != "" && former != stored.Owner {
+		shadowed, err := s.Exists(ctx, store.ConversationKey{Workspace: stored.Workspace, Owner: former, ContextID: stored.ContextID})
+		if shadowed || err != nil {
+			return nil, err
+		}
+	}
 	f := CallsOf(stored.ConversationKey)
 	last, err := s.newestVisible(ctx, a, f)
 	if last == nil {
@@ -110,6 +138,11 @@ func (s *Service) Change(ctx context.Context, a machine.Actor, key store.Convers
 // deleteConversation erases the calls of a conversation, newest first, so that no blocked call starts. The
 // store deletes the conversation and its state with the last one. A repetition finds what a failure has left.
 func (s *Service) deleteConversation(ctx context.Context, a machine.Actor, key store.ConversationKey) error {
+	// A schedule would begin the conversation again.
+	_, err := s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{Workspace: key.Workspace, Owner: a.Owner(), ContextID: key.ContextID})
+	if err != nil {
+		return err
+	}
 	f := CallsOf(key)
 	f.NotReplaced = false
 	for {

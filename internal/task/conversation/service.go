@@ -50,6 +50,7 @@ type Tasks interface {
 type Store interface {
 	store.Conversations
 	store.CallHistories
+	DeleteSchedules(ctx context.Context, f store.ScheduleFilter) (int64, error)
 	Tasks(ctx context.Context, f store.TaskFilter, after store.TaskPage, limit int) ([]store.Task, error)
 	TaskPayload(ctx context.Context, id string) ([]byte, error)
 }

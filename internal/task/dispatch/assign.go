@@ -95,7 +95,10 @@ func (d *Dispatcher) assign(ctx context.Context, r reservation) (delivered bool)
 
 // assignInput returns the input that gives a queued task to the worker.
 func (w *Worker) assignInput() machine.AssignWorker {
-	return machine.AssignWorker{To: w.holder(), CallAttempts: w.callAttempts.Load(), Resumable: w.resumable.Load(), WhenBusy: w.whenBusy.gate()}
+	return machine.AssignWorker{
+		To: w.holder(), CallAttempts: w.callAttempts.Load(), WhenBusy: w.whenBusy.gate(),
+		Resumable: w.resumable.Load(), Journal: w.journal.Load(), KeepsState: w.keepsState.Load(),
+	}
 }
 
 // deliverOrRequeue sends a new assignment, or else returns the task to its queue. token is empty

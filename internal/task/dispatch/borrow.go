@@ -58,7 +58,7 @@ func (d *Dispatcher) findSlot(ctx context.Context, id string) error {
 		}
 		return err
 	}
-	if err != nil || !assignable(&t) {
+	if err != nil || !assignable(&t) || d.o.Controls.Paused(t.Queue()) {
 		return err
 	}
 	if t.Mode == store.TaskPool {
@@ -68,6 +68,12 @@ func (d *Dispatcher) findSlot(ctx context.Context, id string) error {
 	}
 	if t, err = d.tasks.Read(ctx, id); err != nil || !assignable(&t) {
 		return err
+	}
+	if d.o.Controls.MayDeadlock(&t) {
+		assigned := d.offerPastLimit(ctx, &t)
+		if assigned {
+			return nil
+		}
 	}
 	if lent, err := d.borrow(ctx, &t, false); lent || err != nil {
 		return err

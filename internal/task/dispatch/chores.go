@@ -12,6 +12,7 @@ import (
 type later struct {
 	servePool       func(poolQueue)
 	serveTarget     func(targetQueue)
+	serveRestricted func(store.Pool)
 	serveLaunches   func()
 	failQueued      func(failedLaunch)
 	assignToCreator func(id string)
@@ -58,6 +59,7 @@ func (d *Dispatcher) defineChores() {
 	d.later = later{
 		servePool:       chore.Define(q, func(ctx context.Context, x poolQueue) { d.servePool(ctx, x.pool, x.calls) }),
 		serveTarget:     chore.Define(q, func(ctx context.Context, x targetQueue) { d.serveTarget(ctx, x.identity, x.calls) }),
+		serveRestricted: chore.Define(q, d.serveRestricted),
 		serveLaunches:   chore.DefineSingle(q, d.serveLaunches),
 		failQueued:      chore.Define(q, func(ctx context.Context, x failedLaunch) { d.failQueued(ctx, x.identity, x.why) }),
 		assignToCreator: chore.Define(q, d.assignToCreator),

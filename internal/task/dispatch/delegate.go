@@ -58,7 +58,7 @@ func (d *Dispatcher) changeID(session string, t *store.Task) error {
 // handleCreate stores a call to a local worker for another gateway, which reports any error by its own try.
 func (d *Dispatcher) handleCreate(ctx context.Context, request []byte) []byte {
 	var q assignRequest
-	if json.Unmarshal(request, &q) != nil || q.Row == nil || q.Build != version.String() {
+	if json.Unmarshal(request, &q) != nil || q.Row == nil || q.Build != version.String() || d.restricted(q.Row) {
 		return encode(delegated{})
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)

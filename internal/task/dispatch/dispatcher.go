@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/chore"
+	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -70,6 +71,7 @@ type Options struct {
 	Peers    Peers
 	Presence Presence
 	Chores   *chore.Queue
+	Controls *control.Controls
 	Launches *LaunchStats
 	// Accepting reports whether the gateway can accept connections. It does not block.
 	Accepting func() bool
@@ -121,12 +123,14 @@ func New(ctx context.Context, tasks Tasks, o Options) *Dispatcher {
 // dispatcher from their own start.
 func (d *Dispatcher) Open(readers Readers) {
 	d.readers = readers
+	d.o.Controls.Open(d.later.serveRestricted)
 	d.o.Peers.HandleFrequent(kindCandidate, d.handleCandidate)
 	d.o.Peers.HandleFrequent(kindCreate, d.handleCreate)
 	d.o.Peers.HandleFrequent(kindAssign, d.handleAssign)
 	d.o.Peers.Handle(kindRecall, d.handleRecall)
 	d.o.Peers.Handle(kindLend, d.handleLend)
 	d.o.Peers.Handle(kindOccupancy, d.handleOccupancy)
+	d.o.Peers.Handle(kindLingers, d.handleLingers)
 	d.o.Peers.Handle(kindAwaited, d.handleAwaited)
 	d.o.Peers.Handle(kindRelease, d.handleRelease)
 	d.o.Peers.Handle(kindActivity, d.handleActivity)
@@ -139,6 +143,7 @@ func (d *Dispatcher) Open(readers Readers) {
 
 // Close stops listening to the other gateways. The owner of the chores waits for those.
 func (d *Dispatcher) Close() {
+	d.o.Controls.Close()
 	for _, stop := range d.stops {
 		stop()
 	}

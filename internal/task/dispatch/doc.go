@@ -25,7 +25,8 @@
 //  4. The worker's gateway reserves a slot, stores the assignment and sends it (assign.go).
 //
 // Either way, the worker claims the call before it runs the handler. If it does not, the call returns to its
-// pool (unclaimed.go). A read derives why a call is still queued (reason.go).
+// pool (unclaimed.go). A read derives why a call is still queued (reason.go). An operator can pause or
+// limit a queue (restricted.go).
 //
 // # Trees
 //

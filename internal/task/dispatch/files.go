@@ -43,8 +43,10 @@ func (d *Dispatcher) candidatesForFiles(ctx context.Context, t *store.Task, need
 func (d *Dispatcher) refuseFiles(ctx context.Context, t *store.Task, w *Worker) bool {
 	reason := wireerr.New(wireerr.NotImplemented, "the call %s has files, which the SDK of %s cannot fetch; upgrade that SDK", t.ID, w.Identity)
 	_, err := d.tasks.Change(ctx, t.ID, &machine.Operation{
-		By:      machine.Actor{Holder: w.holder(), Principal: &w.Principal, Implementation: w.Implementation},
-		Request: &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Turn: uint64(t.Turn), Reason: reason.Error()},
+		By: machine.Actor{Holder: w.holder(), Principal: &w.Principal, Implementation: w.Implementation},
+		Request: &aetherv1.TaskOperation{
+			Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Turn: uint64(t.Turn), Reason: reason.Error(), Failure: &aetherv1.HandlerFailure{Chosen: true},
+		},
 	})
 	d.o.LogFailure("failing a call with files failed", err)
 	if err == nil && w.Notify != nil {

@@ -19,6 +19,8 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "concurrency must be 0 to %d", MaxTasks)
 	case r.GetLingering() > MaxTasks:
 		return wireerr.New(wireerr.InvalidArgument, "lingering must be 0 to %d", MaxTasks)
+	case r.GetKeepState() && (!r.GetResumable() || !r.GetJournal()):
+		return wireerr.New(wireerr.InvalidArgument, "keep_state needs resumable and journal")
 	case r.GetMaxAttempts() > machine.MaxAttempts:
 		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", machine.MaxAttempts)
 	}
@@ -26,6 +28,8 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 		return err
 	}
 	w.callAttempts.Store(int32(r.GetMaxAttempts()))
+	w.keepsState.Store(r.GetKeepState())
+	w.journal.Store(r.GetJournal())
 	w.resumable.Store(r.GetResumable())
 	w.d.workers.mu.Lock()
 	defer w.d.workers.mu.Unlock()

@@ -47,18 +47,21 @@ func (d *Dispatcher) releaseIdleParents(ctx context.Context) error {
 	return search.err
 }
 
-// waitingParents returns the waiting parents of the workers that have turned a call away. It omits a
+// waitingParents returns the waiting parents of the workers that are full or limited. It omits a
 // parent that has lent its slot, because its borrower would keep that.
 func (ws *workers) waitingParents() map[*Worker][]waitingParent {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	parents, seen := map[*Worker][]waitingParent{}, map[*Worker]bool{}
 	for _, w := range ws.holders {
-		full := w.lanes[laneCalls].used >= w.lanes[laneCalls].limit
-		if seen[w] || !w.resumable.Load() || !full && !w.declinedSuspect {
+		if seen[w] || !w.resumable.Load() {
 			continue
 		}
 		seen[w] = true
+		full := w.lanes[laneCalls].used >= w.lanes[laneCalls].limit || w.d.o.Controls.Restricts(store.CallQueue{Target: w.Identity})
+		if !full && !w.declinedSuspect {
+			continue
+		}
 		for id, children := range w.d.readers.Awaited(w.Session) {
 			x := w.slots[id]
 			if x != nil && x.borrower == nil && (full || x.suspect) {

@@ -6,16 +6,24 @@ import "github.com/aether-gateway/gateway/internal/store"
 type needs struct {
 	// Resumable asks for a resumable handler.
 	Resumable bool `json:"resumable,omitempty"`
+	// Journal asks for an SDK with the ordered journal. Another one would replay the call in the wrong order,
+	// or could not read its state.
+	Journal bool `json:"journal,omitempty"`
 	// Suspect asks for a worker that runs no other suspect; see suspect.go.
 	Suspect bool `json:"suspect,omitempty"`
 }
 
 func needsOf(t *store.Task) needs {
-	return needs{Resumable: t.Replay.Required, Suspect: t.Suspect()}
+	return needs{Resumable: t.Replay.Required, Journal: t.Replay.NeedsJournal(), Suspect: t.Suspect()}
 }
 
 // fits reports whether the worker's handler can run a task.
-func (w *Worker) fits(n needs) bool { return !n.Resumable || w.resumable.Load() }
+func (w *Worker) fits(n needs) bool {
+	return (!n.Resumable || w.resumable.Load()) && (!n.Journal || w.journal.Load())
+}
+
+// ReadsKeptState reports whether the worker's SDK knows ServeCalls.keep_state. w may be nil.
+func (w *Worker) ReadsKeptState() bool { return w != nil && w.journal.Load() }
 
 // accepts reports whether the worker can run a task beside those that it has. The caller holds workers.mu.
 func (w *Worker) accepts(n needs) bool {
@@ -24,14 +32,17 @@ func (w *Worker) accepts(n needs) bool {
 
 // omit narrows a selection, because no worker accepts calls with these needs at the moment.
 func (n needs) omit(q *store.CallSelection) {
-	if n.Suspect {
+	switch {
+	case n.Suspect:
 		q.NoSuspects = true
-	} else {
+	case n.Journal:
+		q.NoJournals = true
+	default:
 		q.Plain = true
 	}
 }
 
 // omittedBy reports whether a selection leaves out the calls with these needs.
 func (n needs) omittedBy(q *store.CallSelection) bool {
-	return n.Resumable && q.Plain || n.Suspect && q.NoSuspects
+	return n.Resumable && q.Plain || n.Journal && q.NoJournals || n.Suspect && q.NoSuspects
 }

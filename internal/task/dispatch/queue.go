@@ -15,6 +15,9 @@ const assignPage = store.MaxCallsWanted
 // readQueue returns the next calls of a target or a pool, or its next other tasks. Of the selection,
 // only the queue and Wanted apply to the latter. more is false if the selection has no further tasks.
 func (d *Dispatcher) readQueue(ctx context.Context, q store.CallSelection, calls bool) (tasks []store.Task, more bool, err error) {
+	if calls && d.o.Controls.Restricts(q.CallQueue) {
+		return d.nextAllowedCalls(ctx, q)
+	}
 	if calls {
 		return d.nextCalls(ctx, q)
 	}

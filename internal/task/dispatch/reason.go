@@ -35,6 +35,8 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 		return ""
 	case t.State != store.TaskQueued:
 		return "its worker has not begun it yet"
+	case d.o.Controls.Paused(t.Queue()):
+		return d.o.Controls.Reason(t)
 	case t.Blocked():
 		return "its conversation is busy"
 	case !assignable(t):
@@ -44,17 +46,19 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 }
 
 // describeWorkers returns the reason that the workers of a queued call give. It returns "" if one of them
-// has a free slot or may have one.
+// has a free slot or may have one, and the call has no limit.
 func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 	switch to := machine.QueueAddress(t); {
 	case o.Free && t.Suspect():
 		return "it has lost several workers in a row, and waits for one that runs no other such call"
 	case o.Free || o.partial:
-		return ""
+		return d.o.Controls.Reason(t)
 	case o.Fitting:
 		return to + " is busy"
 	case o.Silent:
 		return to + " is online, but does not respond"
+	case o.Serving && needsOf(t).Journal:
+		return "it needs a resumable handler, and " + to + " has none whose SDK reads its journal (0.4.0 or later)"
 	case o.Serving:
 		return "it needs a resumable handler, and " + to + " has none"
 	case o.Online:
@@ -80,7 +84,7 @@ func (d *Dispatcher) Explainer(operator bool) *Explainer { return &Explainer{d: 
 
 // Reason is [Dispatcher.Reason] with what the store and the other gateways know.
 func (e *Explainer) Reason(ctx context.Context, t *store.Task) string {
-	if !t.IsCall() || !assignable(t) {
+	if !t.IsCall() || !assignable(t) || e.d.o.Controls.Paused(t.Queue()) {
 		return e.d.Reason(t)
 	}
 	if e.reasons == nil {
@@ -122,7 +126,7 @@ func (d *Dispatcher) lookUpReason(ctx context.Context, t *store.Task) (string, e
 			return to + " is launching: " + launches[0].Reason, nil
 		}
 	default:
-		if known, err := d.o.Store.KnownWorker(ctx, identitiesFor(t)); err != nil {
+		if known, err := d.o.Store.KnownWorker(ctx, IdentitiesOf(t.Queue())); err != nil {
 			return "", err
 		} else if !known {
 			return to + isUnknown, nil
@@ -131,13 +135,17 @@ func (d *Dispatcher) lookUpReason(ctx context.Context, t *store.Task) (string, e
 	return d.describeWorkers(t, o), nil
 }
 
-// identitiesFor returns the target of a call, or the prefixes of its pool's workers.
-func identitiesFor(t *store.Task) (identities []string) {
-	if t.Mode != store.TaskPool {
-		return []string{t.Target}
+// IdentitiesOf returns the target of a queue, or the prefixes of its pool's workers.
+func IdentitiesOf(q store.CallQueue) (identities []string) {
+	if q.Target != "" {
+		return []string{q.Target}
 	}
-	for _, p := range []address.Prefix{address.PrefixAgent, address.PrefixUniqueTask, address.PrefixTask} {
-		identities = append(identities, fmt.Sprintf("%s::%s::%s::", p, t.Workspace, t.Implementation))
+	for _, kind := range []address.Prefix{address.PrefixAgent, address.PrefixUniqueTask, address.PrefixTask} {
+		identities = append(identities, identityPrefix(kind, q.Pool))
 	}
 	return identities
+}
+
+func identityPrefix(kind address.Prefix, pool store.Pool) string {
+	return fmt.Sprintf("%s::%s::%s::", kind, pool.Workspace, pool.Implementation)
 }

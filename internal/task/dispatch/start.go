@@ -24,7 +24,7 @@ type Started struct {
 // If Start returns nil without an error, the task must wait in its queue. The caller then stores it and calls
 // [Dispatcher.DispatchNew]. Start may have given t another id.
 func (d *Dispatcher) Start(ctx context.Context, session string, t *store.Task) (*Started, error) {
-	if startsQueued(t) {
+	if startsQueued(t) || d.restricted(t) {
 		return nil, nil
 	}
 	gateway, done := d.gatewayFor(ctx, t)
@@ -64,7 +64,7 @@ func (d *Dispatcher) gatewayFor(ctx context.Context, t *store.Task) (gateway str
 // task to its worker before it returns, and updates t if the worker takes it.
 func (d *Dispatcher) DispatchNew(ctx context.Context, t *store.Task) {
 	switch {
-	case t.Launch != "":
+	case t.Launch != "", d.restricted(t):
 		d.Dispatch(t)
 	case t.Mode == store.TaskTargeted:
 		if t.Payload == nil {
@@ -124,6 +124,9 @@ func (d *Dispatcher) RunEffects(before, after *store.Task, effects machine.Effec
 	}
 	if effects.Has(machine.AcquitSuspects) {
 		d.later.acquit(after.Queue())
+	}
+	if d.o.Controls.Frees(before, after) {
+		d.later.serveRestricted(after.Pool())
 	}
 	if effects.Has(machine.Dispatch) {
 		d.Dispatch(after)

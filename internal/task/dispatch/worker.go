@@ -59,6 +59,8 @@ type Worker struct {
 	d              *Dispatcher
 	callAttempts   atomic.Int32 // ServeCalls.max_attempts
 	resumable      atomic.Bool  // ServeCalls.resumable
+	journal        atomic.Bool  // ServeCalls.journal
+	keepsState     atomic.Bool  // ServeCalls.keep_state
 	whenBusy       callDefault
 	claimsPromptly atomic.Bool // its last claim of a call arrived within ClaimWait
 	// workers.mu guards the remaining fields.
@@ -338,5 +340,6 @@ func (ws *workers) selectionFor(w *Worker, calls bool) store.CallSelection {
 		}
 	}
 	q.Wanted, q.Plain, q.NoSuspects = min(n, assignPage), !w.fits(needs{Resumable: true}), calls && w.declinesSuspect()
+	q.NoJournals = !q.Plain && !w.fits(needs{Journal: true})
 	return q
 }

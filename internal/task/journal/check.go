@@ -21,17 +21,21 @@ const (
 	maxRecord     = 3 << 20
 	maxEntries    = 4096
 	maxEntryID    = 512
+	maxLabel      = 4096
 	digestSize    = 16
 	// maxFields bounds the steps and state changes. A step may delete all keys, and put as many others.
 	maxFields = 4 * store.MaxStateKeys
 	// maxStepFields bounds the encoded fields of one step.
-	maxStepFields = 8
+	maxStepFields = 12
+	// maxEventFields bounds the encoded fields of all events.
+	maxEventFields = 1 << 14
 )
 
 // The fields of a JournalChange that have repeated messages.
 const (
 	recordField protowire.Number = 1
 	stepsField  protowire.Number = 2
+	eventsField protowire.Number = 5
 )
 
 func invalid(format string, args ...any) *wireerr.Error {
@@ -70,6 +74,8 @@ func checkFrame(r *aetherv1.WriteJournal) error {
 		return invalid("change is empty")
 	case r.GetPart() >= store.MaxStagedParts:
 		return wireerr.New(wireerr.PayloadTooLarge, "a write has at most %d parts", store.MaxStagedParts)
+	case r.GetEnd() != nil:
+		return checkEnd(r)
 	}
 	return nil
 }
@@ -115,7 +121,7 @@ func checkEntries(entries []*aetherv1.JournalEntry) error {
 		switch e.GetKind() {
 		case aetherv1.JournalEntry_KIND_WRITE, aetherv1.JournalEntry_KIND_CUT, aetherv1.JournalEntry_KIND_RETRY, aetherv1.JournalEntry_KIND_PART:
 		case aetherv1.JournalEntry_KIND_BEGIN, aetherv1.JournalEntry_KIND_END, aetherv1.JournalEntry_KIND_ABANDON,
-			aetherv1.JournalEntry_KIND_SHOW, aetherv1.JournalEntry_KIND_RESULT:
+			aetherv1.JournalEntry_KIND_SHOW, aetherv1.JournalEntry_KIND_RESULT, aetherv1.JournalEntry_KIND_REOPEN:
 			if e.GetId() == "" {
 				return invalid("entry %d names no operation", i)
 			}
@@ -125,6 +131,9 @@ func checkEntries(entries []*aetherv1.JournalEntry) error {
 		if len(e.GetId()) > maxEntryID {
 			return invalid("the id of entry %d has more than %d bytes", i, maxEntryID)
 		}
+		if len(e.GetLabel()) > maxLabel {
+			return invalid("the label of entry %d has more than %d bytes", i, maxLabel)
+		}
 	}
 	return nil
 }
@@ -132,11 +141,14 @@ func checkEntries(entries []*aetherv1.JournalEntry) error {
 // checkCounts bounds the messages of a change before it is decoded. An empty one takes two bytes on the wire,
 // and a hundred times as much in memory.
 func checkCounts(encoded []byte) error {
-	var entries, recordBytes, stepFields int
+	var entries, recordBytes, stepFields, eventFields int
 	fields := eachField(encoded, func(number protowire.Number, value []byte) {
 		if number == recordField {
 			entries += eachField(value, nil)
 			recordBytes += len(value)
+		}
+		if number == eventsField {
+			eventFields += 1 + eachField(value, nil)
 		}
 		if number == stepsField {
 			stepFields = max(stepFields, eachField(value, nil))
@@ -147,6 +159,8 @@ func checkCounts(encoded []byte) error {
 		return tooLarge("the record", recordBytes, maxRecord)
 	case entries > maxEntries || fields > maxFields:
 		return wireerr.New(wireerr.PayloadTooLarge, "a change has at most %d entries, and %d steps and keys", maxEntries, maxFields)
+	case eventFields > maxEventFields:
+		return invalid("the change has too many events or files")
 	case stepFields > maxStepFields:
 		return invalid("a step has at most one file")
 	}

@@ -66,13 +66,21 @@ func (s *Service) addRecords(ctx context.Context, page *aetherv1.JournalPage, id
 		return err
 	}
 	for i := range records {
-		record := &aetherv1.JournalRecord{}
-		if err := proto.Unmarshal(records[i].Data, record); err != nil {
-			return fmt.Errorf("journal: record %d of %s: %w", records[i].Seq, id, err)
+		record, err := parse(id, &records[i])
+		if err != nil {
+			return err
 		}
 		page.Records, page.Digest = append(page.Records, record), records[i].Digest
 	}
 	return nil
+}
+
+func parse(id string, stored *store.JournalRecord) (*aetherv1.JournalRecord, error) {
+	record := &aetherv1.JournalRecord{}
+	if err := proto.Unmarshal(stored.Data, record); err != nil {
+		return nil, fmt.Errorf("journal: record %d of %s: %w", stored.Seq, id, err)
+	}
+	return record, nil
 }
 
 // completePage voids the output of the steps without a result, and sets the fields of the last page.
@@ -84,7 +92,7 @@ func (s *Service) completePage(ctx context.Context, turn Turn, call *store.Task,
 	succeeded := taskevent.Succeeded(steps)
 	successes := slices.DeleteFunc(steps, func(step store.CallStep) bool { return step.Failed })
 	// The row counts a whole ordered journal as one step.
-	page.Unordered = int64(len(successes)) != last.Steps || int64(call.Replay.Steps) > min(last.Seq, 1)
+	page.Unordered = !call.Replay.Journal || int64(len(successes)) != last.Steps || call.Replay.Steps > 1
 	if page.GetUnordered() {
 		return nil
 	}

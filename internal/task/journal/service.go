@@ -25,7 +25,7 @@ const (
 // Turn is the turn of a resumable call that the sender of a request claims to hold.
 type Turn interface {
 	// Call returns the call, or an error unless the sender holds the turn. The revision may be outdated
-	// unless current is set.
+	// unless current is set. A call that exists is returned with the error too.
 	Call(ctx context.Context, current bool) (*store.Task, error)
 	// Progress returns the update of the call's row that a write needs, which is usually nil. The caller
 	// runs stored once that update is done.
@@ -34,6 +34,12 @@ type Turn interface {
 	Step(ctx context.Context, call *store.Task, step *aetherv1.CallStep) (store.CallStep, error)
 	// AddEvents stores the numbered events that build returns, if any. build runs again after a conflict.
 	AddEvents(ctx context.Context, build func(*taskevent.Journal) ([]store.TaskEvent, error)) error
+	// Append numbers and publishes the worker's output. It does not call commit if all of it is stored already.
+	Append(ctx context.Context, offset uint64, events []*aetherv1.StoredEvent, commit taskevent.CommitFunc) error
+	// End applies the operation that ends the turn, and stores record with it unless that is nil.
+	End(ctx context.Context, op *aetherv1.TaskOperation, record *store.JournalRecord) error
+	// EndedBy reports whether the sender has applied that operation before.
+	EndedBy(call *store.Task, op *aetherv1.TaskOperation) bool
 	// CheckWritten ends the turn if the database has lost some of its first events.
 	CheckWritten(ctx context.Context, call *store.Task, events int64) error
 	// Lost ends the turn because the database has lost its writes, and returns the error for the sender.
@@ -48,6 +54,8 @@ type Store interface {
 
 // Options configure a [Service]. All are required.
 type Options struct {
+	// OnStep gets each step once it is stored. It does not block.
+	OnStep     func(*store.Task, *store.CallStep)
 	Store      Store
 	Events     *taskevent.Service
 	MaxPayload func() int

@@ -5,12 +5,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -41,6 +43,9 @@ func (s *Service) Write(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 	change, err := decode(encoded, s.o.MaxPayload())
 	if err != nil {
 		return false, err
+	}
+	if r.GetEnd() != nil {
+		return false, s.end(ctx, turn, r, change)
 	}
 	return len(change.GetState()) > 0, s.apply(ctx, turn, r, change)
 }
@@ -112,39 +117,72 @@ func (s *Service) predecessor(ctx context.Context, turn Turn, r *aetherv1.WriteJ
 	return nil, nil
 }
 
-// apply first trusts a cached revision. Only a write that the store declines costs reads.
+// apply stores a change with its output.
 func (s *Service) apply(ctx context.Context, turn Turn, r *aetherv1.WriteJournal, change *aetherv1.JournalChange) error {
-	for try := range maxRaces {
-		declined := try > 0
-		call, err := turn.Call(ctx, declined)
-		if err != nil {
-			return err
+	var declined, done bool
+	commit := func(output []store.TaskEvent) (bool, error) {
+		if done {
+			return false, invalid("the journal has record %d without these events", r.GetSeq())
 		}
-		w, err := build(ctx, turn, call, r, change)
-		if err != nil {
-			return err
+		w, err := s.prepare(ctx, turn, r, change, declined)
+		if w == nil {
+			done = err == nil
+			return false, err
 		}
-		if declined {
-			last, err := s.predecessor(ctx, turn, r)
-			if last == nil {
-				return err
-			}
-			if err := checkLimits(last, w); err != nil {
-				return err
-			}
-			if err := turn.CheckWritten(ctx, call, w.Written); err != nil {
-				return err
-			}
-		}
+		w.Output = output
 		if err := s.commit(ctx, turn, w); err != nil {
-			return err
+			return false, err
 		}
-		if w.Done {
-			s.logDivergence(call, change.GetRecord())
-			return nil
+		declined, done = !w.Done, w.Done
+		if done {
+			for i := range w.Steps {
+				s.o.OnStep(w.Call, &w.Steps[i])
+			}
+			s.logDivergence(w)
+		}
+		return done, nil
+	}
+	if events := change.GetEvents(); len(events) > 0 {
+		resume := permit.Yield(ctx) // it waits for the call's other appends
+		err := turn.Append(ctx, r.GetOffset(), events, commit)
+		resume()
+		if err != nil {
+			return err
 		}
 	}
-	return errRaces
+	for try := 0; !done; try++ {
+		if try == maxRaces {
+			return errRaces
+		}
+		if _, err := commit(nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// prepare returns the write of a change, or nil if that is stored already. It first trusts a cached revision.
+// Only a write that the store has declined costs reads.
+func (s *Service) prepare(ctx context.Context, turn Turn, r *aetherv1.WriteJournal, change *aetherv1.JournalChange, declined bool) (*store.JournalWrite, error) {
+	call, err := turn.Call(ctx, declined)
+	if err != nil {
+		return nil, err
+	}
+	w, err := build(ctx, turn, call, r, change)
+	if err != nil || !declined {
+		return w, err
+	}
+	last, err := s.predecessor(ctx, turn, r)
+	if last == nil {
+		return nil, err
+	}
+	if err := checkLimits(last, w); err != nil {
+		return nil, err
+	}
+	if err := turn.CheckWritten(ctx, call, w.Written); err != nil {
+		return nil, err
+	}
+	return w, nil
 }
 
 func build(ctx context.Context, turn Turn, call *store.Task, r *aetherv1.WriteJournal, change *aetherv1.JournalChange) (*store.JournalWrite, error) {
@@ -156,6 +194,7 @@ func build(ctx context.Context, turn Turn, call *store.Task, r *aetherv1.WriteJo
 		Call: call, Written: int64(min(r.GetOffset(), 1<<60)), Staged: r.GetPart() > 0,
 		Record: store.JournalRecord{Seq: int64(r.GetSeq()), Digest: r.GetDigest(), Data: data, Showing: change.GetShowing()},
 	}
+	w.Record.Diverged = slices.ContainsFunc(change.GetRecord().GetEntries(), isCut)
 	for _, step := range change.GetSteps() {
 		stored, err := turn.Step(ctx, call, step)
 		if err != nil {
@@ -189,7 +228,7 @@ func (s *Service) commit(ctx context.Context, turn Turn, w *store.JournalWrite) 
 	w.Update, w.Alone = update, len(w.State) > 0 || w.Staged
 	if !w.Alone {
 		resume := permit.Yield(ctx)
-		err = s.writes.Do(ctx, w.Call.ID, int(w.Size()), w)
+		err = s.writes.Do(ctx, w.Call.ID, int(w.Size()+taskevent.Size(w.Output)), w)
 		resume()
 		if err != nil {
 			return err
@@ -209,12 +248,9 @@ func (s *Service) commit(ctx context.Context, turn Turn, w *store.JournalWrite) 
 	return cmp.Or(err, w.Err)
 }
 
-// logDivergence omits the operation, whose name may have a user's text. The worker logs that.
-func (s *Service) logDivergence(call *store.Task, record *aetherv1.JournalRecord) {
-	for _, e := range record.GetEntries() {
-		if e.GetKind() == aetherv1.JournalEntry_KIND_CUT {
-			s.o.Logger.Info("a handler differs from the journal of its call", "task", call.ID, "worker", call.AssignedTo, "position", e.GetPosition())
-			return
-		}
+// logDivergence omits the operation, whose name may have a user's text. [Divergences] has that.
+func (s *Service) logDivergence(w *store.JournalWrite) {
+	if w.Record.Diverged {
+		s.o.Logger.Info("a handler differs from the journal of its call", "task", w.Call.ID, "worker", w.Call.AssignedTo)
 	}
 }

@@ -22,6 +22,9 @@ type Actor struct {
 	Apps, Replica bool
 	// EndUser is the person for whom a service makes the request, or empty.
 	EndUser string
+	// HTTPService reports that the actor is a service without a session. AsFormer makes its new calls
+	// those of [Actor.FormerOwner].
+	HTTPService, AsFormer bool
 }
 
 // Role is a set of relations between an actor and a task.
@@ -68,9 +71,10 @@ func (a Actor) Subjects() [][2]string {
 
 // Roles returns an actor's roles in a task. A task is invisible to an actor without a role. A rule
 // that denies task:manage removes all roles, and one that allows it adds Manager. An actor that
-// names an end user has roles only in that end user's calls.
+// names an end user has roles only in that end user's calls. A service over HTTP that names none has no role
+// in the call of any end user.
 func (m *Machine) Roles(a Actor, t *store.Task) Role {
-	if a.EndUser != "" && a.EndUser != EndUserOf(t) {
+	if (a.EndUser != "" || a.HTTPService) && a.EndUser != EndUserOf(t) {
 		return 0
 	}
 	var r Role

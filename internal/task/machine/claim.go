@@ -17,7 +17,7 @@ func (c *Change) claim(a Actor) error {
 	case Launching(t) && a.is(t.Holder):
 		return c.confirmLaunch()
 	case t.State == store.TaskQueued && Claimable(a, t):
-		if err := c.assignReplay(false); err != nil {
+		if err := c.assignReplay(AssignWorker{}); err != nil {
 			return err
 		}
 		if err := c.move(Assign, ""); err != nil {

@@ -148,6 +148,7 @@ func (m *Machine) Arrange(view *store.ThreadView, now time.Time) ([]*Change, err
 	stored := slices.Concat(replaced, replacedBelow(view), calls)
 	if view.New != nil {
 		calls = append(calls, verdictOf(view.New, ""))
+		calls.supersede(view.New)
 	}
 	calls.interrupt(view.Partial)
 	calls.admit()

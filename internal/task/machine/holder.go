@@ -48,8 +48,10 @@ type AssignWorker struct {
 	CallAttempts int32
 	// WhenBusy is the worker's default. A call that was queued without it is blocked instead of assigned.
 	WhenBusy store.Gate
-	// Resumable reports that the worker's handler of calls is resumable.
-	Resumable bool
+	// Resumable reports that the worker's handler of calls is resumable, and Journal that it has the ordered journal.
+	Resumable, Journal bool
+	// KeepsState is the worker's ServeCalls.keep_state.
+	KeepsState bool
 }
 
 func (in AssignWorker) apply(c *Change) error {
@@ -61,7 +63,7 @@ func (in AssignWorker) apply(c *Change) error {
 		t.Gate = gate
 		return nil
 	}
-	if err := c.assignReplay(in.Resumable); err != nil {
+	if err := c.assignReplay(in); err != nil {
 		return err
 	}
 	if t.IsCall() && in.CallAttempts > t.MaxAttempts && SpecOf(t).Retry == nil {

@@ -22,6 +22,8 @@ type Machine struct {
 	// Creator returns the principal in whose name an operator retries a task, or why it may no
 	// longer act in the workspace; nil: an operator's retry is not checked.
 	Creator func(identity, workspace string) (*acl.Principal, *wireerr.Error)
+	// HideErrors keeps the errors of handlers from users and end users.
+	HideErrors bool
 	// Random returns a number in [0, 1) for the jitter of a backoff.
 	Random func() float64
 }
@@ -46,6 +48,8 @@ type Change struct {
 	// Rejection is not nil if the input came too late, and the change ends the call instead. The caller
 	// stores the change without the input's events, and then returns this error.
 	Rejection error
+	// Failure is stored with the change, unless it is nil.
+	Failure *store.CallFailure
 
 	m     *Machine
 	now   time.Time

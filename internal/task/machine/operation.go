@@ -90,13 +90,14 @@ func (c *Change) transition(o *Operation, has Role) error {
 		}
 		return c.move(Complete, why)
 	case aetherv1.TaskOperation_OP_TYPE_FAIL:
-		if r.GetFinal() {
-			return c.move(Fail, cmp.Or(why, "it failed"))
-		}
-		if why == reasonNotRunning && has&Assignee != 0 {
+		if !r.GetFinal() && why == reasonNotRunning && has&Assignee != 0 {
 			return c.loseWorker(why)
 		}
-		return c.failAttemptAfter(cmp.Or(why, "it failed"), r.GetRetryAfterMs())
+		why = c.recordFailure(r, cmp.Or(why, "it failed"))
+		if r.GetFinal() {
+			return c.move(Fail, why)
+		}
+		return c.failAttemptAfter(why, r.GetRetryAfterMs())
 	case aetherv1.TaskOperation_OP_TYPE_PAUSE:
 		if t.Launch != "" && t.State == store.TaskAssigned {
 			return invalidTransition(Pause, t.State) // an orchestrator is launching its worker

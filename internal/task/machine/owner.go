@@ -3,6 +3,7 @@ package machine
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"slices"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -48,7 +49,7 @@ func (a Actor) group() string {
 // Owner returns the [store.Task.Owner] of a call that the actor makes without a link.
 func (a Actor) Owner() string {
 	name := a.self()
-	if a.Apps && (a.Principal.Kind == acl.Task || a.Replica) {
+	if a.Apps && (a.Principal.Kind == acl.Task || a.Replica && !a.AsFormer) {
 		name = a.group()
 	}
 	if a.EndUser != "" {
@@ -56,6 +57,27 @@ func (a Actor) Owner() string {
 	}
 	return name
 }
+
+// FormerOwner returns a second owner whose calls are the actor's own, or "". Up to release 0.3.0, the calls
+// of a service over HTTP belonged to its identity, and not to its replicas.
+func (a Actor) FormerOwner() string {
+	if a.HTTPService && a.Replica && a.EndUser == "" {
+		return a.Identity
+	}
+	return ""
+}
+
+// Owners returns the actor's owner, and then its former owner if it has one.
+func (a Actor) Owners() []string {
+	a.AsFormer = false
+	if former := a.FormerOwner(); former != "" {
+		return []string{a.Owner(), former}
+	}
+	return []string{a.Owner()}
+}
+
+// IsOwner reports whether a stored owner is one of [Actor.Owners].
+func (a Actor) IsOwner(owner string) bool { return slices.Contains(a.Owners(), owner) }
 
 // ConversationOwner returns the [store.Task.ConversationOwner] of a call that the actor makes
 // without a link. A pool's workers do not share such conversations, because no root caller keeps

@@ -2,6 +2,7 @@ package machine
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -25,6 +26,9 @@ const (
 	// defaultQuestionTimeout applies to the questions of resumable calls.
 	defaultQuestionTimeout = 7 * 24 * time.Hour
 )
+
+// ErrNoQuestion is the cause of the error for a reply that names a question, if its call has no open one.
+var ErrNoQuestion = errors.New("task: the call has no open question")
 
 // Question is what a question has beside its text.
 type Question struct {
@@ -192,7 +196,7 @@ func (m *Machine) mayReach(p *acl.Principal, user, workspace string) error {
 // approvers, that caller counts as one.
 func (m *Machine) Approves(a Actor, t *store.Task, q *Question) bool {
 	p := a.Principal
-	asked := t.RootCaller == a.Owner() && AsksRootCaller(t)
+	asked := a.IsOwner(t.RootCaller) && AsksRootCaller(t)
 	if q.Restricted() {
 		asked = p.Kind == acl.User && slices.Contains(q.Approvers, p.Address.UserID())
 	}
@@ -240,11 +244,11 @@ func (c *Change) resume(o *Operation, why string) error {
 	case !hasInput && (w.journaled() || t.IsCall() && t.Phase() == store.PhaseAsking && (o.Questions.Replied || QuestionOf(t.Wait).Restricted())):
 		return ErrUnchanged
 	case named != 0 && o.Questions.Open == 0:
-		return wireerr.New(wireerr.InvalidArgument, "question %d is already answered or closed: the task is %s", named, StateText(t.State))
+		return wireerr.New(wireerr.InvalidArgument, "question %d is already answered or closed: the task is %s", named, StateText(t.State)).Because(ErrNoQuestion)
 	case named != 0 && named != o.Questions.Open:
 		return wireerr.New(wireerr.StaleQuestion, "question %d is already answered or closed: the call waits at another question", named)
 	case otherToken && t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority:
-		return wireerr.New(wireerr.InvalidArgument, "the question of this token is already answered or closed: the task is %s", StateText(t.State))
+		return wireerr.New(wireerr.InvalidArgument, "the question of this token is already answered or closed: the task is %s", StateText(t.State)).Because(ErrNoQuestion)
 	case otherToken:
 		return wireerr.New(wireerr.StaleQuestion, "the question of this token is closed or lost: the call waits at another question")
 	case hasInput && working && r.GetInterject() && o.Questions.Standing == "":

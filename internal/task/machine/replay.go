@@ -20,13 +20,29 @@ const (
 
 // assignReplay decides whether the next turn of a call runs as resumable. A call that another kind of
 // handler has begun continues as it began.
-func (c *Change) assignReplay(resumableWorker bool) error {
+func (c *Change) assignReplay(worker AssignWorker) error {
 	r := &c.Task.Replay
-	if r.Required && !resumableWorker {
+	switch {
+	case !r.Required:
+		r.Resumable = worker.Resumable && c.Task.IsCall() && c.Task.StartedAt.IsZero() && !r.Plain
+		r.Journal = r.Resumable && worker.Journal
+	case !worker.Resumable:
 		return fmt.Errorf("%w: the call needs a resumable handler", ErrInvalidTransition)
+	case r.NeedsJournal() && !worker.Journal:
+		return fmt.Errorf("%w: the call needs a worker with the ordered journal", ErrInvalidTransition)
+	default:
+		r.Resumable = true
 	}
-	r.Resumable = r.Required || resumableWorker && c.Task.IsCall() && c.Task.StartedAt.IsZero() && !r.Plain
+	r.KeepsState = r.Required && r.KeepsState || r.Resumable && worker.KeepsState
 	return nil
+}
+
+// beginReplay binds a call to the kind of handler that has claimed it.
+func beginReplay(r *store.Replay) {
+	r.Required = r.Resumable
+	if r.Journal {
+		r.Steps = max(r.Steps, 1) // so that not even its first record changes the task
+	}
 }
 
 // loseWorker ends the turn of a worker that is gone. That fails the attempt, unless the call is
@@ -64,7 +80,7 @@ type Record struct {
 	// Step reports that a step is stored, and NewStep that its name has had no result.
 	Step, NewStep bool
 	// Ordered reports a record of the ordered journal, which counts its own steps. The task counts that whole
-	// journal as one step, so that only its first record changes the task.
+	// journal as one step.
 	Ordered bool
 	// Repeated is the size of the reset and of the output that follows it again.
 	Repeated int64

@@ -29,6 +29,9 @@ type Spec struct {
 	MediaType string `json:"media_type,omitempty"`
 	// Files describes the files of a call's request, in the encoding of package file.
 	Files string `json:"files,omitempty"`
+	// HistoryBytes is the size of the end of a call's payload that is no part of the request. It has the
+	// earlier messages that the caller has supplied; see package conversation.
+	HistoryBytes int `json:"history_bytes,omitempty"`
 	// Replaces is the call from which on this one replaces its conversation.
 	Replaces string `json:"replaces,omitempty"`
 	// For names the task and attempt that a separate launch was made for.
@@ -38,6 +41,8 @@ type Spec struct {
 	Ancestors []string `json:"ancestors,omitempty"`
 	// AfterEnd marks a clean-up; see [IsCleanup].
 	AfterEnd bool `json:"after_end,omitempty"`
+	// KeySeed is the source of a child's step keys. That of any other call is its id.
+	KeySeed string `json:"seed,omitempty"`
 	// Depth is the distance of a child from the root of its tree.
 	Depth int `json:"depth,omitempty"`
 	// User is the id of the user who made the topmost ancestor, or the call itself. A linked call also
@@ -122,6 +127,15 @@ func FilesOf(t *store.Task) string {
 		return ""
 	}
 	return SpecOf(t).Files
+}
+
+// SplitPayload divides a task's payload at [Spec.HistoryBytes]. It decodes no spec without that field.
+func SplitPayload(t *store.Task, payload []byte) (request, history []byte) {
+	if !strings.Contains(t.Spec, `"history_bytes":`) {
+		return payload, nil
+	}
+	end := max(len(payload)-SpecOf(t).HistoryBytes, 0)
+	return payload[:end:end], payload[end:]
 }
 
 // MaxAncestors bounds [Spec.Ancestors], because plain links have no limit of depth. The

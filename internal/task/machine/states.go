@@ -164,7 +164,7 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 		t.Turn++
 	case Run:
 		t.DisconnectedAt = time.Time{}
-		t.Replay.Required = t.Replay.Resumable
+		beginReplay(&t.Replay)
 	case Pause:
 		t.ResumeTo, t.PausedAt = from, now
 	case AwaitInput, AwaitAuthority, AwaitDependency, Hibernate:

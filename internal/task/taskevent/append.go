@@ -27,7 +27,12 @@ type Write struct {
 	Standing bool
 	// Transition is the size of what an operation without events stores, in bytes.
 	Transition int
+	// Commit, if set, stores the events of an append together with something else.
+	Commit CommitFunc
 }
+
+// CommitFunc stores numbered events. If it reports false, the append numbers them anew and calls it again.
+type CommitFunc func(events []store.TaskEvent) (stored bool, err error)
 
 const (
 	// maxRaces bounds how often an append is renumbered because another write took its seq.
@@ -65,7 +70,7 @@ func (s *Service) Append(ctx context.Context, id, session string, w Write, holds
 			return h.last.Seq, err
 		}
 		if len(events) > 0 {
-			stored, err := s.commit(ctx, h, events)
+			stored, err := s.commit(ctx, h, events, w.Commit)
 			if err != nil {
 				t.head.CompareAndSwap(h, nil)
 				return 0, err

@@ -14,8 +14,8 @@ type pending struct {
 }
 
 // commit admits a batch to the quota, and stores it together with those of other tasks. It reports
-// false if its first seq is not the next.
-func (s *Service) commit(ctx context.Context, after *head, events []store.TaskEvent) (bool, error) {
+// false if its first seq is not the next. custom is [Write.Commit].
+func (s *Service) commit(ctx context.Context, after *head, events []store.TaskEvent, custom CommitFunc) (bool, error) {
 	total := events[len(events)-1].Bytes
 	done, err := s.o.Reserve(ctx, after.task.Workspace, total-after.last.Bytes, total)
 	if err != nil {
@@ -23,8 +23,14 @@ func (s *Service) commit(ctx context.Context, after *head, events []store.TaskEv
 	}
 	defer done()
 	p := &pending{events: events}
-	if err := s.commits.Do(ctx, events[0].TaskID, int(Size(events)), p); err != nil {
+	if custom != nil {
+		p.stored, p.err = custom(events)
+		s.announce([]*pending{p})
+	} else if err := s.commits.Do(ctx, events[0].TaskID, int(Size(events)), p); err != nil {
 		return false, err
+	}
+	if p.stored && s.o.OnOutput != nil {
+		s.o.OnOutput(after.task, events)
 	}
 	return p.stored, p.err
 }
@@ -38,10 +44,18 @@ func (s *Service) flush(group []*pending) {
 	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
 	defer cancel()
 	stored, err := s.o.Store.AppendTaskEvents(ctx, batches)
-	out := s.newOutbox()
 	for i, p := range group {
+		p.stored, p.err = err == nil && stored[i], err
+	}
+	s.announce(group)
+}
+
+// announce passes the results of a group to the readers.
+func (s *Service) announce(group []*pending) {
+	out := s.newOutbox()
+	for _, p := range group {
 		u := &update{ID: p.events[0].TaskID, Stored: true} // an earlier try of the statement may have stored it
-		if p.stored, p.err = err == nil && stored[i], err; p.stored {
+		if p.stored {
 			u.Events = p.events
 		}
 		s.apply(u, nil)

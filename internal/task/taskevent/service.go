@@ -54,6 +54,8 @@ type Options struct {
 	Supersede func(ctx context.Context, id string, seq int64) error
 	// OnMissing gets the id of a task that no longer exists, before its readers learn so.
 	OnMissing func(ctx context.Context, id string) error
+	// OnOutput gets the events that an append has stored. It may be nil, and does not block.
+	OnOutput func(*store.Task, []store.TaskEvent)
 	// ExplainQueues returns why some calls are queued, by id. It may omit any of them.
 	ExplainQueues func(ctx context.Context, calls []*store.Task) map[string]QueueReason
 	Logger        *slog.Logger

@@ -84,6 +84,23 @@ func (s *Service) Reply(ctx context.Context, id string) (*store.TaskEvent, error
 	return t.Reply, err
 }
 
+// CountReplies returns the number of replies that a call has got.
+func (s *Service) CountReplies(ctx context.Context, id string) (replies int, err error) {
+	last, ok, err := s.o.Store.LastTaskEvent(ctx, id, store.EventInput)
+	if !ok {
+		return 0, err
+	}
+	t := &Turns{}
+	err = s.each(ctx, id, 0, func(e *store.TaskEvent) bool {
+		t.follow(e)
+		if t.Reply == e {
+			replies++
+		}
+		return e.Seq < last.Seq
+	})
+	return replies, err
+}
+
 // each calls take for every event after a seq, until take returns false.
 func (s *Service) each(ctx context.Context, id string, after int64, take func(*store.TaskEvent) bool) error {
 	for more := true; more; {

@@ -19,6 +19,8 @@ type Histogram struct {
 	Buckets map[float64]uint64
 }
 
+var webhookOutcomes = []string{"delivered", "failed", "dropped"}
+
 var callOutcomes = []string{"completed", "failed", "cancelled"}
 
 var firstToken = Family{
@@ -57,6 +59,14 @@ var callTable = []metric{
 	{
 		Family{Name: "aether_workers_frozen_total", Type: "counter", Help: "Sessions that ended because their worker showed no sign of life."},
 		numbers(func(c *Counts) uint64 { return c.FrozenWorkers }),
+	},
+	{
+		Family{Name: "aether_webhooks_total", Type: "counter", Help: "This gateway's tries of webhooks, and the webhooks that it has given up.", Label: "outcome", Values: webhookOutcomes},
+		each(webhookOutcomes, func(c *Counts) []uint64 { return c.Webhooks }),
+	},
+	{
+		Family{Name: "aether_webhooks_oldest_age_seconds", Type: "gauge", Help: "How long the oldest webhook of the deployment has waited for its endpoint; 0 if none does."},
+		[]func(*Counts) float64{func(c *Counts) float64 { return c.OldestWebhook.Seconds() }},
 	},
 }
 

@@ -3,6 +3,7 @@ package metrics
 import (
 	"math"
 	"slices"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -10,6 +11,10 @@ import (
 // Counts is a snapshot of the gateway's counters. Each part counts in its own atomics, which are
 // read at each scrape.
 type Counts struct {
+	// Webhooks counts those delivered, failed and dropped. OldestWebhook is the age of the oldest that waits.
+	Webhooks      []uint64
+	OldestWebhook time.Duration
+
 	Ready bool
 	// Refusals counts rejected client requests by their wireerr code.
 	Refusals map[string]uint64
@@ -75,6 +80,10 @@ type Counts struct {
 	// EndedCalls counts the completed, the failed and the cancelled calls.
 	EndedCalls []uint64
 	FirstToken Histogram
+	// AgentCalls has at most [MaxAgents] named agents. AgentOpenCalls may have more.
+	AgentCalls     map[Agent]AgentCalls
+	AgentOpenCalls map[Agent]OpenCalls
+	PausedAgents   []Agent
 
 	// Tasks, Starts and Keys count task events, launch events and key-value outcomes, in the order of
 	// [TaskEvents], [StartEvents] and [KeyOutcomes]; nil if the gateway lacks that part.
@@ -430,7 +439,7 @@ func byCode() []func(*Counts) float64 {
 }
 
 // Dependencies are the services that a gateway may depend on.
-var Dependencies = []string{"log", "postgres", "redis", "disk", "jwks"}
+var Dependencies = []string{"log", "postgres", "redis", "disk", "jwks", "files"}
 
 // dependencies returns a reader for each dependency. NaN omits the series.
 func dependencies() []func(*Counts) float64 {

@@ -1,27 +1,34 @@
 package metrics
 
+import "slices"
+
 // Family describes one metric.
 type Family struct {
 	Name, Type, Help string
-	// Label is the metric's only label, or "". Values lists all of its values.
+	// Label is the metric's own label, or "". Values lists all of its values.
 	Label  string
 	Values []string
+	// ByAgent adds the label "agent".
+	ByAgent bool
 }
 
-func (f Family) labels() []string {
-	if f.Label == "" {
-		return nil
+func (f Family) labels() (names []string) {
+	if f.ByAgent {
+		names = append(names, "agent")
 	}
-	return []string{f.Label}
+	if f.Label != "" {
+		names = append(names, f.Label)
+	}
+	return names
 }
 
 // Families lists all metrics but those of Go and the process.
 func Families() []Family {
-	all := make([]Family, 0, len(table)+2)
+	all := make([]Family, 0, len(table))
 	for _, m := range table {
 		all = append(all, m.Family)
 	}
-	return append(all, firstToken, build)
+	return slices.Concat(all, []Family{firstToken}, agentFamilies, []Family{build})
 }
 
 var build = Family{Name: "aether_build_info", Type: "gauge", Help: "Always 1; the label names the program's version.", Label: "version"}

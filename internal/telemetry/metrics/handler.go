@@ -26,7 +26,7 @@ func Handler(version string, read func() Counts) http.Handler {
 // collector turns the counts into metrics at each scrape.
 type collector struct {
 	read  func() Counts
-	descs []*prometheus.Desc // parallel to table, followed by that of firstToken
+	descs []*prometheus.Desc // parallel to table, followed by those of firstToken and agentFamilies
 }
 
 var _ prometheus.Collector = (*collector)(nil)
@@ -34,9 +34,12 @@ var _ prometheus.Collector = (*collector)(nil)
 func newCollector(read func() Counts) *collector {
 	c := &collector{read: read}
 	for _, m := range table {
-		c.descs = append(c.descs, prometheus.NewDesc(m.Name, m.Help, m.labels(), nil))
+		c.descs = append(c.descs, m.desc())
 	}
-	c.descs = append(c.descs, prometheus.NewDesc(firstToken.Name, firstToken.Help, nil, nil))
+	c.descs = append(c.descs, firstToken.desc())
+	for _, f := range agentFamilies {
+		c.descs = append(c.descs, f.desc())
+	}
 	return c
 }
 
@@ -50,6 +53,7 @@ func (c *collector) Describe(to chan<- *prometheus.Desc) {
 // Collect implements prometheus.Collector.
 func (c *collector) Collect(to chan<- prometheus.Metric) {
 	now := c.read()
+	collectAgents(&now, to)
 	to <- prometheus.MustNewConstHistogram(c.descs[len(table)], now.FirstToken.Count, now.FirstToken.Sum, now.FirstToken.Buckets)
 	for i, m := range table {
 		kind := prometheus.CounterValue

@@ -11,13 +11,14 @@ func Markdown() string {
 	b.WriteString("# Metrics\n\n" +
 		"<!-- Generated from the table in internal/telemetry/metrics. Do not edit: run \"go test ./internal/telemetry/metrics -run TestDocumentation -update\". -->\n\n" +
 		"The gateway serves Prometheus metrics at `/metrics` on the ops port (`ops_addr`), and under `gateway dev` on the HTTP port.\n" +
-		"Labels take only the values below, so clients cannot increase the number of series. The standard `go_*` and `process_*` metrics are included.\n\n" +
+		"The label `agent` has a [bounded number of values](../operate/monitoring.md#metrics-by-agent), and the other labels take only the values below.\n" +
+		"The standard `go_*` and `process_*` metrics are included.\n\n" +
 		"| metric | type | meaning | label |\n" +
 		"| --- | --- | --- | --- |\n")
 	for _, f := range Families() {
 		label := ""
-		if f.Label != "" {
-			label = "`" + f.Label + "`"
+		if names := f.labels(); len(names) > 0 {
+			label = "`" + strings.Join(names, "`, `") + "`"
 		}
 		if len(f.Values) > 0 {
 			label += ": `" + strings.Join(f.Values, "`, `") + "`"

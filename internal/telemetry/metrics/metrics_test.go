@@ -2,6 +2,7 @@ package metrics
 
 import (
 	"flag"
+	"fmt"
 	"net/http/httptest"
 	"os"
 	"strings"
@@ -37,6 +38,8 @@ func TestHandler(t *testing.T) {
 		Backlog: &Waiting{Items: 70, Queues: 71, Age: 72 * time.Second}, QueuedTasks: &Waiting{Items: 73, Age: 74 * time.Second}, HeldDeadLetters: &Waiting{Items: 75},
 
 		OpenCalls: &OpenCalls{Running: 90, Queued: 91, Waiting: 92, Age: 93 * time.Second}, EndedCalls: []uint64{94, 95, 96},
+		AgentCalls:     map[Agent]AgentCalls{{"w", "a"}: {Ended: []uint64{1, 2, 3}, Tokens: []uint64{4, 5}}},
+		AgentOpenCalls: map[Agent]OpenCalls{{"w", "a"}: {Queued: 6, Age: 7 * time.Second}}, PausedAgents: []Agent{{"w", "a"}},
 		FirstToken: Histogram{Count: 98, Sum: 1, Buckets: map[float64]uint64{1: 97}},
 		Storage:    &Storage{Quota: 76, All: map[string]int64{"tasks": 77}, Fullest: map[string]int64{"keys": 78}},
 	})
@@ -49,6 +52,11 @@ aether_calls_open{state="queued"} 91
 aether_calls_queued_oldest_age_seconds 93
 aether_calls_ended_total{outcome="failed"} 95
 aether_call_first_token_seconds_bucket{le="1"} 97
+aether_agent_calls_ended_total{agent="tb::w::a",outcome="failed"} 2
+aether_agent_tokens_total{agent="tb::w::a",type="output"} 5
+aether_agent_calls_open{agent="tb::w::a",state="queued"} 6
+aether_agent_queued_oldest_age_seconds{agent="tb::w::a"} 7
+aether_agent_paused{agent="tb::w::a"} 1
 aether_sessions 2
 aether_backlog_messages 70
 aether_backlog_addresses 71
@@ -125,6 +133,18 @@ aether_build_info{version="v1"} 1
 	}
 	if !strings.Contains(got, "go_goroutines") || !strings.Contains(scrape(t, Counts{}), "\naether_ready 0\n") {
 		t.Error("missing: Go's metrics, or readiness of a gateway that is not ready")
+	}
+}
+
+func TestInventedAgentsDisplaceNoRunningOne(t *testing.T) {
+	t.Parallel()
+	all := map[Agent]OpenCalls{{"w", "real"}: {Running: 1}}
+	for i := range 2 * MaxAgents {
+		all[Agent{"w", fmt.Sprint(i)}] = OpenCalls{Queued: 1}
+	}
+	kept := busiest(all)
+	if len(kept) != MaxAgents+1 || kept[Agent{"w", "real"}].Running != 1 || kept[Agent{}].Queued != MaxAgents+1 {
+		t.Errorf("%d series, and the others have %+v", len(kept), kept[Agent{}])
 	}
 }
 

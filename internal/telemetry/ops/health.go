@@ -94,8 +94,8 @@ func (h *Health) Hide(secrets ...string) {
 	}
 }
 
-// hide returns err with its secrets redacted.
-func (h *Health) hide(err error) error {
+// Redact returns err without the secrets of [Health.Hide].
+func (h *Health) Redact(err error) error {
 	if err == nil {
 		return nil
 	}
@@ -201,7 +201,7 @@ func (h *Health) runChecks(ctx context.Context) []Result {
 	defer cancel()
 	var wg sync.WaitGroup
 	for i := range checks {
-		wg.Go(func() { results[i].Err = h.hide(run(ctx, checks[i])) })
+		wg.Go(func() { results[i].Err = h.Redact(run(ctx, checks[i])) })
 	}
 	wg.Wait()
 	h.last, h.lastEnd = results, now()

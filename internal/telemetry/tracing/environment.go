@@ -39,7 +39,7 @@ func FromEnvironment(getenv func(string) string) (Destination, error) {
 	var d Destination
 	switch protocol := setting("PROTOCOL"); protocol {
 	case "":
-		d.HTTP = u.Port() == "4318" || strings.Trim(u.Path, "/") != ""
+		d.HTTP = suggestsHTTP(u)
 	case "http/protobuf":
 		d.HTTP = true
 	case "grpc":
@@ -52,3 +52,19 @@ func FromEnvironment(getenv func(string) string) (Destination, error) {
 	d.Endpoint = u.String()
 	return d, nil
 }
+
+// FromURL returns the collector at a URL. It chooses HTTP for port 4318 and for a URL with a path, and then adds
+// /v1/traces unless the path ends with that.
+func FromURL(endpoint string) (Destination, error) {
+	u, err := url.Parse(endpoint)
+	if err != nil {
+		return Destination{}, errors.New("the endpoint must be http://HOST:PORT or https://HOST:PORT")
+	}
+	if !suggestsHTTP(u) {
+		return Destination{Endpoint: endpoint}, nil
+	}
+	u.Path = strings.TrimSuffix(strings.TrimRight(u.Path, "/"), "/v1/traces") + "/v1/traces"
+	return Destination{Endpoint: u.String(), HTTP: true}, nil
+}
+
+func suggestsHTTP(u *url.URL) bool { return u.Port() == "4318" || strings.Trim(u.Path, "/") != "" }

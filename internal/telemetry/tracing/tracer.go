@@ -22,7 +22,9 @@ type Options struct {
 	// OneIn samples one in this many messages without a trace context; at least 1. A message with one
 	// follows its sampling decision.
 	OneIn int64
-	// StandardSampler leaves the sampling to OTEL_TRACES_SAMPLER, in place of OneIn.
+	// CallsOneIn is the same for trees of calls.
+	CallsOneIn int64
+	// StandardSampler leaves the sampling to OTEL_TRACES_SAMPLER, in place of both.
 	StandardSampler bool
 	// Instance and Version name the gateway.
 	Instance, Version string
@@ -35,6 +37,7 @@ type Options struct {
 type Tracer struct {
 	provider *sdk.TracerProvider
 	tracer   trace.Tracer
+	recorder trace.Tracer // of recorded spans; it shares the queue of provider
 }
 
 // Open returns a tracer. It connects in the background. It must be closed. The library
@@ -73,11 +76,15 @@ func open(to sdk.TracerProviderOption, o Options) *Tracer {
 		attribute.String("service.name", "aether-gateway"), attribute.String("service.instance.id", o.Instance),
 		attribute.String("service.version", o.Version),
 	}, resource.Environment().Attributes()...)...))}
-	if !o.StandardSampler {
-		options = append(options, sdk.WithSampler(sdk.ParentBased(sdk.TraceIDRatioBased(1/float64(max(o.OneIn, 1))))))
+	newProvider := func(oneIn int64, own ...sdk.TracerProviderOption) *sdk.TracerProvider {
+		if !o.StandardSampler {
+			own = append(own, sdk.WithSampler(sdk.ParentBased(sdk.TraceIDRatioBased(1/float64(max(oneIn, 1))))))
+		}
+		return sdk.NewTracerProvider(append(own, options...)...)
 	}
-	provider := sdk.NewTracerProvider(options...)
-	return &Tracer{provider: provider, tracer: provider.Tracer("github.com/aether-gateway/gateway")}
+	const scope = "github.com/aether-gateway/gateway"
+	messages, calls := newProvider(o.OneIn), newProvider(o.CallsOneIn, sdk.WithIDGenerator(chosenIDs{}))
+	return &Tracer{provider: messages, tracer: messages.Tracer(scope), recorder: calls.Tracer(scope)}
 }
 
 // Close exports the queued spans until ctx ends, and stops.

@@ -32,6 +32,8 @@ type command struct {
 	dir  string
 	log  string              // file that stdout and stderr are appended to
 	cred *syscall.Credential // nil: the user that runs the tests
+
+	stdout string // if set, the file that gets stdout instead of log
 }
 
 // process is a running child. Its methods may be called from any goroutine.
@@ -54,6 +56,14 @@ func start(c command) (*process, error) {
 	cmd.Env = c.env
 	cmd.Dir = c.dir
 	cmd.Stdout, cmd.Stderr = out, out // files: no copying goroutines
+	if c.stdout != "" {
+		separate, err := os.Create(c.stdout)
+		if err != nil {
+			return nil, err
+		}
+		defer separate.Close()
+		cmd.Stdout = separate
+	}
 	cmd.SysProcAttr = &syscall.SysProcAttr{
 		Credential: c.cred,
 		Pdeathsig:  syscall.SIGKILL,

@@ -1,10 +1,9 @@
 // Package testtier lets a test adapt to the tier that runs it.
 //
-//   - make test-short skips the tests that call [SkipShort].
-//   - make test runs every test at its normal size.
-//   - make test-long runs them at full size: see [Long] and [Size].
-//   - make test-infra runs the tests that call [Infra].
-//   - make bench-bounds enforces the limits of [Measure].
+//   - The quick tier, make test-short, skips the tests that call [SkipShort].
+//   - The CI tier, make check, runs make test, and then the tests that call [Setup].
+//   - The release tier, make test-release, runs tests at full size ([Long], [Size]), adds those that call
+//     [Infra] or [Chaos], and enforces the limits of [Measure].
 //
 // Only tests import this package. It imports nothing of the gateway.
 package testtier

@@ -12,6 +12,8 @@ const (
 	longVariable   = "AETHER_TEST_LONG"
 	boundsVariable = "AETHER_TEST_BOUNDS"
 	infraVariable  = "AETHER_TEST_INFRA"
+	setupsVariable = "AETHER_TEST_SETUPS"
+	chaosVariable  = "AETHER_TEST_CHAOS"
 )
 
 // HangGuard is how long a test waits for an event that must happen. Only a
@@ -54,6 +56,23 @@ func Infra(tb testing.TB) {
 	tb.Helper()
 	if os.Getenv(infraVariable) == "" {
 		tb.Skip("only in make test-infra")
+	}
+}
+
+// Setup marks a test that builds a release or a production setup, and for which CI has time. CI runs it
+// after make test. Call it in the test function itself, where scripts/test.sh looks for it.
+func Setup(tb testing.TB) {
+	tb.Helper()
+	if os.Getenv(setupsVariable) == "" && os.Getenv(infraVariable) == "" && !Long() && !Bounds() {
+		tb.Skip("only in make check, or with AETHER_TEST_SETUPS=1")
+	}
+}
+
+// Chaos skips a test outside make chaos (AETHER_TEST_CHAOS=1).
+func Chaos(tb testing.TB) {
+	tb.Helper()
+	if os.Getenv(chaosVariable) == "" {
+		tb.Skip("only in make chaos")
 	}
 }
 

@@ -1,13 +1,43 @@
 package transcript
 
-import aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+import (
+	"encoding/json"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// The media types of the data events that describe an agent's work.
+const (
+	ToolCallType   = "application/vnd.aether.tool-call+json"
+	ToolResultType = "application/vnd.aether.tool-result+json"
+	UsageType      = "application/vnd.aether.usage+json"
+)
 
 // isActivity reports whether an event is a tool call, a tool result or a token count.
 // These describe the agent's work. A client would take them for a part of the answer.
 func isActivity(e *aetherv1.StoredEvent) bool {
 	switch e.GetMediaType() {
-	case "application/vnd.aether.tool-call+json", "application/vnd.aether.tool-result+json", "application/vnd.aether.usage+json":
+	case ToolCallType, ToolResultType, UsageType:
 		return e.GetKind() == aetherv1.StoredEvent_KIND_DATA
 	}
 	return false
+}
+
+// Usage is a sum of token counts.
+type Usage struct {
+	InputTokens  int64 `json:"input_tokens"`
+	OutputTokens int64 `json:"output_tokens"`
+}
+
+// Add adds the counts of a usage event. It ignores a malformed one, and any other event.
+func (u *Usage) Add(e *aetherv1.StoredEvent) {
+	if e.GetMediaType() != UsageType || !isActivity(e) {
+		return
+	}
+	var counted Usage
+	err := json.Unmarshal(e.GetData(), &counted)
+	if err == nil {
+		u.InputTokens += counted.InputTokens
+		u.OutputTokens += counted.OutputTokens
+	}
 }

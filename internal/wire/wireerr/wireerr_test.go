@@ -81,6 +81,7 @@ An error of package ` + "`client`" + ` has one of the codes above, or one of the
 | ` + "`CLIENT_CALL_FAILED`" + ` | A call failed; the message is the handler's error. |
 | ` + "`CLIENT_CALL_CANCELLED`" + ` | A call was cancelled. |
 | ` + "`CLIENT_NEEDS_INPUT`" + ` | A call waits for the caller's reply; the message is the question. |
+| ` + "`CLIENT_DIVERGED`" + ` | A resumable handler differs from its earlier runs, and cannot continue safely; the message names the operation. |
 | ` + "`CLIENT_STEP_FAILED`" + ` | A step failed, in this run of the handler or an earlier one; the message is its error. |
 | ` + "`CLIENT_QUESTION_EXPIRED`" + ` | A question of a resumable handler got no reply in time. |
 | ` + "`CLIENT_RELEASED`" + ` | A resumable call has released its worker. The handler should return; a later run continues the call. |

@@ -26,6 +26,7 @@ class Gateway:
         self.program = program
         self.directory = directory
         self.addr = ""
+        self.http_addr = ""
         self._settings = settings
         self._process = None
 
@@ -42,8 +43,8 @@ class Gateway:
                 text=True,
             )
         for line in self._process.stdout:
-            if ready := re.match(r"ready grpc=(\S+)", line):
-                self.addr = ready[1]
+            if ready := re.match(r"ready grpc=(\S+) http=(\S+)", line):
+                self.addr, self.http_addr = ready.groups()
                 return self
         raise RuntimeError(f"the gateway did not start:\n{log.read_text()}")
 

@@ -4,6 +4,7 @@
 - A `sh` block that uses `bin/gateway`, `.venv/bin/python` or `kill` runs in the first terminal.
 - The `$` lines of a `console` block run in the second, and must print the other lines.
   There, `…` stands for any text within a line, and a UUID for the real one, also in later commands.
+- The default HTTP address stands for that of the gateway that an earlier page has started.
 """
 
 import contextlib
@@ -20,6 +21,7 @@ RUNNABLE = re.compile(r"bin/gateway|\.venv/bin/python|\bkill\b")
 INSTALLATION = re.compile(r"^.*pip install.*\n", re.M)
 # Whether `gateway call` prints this line depends on how fast the agent starts.
 QUEUED = "gateway: the call is queued;"
+DEFAULT_HTTP = "127.0.0.1:8080"
 
 
 @dataclass(frozen=True)
@@ -46,6 +48,7 @@ class Reader:
         self.first = first
         self.second = second
         self._real_ids: dict[str, str] = {}
+        self._http = DEFAULT_HTTP
 
     def save_files(self, page: str) -> None:
         for block in parse(page):
@@ -53,6 +56,7 @@ class Reader:
                 (self.directory / block.file_name).write_text(block.code)
 
     async def follow(self, page: str) -> None:
+        page = page.replace(DEFAULT_HTTP, self._http)
         self.save_files(page)
         for block in parse(page):
             if block.language == "sh" and RUNNABLE.search(block.code):
@@ -64,7 +68,8 @@ class Reader:
         self.first.type(script)
         await self.first.wait()
         if "gateway dev" in script:
-            await self.first.wait("ready grpc=")
+            ready = await self.first.match(r"ready grpc=\S+ http=(\S+)\s")
+            self._http = ready[1]
 
     async def check(self, session: str) -> None:
         for exchange in re.split(r"^\$ ", session, flags=re.M)[1:]:

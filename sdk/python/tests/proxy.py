@@ -10,6 +10,8 @@ class Proxy:
     def __init__(self, gateway):
         self.addr = ""
         self.online = True
+        self.copied = 0
+        """The bytes of both directions."""
         self._gateway = gateway
         self._server = None
         self._connections = {}
@@ -59,6 +61,7 @@ class Proxy:
         with contextlib.suppress(OSError):
             while data := await reader.read(1 << 16):
                 if writer not in self._deaf:
+                    self.copied += len(data)
                     writer.write(data)
                     await writer.drain()
         writer.close()

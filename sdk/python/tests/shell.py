@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import os
+import re
 import signal
 import socket
 import sys
@@ -46,11 +47,16 @@ class Terminal:
 
     async def wait(self, text: str = DONE) -> str:
         """Waits until the last commands have printed a text, and returns the output before it."""
-        while text not in self._output:
+        found = await self.match(re.escape(text))
+        return self._output[: found.start()]
+
+    async def match(self, pattern: str) -> re.Match[str]:
+        """Waits until the output of the last commands contains a pattern."""
+        while not (found := re.search(pattern, self._output)):
             data = await self._shell.stdout.read(4096)
             assert data, self._output
             self._output += data.decode()
-        return self._output.partition(text)[0]
+        return found
 
 
 @contextlib.asynccontextmanager

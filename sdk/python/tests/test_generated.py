@@ -1,6 +1,7 @@
 """Generated handlers keep the journal's contract through releases, crashes and new attempts.
 
 AETHER_TEST_PROGRAMS sets the programs per family, and AETHER_TEST_FIRST_SEED the first of them.
+AETHER_TEST_LANES sets how many run at once.
 AETHER_TEST_SHRINK=1 prints the smallest form of the first program that fails.
 """
 
@@ -21,6 +22,7 @@ from world import World, crash
 
 COUNT = int(os.environ.get("AETHER_TEST_PROGRAMS", "8"))
 FIRST_SEED = int(os.environ.get("AETHER_TEST_FIRST_SEED", "0"))
+LANES = int(os.environ.get("AETHER_TEST_LANES", "8"))
 FAULTS = 4
 """A fifth loss without a new step would fail the call."""
 
@@ -122,7 +124,9 @@ class Trial:
 
     async def run(self, user: aether.Client) -> str:
         """Returns the rule that the call has broken, or ""."""
-        leaf = await self.world.serving(self.child, f"{self.name}-child", resumable=False)
+        blocks, leaf = blocks_of(self.program + self.deployed), None
+        if any(node[0] in ("child", "timed") for block in blocks for node in block):
+            leaf = await self.world.serving(self.child, f"{self.name}-child", resumable=False)
         serving = asyncio.create_task(self.serve())
         answer = await user.call(self.world.agent_address(self.name), "")
         try:
@@ -132,7 +136,8 @@ class Trial:
         finally:
             self.faults.put_nowait("end")
             await serving
-            await leaf.close(0)
+            if leaf is not None:
+                await leaf.close(0)
         if error and error != "planned":
             named = self.changes and "CLIENT_DIVERGED" in error
             return self.check_replies() if named else f"error: {error}"
@@ -215,7 +220,7 @@ async def shrink(world: World, user: aether.Client, family: str, seed: int) -> B
 @pytest.mark.parametrize("family", FAMILIES)
 async def test_interruptions_change_nothing(world: World, family: str) -> None:
     seeds = iter(range(FIRST_SEED, FIRST_SEED + COUNT))
-    users = [await world.user(f"user{number}") for number in range(8)]
+    users = [await world.user(f"user{number}") for number in range(LANES)]
     broken: dict[int, str] = {}
 
     async def work(user: aether.Client) -> None:

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from aether._journal.nativetimers import may_have_timer
+from aether._journal.native import may_have_timer
 from aether._worker.turn import Turn
 from world import read_until, take
 

@@ -4,14 +4,18 @@ import asyncio
 import concurrent.futures
 import contextlib
 import random
+import re
+import threading
 import time
+import zipfile
 
 import pytest
 
 import aether
 from aether import proto as pb
-from aether._calls.hold import Hold
+from aether._connection.link import Link
 from aether._journal import replay, waits
+from aether._journal.run import Run
 from programs import race
 from world import World, asked, crash, forever, kinds, outline, read_until, until
 
@@ -43,15 +47,21 @@ def fail(reason: str = "broken") -> None:
 
 @pytest.fixture
 def requests(monkeypatch) -> list[tuple[str, int]]:
-    """The kinds of a handler's requests, with the sizes of their responses."""
-    seen, request = [], Hold.request
+    """The kinds of a worker's requests in its turns, with the sizes of their responses."""
+    seen, ask = [], Link.ask
 
-    async def noting(hold, frame: pb.UpstreamMessage, *args):
-        response = await request(hold, frame, *args)
-        seen.append((frame.WhichOneof("payload"), response.ByteSize()))
+    async def noting(link, frame: pb.UpstreamMessage):
+        kind, at = frame.WhichOneof("payload"), len(seen)
+        request = getattr(frame, kind)
+        confirms = kind == "append_task_events" and not request.events  # Only after a silence.
+        if confirms or not getattr(request, "turn", 0):
+            return await ask(link, frame)
+        seen.append((kind, 0))
+        response = await ask(link, frame)
+        seen[at] = kind, response.ByteSize()
         return response
 
-    monkeypatch.setattr(Hold, "request", noting)
+    monkeypatch.setattr(Link, "ask", noting)
     return seen
 
 
@@ -264,6 +274,62 @@ async def test_independent_branches_may_arrive_in_any_order(world, threads):
     assert sorted(await replying(answer, "1", "2")) == ["a", "b"]
 
 
+@pytest.mark.parametrize("plain", [False, True], ids=["async", "plain"])
+async def test_branch_that_is_slow_in_a_replay_costs_no_reply(world, monkeypatch, plain):
+    monkeypatch.setattr(replay, "MARGIN", 0.02)
+    delays = iter([0, 0.3])
+
+    async def with_tasks(call):
+        async def slow():
+            await asyncio.sleep(next(delays))
+            await call.step("a", list)
+
+        await asyncio.gather(slow(), call.step("b", asyncio.sleep, 0.05))
+        return (await call.ask("Go?")).text
+
+    def with_threads(call):
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            pool.submit(call.step, "b", time.sleep, 0.05)
+            time.sleep(next(delays))
+            call.step("a", list)
+        return call.ask("Go?").text
+
+    assert await replying(await start(world, with_threads if plain else with_tasks), "yes") == "yes"
+
+
+async def test_timer_that_cancels_nothing_does_not_fire_early_in_a_replay(world):
+    in_time = []
+
+    async def handle(call):
+        other = asyncio.create_task(asyncio.wait_for(call.step("slow", forever), 2.5))
+        await call.step("a", asyncio.sleep, 2.3)
+        task = asyncio.create_task(call.step("b", asyncio.sleep, 0.3))
+        done, _ = await asyncio.wait([task], timeout=2)
+        in_time.append(bool(done))
+        await asyncio.gather(task, other, return_exceptions=True)
+        await call.sleep(0)
+
+    await (await start(world, handle)).text()
+    assert in_time[0] == in_time[1]
+
+
+async def test_operator_sees_a_divergence_and_exports_the_journal(world, tmp_path):
+    names = iter(["old", "new"])
+
+    async def handle(call):
+        await call.step(next(names), list)
+        await call.sleep(0)
+
+    answer = await start(world, handle)
+    await answer.text()
+    tree = await world.command("calls", "tree", answer.id)
+    assert re.search("replay +diverged .*the handler does not repeat 'step:old#0'", tree)
+    archive = tmp_path / "alice.zip"
+    await world.command("users", "export", f"alice-{world.name}", archive, "--internal")
+    with zipfile.ZipFile(archive) as files:
+        assert b'"entry":"cut"' in files.read(f"calls/{answer.id}.jsonl")
+
+
 async def test_handled_failure_is_final(world):
     paid = []
 
@@ -322,6 +388,90 @@ async def test_failure_is_final_before_the_fallback_has_its_effect(world):
     await world.serving(handle)
     await answer.text()
     assert cards == [1]
+
+
+async def test_timeout_of_a_replay_cannot_undo_a_step_that_the_handler_has_acted_on(world):
+    shipping = asyncio.Event()
+
+    async def ship():
+        if not shipping.is_set():
+            shipping.set()
+            await forever()
+        return "shipped"
+
+    async def handle(call):
+        try:
+            async with asyncio.timeout(0 if shipping.is_set() else 600):  # The replay is slow.
+                await call.step("charge", list)
+        except TimeoutError:
+            return "refunded"
+        return await call.step("ship", ship)
+
+    agent = await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "")
+    await shipping.wait()
+    await crash(agent)
+    await world.serving(handle)
+    assert await answer.text() == "shipped"
+
+
+async def test_step_does_not_start_after_its_time_limit(world, monkeypatch):
+    starts, now_ms = asyncio.Queue(), Run.now_ms
+
+    async def charge():
+        starts.put_nowait("charge")
+        await forever()
+
+    async def handle(call):
+        with contextlib.suppress(TimeoutError):
+            async with call.timeout(3600):
+                await call.step("charge", charge)
+
+    agent = await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "")
+    await starts.get()
+    await crash(agent)
+    monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 7_200_000)
+    await world.serving(handle)
+    await answer.text()
+    assert starts.empty()
+
+
+async def test_task_group_cancels_its_tasks_in_the_same_order_in_each_run(world):
+    orders = []
+
+    async def handle(call):
+        async def branch(number):
+            try:
+                await forever()
+            finally:
+                orders[-1].append(number)
+
+        orders.append([])
+        await call.step("first", list)
+        with contextlib.suppress(ExceptionGroup):
+            async with asyncio.TaskGroup() as group:
+                for number in range(20):
+                    group.create_task(branch(number))
+                group.create_task(call.step("fails", fail))
+        await call.sleep(0)
+
+    await (await start(world, handle)).text()
+    assert orders[0] == orders[1]
+
+
+async def test_branch_that_is_cancelled_as_the_handler_returns_ends(world):
+    release, branches = threading.Event(), []
+
+    async def handle(call):
+        branches.append(asyncio.create_task(call.step("thread", release.wait)))
+        await call.step("other", list)
+        branches[0].cancel()
+        await asyncio.sleep(0)
+
+    await (await start(world, handle)).text()
+    release.set()
+    await asyncio.wait(branches)
 
 
 async def test_plain_handler_has_time_limits_too(world):
@@ -556,15 +706,46 @@ async def test_worker_without_the_order_continues_a_call_and_hands_it_back(world
     assert "reset" not in await kinds(user, answer)
 
 
-async def test_sequential_step_is_one_request(world, requests):
+@pytest.mark.parametrize("ordered", [True, False])
+async def test_step_with_output_and_state_is_one_request_and_so_is_a_question(
+    world, requests, ordered
+):
     async def handle(call):
-        for number in range(10):
-            await call.step(str(number), list)
-            await call.write(".")
+        async def work(name):
+            await call.state.put("last", name)
+            await call.write(name)
+
+        for name in "0123456789":
+            await call.step(name, work, name)
+        await call.ask("Next?")
+        await call.step("later", call.write, " ")
+        return (await call.state.get("last")).decode()
+
+    agent = await world.serving(handle)
+    agent._server.shared.ordered = ordered
+    answer = await (await world.user()).call(agent.address, "")
+    await asked(answer)
+    claim, question = "task_op", "write_journal" if ordered else "task_op"
+    assert [kind for kind, _ in requests] == [claim, *["write_journal"] * 10, question]
+    assert await replying(answer, "yes") == "0123456789 9"
+
+
+async def test_bad_write_is_a_typed_error_that_ends_no_session(world):
+    huge = pb.JournalRecord(entries=[pb.JournalEntry(kind="KIND_WRITE")] * 5000)
+
+    async def handle(call):
+        link = call._hold.connection.link
+        for change, error in [
+            (b"\xff", aether.InvalidArgument),
+            (pb.JournalChange(record=huge).SerializeToString(), aether.TooLarge),
+        ]:
+            request = pb.WriteJournal(seq=1, digest=bytes(16), change=change)
+            with pytest.raises(error):
+                await call._hold.request(pb.UpstreamMessage(write_journal=request))
+        await call.step("first record", list)
+        assert call._hold.connection.link is link
 
     await (await start(world, handle)).text()
-    confirmation = "append_task_events"  # Only after a second of silence.
-    assert [kind for kind, _ in requests if kind != confirmation] == ["write_journal"] * 10
 
 
 async def test_replays_read_only_what_is_new(world, requests):
@@ -576,10 +757,10 @@ async def test_replays_read_only_what_is_new(world, requests):
             await call.ask("Next?")
 
     agent = await world.serving(handle)
-    for rounds in (3, 30):
-        requests.clear()
+    for rounds in (10, 100):
+        before = len(requests)
         await replying(await user.call(agent.address, str(rounds)), *["yes"] * rounds)
-        read.append(sum(size for kind, size in requests if kind.startswith(("open", "read"))))
+        read.append(sum(size for _, size in requests[before:]))
     assert read[1] <= 12 * read[0]
 
 

@@ -330,7 +330,7 @@ class Deltas(TypedDict):
 async def test_thread_is_the_conversation_of_one_caller(world, schema):
     def recall(state):
         texts = [m.content for m in state["messages"] if m.type == "human"]
-        assert "fail" not in texts
+        assert texts[-1] != "fail"
         return {"messages": [AIMessage(" ".join(texts))]}
 
     agent, alice, first = await start(world, chain(schema, recall=recall), "a")
@@ -342,8 +342,8 @@ async def test_thread_is_the_conversation_of_one_caller(world, schema):
     with pytest.raises(aether.CallFailed):
         await say(alice, "fail")
     assert await say(await world.user("bob"), "x") == "x"
-    assert await say(await world.user(), "b") == "a b"
-    assert await say(alice, "c") == "a b c"
+    assert await say(await world.user(), "b") == "a fail b"
+    assert await say(alice, "c") == "a fail b c"
 
 
 async def test_large_state_is_stored_once(world):
@@ -362,7 +362,7 @@ async def test_large_state_is_stored_once(world):
     )
     await asked(answer)
     await answer.reply("yes")
-    assert len(text) < int(await answer.text()) < len(text) + 20_000
+    assert 1_200_000 < int(await answer.text()) < len(text) + 20_000
 
 
 async def test_functional_graph_takes_and_returns_json(world):

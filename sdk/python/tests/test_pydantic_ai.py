@@ -12,7 +12,7 @@ from pydantic_ai.usage import UsageLimits
 
 import aether
 import aether.pydantic_ai
-from aether.pydantic_ai._store import Store
+from aether.pydantic_ai._history import History
 from world import asked, crash, forever, kinds, outline, read_until
 
 
@@ -129,7 +129,7 @@ async def test_children_ask_the_caller_and_fail_as_tools(world):
 
 
 async def test_history_has_the_tools_of_one_caller_once(world, monkeypatch):
-    saved, save = asyncio.Event(), Store.save
+    saved, save = asyncio.Event(), History.finish
 
     async def save_and_hang(*args):
         await save(*args)
@@ -139,7 +139,7 @@ async def test_history_has_the_tools_of_one_caller_once(world, monkeypatch):
     def whoami(context: RunContext[str]) -> str:
         return context.deps.partition("-")[0]
 
-    monkeypatch.setattr(Store, "save", save_and_hang)
+    monkeypatch.setattr(History, "finish", save_and_hang)
     agent = Agent(using(("whoami", "{}")), tools=[whoami])
     options = {"deps": lambda call: call.user, "usage_limits": UsageLimits(request_limit=2)}
     client, alice, answer = await start(world, agent, **options)

@@ -1,5 +1,6 @@
 """`aether.testing`. The guide docs/build/testing.md is tested too."""
 
+import asyncio
 import uuid
 
 import pytest
@@ -39,7 +40,7 @@ def test_script_decides_the_path_and_time_is_skipped(agent_tester, reply, expect
     assert (outcome.text, outcome.json, days, cleanup.parent_status) == expected
 
 
-@pytest.mark.parametrize(("replay", "times"), [(True, 2), (False, 1)])
+@pytest.mark.parametrize(("replay", "times"), [(True, 3), (False, 1)])
 def test_replay_repeats_a_side_effect_outside_a_step(agent_tester, replay, times):
     outside, inside = [], []
 
@@ -59,6 +60,79 @@ def test_runs_that_differ_fail(agent_tester, varying):
 
     with pytest.raises(RunsDiffer, match="step:" if varying == "name" else "output"):
         agent_tester.call(handle)
+
+
+def test_side_effect_after_the_last_operation_is_repeated(agent_tester):
+    mails = []
+
+    async def handle(call):
+        await call.step("book", list)
+        mails.append("booked")
+        return "done"
+
+    assert (agent_tester.call(handle).text, len(mails)) == ("done", 2)
+
+
+def test_arguments_that_vary_or_that_a_step_changes_fail(agent_tester):
+    outside = []
+
+    async def varying(call):
+        await call.step("hold", str, uuid.uuid4())
+
+    async def changing(call):
+        await call.step("discount", dict.clear, {"total": 100})
+
+    async def correct(call):
+        messages = []
+        for name in "ab":
+            messages.append(await call.step(name, len, messages))
+        await call.step("log", list.append, outside, call)
+
+    agent_tester.call(correct)
+    with pytest.raises(RunsDiffer, match="other arguments to the step 'hold'"):
+        agent_tester.call(varying)
+    with pytest.raises(RunsDiffer, match="'discount' has made to its argument"):
+        agent_tester.call(changing)
+
+
+def test_skipped_time_passes_for_questions_and_time_limits(agent_tester):
+    reminders = []
+
+    async def handle(call):
+        async def remind():
+            for day in range(9):
+                await call.sleep(DAY)
+                await call.step(f"remind {day}", reminders.append, day)
+
+        with pytest.raises(TimeoutError):
+            async with call.timeout(600):
+                await call.step(aether.StepOptions("flaky", attempts=30, backoff=60), int, "x")
+        reminding = asyncio.create_task(remind())
+        with pytest.raises(aether.QuestionExpired):
+            await call.ask("Book?", timeout=2.5 * DAY)
+        reminding.cancel()
+
+    agent_tester.call(handle, replies={"Book?": None})
+    assert reminders == [0, 1]
+
+
+def test_native_timeouts_that_no_replay_can_repeat_fail(agent_tester):
+    async def across_a_release(call):
+        await asyncio.wait_for(call.sleep(DAY), 600)
+
+    async def single(call):
+        async with asyncio.timeout(600):
+            await call.step("a", list)
+
+    async def nested(call):
+        async with asyncio.timeout(900):
+            await single(call)
+
+    agent_tester.call(single)
+    with pytest.raises(RunsDiffer, match="releases its worker inside a timeout"):
+        agent_tester.call(across_a_release)
+    with pytest.raises(RunsDiffer, match="nests timeouts"):
+        agent_tester.call(nested)
 
 
 def test_gaps_in_the_script_and_failures_are_named(agent_tester):

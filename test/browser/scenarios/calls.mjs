@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { Agent } from '../harness/agent.mjs';
 import { alone, received, report } from '../harness/control.mjs';
 import { Console } from '../harness/console.mjs';
+import { usableEverywhere } from '../harness/looks.mjs';
 import { eventually, scenario } from '../harness/scenario.mjs';
 import { numbered } from '../harness/visit.mjs';
 
@@ -216,4 +217,41 @@ scenario('calls: a call to an agent that handles only messages becomes a message
   assert.equal((await received(agent, 1)).length, 1);
   await c.button('Calls').click();
   await page.locator('[data-testid=call][data-status=cancelled]').waitFor();
+});
+
+scenario('calls: a user copies code, regenerates an answer and edits a request', { context: { permissions: ['clipboard-read', 'clipboard-write'] } }, async ({ context, page, name }) => {
+  const agent = await Agent.enter(name);
+  const c = await Console.asUser(page, name, name);
+  const answer = async (request, history, text) => {
+    const call = await agent.turn();
+    assert.deepEqual([call.text, call.history], [request, history]);
+    await call.write(text);
+    await call.complete();
+    await c.call(call).getByRole('button', { name: 'Regenerate' }).waitFor();
+  };
+  const code = 'def greet(name: str) -> str:\n    return f"Hello, {name}"  # politely';
+  const notes = { name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('Be polite.') };
+  await c.to(agent.address);
+  await c.attach(notes);
+  await c.ask(agent.address, 'Write a greeting');
+  await answer('Write a greeting', 0, `See https://example.com/greetings.\n\n\`\`\`python\n${code}\n\`\`\``);
+  await c.button('Copy the code').click();
+  await c.button('Copied the code').waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), code);
+  await c.ask(agent.address, 'Why?');
+  await answer('Why?', 2, 'Because.');
+  await c.button('Regenerate').click();
+  await answer('Why?', 2, 'It is polite.');
+
+  await page.reload();
+  await c.button('Edit').first().click();
+  await page.getByLabel('Edited request').fill('Write a farewell');
+  await usableEverywhere(page, 'edit');
+  const other = await Console.asUser(await context.newPage(), name, name);
+  await other.says('output', 'It is polite.');
+  await c.button('Send again').click();
+  await answer('Write a farewell', 0, 'Goodbye.');
+  await other.says('output', 'Goodbye.');
+  for (const tab of [c, other]) assert.deepEqual(await tab.outline(), ['Write a farewell', notes.name, 'Goodbye.']);
+  assert.deepEqual(await c.download(notes.name), notes.buffer);
 });

@@ -75,7 +75,7 @@ scenario('console: by the keyboard alone', async ({ page, name }) => {
   await press('Enter');
   const call = await server.turn();
   await call.write('```\ncode\n```');
-  await c.shows(call, 'running', ['a call', 'code\n']);
+  await c.shows(call, 'running', ['a call', 'code\nCopy the code']);
   await tabTo(page, /^Code$/);
   await tabTo(page, /^Stop$/);
   await press('Enter');

@@ -67,9 +67,11 @@ scenario('calls: hostile Markdown runs no script and loads nothing, also half st
     await c.button('Reply').waitFor();
 
     assert.match(await c.get('output').textContent(), /<script>hacked\(1\)<\/script>/);
-    const links = ['autolink', 'outer', 'pixel.png', 'reference', 'title'].map((path) => `href=${bait}/${path}`);
-    const markup = ['a', 'code', 'figure', 'p', 'pre', 'table', 'tbody', 'td', 'th', 'thead', 'tr'];
-    const attributes = ['aria-label', 'class', 'rel', 'tabindex', 'target', 'title'].map((a) => `@${a}`);
+    // Raw HTML is text, so its URLs are bare ones.
+    const bare = ['', 'bare', 'cell', 'css', 'frame', 'img', 'import', 'link', 'pixel', 'refresh', 'script'];
+    const links = ['autolink', 'outer', 'pixel.png', 'reference', 'title', ...bare].map((path) => `href=${bait}/${path}`);
+    const markup = ['a', 'button', 'code', 'div', 'figure', 'p', 'pre', 'span', 'table', 'tbody', 'td', 'th', 'thead', 'tr'];
+    const attributes = ['aria-label', 'class', 'rel', 'tabindex', 'target', 'title', 'type'].map((a) => `@${a}`);
     assert.deepEqual((await page.evaluate(() => [...globalThis.markup])).sort(), [...links, ...markup, ...attributes].sort());
     assert.equal(await c.get('chat-log').locator('img, svg, iframe, object, script, style, link').count(), 0);
     assert.deepEqual(watch.problems, []);

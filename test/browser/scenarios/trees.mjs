@@ -1,8 +1,10 @@
 // An operator finds out why an answer is stuck.
 
 import assert from 'node:assert/strict';
+import { usable } from '../harness/access.mjs';
+import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
-import { operated, operatorToken } from '../harness/control.mjs';
+import { alone, operated, operatorToken } from '../harness/control.mjs';
 import { cause, withBrokenResearcher } from '../harness/launcher.mjs';
 import { usableEverywhere } from '../harness/looks.mjs';
 import { eventually, scenario } from '../harness/scenario.mjs';
@@ -35,6 +37,7 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
 
     await c.says('tree', 'waits for researcher');
     for (const text of [request, 'step outline', 'tool call weather', 'tool result weather', 'small: 120 tokens in, 30 out', 'sub-call researcher']) await c.says('timeline', text);
+    await c.says('step-timing', /\d/);
     await usableEverywhere(page, 'call');
     assert.deepEqual(await c.download(wishes.name, 'timeline'), wishes.buffer);
     const url = page.url();
@@ -60,4 +63,31 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
     assert.equal(records.filter((r) => r.action === 'calls read file' && r.target === id).length, 1);
     assert.deepEqual(records.filter((r) => r.action === 'task read' && r.target === id).map((r) => r.detail), [`alice-${name}`]);
   });
+});
+
+scenario('operator: a conversation leads to a traceback, and a pause shows', async ({ context, page, name }) => {
+  const agent = await Agent.enter(name);
+  const chat = await Console.asUser(await context.newPage(), name, name);
+  await chat.ask(agent.address, request);
+  const call = await agent.turn();
+  await call.standard('usage', { model: 'small', input_tokens: 120, output_tokens: 30 });
+  await call.fail('the provider is <b>down</b>');
+  await chat.says('call-status', 'Failed');
+  const [{ context_id: conversation }] = JSON.parse(await alone.run('calls', 'list', '--user', name, '--output', 'json'));
+
+  const c = await Console.asOperator(page, 'calls');
+  await page.getByLabel('Conversation').fill(conversation);
+  await page.waitForURL(/context=/);
+  await page.getByLabel('Created in').selectOption('range');
+  await page.getByLabel('Until').fill('2001-01-01T00:00');
+  await page.getByText('No call matches').waitFor();
+  await page.getByLabel('Until').fill('2201-01-01T00:00');
+  await c.says('calls', /120 in\s*30 out/);
+  await page.getByRole('link', { name: request }).click();
+  await c.says('failures', /followCues[\s\S]*<b>down<\/b>/);
+  await usable(page);
+
+  await alone.run('agents', 'pause', `tb::${name}::agent`, '--reason', 'no provider');
+  await c.open(`agents?workspace=${name}`);
+  await c.says('replicas', /paused\s*no provider/);
 });

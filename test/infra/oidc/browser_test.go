@@ -16,13 +16,13 @@ import (
 const root = "../../.."
 
 func TestAUserSignsInToChat(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	g, issuer := startWithSignIn(t)
 	play(t, g, issuer, "signin.mjs")
 }
 
 func TestTheAssistantExampleInChromium(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	install := exec.CommandContext(t.Context(), filepath.Join(root, "scripts/python.sh"), "install")
 	install.Stderr = t.Output()
 	python, err := install.Output()

@@ -20,7 +20,7 @@ import (
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
 
 func TestAUserOfARealProviderCallsAnAgent(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	issuer := startProvider(t)
 	g := startGateway(t, fmt.Sprintf("auth:\n  providers:\n    - issuer: %s\n      audiences: [%s]\n      claims: {workspaces: groups}\n", issuer, resource))
 	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
@@ -127,10 +127,10 @@ func startGateway(t *testing.T, config string) *gateway {
 	g := &gateway{config: filepath.Join(dir, "gateway.yaml")}
 	check(t, os.WriteFile(g.config, []byte(config), 0o600))
 	g.environ = append(slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AETHER_") }), "AETHER_DATA_DIR="+dir)
-	cmd := exec.Command(testservices.Gateway(t), "dev", "--config", g.config, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
+	cmd := exec.Command(testservices.Gateway(t), "dev", "--config", g.config)
 	cmd.Env = g.environ
-	_, err := fmt.Sscanf(start(t, cmd), "grpc=%s http=%s", &g.addr, &g.http)
-	check(t, err)
+	running := testservices.StartGateway(t, cmd)
+	g.addr, g.http = running.GRPC, running.HTTP
 	return g
 }
 

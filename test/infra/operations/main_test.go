@@ -1,7 +1,6 @@
 package operations
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"fmt"
@@ -74,28 +73,6 @@ func output(t *testing.T, cmd *exec.Cmd) string {
 	return strings.TrimSpace(string(out))
 }
 
-// background starts a command, and returns a function that signals it and waits for its end. The
-// end of the test kills it, and shows its log after a failure.
-func background(t *testing.T, cmd *exec.Cmd) (stop func(syscall.Signal) error) {
-	t.Helper()
-	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
-	check(t, err)
-	cmd.Stderr = log
-	check(t, cmd.Start())
-	stop = func(s syscall.Signal) error {
-		_ = cmd.Process.Signal(s)
-		return cmd.Wait()
-	}
-	t.Cleanup(func() {
-		_ = stop(syscall.SIGKILL)
-		_ = log.Close()
-		if text, _ := os.ReadFile(log.Name()); t.Failed() {
-			t.Logf("%v:\n%s", cmd.Args, text[max(0, len(text)-4000):])
-		}
-	})
-	return stop
-}
-
 // site is an operator's shell with one gateway, which keeps its ports across restarts.
 type site struct {
 	t         *testing.T
@@ -144,13 +121,8 @@ func (s *site) agentToken(workspace, implementation string) string {
 // start starts the gateway and waits until it is ready.
 func (s *site) start() {
 	s.t.Helper()
-	cmd := s.command(testservices.Gateway(s.t), s.args...)
-	out, err := cmd.StdoutPipe()
+	gateway := testservices.Background(s.t, s.command(testservices.Gateway(s.t), s.args...))
+	s.stop = gateway.Stop
+	_, _, err := gateway.AwaitGateway()
 	check(s.t, err)
-	s.stop = background(s.t, cmd)
-	hung := time.AfterFunc(testtier.HangGuard, func() { _ = cmd.Process.Kill() })
-	defer hung.Stop()
-	if line, err := bufio.NewReader(out).ReadString('\n'); !strings.HasPrefix(line, "ready") {
-		s.t.Fatalf("the gateway printed %q: %v", line, err)
-	}
 }

@@ -61,7 +61,7 @@ func checkPrometheus(t *testing.T, s *site) {
 rule_files: [%q]
 scrape_configs: [{job_name: aether, static_configs: [{targets: [%q]}]}]
 `, rules, s.ops))
-	background(t, exec.Command("prometheus", "--config.file", config, "--storage.tsdb.path", filepath.Join(dir, "data"), "--web.listen-address", addr))
+	testservices.Background(t, exec.Command("prometheus", "--config.file", config, "--storage.tsdb.path", filepath.Join(dir, "data"), "--web.listen-address", addr))
 	query := func(expression string) (labels []map[string]string, err error) {
 		response, err := http.PostForm("http://"+addr+"/api/v1/query", url.Values{"query": {expression}})
 		if err != nil {

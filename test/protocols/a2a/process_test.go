@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -56,45 +55,9 @@ func run(t *testing.T, env []string, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-type output struct {
-	mu   sync.Mutex
-	text bytes.Buffer
-}
-
-func (o *output) Write(p []byte) (int, error) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.text.Write(p)
-}
-
-func (o *output) String() string {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.text.String()
-}
-
 // start runs a command until the test ends, and waits until it has printed a text.
 func start(t *testing.T, ready string, env []string, args ...string) {
 	t.Helper()
-	cmd, out, done := command(t.Context(), env, args...), &output{}, make(chan struct{})
-	cmd.Stdout, cmd.Stderr = out, out
-	must(t, cmd.Start())
-	go func() {
-		defer close(done)
-		_ = cmd.Wait() // it is killed
-	}()
-	t.Cleanup(func() {
-		if <-done; t.Failed() {
-			t.Logf("%s printed:\n%s", args[:2], out)
-		}
-	})
-	for limit := time.After(testtier.HangGuard); !strings.Contains(out.String(), ready); {
-		select {
-		case <-done:
-			t.Fatalf("%s has ended", args[:2])
-		case <-limit:
-			t.Fatalf("%s did not print %q", args[:2], ready)
-		case <-time.After(20 * time.Millisecond):
-		}
-	}
+	child := testservices.Background(t, command(t.Context(), env, args...))
+	must(t, child.Await(ready, func() bool { return strings.Contains(child.Stdout()+child.Log(), ready) }))
 }

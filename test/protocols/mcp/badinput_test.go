@@ -4,11 +4,13 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"os/exec"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -253,7 +255,7 @@ func TestJoinRejectsAServerThatIsNotMCP(t *testing.T) {
 	} {
 		p := start(t, []string{"AETHER_TOKEN=unused"}, append([]string{testservices.Gateway(t), "join", "--addr", freeAddr(t)}, args...)...)
 		p.await(t, want, 1)
-		if <-p.exited; p.ProcessState.Success() {
+		if _, failed := errors.AsType[*exec.ExitError](p.Wait()); !failed {
 			t.Errorf("%s: exit code 0", args)
 		}
 	}

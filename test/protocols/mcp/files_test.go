@@ -17,7 +17,7 @@ var fileMiB = flag.Int("file-mib", 13, "the size of the file that passes through
 
 // The file exceeds 16 MiB in base64, as an argument and as a result.
 func TestUploadPassesThroughAJoinedServer(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	t.Parallel()
 	g, data := startGateway(t), make([]byte, *fileMiB<<20)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(data)

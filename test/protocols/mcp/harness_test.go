@@ -7,9 +7,6 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"os/exec"
-	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"syscall"
@@ -65,64 +62,28 @@ func eventually(t *testing.T, what string, done func() bool) {
 func freeAddr(t *testing.T) string { return fmt.Sprintf("127.0.0.1:%d", testservices.FreePort(t)) }
 
 // process is a program that ends with its test.
-type process struct {
-	*exec.Cmd
-	logFile string
-	exited  chan struct{}
-}
+type process struct{ *testservices.Child }
 
 func start(t *testing.T, env []string, args ...string) *process {
 	t.Helper()
-	dir := t.TempDir()
-	p := &process{Cmd: exec.Command(args[0], args[1:]...), logFile: filepath.Join(dir, "log"), exited: make(chan struct{})}
-	log, err := os.Create(p.logFile)
-	must(t, err)
-	defer log.Close()
-	p.Dir, p.Env = dir, append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir}, env...)
-	p.Stdout, p.Stderr, p.SysProcAttr = log, log, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	started := make(chan error)
-	go func() {
-		runtime.LockOSThread() // Pdeathsig fires when the starting thread ends
-		defer close(p.exited)
-		err := p.Start()
-		if started <- err; err == nil {
-			_ = p.Wait() // ProcessState has the outcome
-		}
-	}()
-	must(t, <-started)
+	p := &process{testservices.Background(t, testservices.Command(t.TempDir(), env, args[0], args[1:]...))}
 	t.Cleanup(func() {
-		p.stop(syscall.SIGKILL)
-		if log := p.log(); t.Failed() || strings.Contains(log, "panic") {
-			t.Errorf("output of %s:\n%s", args[1:], log[max(0, len(log)-4<<10):])
+		if strings.Contains(p.log(), "panic") { // also one that net/http has recovered from
+			t.Errorf("%s has panicked", args[1:])
 		}
 	})
 	return p
 }
 
-func (p *process) log() string {
-	log, _ := os.ReadFile(p.logFile) // it exists until the test ends
-	return string(log)
-}
+func (p *process) log() string { return p.Stdout() + p.Log() }
 
 // await waits until the process has printed a text n times.
 func (p *process) await(t *testing.T, text string, n int) {
 	t.Helper()
-	eventually(t, text, func() bool {
-		select {
-		case <-p.exited:
-			if strings.Count(p.log(), text) < n {
-				t.Fatalf("the process ended without %q", text)
-			}
-		default:
-		}
-		return strings.Count(p.log(), text) >= n
-	})
+	must(t, p.Await(text, func() bool { return strings.Count(p.log(), text) >= n }))
 }
 
-func (p *process) stop(s syscall.Signal) {
-	_ = p.Process.Signal(s) // it may have ended
-	<-p.exited
-}
+func (p *process) stop(s syscall.Signal) { _ = p.Stop(s) } // a signal may be its exit status
 
 // gateway is a running gateway. All have the same signing key.
 type gateway struct {
@@ -182,9 +143,7 @@ func (g *gateway) operate(args ...string) {
 	g.t.Helper()
 	token := g.mint(auth.Claims{Kind: auth.KindOperator, Subject: "test"})
 	p := start(g.t, nil, append([]string{testservices.Gateway(g.t)}, append(args, "--addr", g.grpc, "--token", token, "--timeout", "60s")...)...)
-	if <-p.exited; !p.ProcessState.Success() {
-		g.t.Fatalf("gateway %s failed", args)
-	}
+	must(g.t, p.Wait())
 }
 
 func (g *gateway) connect(o client.Options) *client.Client {

@@ -25,7 +25,7 @@ var peakLine = regexp.MustCompile(`VmHWM:\s*(\d+) kB`)
 
 // peak returns the highest resident size so far, in bytes; 0 after the process has ended.
 func (p *process) peak() int {
-	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.Process.Pid))
+	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.PID()))
 	m := peakLine.FindSubmatch(status)
 	if m == nil {
 		return 0
@@ -43,8 +43,8 @@ func (p *process) limitMemory(t *testing.T) {
 		for ; peak <= memoryCap && t.Context().Err() == nil; peak = p.peak() {
 			time.Sleep(20 * time.Millisecond)
 		}
-		if t.Logf("%s peaked at %d MiB", p.Args[1], peak>>20); peak > memoryCap {
-			t.Errorf("%s exceeded the memory cap", p.Args[1])
+		if t.Logf("%s peaked at %d MiB", p.Name(), peak>>20); peak > memoryCap {
+			t.Errorf("%s exceeded the memory cap", p.Name())
 			p.stop(syscall.SIGKILL)
 		}
 	})

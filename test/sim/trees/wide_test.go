@@ -3,6 +3,8 @@ package trees
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -57,7 +59,18 @@ func TestParentOfManyChildrenReleasesItsSlot(t *testing.T) {
 			if call.Text != "" {
 				return say(call, call.Text, nil)
 			}
-			return gather("nap", children)(ctx, call)
+			readers := client.Branches[string]{}
+			for i := range children {
+				readers[fmt.Sprint(i)] = func(ctx context.Context) (string, error) {
+					child, err := call.Call(ctx, pool("nap"), fmt.Sprint(i))
+					if err != nil {
+						return "", err
+					}
+					return child.Text(ctx)
+				}
+			}
+			texts, err := client.All(ctx, call, readers)
+			return say(call, strings.Join(slices.Collect(maps.Values(texts)), ""), err)
 		}, client.ServeResumable(), client.ServeConcurrency(1))
 		s.serve("nap", func(ctx context.Context, call *client.Call) error {
 			return say(call, "z", call.Sleep(ctx, 30*time.Second))

@@ -1,6 +1,8 @@
 import type { Progress } from "@aether-gateway/sdk";
 import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
 import { Choices, Subject } from "./asking.tsx";
+import { Editor } from "./editor.tsx";
 import { DraftFiles, StoredFiles } from "./files.tsx";
 import { plain } from "./format.ts";
 import { Markdown, Scrollable } from "./markdown.tsx";
@@ -19,15 +21,20 @@ interface Props {
   sendAsMessage: (call: FollowedCall) => void;
   /** Replies to a question with one of its choices. It is absent while no reply can be sent. */
   choose: ((question: Question, choice: string) => void) | undefined;
+  /** Replaces a call and all later ones with a request. It is absent while none can be sent. */
+  replace: ((call: FollowedCall, text: string) => void) | undefined;
 }
 
 /** Shows the calls of a conversation. */
-export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose }: Props) {
+export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose, replace }: Props) {
   return (
     <>
       {thread.hasEarlier ? <button type="button" class="small earlier" onClick={loadEarlier}>Show earlier calls</button> : null}
       {thread.calls.map((call) => (
-        <Call key={call.id} call={call} asksUser={thread.asksUser(call)} progress={progress.find((p) => p.taskId === call.id)} sendAsMessage={() => sendAsMessage(call)} choose={choose} />
+        <Call
+          key={call.id} call={call} asksUser={thread.asksUser(call)} last={call === thread.calls.at(-1)} progress={progress.find((p) => p.taskId === call.id)}
+          sendAsMessage={() => sendAsMessage(call)} choose={choose} replace={replace}
+        />
       ))}
       {thread.sending.map(({ key, text, files }) => (
         <div key={key} class="bubble out state-sending">
@@ -40,14 +47,28 @@ export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose }
   );
 }
 
-function Call({ call, asksUser, progress, sendAsMessage, choose }: { call: FollowedCall; asksUser: boolean; progress: Progress | undefined; sendAsMessage: () => void; choose: Props["choose"] }) {
+interface CallProps extends Pick<Props, "choose" | "replace"> {
+  call: FollowedCall;
+  asksUser: boolean;
+  /** It is the newest call of its conversation. */
+  last: boolean;
+  progress: Progress | undefined;
+  sendAsMessage: () => void;
+}
+
+function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace }: CallProps) {
   const t = call.transcript;
+  const [editing, setEditing] = useState(false);
+  // Another application may have sent data, which the chat cannot send again.
+  const request = t.passages[0]?.attachments.length === 0 ? t.passages[0].text : undefined;
+  const edit = request === undefined ? null : <button type="button" class="quiet" disabled={!replace} onClick={() => setEditing(true)}>Edit</button>;
   return (
     // aria-busy keeps a screen reader from reading each token.
     <div class="call" data-testid="call" data-id={t.id} data-status={t.status} aria-busy={t.working}>
-      {t.passages.map((p, i) => p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : (
+      {editing ? <Editor request={request ?? ""} save={replace && ((text) => replace(call, text))} cancel={() => setEditing(false)} /> : null}
+      {t.passages.map((p, i) => editing && i === 0 ? null : p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : (
         <Bubble key={`${i}${p.kind}`} passage={p}>
-          {i === 0 ? <p class="bubble-foot"><Time ms={t.at} /></p> : null}
+          {i === 0 ? <p class="bubble-foot">{edit} <Time ms={t.at} /></p> : null}
           {asksUser && p === t.question && p.asked ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ call, id: p.seq, token: p.asked?.token, text: p.text }, choice))} /> : null}
         </Bubble>
       ))}
@@ -56,6 +77,7 @@ function Call({ call, asksUser, progress, sendAsMessage, choose }: { call: Follo
         <p class="call-status">This answer is long, and its end is not loaded. <button type="button" class="small" onClick={() => void call.follow()}>Show all</button></p>
       ) : null}
       <Status call={call} sendAsMessage={sendAsMessage} />
+      {last && t.ended && request !== undefined ? <button type="button" class="quiet" disabled={!replace} onClick={() => replace?.(call, request)}>Regenerate</button> : null}
     </div>
   );
 }
@@ -118,7 +140,7 @@ function Status({ call, sendAsMessage }: { call: FollowedCall; sendAsMessage: ()
   return (
     <div class={`call-status${queued ? " delayed" : ""}${tone === "red" ? " bad-text" : ""}`} data-testid="call-status">
       <p><i class={`dot tone-${tone}`} /><bdi>{plain(text)}</bdi></p>
-      {queued && !t.started && t.attempt === 1 && t.passages.length === 1 && t.passages[0]?.files.length === 0 && !call.queueReason.includes("launching") ? (
+      {queued && !t.started && t.attempt === 1 && t.passages.length === 1 && t.passages[0]?.files.length === 0 && !/ is (launching|paused|at its limit)/.test(call.queueReason) ? (
         <p class="note">An agent that serves no calls never answers. <button type="button" class="small" onClick={sendAsMessage}>Use a message instead</button></p>
       ) : null}
     </div>

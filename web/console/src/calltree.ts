@@ -58,6 +58,8 @@ export interface Entry {
   notes?: string[];
   files?: CallFile[];
   link?: string;
+  /** Of a step whose worker has reported them. */
+  timing?: { durationMs: number; tries: number };
   /** Of output: it is text, it is data, or a reset has voided it. */
   output?: "text" | "data" | "withdrawn";
 }

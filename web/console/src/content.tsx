@@ -1,11 +1,10 @@
 // Displays what clients have written. All of it stays text.
 import type { StoredMessage } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import { count, payload, plain } from "./format.ts";
 import { Scrollable } from "./markdown.tsx";
 import { addressLink, type Fact, Facts, itemLink } from "./page.tsx";
-import { Name, Time } from "./ui.tsx";
+import { CopyButton, Name, Time } from "./ui.tsx";
 
 /** A text of several lines. */
 export function Block({ label, text }: { label: string; text: string }): JSX.Element {
@@ -53,16 +52,7 @@ export function MessageDetail({ message: m }: { message: StoredMessage }): JSX.E
   );
 }
 
-/** A value that belongs in another program. Browsers offer the clipboard only on HTTPS and on localhost. */
+/** A value that belongs in another program. */
 export function Copyable({ label, text }: { label: string; text: string }): JSX.Element {
-  const [state, setState] = useState("Copy");
-  const copy = (): void => {
-    navigator.clipboard.writeText(text).then(() => setState("Copied"), () => setState("Could not copy"));
-  };
-  return (
-    <span class="copyable">
-      <code>{plain(text)}</code>
-      {isSecureContext ? <button type="button" class="small" onClick={copy}>{state}<span class="sr"> {label}</span></button> : null}
-    </span>
-  );
+  return <span class="copyable"><code>{plain(text)}</code><CopyButton label={label} text={text} /></span>;
 }

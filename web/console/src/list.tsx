@@ -155,6 +155,27 @@ export function Period({ route, label, unset }: { route: Route; label: string; u
   return <Choice route={route} name="hours" label={label} options={[["", unset], ...periods]} />;
 }
 
+/** A {@link Period} that also offers a range of times. The URL has them in milliseconds, so it means the same in every time zone. */
+export function PeriodOrRange({ route, label, unset }: { route: Route; label: string; unset: string }): JSX.Element {
+  const field = (name: "since" | "until", title: string): JSX.Element => {
+    const ms = Number(rangeMs(route, name));
+    const local = ms ? new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 16) : "";
+    return <Field label={title} type="datetime-local" defaultValue={local} onChange={(e) => filter({ [name]: String(Date.parse(e.currentTarget.value) || "") })} />;
+  };
+  return (
+    <>
+      <Choice route={route} name="hours" label={label} options={[["", unset], ...periods, ["range", "a range of times"]]} />
+      {route.query["hours"] === "range" ? <>{field("since", "From")}{field("until", "Until")}</> : null}
+    </>
+  );
+}
+
+/** Returns an end of the route's range in milliseconds, or 0. */
+export function rangeMs(route: Route, end: "since" | "until"): bigint {
+  const text = route.query[end] ?? "";
+  return route.query["hours"] === "range" && /^\d{1,14}$/.test(text) ? BigInt(text) : 0n;
+}
+
 /** Returns the start of the route's {@link Period} in milliseconds, or 0. */
 export function sinceMs(route: Route): bigint {
   const hours = Number(route.query["hours"]);

@@ -1,9 +1,11 @@
 // Renders untrusted Markdown. markdown-it only parses: this file turns its tokens into elements
 // from a fixed list, so no text ever becomes HTML and no element loads anything.
 import MarkdownIt, { type Token } from "markdown-it";
-import { type ComponentChild, h } from "preact";
+import { type ComponentChild, h, type JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { plain } from "./format.ts";
+import { highlight } from "./highlight.tsx";
+import { CopyButton } from "./ui.tsx";
 
 /** Text after this many characters is shown as plain text. */
 export const maxMarkdown = 100_000;
@@ -13,7 +15,9 @@ const maxUrl = 2048;
 
 class TooComplex extends Error {}
 
-const parser = new MarkdownIt({ html: false, linkify: false, maxNesting: 20 });
+const parser = new MarkdownIt({ html: false, linkify: true, maxNesting: 20 });
+// A bare URL needs its scheme, or else a file name such as agent.py would be a link.
+parser.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
 parser.block.ruler.before("table", "limit", (state) => {
   if (state.tokens.length > maxTokens) throw new TooComplex();
   return false;
@@ -38,6 +42,16 @@ const attribute = (token: Token, name: string): string => String(token.attrGet(n
 export function Scrollable({ label, children }: { label: string; children: ComponentChild }) {
   // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard scrolls only what has the focus
   return <figure class="scrollable" aria-label={label} tabIndex={0}>{children}</figure>;
+}
+
+/** A block of code. The button copies what the user sees, so without hidden characters. */
+function Code({ info, children: code }: { info: string; children: string }): JSX.Element {
+  return useMemo(() => (
+    <div class="code">
+      <Scrollable label="Code"><pre><code>{highlight(code, info)}</code></pre></Scrollable>
+      <CopyButton label="the code" text={code.replace(/\n$/, "")} />
+    </div>
+  ), [code, info]);
 }
 
 function link(target: string, children: ComponentChild): ComponentChild {
@@ -81,7 +95,7 @@ function leaf(token: Token, inLink: boolean): ComponentChild {
       return <code>{plain(token.content)}</code>;
     case "fence":
     case "code_block":
-      return <Scrollable label="Code"><pre><code>{plain(token.content)}</code></pre></Scrollable>;
+      return <Code info={token.info}>{plain(token.content)}</Code>;
     case "image": {
       const label = `[image${token.content === "" ? "" : `: ${prose(token.content)}`}]`;
       return inLink ? label : link(attribute(token, "src"), label);

@@ -99,6 +99,12 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
     await thread?.send(choice, asked);
     announce();
   };
+  const replace = async (call: FollowedCall, request: string): Promise<void> => {
+    box.current?.focus();
+    log.toEnd();
+    await thread?.replace(call, request);
+    announce();
+  };
   const stop = async () => {
     box.current?.focus();
     await thread?.stop();
@@ -130,10 +136,11 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
         </Empty>
       );
     }
+    const busy = closed || thread.sending.length > 0;
     return (
       <CallLog
         thread={thread} progress={[...talk.progress.values()]} loadEarlier={() => void loadEarlier()} sendAsMessage={(c) => void sendAsMessage(c)}
-        choose={closed || thread.sending.length > 0 ? undefined : (asked, choice) => void choose(asked, choice)}
+        choose={busy ? undefined : (asked, choice) => void choose(asked, choice)} replace={busy ? undefined : (call, request) => void replace(call, request)}
       />
     );
   };

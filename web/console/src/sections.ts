@@ -12,6 +12,7 @@ import { DeadLetterPage, DeadLetters } from "./views/deadletters.tsx";
 import { KeyPage, Keys } from "./views/keys.tsx";
 import { Messages } from "./views/messages.tsx";
 import { RulePage, Rules } from "./views/rules.tsx";
+import { SchedulePage, Schedules } from "./views/schedules.tsx";
 import { SessionPage, Sessions } from "./views/sessions.tsx";
 import { TaskPage } from "./views/task.tsx";
 import { Tasks } from "./views/tasks.tsx";
@@ -35,6 +36,7 @@ export const sections: readonly Section[] = [
   { name: "calls", title: "Calls", icon: "M4 5h16M7 5v14h4M7 12h4M14 12h6M14 19h4", views: [Calls, CallPage] },
   { name: "live", title: "Live", icon: "M3 13h4l3-8 4 14 3-6h4", views: [Live] },
   { name: "tasks", title: "Tasks", icon: "M4 6h10M4 12h16M4 18h7M17 17l2 2 3-4", views: [Tasks, TaskPage] },
+  { name: "schedules", title: "Schedules", icon: "M20 12a8 8 0 1 1-16 0 8 8 0 0 1 16 0zM12 8v4l3 2", views: [Schedules, SchedulePage] },
   { name: "agents", title: "Agents", icon: "M5 8h14v11H5zM12 8V4M9 13v1M15 13v1", views: [Agents, AgentPage] },
   { name: "sessions", title: "Sessions", icon: "M9 3v5M15 3v5M6 8h12v3a6 6 0 0 1-12 0zM12 17v4", views: [Sessions, SessionPage] },
   { name: "addresses", title: "Addresses", first: true, icon: "M4 13l2-8h12l2 8v6H4zM4 13h5l1 2h4l1-2h5", views: [Addresses, AddressPage, PendingPage] },

@@ -107,6 +107,8 @@ interface Outgoing {
   files: readonly File[];
   /** The first of those files, as far as they are uploaded. A retry must name the same uploads. */
   uploads: StoredFile[];
+  /** The call that leaves the conversation for this one, with all later calls. */
+  replaces?: FollowedCall;
 }
 
 /** The loaded part of one stored conversation. Its methods do not throw; they set {@link Thread.error}. */
@@ -201,8 +203,20 @@ export class Thread {
   /** Replies to the question that the user saw, or makes a call if there was none. It returns whether the gateway stored the text. */
   async send(text: string, question: Question | undefined, files: readonly File[] = []): Promise<boolean> {
     const failed = this.#failed;
-    const retry = failed?.text === text && failed.files.length === files.length && failed.files.every((f, i) => f === files[i]);
-    const request: Outgoing = retry ? failed : { key: randomId(), text, files, uploads: [] };
+    const retry = failed?.text === text && !failed.replaces && failed.files.length === files.length && failed.files.every((f, i) => f === files[i]);
+    return this.#submit(retry ? failed : { key: randomId(), text, files, uploads: [] }, question);
+  }
+
+  /** Replaces a call and all later ones with a request that has the same files. It returns whether the gateway stored that. */
+  async replace(call: FollowedCall, text: string): Promise<boolean> {
+    if (this.sending.some((r) => r.replaces === call)) return false; // a double click
+    const failed = this.#failed;
+    const retry = failed?.text === text && failed.replaces === call;
+    const uploads = [...(call.transcript.passages[0]?.files ?? [])];
+    return this.#submit({ key: retry ? failed.key : randomId(), text, files: [], uploads, replaces: call }, undefined);
+  }
+
+  async #submit(request: Outgoing, question: Question | undefined): Promise<boolean> {
     this.#failed = undefined;
     this.error = "";
     this.sending = [...this.sending, request];
@@ -210,7 +224,7 @@ export class Thread {
     const ok = await this.#enqueue(question ? replyFailed : "The call failed", async () => {
       try {
         const workspace = this.address.split("::")[1] ?? "";
-        for (const file of files.slice(request.uploads.length)) request.uploads.push(await this.session.upload(file, { workspace }));
+        for (const file of request.files.slice(request.uploads.length)) request.uploads.push(await this.session.upload(file, { workspace }));
         await (question ? this.#respond(question, request) : this.#call(request));
       } catch (e) {
         if (e instanceof AetherError && e.code === "ERR_NOT_FOUND") request.uploads = []; // they may have expired
@@ -240,11 +254,13 @@ export class Thread {
     for (const call of this.calls) call.close();
   }
 
-  async #call({ key, text, uploads: files }: Outgoing): Promise<void> {
-    const answer = await this.session.call(this.address, text, { contextId: this.contextId, key, files, live: true });
+  async #call({ key, text, uploads: files, replaces }: Outgoing): Promise<void> {
+    const answer = await this.session.call(this.address, text, { contextId: this.contextId, key, files, live: true, replaces: replaces?.id });
     if (this.#closed || this.calls.some((c) => c.id === answer.id)) return;
     const call = new FollowedCall(new Transcript(answer.id, Date.now(), text, files), () => Promise.resolve(answer), this.changed);
-    this.calls = [...this.calls, call];
+    const kept = replaces && this.calls.includes(replaces) ? this.calls.indexOf(replaces) : this.calls.length;
+    for (const replaced of this.calls.slice(kept)) replaced.close();
+    this.calls = [...this.calls.slice(0, kept), call];
     void call.follow();
   }
 

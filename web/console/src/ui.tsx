@@ -78,6 +78,15 @@ export function Field({ label, hint, ...input }: { label: string; hint?: string 
   );
 }
 
+/** Copies a text. Browsers offer the clipboard only on HTTPS and on localhost. */
+export function CopyButton({ label, text }: { label: string; text: string }): JSX.Element | null {
+  const [state, setState] = useState("Copy");
+  const copy = (): void => {
+    navigator.clipboard.writeText(text).then(() => setState("Copied"), () => setState("Could not copy"));
+  };
+  return isSecureContext ? <button type="button" class="small" onClick={copy} onBlur={() => setState("Copy")}>{state}<span class="sr"> {label}</span></button> : null;
+}
+
 /** Keeps a value between views and reloads of this tab. */
 export function useKept(name: string, first: string): [string, (value: string) => void] {
   const key = `aether.console.${name}`;

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type ComponentChild, isValidElement } from "preact";
+import { highlight } from "../src/highlight.tsx";
 import { maxMarkdown, renderMarkdown, safeUrl } from "../src/markdown.tsx";
 
 /** Returns a compact form of the elements: tag(children), with the target of a link. */
@@ -18,12 +19,21 @@ test("Markdown becomes elements", () => {
   const cases: [string, string][] = [
     ["# a\n*b* **c** ~~d~~ `e`\nf", "h3(a)p(em(b) strong(c) s(d) code(e)br()f)"],
     ["- a\n- b\n\n> c\n\n---", "ul(li(a)li(b))blockquote(p(c))hr()"],
-    ["```go\nx < y", "pre(code(x < y))"],
+    ["```go\nx < y", "x < y"],
+    ["See https://example.com/a_(b). Not agent.py or `https://example.com`", "p(See a@https://example.com/a_(b)(https://example.com/a_(b)). Not agent.py or code(https://example.com))"],
     ["| a |\n| - |\n| b |", "table(thead(tr(th(a)))tbody(tr(td(b))))"],
     ["[a](https://example.com) ![b](https://example.com/b)", "p(a@https://example.com/(a) a@https://example.com/b([image: b]))"],
     ["<b>a</b> &amp; &#x202e; 👩\u200d💻", "p(<b>a</b> & \u2423 👩\u200d💻)"],
   ];
   for (const [text, want] of cases) assert.equal(rendered(text), want);
+});
+
+test("code gets colours, and each prefix keeps its text", () => {
+  assert.equal(outline(highlight('return "<b>" # why\n', "py title")), 'span(return) span("<b>") span(# why)\n');
+  const code = 'def f[x]:\n\n\t"""a\n"""  `b` /* <div a="é😀"> \\\n';
+  for (const language of ["python", "tsx", "html", "sh", "unknown"]) {
+    for (let end = 0; end <= code.length; end++) assert.equal(outline(highlight(code.slice(0, end), language)).replace(/span\(|\)/g, ""), code.slice(0, end));
+  }
 });
 
 test("only absolute web and mail addresses become links", () => {

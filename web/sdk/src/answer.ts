@@ -83,7 +83,9 @@ export function eventOf(e: StoredEvent, files?: Files): AnswerEvent {
  * one place at a time; `attach` makes further readers.
  */
 export class Answer implements AsyncIterable<AnswerEvent> {
-  readonly #cursor: Cursor;
+  /** @internal */
+  protected cursor: Cursor;
+  #json: Uint8Array | undefined;
   #status: string = "";
   #text: string = "";
   #asked: Question | undefined;
@@ -101,7 +103,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     { afterSeq = 0, endUser = "", live = false, early = "" }: { early?: string; live?: boolean | undefined; afterSeq?: number | undefined; endUser?: string } = {},
   ) {
     if (!(Number.isSafeInteger(afterSeq) && afterSeq >= 0)) throw invalid(`afterSeq is ${afterSeq}`);
-    this.#cursor = { afterSeq: BigInt(afterSeq), live, early };
+    this.cursor = { afterSeq: BigInt(afterSeq), live, early };
     this.#afterSeq = afterSeq;
     this.#endUser = endUser;
     this.#files = new Files(rpc, endUser);
@@ -137,19 +139,29 @@ export class Answer implements AsyncIterable<AnswerEvent> {
    * CLIENT_CALL_CANCELLED with the reason as the message, or an {@link InputRequired} with the question. It waits
    * while the call sleeps. `signal` stops the reading with its reason; the call continues.
    */
-  async *events(options: ReadOptions = {}): AsyncGenerator<AnswerEvent, void> {
-    for await (const batch of this.feeds.read(this.id, this.#endUser, () => this.#cursor, options.signal)) {
+  events(options: ReadOptions = {}): AsyncGenerator<AnswerEvent, void> {
+    return this.consume(this.batches(options.signal), options);
+  }
+
+  /** @internal */
+  protected batches(signal: AbortSignal | undefined): AsyncGenerator<TaskEventBatch, void> {
+    return this.feeds.read(this.id, this.#endUser, () => this.cursor, signal);
+  }
+
+  /** @internal */
+  protected async *consume(batches: AsyncIterable<TaskEventBatch>, options: ReadOptions): AsyncGenerator<AnswerEvent, void> {
+    for await (const batch of batches) {
       if (batch.queueReason) options.onQueued?.(batch.queueReason);
       for (const stored of batch.events) {
         options.signal?.throwIfAborted();
-        const pending: Promise<void> | undefined = this.received(stored, batch);
-        if (pending !== undefined) await pending;
-        const e: AnswerEvent = eventOf(stored.files.length > 0 ? await this.#files.fetch(stored, { ...options, patient: true }) : stored, this.#files);
-        if (e.kind === "reset") this.#written = [];
+        const completed: StoredEvent | Promise<StoredEvent> = this.complete(stored, batch, options);
+        const e: AnswerEvent = eventOf(completed instanceof Promise ? await completed : completed, this.#files);
+        if (e.kind === "reset") [this.#written, this.#json] = [[], undefined];
+        if (e.kind === "data" && e.name === "" && !e.files && /^application\/json\s*(;|$)/i.test(e.mediaType)) this.#json = e.data;
         if (e.kind === "data" && e.files) this.#written = [...this.#written, ...e.files];
-        this.#cursor.afterSeq = stored.seq || this.#cursor.afterSeq;
-        if (stored.seq) this.#cursor.afterAtMs = stored.atMs;
-        if (stored.position) this.#cursor.position = stored.position;
+        this.cursor.afterSeq = stored.seq || this.cursor.afterSeq;
+        if (stored.seq) this.cursor.afterAtMs = stored.atMs;
+        if (stored.position) this.cursor.position = stored.position;
         this.#status = e.status || this.#status;
         this.#text = e.kind === "reset" ? "" : this.#text + e.text;
         this.#asked = e.asked ?? this.#asked;
@@ -165,9 +177,9 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     }
   }
 
-  /** Gets each event before the reader does. @internal */
-  protected received(_event: StoredEvent, _batch: TaskEventBatch): Promise<void> | undefined {
-    return undefined;
+  /** Gets each event before the reader does, and fetches content that has travelled as a file. @internal */
+  protected complete(event: StoredEvent, _batch: TaskEventBatch, options: ReadOptions): StoredEvent | Promise<StoredEvent> {
+    return event.files.length > 0 ? this.#files.fetch(event, { ...options, patient: true }) : event;
   }
 
   /** Returns why the call has not started, for example because its target is offline or busy; "" unless it is queued. */
@@ -184,6 +196,13 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     return this.#text;
   }
 
+  /** Reads the remaining events, and parses the last valid JSON part of the main output. Without one it throws ERR_INVALID_ARGUMENT. */
+  async json(options: ReadOptions = {}): Promise<unknown> {
+    await this.text(options);
+    if (!this.#json) throw invalid("the answer has no JSON part; its text is in text()");
+    return JSON.parse(textOf("", this.#json));
+  }
+
   /**
    * Answers the question whose id is `question`; 0 is ERR_INVALID_ARGUMENT. The default is the last question that was read,
    * or the open one if none was. If that question is closed, for example because another window has replied, it throws
@@ -197,7 +216,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     const question: number = named ?? (this.question || (await this.#skippedQuestion(options)));
     const questionToken: string = options.questionToken || (question === this.question && this.questionToken) || "";
     if (typeof questionToken !== "string") throw invalid("questionToken is not a string");
-    this.feeds.dropEarly(this.#cursor.early); // it would end at the question
+    this.feeds.dropEarly(this.cursor.early); // it would end at the question
     await this.#files.reply({ taskId: this.id, question: BigInt(question), questionToken, endUser: this.#endUser }, content, { ...options, taskId: this.id });
   }
 

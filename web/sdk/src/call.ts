@@ -6,15 +6,15 @@ import { Children } from "./children.js";
 import type { Content } from "./content.js";
 import { textOf } from "./content.js";
 import type { Attachment, FileOptions, StoredFile, WireContent } from "./files.js";
+import { TaskStatus } from "./gen/aether/v1/task_pb.js";
 import type { ChatMessage } from "./history.js";
-import { readHistory } from "./history.js";
+import { readConversation, readHistory } from "./history.js";
+import { ask, sleep, timeout } from "./journal/pauses.js";
+import { never } from "./lifetime.js";
 import { invalid } from "./options.js";
-import type { QuestionOptions, Reply } from "./question.js";
+import type { QuestionOptions, Reply, WaitOptions } from "./question.js";
 import type { Run } from "./run.js";
-import { never } from "./run.js";
-import type { Step, Stored } from "./steps.js";
-import { Steps } from "./steps.js";
-import { Waits } from "./waits.js";
+import type { AnyStepOptions, Step, StepOptions, Stored, TypedStepOptions } from "./steps.js";
 
 /**
  * Answers a call. Returning completes the call, and throwing fails the attempt; the caller sees the error's message.
@@ -59,6 +59,8 @@ export class Call extends ActivityWriter {
   readonly endUser: string;
   /** The call whose handler has made this one, or "". */
   readonly parentId: string;
+  /** In a child with `afterEnd`: "completed", "failed" or "cancelled". Otherwise "". */
+  readonly parentStatus: string;
   /** The W3C trace context, or "". */
   readonly traceparent: string;
   /** The time at which the gateway fails the call. */
@@ -68,8 +70,6 @@ export class Call extends ActivityWriter {
   /** Aborts when the call is cancelled, when this worker loses or releases it, or when its output is rejected. */
   readonly signal: AbortSignal;
   readonly #run: Run;
-  #steps: Steps | undefined;
-  #waits: Waits | undefined;
   #children: Children | undefined;
 
   /** @internal */
@@ -91,15 +91,21 @@ export class Call extends ActivityWriter {
     this.user = a.call?.user ?? "";
     this.endUser = a.call?.endUser ?? "";
     this.parentId = a.call?.parentId ?? "";
+    this.parentStatus = a.call?.parentStatus ? TaskStatus[a.call.parentStatus].toLowerCase() : "";
     this.traceparent = a.call?.traceparent ?? "";
     this.deadline = a.call?.deadlineAtMs ? new Date(Number(a.call.deadlineAtMs)) : undefined;
     this.state = new CallState(run);
   }
 
+  /** The turn has ended only to wait, and the call continues in a new run. A listener of `signal` can tell that from a cancellation. */
+  get released(): boolean {
+    return this.#run.released;
+  }
+
   /** Appends text to the main output, or to a named one such as "reasoning". A surrogate pair may be split across writes. */
   write(text: string, options: { name?: string } = {}): Promise<void> {
     if (this.#run.released) return never();
-    return (this.#run.journal && this.#writer()?.write(text, options)) ?? this.#run.output.text(options.name ?? "", text, "");
+    return (this.#run.engine && this.#writer()?.write(text, options)) ?? this.#run.output.text(options.name ?? "", text, "");
   }
 
   /** Adds a whole part, such as JSON or an image. A URL has the media type text/uri-list. */
@@ -116,7 +122,7 @@ export class Call extends ActivityWriter {
 
   /** Returns a file of this call or of an earlier one of its conversation. */
   file(id: string): Promise<StoredFile> {
-    return this.#run.guard((signal: AbortSignal) => this.#run.output.files.find(id, this.id, { signal, patient: true }));
+    return this.#read((signal: AbortSignal) => this.#run.output.files.find(id, this.id, { signal, patient: true }));
   }
 
   /**
@@ -124,7 +130,7 @@ export class Call extends ActivityWriter {
    * another process, and that costs no attempt. A resumable handler uses {@link ask} instead.
    */
   needsInput(question: string): Error {
-    if (this.#run.journal) throw invalid("a resumable handler asks with call.ask, not with needsInput");
+    if (this.#run.engine) throw invalid("a resumable handler asks with call.ask, not with needsInput");
     return new NeedsInput(question);
   }
 
@@ -134,19 +140,20 @@ export class Call extends ActivityWriter {
    * adjacent messages of one role.
    */
   history(options: { finished?: boolean } = {}): Promise<ChatMessage[]> {
-    return this.#run.guard((signal: AbortSignal) => readHistory(this.#run.host.rpc, this.id, options.finished ?? false, signal));
+    return this.#read((signal: AbortSignal) => readHistory(this.#run.host.rpc, this.id, options.finished ?? false, signal));
   }
 
   /**
    * Runs `work` and stores its result, which is a JSON value or a Uint8Array. A later run of the handler gets the stored
    * result instead. The name must be unique in the call. If the worker dies before the result is stored, `work` runs again.
    *
-   * An error of `work` is stored too, and thrown as CLIENT_STEP_FAILED; a new attempt runs the step again. Errors of
-   * `retryAfter` and `drop` pass through unstored. `work` cannot use `step`, `ask`, `sleep` or `call`.
+   * An error of `work` is stored too, and thrown as CLIENT_STEP_FAILED. A new attempt runs the step again, unless the handler
+   * has continued past that error. Errors of `retryAfter` and `drop` pass through. `work` cannot use `step`, `ask`, `sleep`, `timeout` or `call`.
    */
-  step<T>(name: string, work: (step: Step) => T): Promise<Stored<Awaited<T>>> {
-    this.#steps ??= new Steps(this.#run);
-    return this.#steps.step(name, work) as Promise<Stored<Awaited<T>>>;
+  step<T, R>(options: TypedStepOptions<Stored<Awaited<T>>, R>, work: (step: Step) => T): Promise<Awaited<R>>;
+  step<T>(name: string | StepOptions, work: (step: Step) => T): Promise<Stored<Awaited<T>>>;
+  async step(name: string | AnyStepOptions, work: (step: Step) => unknown): Promise<unknown> {
+    return this.#run.durable("step").steps.step(name, work);
   }
 
   /**
@@ -155,15 +162,21 @@ export class Call extends ActivityWriter {
    * If the question has no reply yet, the worker releases the call: `signal` aborts and the promise never settles, so
    * neither `catch` nor `finally` runs. The reply arrives in a new run of the handler.
    */
-  ask(text: string, options: QuestionOptions = {}): Promise<Reply> {
-    this.#waits ??= new Waits(this.#run);
-    return this.#waits.ask(text, options);
+  async ask(text: string, options: QuestionOptions = {}): Promise<Reply> {
+    return ask(this.#run.durable("ask").engine, text, options);
   }
 
-  /** Waits without a worker, which it releases as {@link ask} does. `ms` identifies the sleep, so compute a varying time in a step. */
-  sleep(ms: number): Promise<void> {
-    this.#waits ??= new Waits(this.#run);
-    return this.#waits.sleep(ms);
+  /** Waits for up to 365 days without a worker, which it releases as {@link ask} does. The first run fixes when the sleep ends. A negative time is 0. */
+  async sleep(ms: number, options: WaitOptions = {}): Promise<void> {
+    return sleep(this.#run.durable("sleep").engine, ms, options);
+  }
+
+  /**
+   * Runs `work` with a time limit that survives a release. When the time has passed, it aborts the signal, withdraws the questions
+   * and sleeps of `work`, stops waiting for its steps and children, and throws CLIENT_TIMEOUT. It does not cancel a child.
+   */
+  async timeout<T>(ms: number, work: (signal: AbortSignal) => T, options: WaitOptions = {}): Promise<Awaited<T>> {
+    return await timeout(this.#run.durable("timeout").engine, ms, work, options);
   }
 
   /**
@@ -176,14 +189,28 @@ export class Call extends ActivityWriter {
     return this.#children.call(to, content, options);
   }
 
+  /** Returns the messages of the last calls, of which this one is the first. @internal */
+  static async recentMessages(call: Call, limit: number): Promise<ChatMessage[]> {
+    const { calls } = await call.#read((signal: AbortSignal) => readConversation(call.#run.host.rpc, { taskId: call.id, limit }, { signal }));
+    return calls.flatMap((record) => record.messages);
+  }
+
   /** Runs a handler, and then relays the rest of its children. @internal */
   static async answer(run: Run, handler: CallHandler): Promise<void> {
     const { call: assigned, payload } = run.assignment;
     const content: WireContent = assigned?.input ?? { mediaType: assigned?.mediaType ?? "", data: payload, files: assigned?.files ?? [] };
     const call: Call = new Call(run, content.files.length > 0 ? await run.fetch(content) : content);
-    await run.confirm();
+    await run.holder.confirm();
+    if (run.engine) await run.engine.start();
     await handler(call);
     if (call.#children) await call.#children.finish();
+  }
+
+  /** Reads something that is the same in each run. */
+  #read<T>(read: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const reading: Promise<T> = this.#run.guard(read);
+    this.#run.engineOutsideSteps?.hold(reading);
+    return reading;
   }
 
   /** Returns the step to which a write belongs, if there is one. */

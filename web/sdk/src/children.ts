@@ -1,18 +1,23 @@
-import type { AnswerEvent } from "./answer.js";
-import { Answer } from "./answer.js";
-import type { CallOptions } from "./calls.js";
+import { sha256 } from "@noble/hashes/sha2";
+import type { Answer } from "./answer.js";
+import { ChildAnswer } from "./childanswer.js";
 import type { Content } from "./content.js";
-import { binaryString } from "./content.js";
-import type { AskOptions } from "./create.js";
+import { bytesType, encodeContent, textOf } from "./content.js";
+import type { AskOptions, Parent } from "./create.js";
 import { createCall } from "./create.js";
-import { AetherError } from "./errors.js";
-import type { FilesOptions, WireContent } from "./files.js";
-import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
+import type { Attachment } from "./files.js";
+import { isGone, StoredFile } from "./files.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
-import { CallParent_Link as Link, StoredEvent_Kind as Kind, TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
-import { InputRequired } from "./question.js";
-import type { ChildRead, Run } from "./run.js";
-import { never } from "./run.js";
+import { StoredEvent_Kind as Kind, CallParent_Link as Link, TaskStatus } from "./gen/aether/v1/task_pb.js";
+import { digest } from "./journal/digests.js";
+import type { Engine } from "./journal/engine.js";
+import { Numbers } from "./journal/numbers.js";
+import { Operation } from "./journal/operation.js";
+import type { Result } from "./journal/order.js";
+import { newResult, numberOf } from "./journal/order.js";
+import { invalid } from "./options.js";
+import { checkLabel } from "./output.js";
+import type { Run } from "./run.js";
 
 /** The options of `call.call`. */
 export interface ChildOptions extends AskOptions {
@@ -20,126 +25,136 @@ export interface ChildOptions extends AskOptions {
   relay?: boolean;
   /** The child outlives this call, and does not inherit its deadline. */
   detached?: boolean;
+  /** A detached child that starts once, when this call has ended in any way, and sees `call.parentStatus`. This call cannot read it. */
+  afterEnd?: boolean;
 }
 
+const working: readonly TaskStatus[] = [TaskStatus.QUEUED, TaskStatus.RUNNING, TaskStatus.HIBERNATED, TaskStatus.WAITING_DEPENDENCY];
+
 /** What the readers of one child share. */
-interface Child {
-  id: string;
-  to: string;
-  /** The seq up to which events have been relayed; undefined without relay. */
-  relayed: bigint | undefined;
-  /** The parent's output may have events of this child. */
-  copied: boolean;
-  detached: boolean;
+export class Child {
+  readonly endUser: string;
+  readonly detached: boolean;
+  readonly afterEnd: boolean;
+  relay: boolean = false;
   /** The handler has seen the outcome, or has cancelled the child. */
-  settled: boolean;
+  settled: boolean = false;
+  /** An earlier run may have made the child, and this one has not looked at it. */
+  inherited: boolean = false;
+  /** The end or the question that the child had reached at that look. */
+  stop: StoredEvent | undefined;
+
+  /** `creation` is the id of the operation that has made it. */
+  constructor(
+    private readonly run: Run,
+    readonly id: string,
+    readonly to: string,
+    readonly creation: string,
+    { endUser = "", detached = false, afterEnd = false }: ChildOptions,
+  ) {
+    this.endUser = endUser;
+    this.detached = detached;
+    this.afterEnd = afterEnd;
+  }
+
+  /** Finds out how far a child of an earlier run is. A relay skips the output that the child has voided, which would cost the readers a reset. */
+  async look(signal: AbortSignal): Promise<void> {
+    if (!this.inherited) return;
+    let reset: bigint = 0n;
+    try {
+      for await (const event of this.run.host.feeds.stored(this.id, this.endUser, { afterSeq: 0n, skipOutput: true }, signal)) {
+        if (event.kind === Kind.RESET) reset = event.seq;
+        if (event.kind === Kind.STATUS) this.stop = working.includes(event.status) ? undefined : event;
+      }
+    } catch (e) {
+      if (!isGone(e)) throw e; // the journal may have all that the handler reads
+    }
+    if (this.relay && reset > (this.run.output.relayed.get(this.id) ?? 0n)) this.voidRelayed(this.id, reset);
+    this.inherited = false;
+  }
+
+  /** Withdraws what was relayed from a call, which has a reset at `seq`. */
+  voidRelayed(childId: string, seq: bigint): void {
+    const { output, engine } = this.run;
+    if (output.relayed.has(childId)) void output.withdraw({ childId });
+    engine?.transcript.forgetChild(childId);
+    output.relayed.set(childId, seq);
+  }
 }
 
 /** The children of one run. The gateway's limit on a tree bounds them. */
 export class Children {
-  readonly #ordinals = new Map<string, number>(); // by target and content
+  readonly #numbers: Numbers;
   readonly #children = new Map<string, Child>(); // by id
+  /** Files are read in the order of the handler's calls, so that equal children keep their numbers. */
+  #describing: Promise<unknown> = Promise.resolve();
 
-  constructor(private readonly run: Run) {}
+  constructor(private readonly run: Run) {
+    this.#numbers = run.engine?.numbers ?? new Numbers();
+  }
 
-  async call(to: string, content: Content, options: ChildOptions): Promise<Answer> {
+  async call(to: string, given: Content, { ...options }: ChildOptions): Promise<Answer> {
     const { run } = this;
-    const { relay = false, detached = false } = options;
+    const { relay = false, detached = false, afterEnd = false, files = [], key } = options;
     run.outsideStep("call.call");
-    if (run.journal && run.stopping) return never();
-    const ordinal = ({ mediaType, data, files }: WireContent): number => {
-      const same: string = JSON.stringify([to, mediaType, files.map((f) => [binaryString(f.sha256), f.name, f.mediaType, f.content])]) + binaryString(data);
-      const earlier: number = this.#ordinals.get(same) ?? 0;
-      this.#ordinals.set(same, earlier + 1);
-      return earlier;
-    };
-    const parent = { ...run.fence, link: detached ? Link.DETACHED : Link.CHILD, ordinal };
+    if (afterEnd && relay) throw invalid("a child with afterEnd starts too late to be relayed");
+    if (key) checkLabel("the key", key);
+    const content = encodeContent(given, run.host.rpc.maxContent);
+    const described: (string | Uint8Array)[] = files.length > 0 ? await this.#describe([...files]) : [];
+    const byContent: string = this.#numbers.take(`child:${digest(to, content.mediaType, content.data, ...described)}`);
+    const creation: string = key ? this.#numbers.take(`child:key ${key}`) : byContent;
+    const isNew: boolean = run.engine?.order.begins.has(creation) !== true;
+    const parent: Parent = { ...run.fence, link: detached || afterEnd ? Link.DETACHED : Link.CHILD, ordinal: numberOf(byContent), afterEnd };
     const patient: boolean = options.timeoutMs === undefined;
-    const { id } = await run.guard((signal: AbortSignal) => createCall(run.host.rpc, run.host.feeds, to, content, { ...options, signal, patient }, parent), options.signal);
-    const stored: bigint | undefined = run.journal?.relayed.get(id);
-    const child: Child = this.#children.get(id) ?? { id, to, relayed: undefined, copied: stored !== undefined, detached, settled: false };
-    if (relay) child.relayed ??= stored ?? 0n;
+    const send = async (signal: AbortSignal): Promise<string> => (await createCall(run.host.rpc, run.host.feeds, to, content, { ...options, signal, patient }, parent)).id;
+    const id: string = await (run.engine ? createOnce(run.engine, creation, send, options.signal) : run.guard(send, options.signal));
+    const child: Child = this.#children.get(id) ?? new Child(run, id, to, creation, options);
+    child.relay ||= relay;
+    child.inherited = run.assignment.call?.replay === true && (relay || !isNew);
     this.#children.set(id, child);
-    return new ChildAnswer(run, child, options.endUser ?? "", options.live);
+    return new ChildAnswer(run, child, options.live);
   }
 
   /** Reads the relayed children to their end, and throws if one of them does not complete. */
   async finish(): Promise<void> {
     for (const child of this.#children.values()) {
-      if (child.relayed !== undefined && !child.detached && !child.settled) await new ChildAnswer(this.run, child, "").text();
+      if (child.relay && !child.detached && !child.settled) await new ChildAnswer(this.run, child).text();
     }
+  }
+
+  #describe(files: Attachment[]): Promise<(string | Uint8Array)[]> {
+    const described = this.#describing.then(async () => (await Promise.all(files.map(describeFile))).flat());
+    this.#describing = described.catch((): void => undefined);
+    this.run.engine?.hold(described);
+    return described;
   }
 }
 
-/** Reads a child. It relays the output, and passes a question up if the parent is resumable. */
-class ChildAnswer extends Answer {
-  readonly #run: Run;
-  readonly #child: Child;
+/** Makes a child as an operation, and returns its id. */
+async function createOnce(engine: Engine, creation: string, send: (signal: AbortSignal) => Promise<string>, signal: AbortSignal | undefined): Promise<string> {
+  let id: string = "";
+  const operation: Operation = new Operation(creation, {
+    hasEffect: true,
+    async perform(own: AbortSignal): Promise<Result> {
+      id = await send(own);
+      return newResult({ data: new TextEncoder().encode(id) });
+    },
+    async load({ data }: Result): Promise<void> {
+      id = textOf("", data);
+      // The gateway retries or replaces a child that failed in an earlier attempt. If it refuses, the handler reads the child as it is.
+      if (engine.order.staleChildren.has(creation)) id = await send(engine.run.life.signal).catch(() => id);
+    },
+  });
+  await engine.execute(operation, signal);
+  operation.throwIfRejected();
+  return id;
+}
 
-  constructor(run: Run, child: Child, endUser: string, live: boolean = false) {
-    // A relay copies only stored events, which a replay finds by their seq.
-    super(child.id, run.host.rpc, run.host.feeds, { endUser, live: live && child.relayed === undefined });
-    this.#run = run;
-    this.#child = child;
-  }
-
-  override async *events(options: { signal?: AbortSignal } = {}): AsyncGenerator<AnswerEvent, void> {
-    const [run, child] = [this.#run, this.#child];
-    if (run.over && !run.released) return yield* super.events(options);
-    // A release waits for the running steps, so a step cannot wait for a release.
-    const inStep: boolean = run.step?.ended === false;
-    const branch = run.life.branch(options.signal);
-    const read: ChildRead = { childId: child.id, timed: options.signal !== undefined && options.signal !== run.life.signal };
-    if (!inStep) run.reading.add(read);
-    try {
-      yield* super.events({ ...options, signal: branch.signal });
-      child.settled = true;
-      return;
-    } catch (e) {
-      if (e instanceof InputRequired && e.id > 0 && run.journal && !inStep) {
-        run.release({ op: Op.WAIT_FOR, reason: e.text, waitSpec: { reason: WaitReason.INPUT, childId: child.id, childQuestion: BigInt(e.id) } });
-      } else if (!run.released) {
-        throw this.#named(e);
-      }
-    } finally {
-      run.reading.delete(read);
-      branch.done();
-    }
-    await never();
-  }
-
-  /** Adds the child's id and address to the error of its outcome. */
-  #named(e: unknown): unknown {
-    const { id, to } = this.#child;
-    const ended: boolean = e instanceof AetherError && (e.code === "CLIENT_CALL_FAILED" || e.code === "CLIENT_CALL_CANCELLED");
-    this.#child.settled ||= ended || e instanceof InputRequired;
-    if (!ended) return e;
-    const { code, message } = e as AetherError;
-    const verb: string = code === "CLIENT_CALL_FAILED" ? "failed" : "was cancelled";
-    return new AetherError(code, `the call ${id} to ${to} ${verb}: ${message}`, { details: { callId: id, to, reason: message } });
-  }
-
-  protected override received(e: StoredEvent, { events }: TaskEventBatch): Promise<void> | undefined {
-    const [{ output, over }, child] = [this.#run, this.#child];
-    if (child.relayed === undefined || e.seq <= child.relayed || over) return undefined;
-    child.relayed = e.seq;
-    if (e.kind === Kind.RESET && child.copied) {
-      child.copied = false;
-      return output.withdraw({ childId: child.id });
-    }
-    // Output that is already void would cost the parent's readers a reset.
-    if ((e.kind !== Kind.TEXT && e.kind !== Kind.DATA) || events.some((later: StoredEvent): boolean => later.kind === Kind.RESET && later.seq > e.seq)) return undefined;
-    child.copied = true;
-    return output.relay(child.id, e);
-  }
-
-  override async reply(content: Content, options?: CallOptions & FilesOptions & { question?: number | undefined; questionToken?: string | undefined }): Promise<void> {
-    await super.reply(content, options);
-    this.#child.settled = false;
-  }
-
-  override async cancel(options?: CallOptions): Promise<void> {
-    await super.cancel(options);
-    this.#child.settled = true;
-  }
+/** Is equal for files with the same content, although each upload has a new id. */
+async function describeFile(file: Attachment): Promise<(string | Uint8Array)[]> {
+  if (file instanceof StoredFile) return [file.ref.sha256, file.name, file.ref.mediaType];
+  if (!(file instanceof Blob)) throw invalid("a file must be a Blob, a File or a StoredFile");
+  const hash = sha256.create();
+  await file.stream().pipeTo(new WritableStream({ write: (chunk: Uint8Array): void => void hash.update(chunk) }));
+  return [hash.digest(), (file as File).name ?? "", file.type || bytesType];
 }

@@ -39,6 +39,10 @@ export function decodeValue(mediaType: string, data: Uint8Array): unknown {
   return mediaType === jsonType ? JSON.parse(decoder.decode(data)) : data;
 }
 
+export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte: number, at: number): boolean => byte === b[at]);
+}
+
 /** Returns a string with one character for each byte. */
 export function binaryString(data: Uint8Array): string {
   let text: string = "";

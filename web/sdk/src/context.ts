@@ -1,10 +1,12 @@
 import type { Run } from "./run.js";
-import type { StepRun } from "./steps.js";
+import type { StepRun } from "./steprun.js";
 
 /** The run of a handler, and the step, to which running code belongs. */
 export interface Place {
   run: Run;
   step?: StepRun;
+  /** The signal of the enclosing `call.timeout`. */
+  limit?: AbortSignal;
 }
 
 /** The part of AsyncLocalStorage that the SDK uses. */

@@ -1,6 +1,6 @@
 import type { CallOptions } from "./calls.js";
 import type { Content } from "./content.js";
-import { appsExtension } from "./extensions.js";
+import { appsExtension, journalExtension } from "./extensions.js";
 import type { Feeds } from "./feeds.js";
 import type { FilesOptions, WireContent } from "./files.js";
 import { Files } from "./files.js";
@@ -58,7 +58,8 @@ export interface Parent {
   turn: bigint;
   link: Link;
   /** Counts the earlier children with the same content. */
-  ordinal?: (content: WireContent) => number;
+  ordinal?: number;
+  afterEnd?: boolean;
 }
 
 const whenBusy: Record<WhenBusy, WireWhenBusy> = { queue: WireWhenBusy.QUEUE, interrupt: WireWhenBusy.INTERRUPT, reject: WireWhenBusy.REJECT, parallel: WireWhenBusy.PARALLEL };
@@ -118,10 +119,11 @@ export async function createCall(rpc: Rpc, feeds: Feeds, to: string, content: Co
     idempotencyKey: o.key || (child ? "" : randomId()), // the ordinal identifies a child
     metadata: { ...o.metadata },
   };
+  const needs = parent?.afterEnd ? { extension: journalExtension } : needsApps(child || Object.values(extras).some(Boolean));
   const destination = { ...o, workspace, taskId: parent && child ? parent.taskId : "" };
   return new Files(rpc, extras.endUser).attach(content, destination, async (wire: WireContent): Promise<Created> => {
-    const call = { mediaType: wire.mediaType, files: wire.files, ...extras, ...(parent && { parent: { ...parent, ordinal: parent.ordinal?.(wire) ?? 0 } }) };
-    const [answer, early] = await feeds.create({ case: "createTask", value: { ...value, payload: wire.data, call } }, Boolean(o.live), { ...o, ...needsApps(child || Object.values(extras).some(Boolean)) });
+    const call = { mediaType: wire.mediaType, files: wire.files, ...extras, ...(parent && { parent }) };
+    const [answer, early] = await feeds.create({ case: "createTask", value: { ...value, payload: wire.data, call } }, Boolean(o.live), { ...o, ...needs });
     if (!answer.success) throw rejection(`${answer.errorCode}: ${answer.errorMessage}`);
     return { id: answer.taskId, early };
   });

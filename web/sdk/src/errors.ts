@@ -26,8 +26,12 @@ export type ClientCode =
   | "CLIENT_CALL_CANCELLED"
   /** A call to an agent waits for a reply; the message is the question. */
   | "CLIENT_NEEDS_INPUT"
-  /** A step of a resumable handler failed; `details` has `step` and `reason`. */
+  /** A step of a resumable handler failed; `details` has `step`, `reason` and `type`. */
   | "CLIENT_STEP_FAILED"
+  /** The time of `call.timeout`, or of a try of a step, has passed. */
+  | "CLIENT_TIMEOUT"
+  /** A resumable handler differs from its earlier runs, and cannot safely continue. */
+  | "CLIENT_DIVERGED"
   /** A question of `call.ask` got no reply within its timeout. */
   | "CLIENT_QUESTION_EXPIRED"
   /** The reason of a handler's signal when the worker has released the call, which continues in a new run. */

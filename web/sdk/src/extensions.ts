@@ -1,5 +1,5 @@
 /** The wire extensions that the SDK declares; aether.v1.ExtensionDeclaration describes them. */
-export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls" | "urn:aether:apps" | "urn:aether:files" | "urn:aether:live";
+export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls" | "urn:aether:apps" | "urn:aether:files" | "urn:aether:live" | "urn:aether:journal";
 
 export const jobsExtension: Extension = "urn:aether:jobs";
 export const flowExtension: Extension = "urn:aether:flow";
@@ -8,5 +8,6 @@ export const callsExtension: Extension = "urn:aether:calls";
 export const appsExtension: Extension = "urn:aether:apps";
 export const filesExtension: Extension = "urn:aether:files";
 export const liveExtension: Extension = "urn:aether:live";
+export const journalExtension: Extension = "urn:aether:journal";
 
-export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension, callsExtension, appsExtension, filesExtension, liveExtension];
+export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension, callsExtension, appsExtension, filesExtension, liveExtension, journalExtension];

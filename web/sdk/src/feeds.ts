@@ -6,7 +6,7 @@ import { liveExtension } from "./extensions.js";
 import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
 import { SubscribeTaskEvents_Until as Until, TaskEventBatch_End as End } from "./gen/aether/v1/call_pb.js";
 import type { LivePosition } from "./gen/aether/v1/live_pb.js";
-import type { CallRequest } from "./gen/aether/v1/task_pb.js";
+import type { CallRequest, StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { CallSubscriptionSchema, TaskStatus } from "./gen/aether/v1/task_pb.js";
 import type { Link } from "./link.js";
 import type { ResponseOf } from "./responses.js";
@@ -35,6 +35,9 @@ export interface Cursor {
   position?: LivePosition;
   /** The subscription from {@link Feeds.create}. Only the first read gets it. */
   early?: string;
+  skipOutput?: boolean;
+  /** The default is WAITING. */
+  until?: Until;
 }
 
 /** One subscription to task events. */
@@ -158,6 +161,16 @@ export class Feeds {
     }
   }
 
+  /** Yields the events that are already stored. */
+  async *stored(taskId: string, endUser: string, from: Cursor, signal: AbortSignal): AsyncGenerator<StoredEvent, void> {
+    const cursor: Cursor = { ...from, until: Until.STORED };
+    for await (const { events, end } of this.read(taskId, endUser, () => cursor, signal)) {
+      yield* events;
+      if (end !== End.UNSPECIFIED && end !== End.LIMIT) return;
+      cursor.afterSeq = events.at(-1)?.seq ?? cursor.afterSeq;
+    }
+  }
+
   /** Each try has a subscription id of its own, so no batch arrives twice. */
   private async subscribe(taskId: string, endUser: string, cursor: Cursor, options: CallOptions): Promise<Feed> {
     const feed: Feed = this.open();
@@ -166,7 +179,7 @@ export class Feeds {
       return false;
     };
     try {
-      const value = { subscriptionId: feed.id, taskId, endUser, ...cursor, omitTask: true, explainQueue: true, until: Until.WAITING, maxBytes: feedBytes };
+      const value = { subscriptionId: feed.id, taskId, endUser, until: Until.WAITING, ...cursor, omitTask: true, explainQueue: true, maxBytes: feedBytes };
       await this.rpc.request({ case: "subscribeTaskEvents", value }, "subscribeTaskEvents", { ...options, repeat });
       return feed;
     } catch (e) {

@@ -16,12 +16,12 @@ export type { AskOptions, EndUserOptions, Priority, WhenBusy } from "./create.js
 export type { CallRecord, ChatMessage, ConversationPage } from "./history.js";
 export type { Conversation, ConversationOptions, OpenQuestion } from "./conversations.js";
 export { InputRequired, Reply } from "./question.js";
-export type { Question, QuestionOptions } from "./question.js";
+export type { Question, QuestionOptions, WaitOptions } from "./question.js";
 export { Call } from "./call.js";
 export type { CallHandler } from "./call.js";
 export { CallState } from "./callstate.js";
 export type { ChildOptions } from "./children.js";
-export type { Step, Stored } from "./steps.js";
+export type { Step, StepOptions, Stored, TypedStepOptions } from "./steps.js";
 export type { CallServer, ServeOptions } from "./serve.js";
 export type { Card, Skill } from "./card.js";
 export { launchOptions } from "./launch.js";

@@ -1,6 +1,12 @@
+/** A promise that never settles. The garbage collector removes it together with the code that awaits it. */
+export function never(): Promise<never> {
+  return new Promise((): void => undefined);
+}
+
 /** A signal that ends with a {@link Lifetime}. */
 export interface Branch {
   signal: AbortSignal;
+  abort(reason: unknown): void;
   /** Detaches the signal. */
   done(): void;
 }
@@ -29,6 +35,7 @@ export class Lifetime {
     this.#branches.add(own);
     return {
       signal: own.signal,
+      abort: (reason: unknown): void => own.abort(reason),
       done: (): void => {
         other?.removeEventListener("abort", abort);
         this.#branches.delete(own);

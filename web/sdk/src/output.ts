@@ -5,10 +5,10 @@ import type { Deferred } from "./events.js";
 import { deferred, Waker } from "./events.js";
 import type { Attachment, FileOptions } from "./files.js";
 import { Files } from "./files.js";
-import type { WrittenOutput } from "./gen/aether/v1/application_pb.js";
 import type { FileRef } from "./gen/aether/v1/file_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind } from "./gen/aether/v1/task_pb.js";
+import { journalExtension } from "./extensions.js";
 import { LiveWriter } from "./live.js";
 import { invalid } from "./options.js";
 import type { Rpc } from "./rpc.js";
@@ -41,10 +41,28 @@ type Source = { step: string } | { childId: string };
 /** A place in the buffer. The sender passes it when the earlier events are stored. */
 interface Barrier {
   passed: Deferred<void>;
-  /** The output that the sender withdraws there. */
-  source: Source | undefined;
-  /** Uploads the event that takes this place. It resolves with none after a failure that the handler has got. */
-  upload?: (signal: AbortSignal) => Promise<Buffered[]>;
+  /** What the sender does there. It resolves with the events that take this place. */
+  act?: (signal: AbortSignal) => Promise<Buffered[]>;
+  /** Stores the events around this place, instead of an append. */
+  carry?: (events: Part[]) => Promise<void>;
+}
+
+/** One write outside steps: a text, a part, or with neither a file. */
+export interface Piece {
+  name: string;
+  text?: string;
+  part?: { mediaType: string; data: Uint8Array };
+  /** Buffers it, without the first bytes of a text. */
+  write(skippedBytes: number): void;
+}
+
+/** Decides which writes of a resumable call are new. */
+export interface OutputFilter {
+  add(piece: Piece): void;
+  /** Precedes the output of a step or a child. */
+  settle(): void;
+  /** A write outside steps waits for the gateway. */
+  blocked(until: Promise<void>): void;
 }
 
 /** A promise that knows whether the program waits for it. */
@@ -70,9 +88,13 @@ export class Output {
   /** The number of stored events. */
   offset: bigint = 0n;
   readonly files: Files;
+  filter: OutputFilter | undefined;
+  /** The seq of the last event that was relayed, by child id. */
+  readonly relayed = new Map<string, bigint>();
+  /** The steps that have valid output from this turn. An empty text or a failed upload is none. */
+  readonly writers = new Set<string>();
   readonly #events: (Buffered | Barrier)[] = [];
   readonly #partial = new Map<string, string>(); // by step and output: a high surrogate whose pair is to come
-  readonly #stored = new Map<string, { textBytes: number; parts: number }>(); // by output: what a replay has yet to skip
   readonly #waker: Waker = new Waker();
   #buffered: number = 0;
   #room: Deferred<void> | undefined; // set while the buffer is full
@@ -96,11 +118,6 @@ export class Output {
     return [...this.#partial.keys()].some((key: string): boolean => key.startsWith(`${step}\0`));
   }
 
-  /** Drops the beginning of the output outside steps, which earlier turns have stored. */
-  skip(written: readonly WrittenOutput[]): void {
-    for (const { name, textBytes, parts } of written) this.#stored.set(name, { textBytes: Number(textBytes), parts: Number(parts) });
-  }
-
   text(name: string, text: string, step: string): Promise<void> {
     checkLabel("the output's name", name);
     if (typeof text !== "string") throw invalid("the text is not a string");
@@ -111,20 +128,31 @@ export class Output {
     if (!wellFormed(text.slice(0, cut))) throw invalid("the text has a lone surrogate, which UTF-8 cannot encode");
     this.#partial.delete(key);
     if (cut < text.length) this.#partial.set(key, text.slice(cut));
-    text = text.slice(0, cut);
-    const stored = step === "" ? this.#stored.get(name) : undefined;
-    if (stored?.textBytes) {
-      const { read, written } = new TextEncoder().encodeInto(text, new Uint8Array(Math.min(stored.textBytes, 3 * text.length)));
-      stored.textBytes = read < text.length ? 0 : stored.textBytes - written;
-      text = text.slice(read);
+    const whole: string = text.slice(0, cut);
+    if (whole === "") return this.room();
+    return this.write(step, { name, text: whole, write: (skippedBytes) => this.addText(name, whole, step, skippedBytes) });
+  }
+
+  private write(step: string, piece: Piece): Promise<void> {
+    if (this.#closed) return this.room();
+    if (this.filter && step === "") {
+      this.filter.add(piece);
+      if (this.#buffered >= maxBuffered) this.filter.blocked(this.room());
+    } else {
+      this.filter?.settle();
+      piece.write(0);
     }
+    return this.room();
+  }
+
+  private addText(name: string, text: string, step: string, skippedBytes: number): void {
+    if (skippedBytes > 0) text = text.slice(new TextEncoder().encodeInto(text, new Uint8Array(skippedBytes)).read);
     const limit: number = Math.max(this.rpc.maxPayload, 4);
     while (text !== "") {
       const { read, written } = new TextEncoder().encodeInto(text, new Uint8Array(Math.min(limit, 3 * text.length)));
       this.add({ name, mediaType: "", content: text.slice(0, read), size: written, step, childId: "", childSeq: 0n });
       text = text.slice(read);
     }
-    return this.room();
   }
 
   data(name: string, mediaType: string, data: Uint8Array | string, step: string): Promise<void> {
@@ -133,10 +161,8 @@ export class Output {
     checkLabel("the media type", mediaType);
     if (mediaType === "") throw invalid("the media type is empty");
     if (content.length > this.rpc.maxPayload) return this.upload(name, step, async (to) => (await this.files.spill({ mediaType, data: content }, to)).files);
-    const stored = step === "" ? this.#stored.get(name) : undefined;
-    if (stored?.parts) stored.parts--;
-    else if (!this.#closed) this.add({ name, mediaType, content, size: content.length, step, childId: "", childSeq: 0n });
-    return this.room();
+    const write = (): void => this.add({ name, mediaType, content, size: content.length, step, childId: "", childSeq: 0n });
+    return this.write(step, { name, part: { mediaType, data: content }, write });
   }
 
   file(file: Attachment, options: FileOptions, step: string): Promise<void> {
@@ -145,12 +171,15 @@ export class Output {
 
   /** Adds a part that is a file, in the order of the writes. A failure that the handler does not wait for fails the attempt. */
   private upload(name: string, step: string, store: (to: Destination) => Promise<FileRef[]>): Promise<void> {
-    const stored = step === "" ? this.#stored.get(name) : undefined;
-    if (stored?.parts) {
-      stored.parts--;
-      return this.room();
-    }
-    if (this.#closed) return this.room();
+    let uploaded: Promise<void> | undefined;
+    const write = (): void => {
+      uploaded = this.addUpload(name, step, store);
+    };
+    const room: Promise<void> = this.write(step, { name, write });
+    return uploaded ?? room;
+  }
+
+  private addUpload(name: string, step: string, store: (to: Destination) => Promise<FileRef[]>): Promise<void> {
     const passed: Deferred<void> = deferred();
     const result: Watched = new Watched((resolve) => resolve(passed.promise));
     result.catch((): void => undefined);
@@ -159,6 +188,7 @@ export class Output {
       try {
         const files: FileRef[] = await store({ taskId: this.taskId, signal, patient: true });
         this.#buffered += eventCost;
+        this.writers.add(step);
         return [{ name, mediaType: "", content: new Uint8Array(), size: 0, step, childId: "", childSeq: 0n, files }];
       } catch (e) {
         if (!result.watched) throw e;
@@ -166,7 +196,8 @@ export class Output {
         return [];
       }
     };
-    this.#events.push({ passed, source: undefined, upload });
+    this.#events.push({ passed, act: upload });
+    if (step === "") this.filter?.blocked(passed.promise);
     this.#waker.wake();
     return result;
   }
@@ -174,24 +205,55 @@ export class Output {
   /** Copies an output event of a child. */
   relay(childId: string, { kind, name, mediaType, data, seq, originSeq, files }: StoredEvent): Promise<void> {
     const content: string | Uint8Array = kind === Kind.TEXT ? textOf("", data) : data.slice();
+    this.filter?.settle();
+    this.relayed.set(childId, seq);
     if (!this.#closed) this.add({ name, mediaType, content, size: data.length, step: "", childId, childSeq: seq, originSeq, files });
     return this.room();
   }
 
   /** Resolves when the output so far is stored. */
   flush(): Promise<void> {
-    return this.barrier(undefined);
+    return this.enqueue({});
+  }
+
+  /** Like {@link flush}, but `carry` gets the last events, and stores them together with something else. No append is in flight meanwhile. */
+  flushWith(carry: (events: Part[]) => Promise<void>): Promise<void> {
+    return this.enqueue({ carry });
   }
 
   /** Voids the output so far of a step or a child. Later output follows it. */
   withdraw(source: Source): Promise<void> {
-    return this.barrier(source);
+    for (const key of this.#partial.keys()) if ("step" in source && key.startsWith(`${source.step}\0`)) this.#partial.delete(key);
+    const value = { taskId: this.taskId, turn: this.turn, ...source };
+    return this.barrier((signal) => {
+      if ("step" in source) this.writers.delete(source.step);
+      return this.rpc.request({ case: "voidOutput", value }, "callDone", { patient: true, signal });
+    });
   }
 
-  private barrier(source: Source | undefined): Promise<void> {
+  /** Appends the output that a step or a child last had, or without a source voids all output. */
+  repair(restore: Source | undefined): void {
+    void this.barrier((signal) => {
+      const value = { taskId: this.taskId, turn: this.turn, offset: this.offset, ...(restore && { restore }) };
+      return this.rpc.request({ case: "repairOutput", value }, "callDone", { patient: true, signal, extension: journalExtension });
+    });
+  }
+
+  /** Stores the output so far, and holds later output back until `resume`. */
+  pause(): { flushed: Promise<void>; resume: () => void } {
+    const [flushed, resumed] = [this.flush(), deferred<void>()];
+    void this.barrier(() => resumed.promise);
+    return { flushed, resume: resumed.resolve };
+  }
+
+  private barrier(work: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
+    return this.enqueue({ act: (signal) => work(signal).then(() => []) });
+  }
+
+  private enqueue(barrier: Omit<Barrier, "passed">): Promise<void> {
     if (this.#closed) return this.room();
     const passed: Deferred<void> = deferred();
-    this.#events.push({ passed, source });
+    this.#events.push({ passed, ...barrier });
     this.#pause?.abort();
     this.#waker.wake();
     return passed.promise;
@@ -233,16 +295,18 @@ export class Output {
     for (;;) {
       while (this.#events.length === 0 && !this.#check && !this.#closed) await this.#waker.next();
       const [first] = this.#events;
-      if (first && "passed" in first) {
-        const value = { taskId: this.taskId, turn: this.turn, ...first.source };
-        if (first.source) await this.rpc.request({ case: "voidOutput", value }, "callDone", { patient: true, signal });
-        this.#events.splice(0, 1, ...(first.upload ? await first.upload(signal) : []));
+      if (first && "passed" in first && !first.carry) {
+        this.#events.splice(0, 1, ...(first.act ? await first.act(signal) : []));
         first.passed.resolve();
         continue;
       }
-      // A handler that returns in this pass needs no append.
-      if (!this.#pause && !this.#closed) await new Promise<void>(afterPass);
-      const events: Part[] = this.take();
+      // A handler or a step that returns in this pass needs no append.
+      if ((!this.#pause || this.filter) && !this.#closed) await new Promise<void>(afterPass);
+      const { events, carriers } = this.take();
+      if (carriers.length > 0) {
+        await this.carry(events, carriers);
+        continue;
+      }
       const more: boolean = this.#events.length > 0;
       if (this.#closed && !more) return events;
       this.#pause = new AbortController();
@@ -261,6 +325,19 @@ export class Output {
     }
   }
 
+  /** The carriers begin together, so that they share a write. A reader would otherwise see one step's last output before its result is stored. */
+  private async carry(events: Part[], carriers: Barrier[]): Promise<void> {
+    this.#live.beginAppend();
+    try {
+      await Promise.all(carriers.map(({ carry }, index) => carry?.(index === 0 ? events : [])));
+    } catch (e) {
+      for (const { passed } of carriers) passed.reject(e);
+      throw e;
+    }
+    this.offset += BigInt(events.length);
+    for (const { passed } of carriers) passed.resolve();
+  }
+
   private show({ name, mediaType, content, size, originSeq }: Buffered, joined: boolean): void {
     this.#live.add(name, typeof content === "string" && mediaType === "" && !originSeq ? content : undefined, size, joined);
     if (!this.#live.relaxed) this.#linger?.abort();
@@ -268,6 +345,7 @@ export class Output {
 
   /** Buffers an event. Text joins the text before it, if both have the same output and source and neither is repeated. */
   private add(event: Buffered): void {
+    this.writers.add(event.step);
     const last: Buffered | Barrier | undefined = this.#events.at(-1);
     if (last && "content" in last && typeof last.content === "string" && typeof event.content === "string" && last.size + event.size <= this.rpc.maxPayload) {
       if (last.name === event.name && last.mediaType === event.mediaType && last.step === event.step && last.childId === event.childId && !last.originSeq && !event.originSeq) {
@@ -294,24 +372,29 @@ export class Output {
     return this.#room.promise;
   }
 
-  /** Removes the events of the next request. */
-  private take(): Part[] {
+  /** Removes the events of the next request, and the barriers among them that can carry them. */
+  private take(): { events: Part[]; carriers: Barrier[] } {
+    const carriers: Barrier[] = [];
     const parts: Part[] = [];
     let size: number = 0;
     for (const event of this.#events) {
-      if ("passed" in event) break;
+      if ("passed" in event) {
+        if (!event.carry) break;
+        carriers.push(event);
+        continue;
+      }
       const { content, size: own, ...fields } = event;
       if (parts.length === maxAppended || (parts.length > 0 && size + own > this.rpc.maxPayload)) break;
       size += own;
       parts.push({ ...fields, ...(typeof content === "string" ? { kind: Kind.TEXT, data: new TextEncoder().encode(content) } : { kind: Kind.DATA, data: content }) });
     }
-    this.#events.splice(0, parts.length);
+    this.#events.splice(0, parts.length + carriers.length);
     this.#buffered -= size + parts.length * eventCost;
     this.#check = false;
     if (this.#buffered < maxBuffered) {
       this.#room?.resolve();
       this.#room = undefined;
     }
-    return parts;
+    return { events: parts, carriers };
   }
 }

@@ -23,8 +23,16 @@ export interface Question {
   readonly approvers: readonly string[];
 }
 
+/** The options of a question, a sleep and a timeout. */
+export interface WaitOptions {
+  /** Names the wait, so that it keeps its reply or its time when a deploy changes the code before it. A reply still belongs to its question's content. */
+  key?: string;
+  /** Withdraws the wait, for example after it has lost a race. A release loses the timer of `AbortSignal.timeout`, so use `call.timeout` for time limits. */
+  signal?: AbortSignal;
+}
+
 /** The options of `call.ask`. */
-export interface QuestionOptions {
+export interface QuestionOptions extends WaitOptions {
   /** The subject of the question: a JSON value or a Uint8Array, of at most 256 KiB. */
   data?: unknown;
   /** The gateway rejects any other reply. 1 to 64 texts, of 256 bytes each. */
@@ -93,9 +101,10 @@ export function questionOf({ seq, data: text, question, questionToken }: StoredE
 
 /** A validated question, as a worker sends it. */
 export interface Asking {
-  question: { mediaType: string; data: Uint8Array; choices: string[]; approvers: string[] };
-  /** Equal for equal questions, whatever the order of their keys and approvers. */
-  canonical: string;
+  mediaType: string;
+  data: Uint8Array;
+  choices: string[];
+  approvers: string[];
 }
 
 const maxData: number = 256 << 10;
@@ -112,7 +121,7 @@ export function encodeQuestion(text: string, o: QuestionOptions): Asking {
   const json: string = binary || o.data === undefined ? "" : sortedJson(o.data);
   const data: Uint8Array = bytesOf("the question's data", binary ?? json, maxData);
   const mediaType: string = binary ? bytesType : json && jsonType;
-  return { question: { mediaType, data, choices, approvers }, canonical: JSON.stringify([text, mediaType, binary?.join() ?? json, choices, approvers]) };
+  return { mediaType, data, choices, approvers };
 }
 
 /** An empty list is an error, because it would lift the restriction. */

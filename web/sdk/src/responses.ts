@@ -26,3 +26,13 @@ export function rejection(error: string): AetherError {
   const [, code = "ERR_INTERNAL", text = error] = /^(ERR_\w+): (.*)$/s.exec(error) ?? [];
   return new AetherError(code, text, { retryable: transientCodes.includes(code), details: { rejected: "true" } });
 }
+
+/** The reason of a handler's signal when the gateway has ended its turn. */
+export function turnEnded(): AetherError {
+  return new AetherError("ERR_TURN_ENDED", "the call was cancelled, or this worker no longer holds it");
+}
+
+/** Whether an error says that this worker no longer holds the turn. */
+export function lostTurn(e: unknown): boolean {
+  return e instanceof AetherError && (e.code === "ERR_TURN_ENDED" || e.code === "ERR_NOT_FOUND");
+}

@@ -1,4 +1,4 @@
-import { clampMs, messageOf } from "./errors.js";
+import { clampMs, is, messageOf } from "./errors.js";
 
 class RetryAfterError extends Error {
   override readonly name: string = "RetryAfterError";
@@ -24,10 +24,15 @@ export function drop(error: unknown): Error {
   return new DropError(error);
 }
 
+/** Whether a thrown value is itself from {@link drop}, so that the handler has chosen all of its text. */
+export function isDrop(thrown: unknown): boolean {
+  return is(thrown, DropError);
+}
+
 /**
  * Wraps a handler's error to set the delay before the next attempt, for example the Retry-After of an HTTP 429
  * response: `throw retryAfter(error, 5000)`. The delay is capped at one hour; 0 or less leaves it to the gateway's
- * backoff. The attempt counts as failed.
+ * backoff. The attempt counts as failed, except the first ten times that one step throws it.
  */
 export function retryAfter(error: unknown, delayMs: number): Error {
   return new RetryAfterError(error, Math.ceil(clampMs(delayMs)));
@@ -60,19 +65,22 @@ export function steersAttempt(thrown: unknown): boolean {
 type Wrapper = DropError | RetryAfterError;
 
 function wrappersOf(thrown: unknown): Wrapper[] {
-  const wrappers: Wrapper[] = [];
+  return causesOf(thrown).filter((error: unknown) => is(error, DropError) || is(error, RetryAfterError));
+}
+
+/** Returns a thrown value, its causes and the errors of an AggregateError. */
+export function causesOf(thrown: unknown): unknown[] {
   const errors: unknown[] = [thrown];
   try {
     for (let i: number = 0; i < errors.length && i < maxCauses; i++) {
       const error: unknown = errors[i];
-      if (error instanceof DropError || error instanceof RetryAfterError) wrappers.push(error);
       if (error instanceof AggregateError) errors.push(...error.errors.slice(0, maxCauses));
       if (error instanceof Error) errors.push(error.cause);
     }
   } catch {
     // A getter or a proxy of the program has thrown. The attempt fails like any other.
   }
-  return wrappers;
+  return errors.slice(0, maxCauses);
 }
 
 /** Whether the handler has chosen anything. Its failure is then no surprise. */

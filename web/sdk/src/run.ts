@@ -1,5 +1,4 @@
-import type { CallOptions } from "./calls.js";
-import type { AsyncStorage } from "./context.js";
+import type { AsyncStorage, Place } from "./context.js";
 import { AetherError } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
@@ -7,14 +6,15 @@ import { appsExtension } from "./extensions.js";
 import type { Feeds } from "./feeds.js";
 import type { WireContent } from "./files.js";
 import type { TaskAssignment } from "./gen/aether/v1/task_pb.js";
-import { TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
-import { Journal } from "./journal.js";
-import { Lifetime } from "./lifetime.js";
+import type { JournalCache } from "./journal/cache.js";
+import { Engine } from "./journal/engine.js";
+import { Lifetime, never } from "./lifetime.js";
 import { invalid } from "./options.js";
 import { Output } from "./output.js";
 import type { ResponseKind, ResponseOf } from "./responses.js";
-import type { Operation, Rpc } from "./rpc.js";
-import type { StepRun } from "./steps.js";
+import type { Operation, Rpc, RpcOptions } from "./rpc.js";
+import type { StepRun } from "./steprun.js";
+import { Steps } from "./steps.js";
 import type { Frame } from "./uplink.js";
 
 /** The parts of a session that its handlers use. */
@@ -22,81 +22,94 @@ export interface Host {
   rpc: Rpc;
   feeds: Feeds;
   context: AsyncStorage;
+  journals: JournalCache;
 }
 
-/** How a handler has ended. It has neither field if the handler returned. */
+/** The turn to which a run belongs. */
+export interface Holder {
+  /** Rejects if the turn has ended. Await it before code that may have a side effect. */
+  confirm(): Promise<void>;
+  operate(operation: Operation): Promise<void>;
+  /** Fails the attempt, whatever the handler does. */
+  reject(error: unknown): void;
+}
+
+/** How a server runs its handler. */
+export interface Mode {
+  /** The option of `serve`. The call itself is not resumable if a plain handler has begun it. */
+  resumable: boolean;
+  /** False for a handler that names each operation, and so needs no order. */
+  ordered: boolean;
+}
+
+/** How a handler has ended. It has no field if the handler returned. */
 export interface Outcome {
   thrown?: { error: unknown };
-  /** The operation that releases the worker. */
-  release?: Operation;
-}
-
-/** One wait of the handler for a child. */
-export interface ChildRead {
-  childId: string;
-  /** It has a signal of its own, which may be a timeout. */
-  timed: boolean;
-}
-
-/** A promise that never settles. The garbage collector removes it together with the code that awaits it. */
-export function never(): Promise<never> {
-  return new Promise((): void => undefined);
+  /** No further attempt could succeed. */
+  final?: boolean;
+  /** The sleep before a step runs again. */
+  sleep?: Operation;
 }
 
 /**
  * One run of a handler.
  *
- * A release starts no further step, waits for the running ones, and then aborts the handler's signal. The operations
- * of a released handler never settle. A rejection would let a `catch` continue past a question that has no reply.
+ * A release aborts the handler's signal. The operations of a released handler never settle, because a
+ * rejection would let a `catch` continue past a question that has no reply.
  */
 export class Run {
   readonly output: Output;
   /** Identifies the turn in a request. */
   readonly fence: { taskId: string; turn: bigint };
-  /** Only a resumable run has one. */
-  readonly journal: Journal | undefined;
-  /** The handler's reads of children outside steps. */
-  readonly reading = new Set<ChildRead>();
-  /** The worker has given up the handler. */
+  readonly resumable: boolean;
+  /** Only a resumable call has these two. */
+  readonly engine: Engine | undefined;
+  readonly steps: Steps | undefined;
+  runningSteps: number = 0;
+  /** The gateway may have accepted a release, and given the slot to another call. */
+  leaving: boolean = false;
+  /** The turn has ended only to wait. */
   released: boolean = false;
   /** The handler has ended, or was released. */
   over: boolean = false;
   readonly life: Lifetime = new Lifetime();
-  readonly #steps = new Set<Promise<unknown>>(); // the running ones
-  readonly #left: Deferred<Outcome> | undefined;
-  #release: Operation | undefined;
-  #returned: boolean = false;
+  readonly #givenUp: Deferred<Outcome> | undefined;
 
-  /** `resumable` is the option of `serve`. The call itself is not resumable if a plain handler has begun it. */
   constructor(
     readonly host: Host,
     readonly assignment: TaskAssignment,
-    readonly resumable: boolean,
-    /** Rejects if the turn has ended. Await it before code that may have a side effect. */
-    readonly confirm: () => Promise<void>,
+    { resumable, ordered }: Mode,
+    readonly holder: Holder,
   ) {
     this.fence = { taskId: assignment.taskId, turn: assignment.turn };
     this.output = new Output(host.rpc, assignment.taskId, assignment.turn);
+    this.resumable = resumable;
     if (resumable && assignment.call?.resumable) {
-      this.journal = new Journal();
-      this.#left = deferred();
+      this.engine = new Engine(this, ordered);
+      this.steps = new Steps(this.engine);
+      this.#givenUp = deferred();
     }
   }
 
-  /** No further step, question or sleep may begin. */
-  get stopping(): boolean {
-    return this.#release !== undefined || this.#returned;
+  /** The place of the running code, if it is known to belong to this run. */
+  get place(): Place | undefined {
+    const place: Place | undefined = this.host.context.getStore();
+    return place?.run === this ? place : undefined;
   }
 
   /** The step to which the running code belongs. It may have ended. */
   get step(): StepRun | undefined {
-    const place = this.host.context.getStore();
-    return place?.run === this ? place.step : undefined;
+    return this.place?.step;
   }
 
   /** Steps run, and the runtime cannot tell whether the running code belongs to one. */
   get ambiguous(): boolean {
-    return this.#steps.size > 0 && this.host.context.getStore()?.run !== this;
+    return this.runningSteps > 0 && !this.place;
+  }
+
+  /** The engine, unless the running code belongs to a running step or has outlived the handler. */
+  get engineOutsideSteps(): Engine | undefined {
+    return this.engine?.closed || this.step?.ended === false ? undefined : this.engine;
   }
 
   /** Throws if the running code belongs to a running step. */
@@ -105,12 +118,13 @@ export class Run {
     if (step && !step.ended) throw invalid(`${what} cannot be used inside the step "${step.name}"`);
   }
 
-  /** Returns the journal, or throws if `what` cannot be used here. */
-  durable(what: string): Journal {
+  /** Throws if `what` cannot be used here. */
+  durable(what: string): { engine: Engine; steps: Steps } {
+    const { engine, steps } = this;
     if (!this.resumable) throw invalid(`${what} needs the option resumable of serve`);
-    if (!this.journal) throw invalid(`${what} cannot be used, because a handler that is not resumable has begun this call`);
+    if (!engine || !steps) throw invalid(`${what} cannot be used, because a handler that is not resumable has begun this call`);
     this.outsideStep(what);
-    return this.journal;
+    return { engine, steps };
   }
 
   /** Runs a handler until it ends or is released, and then waits for its running steps. */
@@ -119,57 +133,51 @@ export class Run {
       (): Outcome => ({}),
       (error: unknown): Outcome => ({ thrown: { error } }),
     );
-    const outcome: Outcome = await (this.#left ? Promise.race([ended, this.#left.promise]) : ended);
-    this.#returned = true;
-    if (this.#steps.size > 0) await Promise.allSettled(this.#steps);
-    // A handler that returns after it has asked has not waited for the reply.
-    const release: Operation | undefined = outcome.thrown ? undefined : this.#release;
-    if (release) {
-      this.released = true;
-      this.interrupt(new AetherError("CLIENT_RELEASED", "the worker has released the call, which continues in a new run of the handler"));
-    }
+    let outcome: Outcome = await (this.#givenUp ? Promise.race([ended, this.#givenUp.promise]) : ended);
+    if (this.engine && this.steps) outcome = await this.#close(this.engine, this.steps, outcome).catch((error: unknown): Outcome => ({ thrown: { error } }));
     this.over = true;
-    return release ? { release } : outcome;
+    return outcome;
   }
 
   async #replay(handler: () => Promise<void>): Promise<void> {
-    if (this.journal && this.assignment.call?.replay) {
-      await this.journal.read(this);
-      this.output.skip(this.journal.written);
-    }
-    if (!this.stopping) await this.host.context.run({ run: this }, handler);
+    if (this.engine && this.assignment.call?.replay) await this.engine.restore();
+    await this.host.context.run({ run: this }, handler);
   }
 
-  /** Counts a step as running until `work` settles. */
-  async track<T>(work: Promise<T>): Promise<T> {
-    this.#steps.add(work);
+  async #close(engine: Engine, steps: Steps, { thrown }: Outcome): Promise<Outcome> {
+    if (!thrown) steps.patience.abort(null);
+    await engine.close({ completing: !thrown });
+    if (!thrown) return {};
+    const sleep: Operation | undefined = await steps.repeat(thrown.error);
+    return sleep ? { sleep } : { thrown, final: steps.isFinal(thrown.error) };
+  }
+
+  /** Ends the turn with a wait, or returns the call to its queue. If the gateway rejects that, it throws, and the handler continues. */
+  async release(operation: Operation): Promise<void> {
+    this.leaving = true;
     try {
-      return await work;
-    } finally {
-      this.#steps.delete(work);
+      await this.holder.operate({ ...operation, offset: this.output.offset });
+      this.interrupt(undefined);
+    } catch (e) {
+      this.leaving = this.released;
+      throw e;
     }
   }
 
-  /** Ends the turn of a resumable run with an operation, once no step runs. The first release counts. */
-  release(operation: Operation): void {
-    if (!this.#left || this.stopping) return;
-    this.#release = operation;
-    // The timer lets the handler fail with the error of its last step.
-    void Promise.allSettled(this.#steps).then((): unknown => setTimeout((): void => this.#left?.resolve({}), 0));
+  /** Stops waiting for a handler that will never return. */
+  giveUp(): void {
+    this.#givenUp?.resolve({});
   }
 
-  /** Releases the worker if the handler waits for children. That would lose a timeout, so a handler with one leaves only in a deadlock. */
-  releaseSlot(deadlock: boolean): void {
-    const reads: ChildRead[] = [...this.reading];
-    if (!deadlock && reads.some((read: ChildRead): boolean => read.timed)) return;
-    const dependsOn: string[] = [...new Set(reads.map((read: ChildRead): string => read.childId))];
-    if (dependsOn.length > 0) this.release({ op: Op.WAIT_FOR, waitSpec: { reason: WaitReason.DEPENDENCY, wakeOnAny: true, dependsOn } });
-  }
-
-  /** Rejects further output, and aborts the handler's signal. */
-  interrupt(reason: unknown): void {
+  /** Rejects further output, and aborts the handler's signal. During a release, the turn's end can arrive before the response, and confirms it. */
+  interrupt(cause: unknown): void {
+    if (this.life.signal.aborted) return;
+    this.released = this.leaving;
+    const reason: unknown = this.released ? new AetherError("CLIENT_RELEASED", "the worker has released the call, which continues in a new run of the handler") : cause;
     this.output.close(reason);
     this.life.abort(reason);
+    this.engine?.abort();
+    if (this.released) this.giveUp();
   }
 
   /** Runs an operation of the handler. Its signal aborts with the handler's, or with `signal`. */
@@ -191,9 +199,9 @@ export class Run {
     return content.files.length === 0 ? content : this.guard((signal: AbortSignal) => this.output.files.fetch(content, { signal, patient: true }));
   }
 
-  /** Sends a request of urn:aether:apps. Without `timeoutMs` it retries as long as the handler may run. */
-  request<K extends ResponseKind>(frame: Frame, response: K, o: CallOptions = {}): Promise<ResponseOf<K>> {
+  /** Sends a request, by default of urn:aether:apps. Without `timeoutMs` it retries as long as the handler may run. */
+  request<K extends ResponseKind>(frame: Frame, response: K, o: RpcOptions = {}): Promise<ResponseOf<K>> {
     const patient: boolean = o.timeoutMs === undefined;
-    return this.guard((signal: AbortSignal) => this.host.rpc.request(frame, response, { ...o, signal, patient, extension: appsExtension }), o.signal);
+    return this.guard((signal: AbortSignal) => this.host.rpc.request(frame, response, { extension: appsExtension, ...o, signal, patient }), o.signal);
   }
 }

@@ -1,4 +1,5 @@
 import type { CallHandler } from "./call.js";
+import { SyncStorage } from "./context.js";
 import type { Parent, WhenBusy } from "./create.js";
 import { needsApps, wireWhenBusy } from "./create.js";
 import { AetherError } from "./errors.js";
@@ -7,8 +8,9 @@ import type { TurnEnded } from "./gen/aether/v1/call_pb.js";
 import type { RunningTasks, TaskAssignment, WhenBusy as WireWhenBusy } from "./gen/aether/v1/task_pb.js";
 import { CallParent_Link as Link, TaskOperation_OpType as Op } from "./gen/aether/v1/task_pb.js";
 import { invalid } from "./options.js";
-import type { Host, Run } from "./run.js";
-import { lostTurn, Turn, turnEnded } from "./turn.js";
+import { lostTurn, turnEnded } from "./responses.js";
+import type { Host, Mode, Run } from "./run.js";
+import { Turn } from "./turn.js";
 
 /** The options of `serve`. */
 export interface ServeOptions {
@@ -23,6 +25,13 @@ export interface ServeOptions {
   resumable?: boolean;
   /** The default for the calls of a conversation: "queue" for a resumable handler, and "parallel" otherwise. */
   whenBusy?: WhenBusy;
+  /**
+   * With `resumable`: what a call writes to `call.state` also counts if it asks, fails or is cancelled. A new call cancels an earlier
+   * one whose question its sender could have answered. It has no effect in a browser, or with a gateway before 0.4.0.
+   */
+  keepState?: boolean;
+  /** False for an adapter that names each operation, and so needs no order. @internal */
+  ordered?: boolean;
 }
 
 /** The result of `serve`. */
@@ -32,11 +41,11 @@ export interface CallServer {
 }
 
 /** One call of `serve`. */
-interface Server {
+interface Server extends Mode {
   handler: CallHandler;
   concurrency: number;
   maxAttempts: number;
-  resumable: boolean;
+  keepState: boolean;
   whenBusy: WireWhenBusy;
 }
 
@@ -56,13 +65,13 @@ export class Serving {
     private readonly failed: (reason: unknown) => void,
   ) {}
 
-  async serve(handler: CallHandler, { concurrency = 16, attempts = 1, resumable = false, whenBusy }: ServeOptions): Promise<CallServer> {
+  async serve(handler: CallHandler, { concurrency = 16, attempts = 1, resumable = false, ordered = true, keepState = false, whenBusy }: ServeOptions): Promise<CallServer> {
     if (typeof handler !== "function") throw invalid("the handler is not a function");
     if (!(Number.isInteger(concurrency) && concurrency >= 1 && concurrency <= 1024)) throw invalid("concurrency must be 1 to 1024");
     if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
-    if (resumable && !globalThis.crypto.subtle) throw invalid("resumable needs crypto.subtle, which a page has only on HTTPS or localhost");
+    if (keepState && !resumable) throw invalid("keepState needs the option resumable");
     if (this.#server) throw invalid("the session already serves calls");
-    const server: Server = { handler, concurrency, maxAttempts: attempts, resumable, whenBusy: wireWhenBusy(whenBusy) };
+    const server: Server = { handler, concurrency, maxAttempts: attempts, resumable, ordered, keepState, whenBusy: wireWhenBusy(whenBusy) };
     this.#server = server;
     this.#declared = server;
     try {
@@ -80,7 +89,7 @@ export class Serving {
       this.#server = undefined;
       this.announce().catch((): undefined => undefined); // the next assignment repeats it
     }
-    for (const turn of this.#busy) turn.run.release({ op: Op.REJECT });
+    for (const turn of this.#busy) turn.run.engine?.waits.drain();
     await Promise.all(this.#running);
     while (!this.#server && this.#running.size > 0) await Promise.all(this.#running); // borrowed turns
   }
@@ -123,7 +132,7 @@ export class Serving {
     const old: Turn | undefined = this.#latest.get(a.taskId);
     if (old && old.assignment.turn >= a.turn) return;
     old?.end(turnEnded());
-    const turn: Turn = new Turn(this.host, a, this.#declared?.resumable ?? false);
+    const turn: Turn = new Turn(this.host, a, this.#declared ?? { resumable: false, ordered: false });
     this.#latest.set(a.taskId, turn);
     const running: Promise<void> = this.work(turn)
       .catch((e: unknown): void => (turn.ended ? undefined : this.report(e)))
@@ -154,7 +163,7 @@ export class Serving {
   releaseCall({ taskId, turn, optionalTurn }: ReleaseCall): void {
     const held: Turn | undefined = this.#latest.get(taskId);
     const deadlock: boolean = turn !== 0n;
-    if (held?.assignment.turn === (turn || optionalTurn)) held.run.releaseSlot(deadlock);
+    if (held?.assignment.turn === (turn || optionalTurn)) held.run.engine?.waits.yieldSlot(deadlock);
   }
 
   /** Runs a turn, or returns it to the queue if it gets no slot. */
@@ -168,11 +177,12 @@ export class Serving {
       return turn.operate({ op: Op.REJECT });
     }
     const release = (): void => {
-      if (this.#busy.delete(turn) && turn.ended) this.announceChange();
+      const wasBusy: boolean = this.#busy.delete(turn);
+      if (wasBusy && turn.ended && !turn.run.leaving) this.announceChange();
     };
     this.#busy.add(turn);
     turn.signal.addEventListener("abort", (): void => {
-      if (this.#busy.has(turn)) this.announceChange();
+      if (this.#busy.has(turn) && !turn.run.leaving) this.announceChange();
     });
     return turn.execute(server.handler, release, this.failed).finally(release);
   }
@@ -182,12 +192,12 @@ export class Serving {
     const server: Server | undefined = this.#server ?? (turn.borrowed && !turn.run.resumable ? this.#declared : undefined);
     if (server?.resumable !== turn.run.resumable) return undefined; // the turn was assigned to an earlier server
     if (turn.borrowed || this.#busy.size < server.concurrency) return server;
-    return [...this.#busy].filter((other: Turn): boolean => !other.borrowed || other.ended).length < server.concurrency ? server : undefined;
+    return [...this.#busy].filter((other: Turn): boolean => !other.run.leaving && (!other.borrowed || other.ended)).length < server.concurrency ? server : undefined;
   }
 
   /** Counts the handlers that still run, although the gateway has freed their slots. */
   private lingering(): number {
-    return [...this.#busy].filter((turn: Turn): boolean => turn.ended).length;
+    return [...this.#busy].filter((turn: Turn): boolean => turn.ended && !turn.run.leaving).length;
   }
 
   private announceChange(): void {
@@ -198,8 +208,10 @@ export class Serving {
   private announce(): Promise<unknown> {
     const send = (): Promise<unknown> => {
       const lingering: number = this.lingering();
-      const { resumable = false, whenBusy = 0 } = this.#declared ?? {};
-      const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0, resumable, whenBusy };
+      const { resumable = false, keepState = false, whenBusy = 0 } = this.#declared ?? {};
+      // Without AsyncLocalStorage, the SDK cannot tell the handler's operations from those inside its steps.
+      const journal: boolean = resumable && this.host.rpc.journal && !(this.host.context instanceof SyncStorage);
+      const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0, resumable, journal, keepState: keepState && journal, whenBusy };
       return this.host.rpc.request({ case: "serveCalls", value }, "serveCalls", { patient: true, ...needsApps(resumable || whenBusy) });
     };
     this.#announcing = this.#announcing.then(send, send);

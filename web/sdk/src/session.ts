@@ -54,6 +54,7 @@ import { Feeds } from "./feeds.js";
 import { appsExtension } from "./extensions.js";
 import { Rpc, unsupported } from "./rpc.js";
 import type { CallServer, ServeOptions } from "./serve.js";
+import { JournalCache } from "./journal/cache.js";
 import { Serving } from "./serve.js";
 import { onSigterm } from "./sigterm.js";
 import { Checkpoints } from "./checkpoints.js";
@@ -230,7 +231,7 @@ export class Session {
     this.#calls = new Calls(env.clock, this.#connection, s.failFast);
     this.#rpc = new Rpc(env.clock, this.#calls);
     this.#feeds = new Feeds(this.#rpc, this.#calls);
-    this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context }, failed);
+    this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context, journals: new JournalCache() }, failed);
     this.#tasks = new TaskTracker({
       clock: env.clock,
       self: () => this.address,

@@ -1,135 +1,121 @@
-import { ActivityWriter } from "./activity.js";
-import { bytesOf, bytesType, decodeValue, jsonType } from "./content.js";
-import { AetherError, reasonOf } from "./errors.js";
-import type { Attachment, FileOptions, WireContent } from "./files.js";
-import type { CallStep } from "./gen/aether/v1/application_pb.js";
-import type { Journal } from "./journal.js";
-import { digest } from "./journal.js";
-import { invalid } from "./options.js";
+import { AetherError } from "./errors.js";
+import type { JournalError } from "./gen/aether/v1/journal_pb.js";
+import type { Engine } from "./journal/engine.js";
+import { Operation } from "./journal/operation.js";
+import type { Result } from "./journal/order.js";
+import { Kind, nameOf, newEntry, stepCodes, typeOf } from "./journal/order.js";
+import { maxBackoffMs, StepAction } from "./journal/stepaction.js";
+import { hibernation } from "./journal/waits.js";
+import { Lifetime, never } from "./lifetime.js";
+import { invalid, milliseconds } from "./options.js";
 import { checkLabel } from "./output.js";
-import { steersAttempt } from "./retry.js";
-import type { Run } from "./run.js";
-import { never } from "./run.js";
-import { diagnostic, maxDiagnostic } from "./text.js";
+import { causesOf, nextAttemptOf } from "./retry.js";
+import type { Operation as TaskOperation } from "./rpc.js";
+import type { Step } from "./steprun.js";
+
+export type { Step };
 
 /** The gateway's limit of steps in a call. */
 const maxSteps: number = 1000;
+/** How often a step's `retryAfter` makes the call sleep, before it costs an attempt. */
+const maxRepeats: number = 10;
 
-/** A running step, as its function sees it. */
-export interface Step extends ActivityWriter {
-  /** An idempotency key for other systems. It is the same in every run of this step, also in a new attempt. */
-  readonly key: string;
-  /** The handler's signal. A release does not abort it while the step runs. */
-  readonly signal: AbortSignal;
-  /** As `call.write`. The output is valid only if the step's result is stored. */
-  write(text: string, options?: { name?: string }): Promise<void>;
-  /** As `call.writeFile`. */
-  writeFile(file: Attachment, options?: FileOptions): Promise<void>;
-  /** As `call.writeData`. */
-  writeData(mediaType: string, data: Uint8Array | string, options?: { name?: string }): Promise<void>;
+/** A step's name with its options. */
+export interface StepOptions {
+  /** Unique in the call. */
+  name: string;
+  /** The tries before the handler sees a failure; default 1, at most 100. They share one key, and none starts before the last has returned. */
+  attempts?: number;
+  /** After this time the signal of a try aborts with CLIENT_TIMEOUT. The last try then fails at once. */
+  timeoutMs?: number;
+  /** About the time before the second try; default 500. It doubles, up to a minute. */
+  backoffMs?: number;
 }
+
+/** The options of a step whose result is more than JSON. */
+export interface TypedStepOptions<S, R> extends StepOptions {
+  /** Converts the stored result, alike in each run. For example, it is the `parse` of a zod schema. */
+  parse: (stored: S) => R;
+}
+
+export type AnyStepOptions = StepOptions & Partial<TypedStepOptions<never, unknown>>;
 
 type Json<T> = T extends { toJSON(): infer J } ? J : T extends object ? { [K in keyof T]: Json<T[K]> } : T;
 
 /** The result of a step after it was stored: a Uint8Array, or the value after `JSON.stringify` and `JSON.parse`. */
 export type Stored<T> = T extends Uint8Array ? Uint8Array : T extends void ? null : Json<T>;
 
-type Result = Pick<CallStep, "mediaType" | "data" | "failed">;
-
-/** One run of a step's function. */
-export class StepRun extends ActivityWriter implements Step {
-  ended: boolean = false;
-  wrote: boolean = false;
-  readonly signal: AbortSignal;
-  readonly #run: Run;
-
-  constructor(
-    run: Run,
-    readonly name: string,
-    readonly key: string,
-  ) {
-    super();
-    this.#run = run;
-    this.signal = run.life.signal;
-  }
-
-  readonly write = (text: string, options: { name?: string } = {}): Promise<void> => this.#run.output.text(options.name ?? "", text, this.#writer());
-
-  readonly writeData = (mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> =>
-    this.#run.output.data(options.name ?? "", mediaType, data, this.#writer());
-
-  readonly writeFile = (file: Attachment, options: FileOptions = {}): Promise<void> => this.#run.output.file(file, options, this.#writer());
-
-  #writer(): string {
-    if (this.ended) throw invalid(`the step "${this.name}" has ended, and cannot write`);
-    this.wrote = true;
-    return this.name;
-  }
-}
-
 /** The steps of one run. */
 export class Steps {
+  /** Ends when the handler has returned. The call then does not wait for the functions that have exceeded a time limit. */
+  readonly patience: Lifetime = new Lifetime();
   readonly #used = new Set<string>();
-  #added: number = 0; // the used names that the journal lacks
+  #counted: Set<string> | undefined;
+  /** The errors that the handler has got. */
+  readonly #thrown = new Map<unknown, { id: string; stored: JournalError }>();
 
-  constructor(private readonly run: Run) {}
+  constructor(private readonly engine: Engine) {}
 
-  async step(name: string, work: (step: Step) => unknown): Promise<unknown> {
-    const journal: Journal = this.run.durable("step");
-    checkLabel("the step's name", name);
-    if (name === "") throw invalid("the step's name is empty");
+  async step(named: string | AnyStepOptions, work: (step: Step) => unknown): Promise<unknown> {
+    const { engine } = this;
+    const options: AnyStepOptions = checked(typeof named === "object" ? { ...named } : { name: named });
+    const { name } = options;
     if (typeof work !== "function") throw invalid(`the step "${name}" has no function`);
-    if (this.run.stopping) return never();
-    this.run.life.signal.throwIfAborted();
+    if (engine.closed || engine.run.released) return never();
+    engine.run.life.signal.throwIfAborted();
+    this.#claim(name);
+    const action: StepAction = new StepAction(engine, options, work, this.patience);
+    const operation: Operation = new Operation(engine.numbers.takeNext(`step:${name}`), action);
+    if (engine.order.results.get(operation.id)?.wrote) engine.transcript.reachStep(name);
+    const { error: stored }: Result = await (!engine.ordered && engine.log.steps.has(name) ? action.restoreUnordered() : engine.execute(operation));
+    if (!stored) return action.value;
+    if (!Object.values<string>(stepCodes).includes(stored.code)) operation.throwIfRejected();
+    if (stored.code === stepCodes.retryAfter) this.#used.delete(name); // the handler may wait, and try the step again
+    const error: unknown = action.errorOf(stored);
+    this.#thrown.set(error, { id: operation.id, stored });
+    throw error;
+  }
+
+  /** Whether a handler has failed at a result that no attempt could store. */
+  isFinal(error: unknown): boolean {
+    return this.#causes(error).some(({ stored }) => stored.code === stepCodes.unstorable);
+  }
+
+  /** Returns the sleep before a step runs again, if its `retryAfter` has left the handler. */
+  async repeat(error: unknown): Promise<TaskOperation | undefined> {
+    const { engine } = this;
+    const [causes, next] = [this.#causes(error), nextAttemptOf(error)];
+    const first: string | undefined = engine.order.tail().find((entry) => causes.some(({ id }) => id === entry.id))?.id;
+    if (!first || engine.replay || engine.over || next.dropped || causes.some(({ stored }) => stored.code !== stepCodes.retryAfter)) return undefined;
+    if ((engine.order.repeats.get(first) ?? 0) >= maxRepeats) return undefined;
+    engine.log.append(newEntry({ kind: Kind.RETRY, id: first, atMs: engine.nowMs() }));
+    await engine.log.flush();
+    engine.log.remember();
+    return hibernation(BigInt(Math.max(next.delayMs, ...causes.map(({ stored }) => Number(stored.retryAfterMs)))));
+  }
+
+  #causes(error: unknown): { id: string; stored: JournalError }[] {
+    return causesOf(error).flatMap((cause) => this.#thrown.get(cause) ?? []);
+  }
+
+  #claim(name: string): void {
+    const { order, log } = this.engine;
     if (this.#used.has(name)) throw invalid(`the call already has a step "${name}"; in a loop, put an index into the name`);
-    this.#used.add(name);
-    const stored: CallStep | undefined = journal.steps.get(name);
-    if (stored) return resultOf(name, await this.run.fetch(stored));
+    this.#counted ??= new Set([...order.results.keys()].filter((id) => typeOf(id) === "step").map(nameOf).concat([...log.steps.keys()]));
     // The gateway would reject the result only after the side effect.
-    if (journal.steps.size + ++this.#added > maxSteps) throw new AetherError("ERR_CALL_LIMIT", `a call has at most ${maxSteps} steps`);
-    return this.run.track(this.#execute(name, work));
-  }
-
-  async #execute(name: string, work: (step: Step) => unknown): Promise<unknown> {
-    const { run } = this;
-    const { maxPayload, maxContent } = run.host.rpc;
-    const step: StepRun = new StepRun(run, name, await digest(`${run.fence.taskId}/${name}`));
-    await run.confirm();
-    let result: Result;
-    let cause: unknown;
-    let spilled: WireContent | undefined;
-    try {
-      try {
-        step.signal.throwIfAborted();
-        result = encodeResult(await run.host.context.run({ run, step }, (): unknown => work(step)), maxContent);
-        if (run.output.incomplete(name)) throw invalid("the output ends inside a surrogate pair");
-        spilled = await run.output.files.spill(result, { taskId: run.fence.taskId, signal: step.signal, patient: true });
-      } catch (e) {
-        if (step.signal.aborted || steersAttempt(e)) throw e;
-        cause = e;
-        result = { mediaType: "", data: new TextEncoder().encode(diagnostic(reasonOf(e), Math.min(maxDiagnostic, maxPayload))), failed: true };
-      } finally {
-        step.ended = true;
-      }
-      if (step.wrote) await run.output.flush();
-      await run.request({ case: "saveStep", value: { ...run.fence, offset: run.output.offset, step: { name, ...result, ...spilled } } }, "callDone");
-    } catch (e) {
-      if (step.wrote && !step.signal.aborted) await run.output.withdraw({ step: name });
-      throw e;
-    }
-    return resultOf(name, result, cause);
+    if (this.#counted.size >= maxSteps && !this.#counted.has(name)) throw new AetherError("ERR_CALL_LIMIT", `a call has at most ${maxSteps} steps`);
+    this.#used.add(name);
+    this.#counted.add(name);
   }
 }
 
-function encodeResult(value: unknown, limit: number): Result {
-  if (value instanceof Uint8Array) return { mediaType: bytesType, data: bytesOf("the result", value, limit), failed: false };
-  const json: string | undefined = JSON.stringify(value ?? null);
-  if (json === undefined) throw invalid("the result is neither a JSON value nor a Uint8Array");
-  return { mediaType: jsonType, data: bytesOf("the result", json, limit), failed: false };
-}
-
-function resultOf(name: string, { mediaType, data, failed }: Result, cause?: unknown): unknown {
-  if (!failed) return decodeValue(mediaType, data);
-  const reason: string = new TextDecoder().decode(data);
-  throw new AetherError("CLIENT_STEP_FAILED", `the step "${name}" failed: ${reason}`, { details: { step: name, reason }, cause });
+function checked(options: AnyStepOptions): AnyStepOptions {
+  const { name, attempts = 1, timeoutMs, backoffMs = 0, parse } = options;
+  checkLabel("the step's name", name);
+  if (name === "") throw invalid("the step's name is empty");
+  if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
+  if (timeoutMs !== undefined) milliseconds("timeoutMs", timeoutMs);
+  if (!(typeof backoffMs === "number" && backoffMs >= 0 && backoffMs <= maxBackoffMs)) throw invalid(`backoffMs must be 0 to ${maxBackoffMs}`);
+  if (parse !== undefined && typeof parse !== "function") throw invalid("parse is not a function");
+  return options;
 }

@@ -1,42 +1,46 @@
 import type { CallHandler } from "./call.js";
 import { Call, NeedsInput } from "./call.js";
 import { Confirmation } from "./confirmation.js";
-import { AetherError, is, reasonOf } from "./errors.js";
+import { AetherError, is } from "./errors.js";
 import type { TaskAssignment } from "./gen/aether/v1/task_pb.js";
 import { TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
 import { invalid } from "./options.js";
 import type { Part } from "./output.js";
+import { lostTurn, turnEnded } from "./responses.js";
 import type { NextAttempt } from "./retry.js";
 import { chosen, nextAttemptOf } from "./retry.js";
 import type { Operation } from "./rpc.js";
-import type { Host } from "./run.js";
+import type { Holder, Host, Mode } from "./run.js";
 import { Run } from "./run.js";
+import { describeFailure } from "./traceback.js";
 
 /** The reason of a call whose handler was cut off. */
 const workerStopped: string = "the worker stopped";
 
-/** The reason of a handler's signal when the gateway has ended its turn. */
-export function turnEnded(): AetherError {
-  return new AetherError("ERR_TURN_ENDED", "the call was cancelled, or this worker no longer holds it");
-}
-
-/** Whether an error says that this worker no longer holds the turn. */
-export function lostTurn(e: unknown): boolean {
-  return e instanceof AetherError && (e.code === "ERR_TURN_ENDED" || e.code === "ERR_NOT_FOUND");
-}
-
 /** One assignment of a call, from its claim to its last operation. */
-export class Turn {
+export class Turn implements Holder {
   readonly run: Run;
   readonly #life: AbortController = new AbortController();
+  readonly #confirmation: Confirmation;
+  #rejected: { error: unknown } | undefined;
 
   constructor(
     host: Host,
     readonly assignment: TaskAssignment,
-    resumable: boolean,
+    mode: Mode,
   ) {
-    const confirmation: Confirmation = new Confirmation(host.rpc.clock, (): Promise<void> => this.#askWhetherHeld());
-    this.run = new Run(host, assignment, resumable, (): Promise<void> => confirmation.renewIfStale());
+    this.#confirmation = new Confirmation(host.rpc.clock, (): Promise<void> => this.#askWhetherHeld());
+    this.run = new Run(host, assignment, mode, this);
+  }
+
+  confirm(): Promise<void> {
+    return this.#confirmation.renewIfStale();
+  }
+
+  reject(error: unknown): void {
+    this.#rejected ??= { error };
+    if (is(error, AetherError) && error.code === "ERR_TURN_ENDED") this.end(turnEnded());
+    else this.run.interrupt(error);
   }
 
   /** Appends no events, for which the gateway checks the turn in its store. */
@@ -75,39 +79,39 @@ export class Turn {
   /** Cancels the handler, so that the caller does not wait for the grace window. It returns a resumable call, and fails the attempt of another. */
   abandon(signal: AbortSignal): Promise<void> {
     this.end(new AetherError("CLIENT_CLOSED", workerStopped));
-    return this.run.host.rpc.operate({ op: this.run.journal ? Op.REJECT : Op.FAIL, reason: workerStopped, ...this.run.fence }, { patient: true, signal });
+    return this.run.host.rpc.operate({ op: this.run.engine ? Op.REJECT : Op.FAIL, reason: workerStopped, ...this.run.fence }, { patient: true, signal });
   }
 
   /** Claims the turn, runs the handler, calls `handled`, and reports the outcome. `failed` gets the unexpected errors. */
   async execute(handler: CallHandler, handled: () => void, failed: (reason: unknown) => void): Promise<void> {
     await this.operate({ op: Op.CLAIM });
     const { run } = this;
-    let rejected: { error: unknown } | undefined;
     const sent: Promise<Part[]> = run.output.send(this.#life.signal).catch((error: unknown): Part[] => {
-      rejected = { error };
       if (lostTurn(error)) this.end(turnEnded());
-      else run.interrupt(error);
+      else this.reject(error);
       return [];
     });
-    const { thrown, release } = await run.execute((): Promise<void> => Call.answer(run, handler));
+    const { thrown, final = false, sleep } = await run.execute((): Promise<void> => Call.answer(run, handler));
     handled();
+    if (run.released) return;
     run.output.close(new AetherError("ERR_TURN_ENDED", "the handler has returned"));
     const last = { events: await sent, offset: run.output.offset };
     if (this.ended) return;
+    const rejected = this.#rejected;
     const question: string | undefined = thrown && is(thrown.error, NeedsInput) ? thrown.error.message : undefined;
     const next: NextAttempt = nextAttemptOf(thrown?.error);
-    const fail: Operation = { op: Op.FAIL, final: next.dropped, retryAfterMs: BigInt(next.delayMs) };
+    const fail: Operation = { op: Op.FAIL, final: final || next.dropped, retryAfterMs: BigInt(next.delayMs) };
     let failure: { error: unknown } | undefined = rejected ?? (question === undefined ? thrown : undefined);
-    if (!release && run.output.incomplete("")) failure ??= { error: invalid("the output ends inside a surrogate pair") };
+    if (!sleep && run.output.incomplete("")) failure ??= { error: invalid("the output ends inside a surrogate pair") };
     try {
-      if (failure) await this.operate({ ...last, ...fail, reason: reasonOf(failure.error) });
-      else if (release) await this.operate({ ...last, ...release });
+      if (failure) await this.operate({ ...last, ...fail, ...describeFailure(failure.error) });
+      else if (sleep) await this.operate({ ...last, ...sleep });
       else if (question === undefined) await this.operate({ ...last, op: Op.COMPLETE });
       else await this.operate({ ...last, op: Op.WAIT_FOR, reason: question, waitSpec: { reason: WaitReason.INPUT } });
     } catch (error) {
       if (lostTurn(error) || this.ended) throw error;
       failed(error);
-      await this.operate({ ...fail, reason: reasonOf(error) });
+      await this.operate({ ...fail, ...describeFailure(error) });
     } finally {
       if (failure && (rejected || !chosen(next))) failed(failure.error);
     }

@@ -1,101 +1,15 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import type { ModelMessage, ToolSet } from "ai";
-import { APICallError, Output, simulateReadableStream, ToolLoopAgent, tool } from "ai";
-import { MockLanguageModelV4 } from "ai/test";
+import { Output, tool } from "ai";
 import { z } from "zod";
 import { decode, encode } from "../src/agent/codec.js";
 import { serveAgent } from "../src/agent/index.js";
 import { deferred } from "../src/events.js";
 import type { Answer, Session } from "../src/index.js";
 import { InputRequired, standardEventOf, withNote } from "../src/index.js";
+import type { Response } from "./bank.js";
+import { Bank, overloaded, playDirectly, readWithApprovals } from "./bank.js";
 import { collect, Site } from "./sessions.js";
-
-type Stream = Awaited<ReturnType<MockLanguageModelV4["doStream"]>>["stream"];
-type StreamPart = Stream extends ReadableStream<infer P> ? P : never;
-
-/** A text, the amounts of parallel payments, or a function that fails or hangs. */
-type Response = string | number[] | (() => Promise<never>);
-
-const usage = { inputTokens: { total: 10, noCache: 10, cacheRead: 0, cacheWrite: 0 }, outputTokens: { total: 1, text: 1, reasoning: 0 } };
-
-function chunksOf(response: string | number[], request: number): StreamPart[] {
-  const amounts: number[] = typeof response === "string" ? [] : response;
-  const text: string = typeof response === "string" ? response : "Wait.";
-  return [
-    { type: "response-metadata", timestamp: new Date(0) },
-    { type: "text-start", id: "t" },
-    ...[...text].map((delta): StreamPart => ({ type: "text-delta", id: "t", delta })),
-    { type: "text-end", id: "t" },
-    ...amounts.map((amount, i): StreamPart => ({ type: "tool-call", toolCallId: `${request}.${i}`, toolName: "pay", input: JSON.stringify({ amount }) })),
-    { type: "finish", usage, finishReason: { unified: amounts.length > 0 ? "tool-calls" : "stop", raw: undefined } },
-  ];
-}
-
-/** An agent that needs an approval above a limit. It rejects 0 as an input, and fails to pay 13. */
-class Bank {
-  limit: number = 100;
-  readonly paid: number[] = [];
-  readonly model: MockLanguageModelV4;
-  readonly agent: ToolLoopAgent<never, ToolSet>;
-
-  constructor(script: readonly Response[], settings: object = {}) {
-    this.model = new MockLanguageModelV4({
-      doStream: async () => {
-        const request: number = this.model.doStreamCalls.length;
-        const response: Response = script[request - 1] ?? assert.fail("one request too many");
-        return typeof response === "function" ? response() : { stream: simulateReadableStream({ chunks: chunksOf(response, request), chunkDelayInMs: null }) };
-      },
-    });
-    const pay = tool({
-      inputSchema: z.object({ amount: z.number().positive() }),
-      needsApproval: ({ amount }) => amount > this.limit,
-      execute: ({ amount }) => {
-        if (amount === 13) throw new RangeError("unlucky");
-        this.paid.push(amount);
-        return { paid: amount };
-      },
-    });
-    this.agent = new ToolLoopAgent({ model: this.model, tools: { pay } as ToolSet, ...settings });
-  }
-
-  get prompts(): unknown[] {
-    return JSON.parse(JSON.stringify(this.model.doStreamCalls.map((request) => request.prompt)));
-  }
-}
-
-/** The control. Returns the text of each answer. */
-async function playDirectly({ agent }: Bank, requests: readonly string[], approvals: boolean[]): Promise<string[]> {
-  const messages: ModelMessage[] = [];
-  const answers: string[] = [];
-  for (const content of requests) {
-    const texts: string[] = [];
-    for (let next: ModelMessage = { role: "user", content }; next.content.length > 0; ) {
-      messages.push(next);
-      const result = await agent.stream({ messages: [...messages] });
-      messages.push(...(await result.responseMessages));
-      texts.push(...(await result.steps).map((step) => step.text));
-      const asked = (await result.content).filter((part) => part.type === "tool-approval-request");
-      next = { role: "tool", content: asked.map(({ approvalId }) => ({ type: "tool-approval-response", approvalId, approved: approvals.shift() === true })) };
-    }
-    answers.push(texts.join("\n\n"));
-  }
-  return answers;
-}
-
-async function readWithApprovals(answer: Answer, approvals: boolean[]): Promise<string> {
-  for (;;) {
-    try {
-      return await answer.text();
-    } catch (e) {
-      if (!(e instanceof InputRequired)) throw e;
-      await answer.reply(approvals.shift() ? "approve" : "deny");
-    }
-  }
-}
-
-const overloaded = (): Promise<never> =>
-  Promise.reject(new APICallError({ message: "overloaded", url: "", requestBodyValues: {}, statusCode: 429, responseHeaders: { "retry-after-ms": "1" } }));
 
 test("stored values keep their bytes, dates and URLs", () => {
   const value = { bytes: Uint8Array.of(0, 255), at: new Date(5), url: new URL("https://example.com/"), own: { $aether: ["url", "none"] } };

@@ -1,24 +1,16 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { create } from "@bufbuild/protobuf";
+import { create, fromBinary } from "@bufbuild/protobuf";
 import type { Interceptor } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import type { BrowserReply, BrowserSend } from "../src/gen/aether/v1/browser_pb.js";
 import { UpstreamMessageSchema } from "../src/gen/aether/v1/gateway_pb.js";
+import { JournalChangeSchema } from "../src/gen/aether/v1/journal_pb.js";
 import type { Answer, Call, Session } from "../src/index.js";
 import { InputRequired } from "../src/index.js";
+import type { Random } from "./random.js";
+import { seeded } from "./random.js";
 import { Site, unbatched } from "./sessions.js";
-
-/** Returns whole numbers below a bound. */
-type Random = (below: number) => number;
-
-function seeded(seed: number): Random {
-  let state: number = seed * 7919;
-  return (below: number): number => {
-    state = (state * 48_271) % 2_147_483_647;
-    return state % below;
-  };
-}
 
 /** A part of a handler, and the text that it writes in an undisturbed run. */
 interface Action {
@@ -77,7 +69,7 @@ async function converse(answer: Answer): Promise<string> {
 
 const seeds: number = process.env["AETHER_TEST_LONG"] ? 200 : 8;
 const interruptions: number = 4;
-const callFrames: readonly unknown[] = ["taskOp", "appendTaskEvents", "saveStep", "voidOutput", "readJournal", "createTask", "subscribeTaskEvents"];
+const callFrames: readonly unknown[] = ["taskOp", "appendTaskEvents", "writeJournal", "voidOutput", "repairOutput", "openJournal", "readSteps", "createTask", "subscribeTaskEvents"];
 
 describe("a random handler that is interrupted at random points", { concurrency: 4, timeout: 1_200_000 }, () => {
   let site: Site;
@@ -121,7 +113,7 @@ describe("a random handler that is interrupted at random points", { concurrency:
           }
           const response = await next(request);
           const saved: boolean = !response.stream && (response.message as BrowserReply).replies[0]?.payload.case === "callDone";
-          if (frame?.case === "saveStep" && saved) stored.add(frame.value.step?.name ?? "");
+          if (frame?.case === "writeJournal" && saved) for (const step of fromBinary(JournalChangeSchema, frame.value.change).steps) stored.add(step.name);
           if (fatal && kind === 2) {
             stop();
             if (frame?.case !== "taskOp") await replica.ended;

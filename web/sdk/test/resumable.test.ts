@@ -77,7 +77,7 @@ describe("a resumable handler", { concurrency: 8, timeout: 120_000 }, () => {
     assert.deepEqual([log, await aborted.first(2)], [["slow false", "slow false"], ["CLIENT_RELEASED", "CLIENT_RELEASED"]]);
   });
 
-  test("opens concurrent questions one at a time, and asks a changed question again", async () => {
+  test("opens concurrent questions one at a time, and after a change asks those again that it cannot tell apart", async () => {
     let amount: number = 10;
     await serve("many", async (call) => {
       const replies = await Promise.all([call.ask("Again?"), call.ask("Again?"), call.ask("Pay?", { data: { amount } })]);
@@ -85,13 +85,13 @@ describe("a resumable handler", { concurrency: 8, timeout: 120_000 }, () => {
     });
     const answer: Answer = await ask("many");
     const seen: unknown[] = [];
-    for (const reply of ["a", "b", "ten", "twenty"]) {
+    for (const reply of ["a", "b", "ten", "c", "d", "twenty"]) {
       const question: InputRequired = await asked(answer);
       seen.push(question.data ?? question.text);
       if (reply === "ten") amount = 20;
       await answer.reply(reply);
     }
-    assert.deepEqual([await answer.text(), seen], ["a,b,twenty", ["Again?", "Again?", { amount: 10 }, { amount: 20 }]]);
+    assert.deepEqual([await answer.text(), seen], ["c,d,twenty", ["Again?", "Again?", { amount: 10 }, "Again?", "Again?", { amount: 20 }]]);
   });
 
   test("gets the reply of an approver, and an error for a question that expires", async () => {
@@ -118,21 +118,21 @@ describe("a resumable handler", { concurrency: 8, timeout: 120_000 }, () => {
       await call.step("busy", async (step) => {
         log.push("busy");
         keys.add(step.key);
-        await step.write(`busy${call.attempt} `);
-        if (call.attempt === 1) throw retryAfter(new Error("429"), 1);
+        await step.write(`busy${log.length - 1} `);
+        if (log.length === 2) throw retryAfter(new Error("429"), 1);
       });
       const bad = call.step("bad", async (step) => {
         log.push("bad");
         keys.add(step.key);
         await step.write("bad ");
-        if (call.attempt === 2) throw new Error("no model");
+        if (call.attempt === 1) throw new Error("no model");
       });
       const failure = await bad.catch((e: AetherError): AetherError => e);
       await call.sleep(1);
       if (!failure) return;
       log.push(`${failure.code} ${failure.details["step"]} ${failure.details["reason"]}`);
       throw retryAfter(failure, 1);
-    }, { attempts: 3 });
+    }, { attempts: 2 });
     assert.equal(await (await ask("retry")).text(), "good busy2 bad ");
     assert.deepEqual([log, keys.size], [["good", "busy", "busy", "bad", "CLIENT_STEP_FAILED bad no model", "bad"], 2]);
   });

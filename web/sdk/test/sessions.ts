@@ -1,8 +1,11 @@
+import { toBinary } from "@bufbuild/protobuf";
 import type { Interceptor } from "@connectrpc/connect";
+import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import type { Environment } from "../src/environment.js";
 import { platform } from "../src/environment.js";
-import type { BrowserSubscribe } from "../src/gen/aether/v1/browser_pb.js";
+import type { BrowserSend, BrowserSubscribe } from "../src/gen/aether/v1/browser_pb.js";
 import type { InitConnection } from "../src/gen/aether/v1/connection_pb.js";
+import type { UpstreamMessage } from "../src/gen/aether/v1/gateway_pb.js";
 import type { ConnectOptions, Session } from "../src/index.js";
 import { connectIn } from "../src/session.js";
 import { Gateway } from "./server.js";
@@ -60,6 +63,36 @@ export function withInit(change: (init: InitConnection) => void): Interceptor {
 
 /** Negotiates no batches, so that each frame has its own request and reply. */
 export const unbatched: Interceptor = withInit(({ delivery }) => Object.assign(delivery ?? {}, { batch: false }));
+
+export function intercepted(...interceptors: Interceptor[]): Partial<ConnectOptions> {
+  return { transport: (baseUrl: string) => createGrpcWebTransport({ baseUrl, interceptors }) };
+}
+
+/** Counts the bytes of a session, and keeps the frames that it sends. */
+export class Meter {
+  sent: number = 0;
+  received: number = 0;
+  readonly frames: UpstreamMessage["payload"][] = [];
+
+  readonly interceptor: Interceptor = (next) => async (request) => {
+    if (!request.stream) {
+      const { frame } = request.message as BrowserSend;
+      if (frame) this.frames.push(...[frame, ...frame.batch].map((sent) => sent.payload));
+      this.sent += toBinary(request.method.input, request.message).length;
+    }
+    const response = await next(request);
+    if (response.stream) return { ...response, message: this.#count(response.message, (message) => toBinary(response.method.output, message)) };
+    this.received += toBinary(response.method.output, response.message).length;
+    return response;
+  };
+
+  async *#count<T>(messages: AsyncIterable<T>, encode: (message: T) => Uint8Array): AsyncIterable<T> {
+    for await (const message of messages) {
+      this.received += encode(message).length;
+      yield message;
+    }
+  }
+}
 
 /** A list whose length a test can wait for. */
 export class Log<T> {

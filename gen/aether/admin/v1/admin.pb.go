@@ -5643,7 +5643,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1baether/admin/v1/users.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1baether/admin/v1/users.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"g\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -6109,7 +6109,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xc2&\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\x8e+\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6131,7 +6131,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x10PurgeDeadLetters\x12(.aether.admin.v1.PurgeDeadLettersRequest\x1a).aether.admin.v1.PurgeDeadLettersResponse\x12R\n" +
 	"\tListPools\x12!.aether.admin.v1.ListPoolsRequest\x1a\".aether.admin.v1.ListPoolsResponse\x12U\n" +
 	"\n" +
-	"DeletePool\x12\".aether.admin.v1.DeletePoolRequest\x1a#.aether.admin.v1.DeletePoolResponse\x12R\n" +
+	"DeletePool\x12\".aether.admin.v1.DeletePoolRequest\x1a#.aether.admin.v1.DeletePoolResponse\x12^\n" +
+	"\rListSchedules\x12%.aether.admin.v1.ListSchedulesRequest\x1a&.aether.admin.v1.ListSchedulesResponse\x12a\n" +
+	"\x0eDeleteSchedule\x12&.aether.admin.v1.DeleteScheduleRequest\x1a'.aether.admin.v1.DeleteScheduleResponse\x12R\n" +
 	"\tCreateKey\x12!.aether.admin.v1.CreateKeyRequest\x1a\".aether.admin.v1.CreateKeyResponse\x12O\n" +
 	"\bListKeys\x12 .aether.admin.v1.ListKeysRequest\x1a!.aether.admin.v1.ListKeysResponse\x12R\n" +
 	"\tRevokeKey\x12!.aether.admin.v1.RevokeKeyRequest\x1a\".aether.admin.v1.RevokeKeyResponse\x12I\n" +
@@ -6154,7 +6156,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"ListAgents\x12\".aether.admin.v1.ListAgentsRequest\x1a#.aether.admin.v1.ListAgentsResponse\x12L\n" +
 	"\aPutCard\x12\x1f.aether.admin.v1.PutCardRequest\x1a .aether.admin.v1.PutCardResponse\x12U\n" +
 	"\n" +
-	"RemoveCard\x12\".aether.admin.v1.RemoveCardRequest\x1a#.aether.admin.v1.RemoveCardResponse\x12R\n" +
+	"RemoveCard\x12\".aether.admin.v1.RemoveCardRequest\x1a#.aether.admin.v1.RemoveCardResponse\x12[\n" +
+	"\fControlAgent\x12$.aether.admin.v1.ControlAgentRequest\x1a%.aether.admin.v1.ControlAgentResponse\x12j\n" +
+	"\x11ListAgentControls\x12).aether.admin.v1.ListAgentControlsRequest\x1a*.aether.admin.v1.ListAgentControlsResponse\x12R\n" +
 	"\tListAudit\x12!.aether.admin.v1.ListAuditRequest\x1a\".aether.admin.v1.ListAuditResponse\x12U\n" +
 	"\n" +
 	"ListGrants\x12\".aether.admin.v1.ListGrantsRequest\x1a#.aether.admin.v1.ListGrantsResponse\x12X\n" +
@@ -6167,7 +6171,10 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\bMoveTask\x12 .aether.admin.v1.MoveTaskRequest\x1a!.aether.admin.v1.MoveTaskResponse\x12T\n" +
 	"\tWatchTask\x12!.aether.admin.v1.WatchTaskRequest\x1a\".aether.admin.v1.WatchTaskResponse0\x01\x12R\n" +
 	"\tListCalls\x12!.aether.admin.v1.ListCallsRequest\x1a\".aether.admin.v1.ListCallsResponse\x12X\n" +
-	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12^\n" +
+	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12U\n" +
+	"\n" +
+	"RetryCalls\x12\".aether.admin.v1.RetryCallsRequest\x1a#.aether.admin.v1.RetryCallsResponse\x12g\n" +
+	"\x10ListCallFailures\x12(.aether.admin.v1.ListCallFailuresRequest\x1a).aether.admin.v1.ListCallFailuresResponse\x12^\n" +
 	"\rListCallSteps\x12%.aether.admin.v1.ListCallStepsRequest\x1a&.aether.admin.v1.ListCallStepsResponse\x12[\n" +
 	"\fLinkCallFile\x12$.aether.admin.v1.LinkCallFileRequest\x1a%.aether.admin.v1.LinkCallFileResponse\x12[\n" +
 	"\fListReplicas\x12$.aether.admin.v1.ListReplicasRequest\x1a%.aether.admin.v1.ListReplicasResponse\x12W\n" +
@@ -6277,50 +6284,62 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*TotalsRequest)(nil),                  // 82: aether.admin.v1.TotalsRequest
 	(*ListPoolsRequest)(nil),               // 83: aether.admin.v1.ListPoolsRequest
 	(*DeletePoolRequest)(nil),              // 84: aether.admin.v1.DeletePoolRequest
-	(*RegisterImplementationRequest)(nil),  // 85: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 86: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 87: aether.admin.v1.RemoveImplementationRequest
-	(*ListAgentsRequest)(nil),              // 88: aether.admin.v1.ListAgentsRequest
-	(*PutCardRequest)(nil),                 // 89: aether.admin.v1.PutCardRequest
-	(*RemoveCardRequest)(nil),              // 90: aether.admin.v1.RemoveCardRequest
-	(*ListGrantsRequest)(nil),              // 91: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 92: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 93: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 94: aether.admin.v1.ListTaskQueuesRequest
-	(*ListCallsRequest)(nil),               // 95: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 96: aether.admin.v1.CancelCallsRequest
-	(*ListCallStepsRequest)(nil),           // 97: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 98: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 99: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 100: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 101: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 102: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 103: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 104: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 105: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 106: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 107: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 108: aether.admin.v1.DeletePoolResponse
-	(*RegisterImplementationResponse)(nil), // 109: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 110: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 111: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 112: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 113: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 114: aether.admin.v1.RemoveCardResponse
-	(*ListGrantsResponse)(nil),             // 115: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 116: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 117: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 118: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 119: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 120: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsResponse)(nil),          // 121: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 122: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 123: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 124: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 125: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 126: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 127: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 128: aether.admin.v1.OpenConsoleResponse
+	(*ListSchedulesRequest)(nil),           // 85: aether.admin.v1.ListSchedulesRequest
+	(*DeleteScheduleRequest)(nil),          // 86: aether.admin.v1.DeleteScheduleRequest
+	(*RegisterImplementationRequest)(nil),  // 87: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 88: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 89: aether.admin.v1.RemoveImplementationRequest
+	(*ListAgentsRequest)(nil),              // 90: aether.admin.v1.ListAgentsRequest
+	(*PutCardRequest)(nil),                 // 91: aether.admin.v1.PutCardRequest
+	(*RemoveCardRequest)(nil),              // 92: aether.admin.v1.RemoveCardRequest
+	(*ControlAgentRequest)(nil),            // 93: aether.admin.v1.ControlAgentRequest
+	(*ListAgentControlsRequest)(nil),       // 94: aether.admin.v1.ListAgentControlsRequest
+	(*ListGrantsRequest)(nil),              // 95: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 96: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 97: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 98: aether.admin.v1.ListTaskQueuesRequest
+	(*ListCallsRequest)(nil),               // 99: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 100: aether.admin.v1.CancelCallsRequest
+	(*RetryCallsRequest)(nil),              // 101: aether.admin.v1.RetryCallsRequest
+	(*ListCallFailuresRequest)(nil),        // 102: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 103: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 104: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 105: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 106: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 107: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 108: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 109: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 110: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 111: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 112: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 113: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 114: aether.admin.v1.DeletePoolResponse
+	(*ListSchedulesResponse)(nil),          // 115: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 116: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 117: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 118: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 119: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 120: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 121: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 122: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 123: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 124: aether.admin.v1.ListAgentControlsResponse
+	(*ListGrantsResponse)(nil),             // 125: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 126: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 127: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 128: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 129: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 130: aether.admin.v1.CancelCallsResponse
+	(*RetryCallsResponse)(nil),             // 131: aether.admin.v1.RetryCallsResponse
+	(*ListCallFailuresResponse)(nil),       // 132: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 133: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 134: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 135: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 136: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 137: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 138: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 139: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 140: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6375,101 +6394,113 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	30,  // 49: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
 	83,  // 50: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
 	84,  // 51: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	33,  // 52: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	35,  // 53: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	37,  // 54: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	39,  // 55: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	43,  // 56: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	45,  // 57: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	47,  // 58: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	50,  // 59: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	52,  // 60: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	55,  // 61: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	58,  // 62: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	60,  // 63: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	62,  // 64: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	85,  // 65: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	86,  // 66: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	87,  // 67: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	88,  // 68: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
-	89,  // 69: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
-	90,  // 70: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	64,  // 71: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	91,  // 72: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	92,  // 73: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	93,  // 74: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	68,  // 75: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	94,  // 76: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	70,  // 77: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	73,  // 78: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	75,  // 79: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	95,  // 80: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	96,  // 81: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	97,  // 82: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	98,  // 83: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	99,  // 84: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	100, // 85: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	101, // 86: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	102, // 87: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	103, // 88: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	104, // 89: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 90: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 91: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 92: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 93: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 94: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	105, // 95: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	106, // 96: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 97: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 98: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 99: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 100: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 101: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 102: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 103: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 104: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	107, // 105: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	108, // 106: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	34,  // 107: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 108: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 109: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 110: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 111: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 112: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 113: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 114: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 115: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 116: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 117: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 118: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 119: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	109, // 120: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	110, // 121: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	111, // 122: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	112, // 123: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	113, // 124: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	114, // 125: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	65,  // 126: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	115, // 127: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	116, // 128: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	117, // 129: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 130: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	118, // 131: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 132: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 133: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 134: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	119, // 135: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	120, // 136: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	121, // 137: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	122, // 138: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	123, // 139: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	124, // 140: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	125, // 141: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	126, // 142: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	127, // 143: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	128, // 144: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	90,  // [90:145] is the sub-list for method output_type
-	35,  // [35:90] is the sub-list for method input_type
+	85,  // 52: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
+	86,  // 53: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
+	33,  // 54: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	35,  // 55: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	37,  // 56: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	39,  // 57: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	43,  // 58: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	45,  // 59: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	47,  // 60: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	50,  // 61: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	52,  // 62: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	55,  // 63: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	58,  // 64: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	60,  // 65: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	62,  // 66: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	87,  // 67: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	88,  // 68: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	89,  // 69: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	90,  // 70: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	91,  // 71: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	92,  // 72: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	93,  // 73: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
+	94,  // 74: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
+	64,  // 75: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	95,  // 76: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	96,  // 77: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	97,  // 78: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 79: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	98,  // 80: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 81: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 82: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	75,  // 83: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	99,  // 84: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	100, // 85: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	101, // 86: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	102, // 87: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	103, // 88: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	104, // 89: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	105, // 90: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	106, // 91: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	107, // 92: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	108, // 93: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	109, // 94: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	110, // 95: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 96: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 97: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 98: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 99: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 100: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	111, // 101: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	112, // 102: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 103: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 104: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 105: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 106: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 107: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 108: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 109: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 110: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	113, // 111: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	114, // 112: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	115, // 113: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	116, // 114: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 115: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 116: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 117: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 118: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 119: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 120: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 121: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 122: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 123: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 124: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 125: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 126: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 127: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	117, // 128: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	118, // 129: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	119, // 130: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	120, // 131: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	121, // 132: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	122, // 133: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	123, // 134: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	124, // 135: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 136: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	125, // 137: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	126, // 138: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	127, // 139: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 140: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	128, // 141: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 142: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 143: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 144: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	129, // 145: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	130, // 146: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	131, // 147: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	132, // 148: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	133, // 149: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	134, // 150: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	135, // 151: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	136, // 152: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	137, // 153: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	138, // 154: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	139, // 155: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	140, // 156: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	96,  // [96:157] is the sub-list for method output_type
+	35,  // [35:96] is the sub-list for method input_type
 	35,  // [35:35] is the sub-list for extension type_name
 	35,  // [35:35] is the sub-list for extension extendee
 	0,   // [0:35] is the sub-list for field type_name
@@ -6486,6 +6517,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	file_aether_admin_v1_grants_proto_init()
 	file_aether_admin_v1_implementations_proto_init()
 	file_aether_admin_v1_pools_proto_init()
+	file_aether_admin_v1_schedules_proto_init()
 	file_aether_admin_v1_totals_proto_init()
 	file_aether_admin_v1_users_proto_init()
 	file_aether_admin_v1_admin_proto_msgTypes[19].OneofWrappers = []any{

@@ -42,6 +42,8 @@ const (
 	Admin_PurgeDeadLetters_FullMethodName       = "/aether.admin.v1.Admin/PurgeDeadLetters"
 	Admin_ListPools_FullMethodName              = "/aether.admin.v1.Admin/ListPools"
 	Admin_DeletePool_FullMethodName             = "/aether.admin.v1.Admin/DeletePool"
+	Admin_ListSchedules_FullMethodName          = "/aether.admin.v1.Admin/ListSchedules"
+	Admin_DeleteSchedule_FullMethodName         = "/aether.admin.v1.Admin/DeleteSchedule"
 	Admin_CreateKey_FullMethodName              = "/aether.admin.v1.Admin/CreateKey"
 	Admin_ListKeys_FullMethodName               = "/aether.admin.v1.Admin/ListKeys"
 	Admin_RevokeKey_FullMethodName              = "/aether.admin.v1.Admin/RevokeKey"
@@ -61,6 +63,8 @@ const (
 	Admin_ListAgents_FullMethodName             = "/aether.admin.v1.Admin/ListAgents"
 	Admin_PutCard_FullMethodName                = "/aether.admin.v1.Admin/PutCard"
 	Admin_RemoveCard_FullMethodName             = "/aether.admin.v1.Admin/RemoveCard"
+	Admin_ControlAgent_FullMethodName           = "/aether.admin.v1.Admin/ControlAgent"
+	Admin_ListAgentControls_FullMethodName      = "/aether.admin.v1.Admin/ListAgentControls"
 	Admin_ListAudit_FullMethodName              = "/aether.admin.v1.Admin/ListAudit"
 	Admin_ListGrants_FullMethodName             = "/aether.admin.v1.Admin/ListGrants"
 	Admin_RevokeGrant_FullMethodName            = "/aether.admin.v1.Admin/RevokeGrant"
@@ -72,6 +76,8 @@ const (
 	Admin_WatchTask_FullMethodName              = "/aether.admin.v1.Admin/WatchTask"
 	Admin_ListCalls_FullMethodName              = "/aether.admin.v1.Admin/ListCalls"
 	Admin_CancelCalls_FullMethodName            = "/aether.admin.v1.Admin/CancelCalls"
+	Admin_RetryCalls_FullMethodName             = "/aether.admin.v1.Admin/RetryCalls"
+	Admin_ListCallFailures_FullMethodName       = "/aether.admin.v1.Admin/ListCallFailures"
 	Admin_ListCallSteps_FullMethodName          = "/aether.admin.v1.Admin/ListCallSteps"
 	Admin_LinkCallFile_FullMethodName           = "/aether.admin.v1.Admin/LinkCallFile"
 	Admin_ListReplicas_FullMethodName           = "/aether.admin.v1.Admin/ListReplicas"
@@ -133,6 +139,10 @@ type AdminClient interface {
 	// DeletePool drops a pool's pending jobs and ends its durability. NOT_FOUND: there is
 	// no such pool.
 	DeletePool(ctx context.Context, in *DeletePoolRequest, opts ...grpc.CallOption) (*DeletePoolResponse, error)
+	// ListSchedules lists the schedules of all callers.
+	ListSchedules(ctx context.Context, in *ListSchedulesRequest, opts ...grpc.CallOption) (*ListSchedulesResponse, error)
+	// DeleteSchedule deletes a schedule. Its calls continue. NOT_FOUND: there is no such schedule.
+	DeleteSchedule(ctx context.Context, in *DeleteScheduleRequest, opts ...grpc.CallOption) (*DeleteScheduleResponse, error)
 	// CreateKey creates an API key. Only this response contains the secret.
 	CreateKey(ctx context.Context, in *CreateKeyRequest, opts ...grpc.CallOption) (*CreateKeyResponse, error)
 	// ListKeys lists the API keys in order of creation, without their secrets.
@@ -178,6 +188,10 @@ type AdminClient interface {
 	// RemoveCard removes cards. An agent announces its card again when it connects. NOT_FOUND: there
 	// is no such card.
 	RemoveCard(ctx context.Context, in *RemoveCardRequest, opts ...grpc.CallOption) (*RemoveCardResponse, error)
+	// ControlAgent pauses, resumes or limits the calls to an address, on all gateways.
+	ControlAgent(ctx context.Context, in *ControlAgentRequest, opts ...grpc.CallOption) (*ControlAgentResponse, error)
+	// ListAgentControls lists the addresses that are paused or limited.
+	ListAgentControls(ctx context.Context, in *ListAgentControlsRequest, opts ...grpc.CallOption) (*ListAgentControlsResponse, error)
 	// ListAudit lists the audit log, newest first.
 	ListAudit(ctx context.Context, in *ListAuditRequest, opts ...grpc.CallOption) (*ListAuditResponse, error)
 	// ListGrants lists authority grants.
@@ -200,6 +214,10 @@ type AdminClient interface {
 	ListCalls(ctx context.Context, in *ListCallsRequest, opts ...grpc.CallOption) (*ListCallsResponse, error)
 	// CancelCalls cancels a page of open calls, and with them their trees.
 	CancelCalls(ctx context.Context, in *CancelCallsRequest, opts ...grpc.CallOption) (*CancelCallsResponse, error)
+	// RetryCalls begins a new attempt for a page of failed root calls.
+	RetryCalls(ctx context.Context, in *RetryCallsRequest, opts ...grpc.CallOption) (*RetryCallsResponse, error)
+	// ListCallFailures returns the causes and tracebacks of a call, and audits the read. NOT_FOUND: no such task.
+	ListCallFailures(ctx context.Context, in *ListCallFailuresRequest, opts ...grpc.CallOption) (*ListCallFailuresResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
 	ListCallSteps(ctx context.Context, in *ListCallStepsRequest, opts ...grpc.CallOption) (*ListCallStepsResponse, error)
 	// LinkCallFile returns a download link, and audits the read. NOT_FOUND: the call has no such file.
@@ -407,6 +425,26 @@ func (c *adminClient) DeletePool(ctx context.Context, in *DeletePoolRequest, opt
 	return out, nil
 }
 
+func (c *adminClient) ListSchedules(ctx context.Context, in *ListSchedulesRequest, opts ...grpc.CallOption) (*ListSchedulesResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListSchedulesResponse)
+	err := c.cc.Invoke(ctx, Admin_ListSchedules_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) DeleteSchedule(ctx context.Context, in *DeleteScheduleRequest, opts ...grpc.CallOption) (*DeleteScheduleResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DeleteScheduleResponse)
+	err := c.cc.Invoke(ctx, Admin_DeleteSchedule_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) CreateKey(ctx context.Context, in *CreateKeyRequest, opts ...grpc.CallOption) (*CreateKeyResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(CreateKeyResponse)
@@ -597,6 +635,26 @@ func (c *adminClient) RemoveCard(ctx context.Context, in *RemoveCardRequest, opt
 	return out, nil
 }
 
+func (c *adminClient) ControlAgent(ctx context.Context, in *ControlAgentRequest, opts ...grpc.CallOption) (*ControlAgentResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ControlAgentResponse)
+	err := c.cc.Invoke(ctx, Admin_ControlAgent_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ListAgentControls(ctx context.Context, in *ListAgentControlsRequest, opts ...grpc.CallOption) (*ListAgentControlsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListAgentControlsResponse)
+	err := c.cc.Invoke(ctx, Admin_ListAgentControls_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) ListAudit(ctx context.Context, in *ListAuditRequest, opts ...grpc.CallOption) (*ListAuditResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListAuditResponse)
@@ -710,6 +768,26 @@ func (c *adminClient) CancelCalls(ctx context.Context, in *CancelCallsRequest, o
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(CancelCallsResponse)
 	err := c.cc.Invoke(ctx, Admin_CancelCalls_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) RetryCalls(ctx context.Context, in *RetryCallsRequest, opts ...grpc.CallOption) (*RetryCallsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(RetryCallsResponse)
+	err := c.cc.Invoke(ctx, Admin_RetryCalls_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ListCallFailures(ctx context.Context, in *ListCallFailuresRequest, opts ...grpc.CallOption) (*ListCallFailuresResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListCallFailuresResponse)
+	err := c.cc.Invoke(ctx, Admin_ListCallFailures_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -856,6 +934,10 @@ type AdminServer interface {
 	// DeletePool drops a pool's pending jobs and ends its durability. NOT_FOUND: there is
 	// no such pool.
 	DeletePool(context.Context, *DeletePoolRequest) (*DeletePoolResponse, error)
+	// ListSchedules lists the schedules of all callers.
+	ListSchedules(context.Context, *ListSchedulesRequest) (*ListSchedulesResponse, error)
+	// DeleteSchedule deletes a schedule. Its calls continue. NOT_FOUND: there is no such schedule.
+	DeleteSchedule(context.Context, *DeleteScheduleRequest) (*DeleteScheduleResponse, error)
 	// CreateKey creates an API key. Only this response contains the secret.
 	CreateKey(context.Context, *CreateKeyRequest) (*CreateKeyResponse, error)
 	// ListKeys lists the API keys in order of creation, without their secrets.
@@ -901,6 +983,10 @@ type AdminServer interface {
 	// RemoveCard removes cards. An agent announces its card again when it connects. NOT_FOUND: there
 	// is no such card.
 	RemoveCard(context.Context, *RemoveCardRequest) (*RemoveCardResponse, error)
+	// ControlAgent pauses, resumes or limits the calls to an address, on all gateways.
+	ControlAgent(context.Context, *ControlAgentRequest) (*ControlAgentResponse, error)
+	// ListAgentControls lists the addresses that are paused or limited.
+	ListAgentControls(context.Context, *ListAgentControlsRequest) (*ListAgentControlsResponse, error)
 	// ListAudit lists the audit log, newest first.
 	ListAudit(context.Context, *ListAuditRequest) (*ListAuditResponse, error)
 	// ListGrants lists authority grants.
@@ -923,6 +1009,10 @@ type AdminServer interface {
 	ListCalls(context.Context, *ListCallsRequest) (*ListCallsResponse, error)
 	// CancelCalls cancels a page of open calls, and with them their trees.
 	CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error)
+	// RetryCalls begins a new attempt for a page of failed root calls.
+	RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error)
+	// ListCallFailures returns the causes and tracebacks of a call, and audits the read. NOT_FOUND: no such task.
+	ListCallFailures(context.Context, *ListCallFailuresRequest) (*ListCallFailuresResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
 	ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error)
 	// LinkCallFile returns a download link, and audits the read. NOT_FOUND: the call has no such file.
@@ -1002,6 +1092,12 @@ func (UnimplementedAdminServer) ListPools(context.Context, *ListPoolsRequest) (*
 func (UnimplementedAdminServer) DeletePool(context.Context, *DeletePoolRequest) (*DeletePoolResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DeletePool not implemented")
 }
+func (UnimplementedAdminServer) ListSchedules(context.Context, *ListSchedulesRequest) (*ListSchedulesResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListSchedules not implemented")
+}
+func (UnimplementedAdminServer) DeleteSchedule(context.Context, *DeleteScheduleRequest) (*DeleteScheduleResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DeleteSchedule not implemented")
+}
 func (UnimplementedAdminServer) CreateKey(context.Context, *CreateKeyRequest) (*CreateKeyResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CreateKey not implemented")
 }
@@ -1059,6 +1155,12 @@ func (UnimplementedAdminServer) PutCard(context.Context, *PutCardRequest) (*PutC
 func (UnimplementedAdminServer) RemoveCard(context.Context, *RemoveCardRequest) (*RemoveCardResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method RemoveCard not implemented")
 }
+func (UnimplementedAdminServer) ControlAgent(context.Context, *ControlAgentRequest) (*ControlAgentResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ControlAgent not implemented")
+}
+func (UnimplementedAdminServer) ListAgentControls(context.Context, *ListAgentControlsRequest) (*ListAgentControlsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListAgentControls not implemented")
+}
 func (UnimplementedAdminServer) ListAudit(context.Context, *ListAuditRequest) (*ListAuditResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListAudit not implemented")
 }
@@ -1091,6 +1193,12 @@ func (UnimplementedAdminServer) ListCalls(context.Context, *ListCallsRequest) (*
 }
 func (UnimplementedAdminServer) CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CancelCalls not implemented")
+}
+func (UnimplementedAdminServer) RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method RetryCalls not implemented")
+}
+func (UnimplementedAdminServer) ListCallFailures(context.Context, *ListCallFailuresRequest) (*ListCallFailuresResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListCallFailures not implemented")
 }
 func (UnimplementedAdminServer) ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListCallSteps not implemented")
@@ -1432,6 +1540,42 @@ func _Admin_DeletePool_Handler(srv interface{}, ctx context.Context, dec func(in
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(AdminServer).DeletePool(ctx, req.(*DeletePoolRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ListSchedules_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListSchedulesRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListSchedules(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListSchedules_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListSchedules(ctx, req.(*ListSchedulesRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_DeleteSchedule_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DeleteScheduleRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).DeleteSchedule(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_DeleteSchedule_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).DeleteSchedule(ctx, req.(*DeleteScheduleRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -1778,6 +1922,42 @@ func _Admin_RemoveCard_Handler(srv interface{}, ctx context.Context, dec func(in
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_ControlAgent_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ControlAgentRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ControlAgent(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ControlAgent_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ControlAgent(ctx, req.(*ControlAgentRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ListAgentControls_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListAgentControlsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListAgentControls(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListAgentControls_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListAgentControls(ctx, req.(*ListAgentControlsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_ListAudit_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ListAuditRequest)
 	if err := dec(in); err != nil {
@@ -1965,6 +2145,42 @@ func _Admin_CancelCalls_Handler(srv interface{}, ctx context.Context, dec func(i
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(AdminServer).CancelCalls(ctx, req.(*CancelCallsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_RetryCalls_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(RetryCallsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).RetryCalls(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_RetryCalls_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).RetryCalls(ctx, req.(*RetryCallsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ListCallFailures_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListCallFailuresRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListCallFailures(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListCallFailures_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListCallFailures(ctx, req.(*ListCallFailuresRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -2178,6 +2394,14 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 			Handler:    _Admin_DeletePool_Handler,
 		},
 		{
+			MethodName: "ListSchedules",
+			Handler:    _Admin_ListSchedules_Handler,
+		},
+		{
+			MethodName: "DeleteSchedule",
+			Handler:    _Admin_DeleteSchedule_Handler,
+		},
+		{
 			MethodName: "CreateKey",
 			Handler:    _Admin_CreateKey_Handler,
 		},
@@ -2254,6 +2478,14 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 			Handler:    _Admin_RemoveCard_Handler,
 		},
 		{
+			MethodName: "ControlAgent",
+			Handler:    _Admin_ControlAgent_Handler,
+		},
+		{
+			MethodName: "ListAgentControls",
+			Handler:    _Admin_ListAgentControls_Handler,
+		},
+		{
 			MethodName: "ListAudit",
 			Handler:    _Admin_ListAudit_Handler,
 		},
@@ -2292,6 +2524,14 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "CancelCalls",
 			Handler:    _Admin_CancelCalls_Handler,
+		},
+		{
+			MethodName: "RetryCalls",
+			Handler:    _Admin_RetryCalls_Handler,
+		},
+		{
+			MethodName: "ListCallFailures",
+			Handler:    _Admin_ListCallFailures_Handler,
 		},
 		{
 			MethodName: "ListCallSteps",

@@ -464,6 +464,325 @@ func (*RemoveCardResponse) Descriptor() ([]byte, []int) {
 	return file_aether_admin_v1_agents_proto_rawDescGZIP(), []int{6}
 }
 
+// AgentControl is an operator's pause and limits for the calls to an address.
+type AgentControl struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// An agent, a unique task or a pool. The control of a pool also covers the calls to each of its agents.
+	Address string `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	Paused  bool   `protobuf:"varint,2,opt,name=paused,proto3" json:"paused,omitempty"`
+	// Callers read it in the queue reason.
+	PauseReason string `protobuf:"bytes,3,opt,name=pause_reason,json=pauseReason,proto3" json:"pause_reason,omitempty"`
+	// The most calls that run at once, in all and for each root caller; 0 means no limit.
+	Running       int32  `protobuf:"varint,4,opt,name=running,proto3" json:"running,omitempty"`
+	PerCaller     int32  `protobuf:"varint,5,opt,name=per_caller,json=perCaller,proto3" json:"per_caller,omitempty"`
+	UpdatedBy     string `protobuf:"bytes,6,opt,name=updated_by,json=updatedBy,proto3" json:"updated_by,omitempty"`
+	UpdatedAtMs   int64  `protobuf:"varint,7,opt,name=updated_at_ms,json=updatedAtMs,proto3" json:"updated_at_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AgentControl) Reset() {
+	*x = AgentControl{}
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AgentControl) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AgentControl) ProtoMessage() {}
+
+func (x *AgentControl) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AgentControl.ProtoReflect.Descriptor instead.
+func (*AgentControl) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_agents_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *AgentControl) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *AgentControl) GetPaused() bool {
+	if x != nil {
+		return x.Paused
+	}
+	return false
+}
+
+func (x *AgentControl) GetPauseReason() string {
+	if x != nil {
+		return x.PauseReason
+	}
+	return ""
+}
+
+func (x *AgentControl) GetRunning() int32 {
+	if x != nil {
+		return x.Running
+	}
+	return 0
+}
+
+func (x *AgentControl) GetPerCaller() int32 {
+	if x != nil {
+		return x.PerCaller
+	}
+	return 0
+}
+
+func (x *AgentControl) GetUpdatedBy() string {
+	if x != nil {
+		return x.UpdatedBy
+	}
+	return ""
+}
+
+func (x *AgentControl) GetUpdatedAtMs() int64 {
+	if x != nil {
+		return x.UpdatedAtMs
+	}
+	return 0
+}
+
+// ControlAgentRequest changes the fields that are set; see AgentControl.
+type ControlAgentRequest struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Address string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	Paused  *bool                  `protobuf:"varint,2,opt,name=paused,proto3,oneof" json:"paused,omitempty"`
+	// With paused; at most 256 bytes.
+	PauseReason   string `protobuf:"bytes,3,opt,name=pause_reason,json=pauseReason,proto3" json:"pause_reason,omitempty"`
+	Running       *int32 `protobuf:"varint,4,opt,name=running,proto3,oneof" json:"running,omitempty"`
+	PerCaller     *int32 `protobuf:"varint,5,opt,name=per_caller,json=perCaller,proto3,oneof" json:"per_caller,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ControlAgentRequest) Reset() {
+	*x = ControlAgentRequest{}
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ControlAgentRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ControlAgentRequest) ProtoMessage() {}
+
+func (x *ControlAgentRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ControlAgentRequest.ProtoReflect.Descriptor instead.
+func (*ControlAgentRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_agents_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *ControlAgentRequest) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *ControlAgentRequest) GetPaused() bool {
+	if x != nil && x.Paused != nil {
+		return *x.Paused
+	}
+	return false
+}
+
+func (x *ControlAgentRequest) GetPauseReason() string {
+	if x != nil {
+		return x.PauseReason
+	}
+	return ""
+}
+
+func (x *ControlAgentRequest) GetRunning() int32 {
+	if x != nil && x.Running != nil {
+		return *x.Running
+	}
+	return 0
+}
+
+func (x *ControlAgentRequest) GetPerCaller() int32 {
+	if x != nil && x.PerCaller != nil {
+		return *x.PerCaller
+	}
+	return 0
+}
+
+// ControlAgentResponse is the control after the change.
+type ControlAgentResponse struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Control *AgentControl          `protobuf:"bytes,1,opt,name=control,proto3" json:"control,omitempty"`
+	// No worker with this address has connected, so the address may be misspelt.
+	Unknown       bool `protobuf:"varint,2,opt,name=unknown,proto3" json:"unknown,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ControlAgentResponse) Reset() {
+	*x = ControlAgentResponse{}
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ControlAgentResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ControlAgentResponse) ProtoMessage() {}
+
+func (x *ControlAgentResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ControlAgentResponse.ProtoReflect.Descriptor instead.
+func (*ControlAgentResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_agents_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *ControlAgentResponse) GetControl() *AgentControl {
+	if x != nil {
+		return x.Control
+	}
+	return nil
+}
+
+func (x *ControlAgentResponse) GetUnknown() bool {
+	if x != nil {
+		return x.Unknown
+	}
+	return false
+}
+
+// ListAgentControlsRequest asks for all controls.
+type ListAgentControlsRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Empty means all workspaces.
+	Workspace     string `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListAgentControlsRequest) Reset() {
+	*x = ListAgentControlsRequest{}
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListAgentControlsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListAgentControlsRequest) ProtoMessage() {}
+
+func (x *ListAgentControlsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListAgentControlsRequest.ProtoReflect.Descriptor instead.
+func (*ListAgentControlsRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_agents_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *ListAgentControlsRequest) GetWorkspace() string {
+	if x != nil {
+		return x.Workspace
+	}
+	return ""
+}
+
+// ListAgentControlsResponse has the controls, by workspace and implementation.
+type ListAgentControlsResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Controls      []*AgentControl        `protobuf:"bytes,1,rep,name=controls,proto3" json:"controls,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListAgentControlsResponse) Reset() {
+	*x = ListAgentControlsResponse{}
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListAgentControlsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListAgentControlsResponse) ProtoMessage() {}
+
+func (x *ListAgentControlsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_agents_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListAgentControlsResponse.ProtoReflect.Descriptor instead.
+func (*ListAgentControlsResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_agents_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *ListAgentControlsResponse) GetControls() []*AgentControl {
+	if x != nil {
+		return x.Controls
+	}
+	return nil
+}
+
 var File_aether_admin_v1_agents_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_agents_proto_rawDesc = "" +
@@ -499,7 +818,35 @@ const file_aether_admin_v1_agents_proto_rawDesc = "" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12&\n" +
 	"\x0eimplementation\x18\x02 \x01(\tR\x0eimplementation\x12\x1c\n" +
 	"\tspecifier\x18\x03 \x01(\tR\tspecifier\"\x14\n" +
-	"\x12RemoveCardResponseB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
+	"\x12RemoveCardResponse\"\xdf\x01\n" +
+	"\fAgentControl\x12\x18\n" +
+	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x16\n" +
+	"\x06paused\x18\x02 \x01(\bR\x06paused\x12!\n" +
+	"\fpause_reason\x18\x03 \x01(\tR\vpauseReason\x12\x18\n" +
+	"\arunning\x18\x04 \x01(\x05R\arunning\x12\x1d\n" +
+	"\n" +
+	"per_caller\x18\x05 \x01(\x05R\tperCaller\x12\x1d\n" +
+	"\n" +
+	"updated_by\x18\x06 \x01(\tR\tupdatedBy\x12\"\n" +
+	"\rupdated_at_ms\x18\a \x01(\x03R\vupdatedAtMs\"\xd8\x01\n" +
+	"\x13ControlAgentRequest\x12\x18\n" +
+	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1b\n" +
+	"\x06paused\x18\x02 \x01(\bH\x00R\x06paused\x88\x01\x01\x12!\n" +
+	"\fpause_reason\x18\x03 \x01(\tR\vpauseReason\x12\x1d\n" +
+	"\arunning\x18\x04 \x01(\x05H\x01R\arunning\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"per_caller\x18\x05 \x01(\x05H\x02R\tperCaller\x88\x01\x01B\t\n" +
+	"\a_pausedB\n" +
+	"\n" +
+	"\b_runningB\r\n" +
+	"\v_per_caller\"i\n" +
+	"\x14ControlAgentResponse\x127\n" +
+	"\acontrol\x18\x01 \x01(\v2\x1d.aether.admin.v1.AgentControlR\acontrol\x12\x18\n" +
+	"\aunknown\x18\x02 \x01(\bR\aunknown\"8\n" +
+	"\x18ListAgentControlsRequest\x12\x1c\n" +
+	"\tworkspace\x18\x01 \x01(\tR\tworkspace\"V\n" +
+	"\x19ListAgentControlsResponse\x129\n" +
+	"\bcontrols\x18\x01 \x03(\v2\x1d.aether.admin.v1.AgentControlR\bcontrolsB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_aether_admin_v1_agents_proto_rawDescOnce sync.Once
@@ -513,27 +860,34 @@ func file_aether_admin_v1_agents_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_agents_proto_rawDescData
 }
 
-var file_aether_admin_v1_agents_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_aether_admin_v1_agents_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
 var file_aether_admin_v1_agents_proto_goTypes = []any{
-	(*Agent)(nil),              // 0: aether.admin.v1.Agent
-	(*ListAgentsRequest)(nil),  // 1: aether.admin.v1.ListAgentsRequest
-	(*ListAgentsResponse)(nil), // 2: aether.admin.v1.ListAgentsResponse
-	(*PutCardRequest)(nil),     // 3: aether.admin.v1.PutCardRequest
-	(*PutCardResponse)(nil),    // 4: aether.admin.v1.PutCardResponse
-	(*RemoveCardRequest)(nil),  // 5: aether.admin.v1.RemoveCardRequest
-	(*RemoveCardResponse)(nil), // 6: aether.admin.v1.RemoveCardResponse
-	(*v1.AgentCard)(nil),       // 7: aether.v1.AgentCard
+	(*Agent)(nil),                     // 0: aether.admin.v1.Agent
+	(*ListAgentsRequest)(nil),         // 1: aether.admin.v1.ListAgentsRequest
+	(*ListAgentsResponse)(nil),        // 2: aether.admin.v1.ListAgentsResponse
+	(*PutCardRequest)(nil),            // 3: aether.admin.v1.PutCardRequest
+	(*PutCardResponse)(nil),           // 4: aether.admin.v1.PutCardResponse
+	(*RemoveCardRequest)(nil),         // 5: aether.admin.v1.RemoveCardRequest
+	(*RemoveCardResponse)(nil),        // 6: aether.admin.v1.RemoveCardResponse
+	(*AgentControl)(nil),              // 7: aether.admin.v1.AgentControl
+	(*ControlAgentRequest)(nil),       // 8: aether.admin.v1.ControlAgentRequest
+	(*ControlAgentResponse)(nil),      // 9: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsRequest)(nil),  // 10: aether.admin.v1.ListAgentControlsRequest
+	(*ListAgentControlsResponse)(nil), // 11: aether.admin.v1.ListAgentControlsResponse
+	(*v1.AgentCard)(nil),              // 12: aether.v1.AgentCard
 }
 var file_aether_admin_v1_agents_proto_depIdxs = []int32{
-	7, // 0: aether.admin.v1.Agent.card:type_name -> aether.v1.AgentCard
-	0, // 1: aether.admin.v1.ListAgentsResponse.agents:type_name -> aether.admin.v1.Agent
-	7, // 2: aether.admin.v1.PutCardRequest.card:type_name -> aether.v1.AgentCard
-	0, // 3: aether.admin.v1.PutCardResponse.agent:type_name -> aether.admin.v1.Agent
-	4, // [4:4] is the sub-list for method output_type
-	4, // [4:4] is the sub-list for method input_type
-	4, // [4:4] is the sub-list for extension type_name
-	4, // [4:4] is the sub-list for extension extendee
-	0, // [0:4] is the sub-list for field type_name
+	12, // 0: aether.admin.v1.Agent.card:type_name -> aether.v1.AgentCard
+	0,  // 1: aether.admin.v1.ListAgentsResponse.agents:type_name -> aether.admin.v1.Agent
+	12, // 2: aether.admin.v1.PutCardRequest.card:type_name -> aether.v1.AgentCard
+	0,  // 3: aether.admin.v1.PutCardResponse.agent:type_name -> aether.admin.v1.Agent
+	7,  // 4: aether.admin.v1.ControlAgentResponse.control:type_name -> aether.admin.v1.AgentControl
+	7,  // 5: aether.admin.v1.ListAgentControlsResponse.controls:type_name -> aether.admin.v1.AgentControl
+	6,  // [6:6] is the sub-list for method output_type
+	6,  // [6:6] is the sub-list for method input_type
+	6,  // [6:6] is the sub-list for extension type_name
+	6,  // [6:6] is the sub-list for extension extendee
+	0,  // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_agents_proto_init() }
@@ -541,13 +895,14 @@ func file_aether_admin_v1_agents_proto_init() {
 	if File_aether_admin_v1_agents_proto != nil {
 		return
 	}
+	file_aether_admin_v1_agents_proto_msgTypes[8].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_agents_proto_rawDesc), len(file_aether_admin_v1_agents_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   7,
+			NumMessages:   12,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

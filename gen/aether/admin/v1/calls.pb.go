@@ -1004,6 +1004,8 @@ type ListCallStepsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Steps         []*CallStep            `protobuf:"bytes,1,rep,name=steps,proto3" json:"steps,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// On the first page: the last 20, oldest first.
+	Divergences   []*CallDivergence `protobuf:"bytes,3,rep,name=divergences,proto3" json:"divergences,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1052,6 +1054,76 @@ func (x *ListCallStepsResponse) GetNextPageToken() string {
 	return ""
 }
 
+func (x *ListCallStepsResponse) GetDivergences() []*CallDivergence {
+	if x != nil {
+		return x.Divergences
+	}
+	return nil
+}
+
+// CallDivergence is a run of a handler that differed from its call's journal.
+type CallDivergence struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	AtMs  int64                  `protobuf:"varint,1,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	// The operation that the journal had next, or empty.
+	Operation string `protobuf:"bytes,2,opt,name=operation,proto3" json:"operation,omitempty"`
+	// What the handler did, in its worker's words.
+	Description   string `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallDivergence) Reset() {
+	*x = CallDivergence{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallDivergence) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallDivergence) ProtoMessage() {}
+
+func (x *CallDivergence) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallDivergence.ProtoReflect.Descriptor instead.
+func (*CallDivergence) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *CallDivergence) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
+}
+
+func (x *CallDivergence) GetOperation() string {
+	if x != nil {
+		return x.Operation
+	}
+	return ""
+}
+
+func (x *CallDivergence) GetDescription() string {
+	if x != nil {
+		return x.Description
+	}
+	return ""
+}
+
 // CallStep is a stored step; see aether.v1.CallStep.
 type CallStep struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -1063,14 +1135,17 @@ type CallStep struct {
 	// When its result was stored.
 	AtMs int64 `protobuf:"varint,6,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
 	// The file of a large result. It needs include_data.
-	Files         []*CallFile `protobuf:"bytes,7,rep,name=files,proto3" json:"files,omitempty"`
+	Files []*CallFile `protobuf:"bytes,7,rep,name=files,proto3" json:"files,omitempty"`
+	// Both are 0 if its worker did not report them.
+	DurationMs    int64 `protobuf:"varint,8,opt,name=duration_ms,json=durationMs,proto3" json:"duration_ms,omitempty"`
+	Tries         int32 `protobuf:"varint,9,opt,name=tries,proto3" json:"tries,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1082,7 +1157,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1095,7 +1170,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *CallStep) GetName() string {
@@ -1147,6 +1222,401 @@ func (x *CallStep) GetFiles() []*CallFile {
 	return nil
 }
 
+func (x *CallStep) GetDurationMs() int64 {
+	if x != nil {
+		return x.DurationMs
+	}
+	return 0
+}
+
+func (x *CallStep) GetTries() int32 {
+	if x != nil {
+		return x.Tries
+	}
+	return 0
+}
+
+// ListCallFailuresRequest names a call.
+type ListCallFailuresRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	CallId        string                 `protobuf:"bytes,1,opt,name=call_id,json=callId,proto3" json:"call_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListCallFailuresRequest) Reset() {
+	*x = ListCallFailuresRequest{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListCallFailuresRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListCallFailuresRequest) ProtoMessage() {}
+
+func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListCallFailuresRequest.ProtoReflect.Descriptor instead.
+func (*ListCallFailuresRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *ListCallFailuresRequest) GetCallId() string {
+	if x != nil {
+		return x.CallId
+	}
+	return ""
+}
+
+// ListCallFailuresResponse has the last 20 failures, newest first.
+type ListCallFailuresResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Failures      []*CallFailure         `protobuf:"bytes,1,rep,name=failures,proto3" json:"failures,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListCallFailuresResponse) Reset() {
+	*x = ListCallFailuresResponse{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListCallFailuresResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListCallFailuresResponse) ProtoMessage() {}
+
+func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListCallFailuresResponse.ProtoReflect.Descriptor instead.
+func (*ListCallFailuresResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *ListCallFailuresResponse) GetFailures() []*CallFailure {
+	if x != nil {
+		return x.Failures
+	}
+	return nil
+}
+
+// CallFailure is the error with which a handler ended an attempt.
+type CallFailure struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Attempt int32                  `protobuf:"varint,1,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	AtMs    int64                  `protobuf:"varint,2,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	// The worker's reason, also if tasks.hide_errors has kept it from the caller.
+	Cause         string `protobuf:"bytes,3,opt,name=cause,proto3" json:"cause,omitempty"`
+	Traceback     string `protobuf:"bytes,4,opt,name=traceback,proto3" json:"traceback,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallFailure) Reset() {
+	*x = CallFailure{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallFailure) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallFailure) ProtoMessage() {}
+
+func (x *CallFailure) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallFailure.ProtoReflect.Descriptor instead.
+func (*CallFailure) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *CallFailure) GetAttempt() int32 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
+}
+
+func (x *CallFailure) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
+}
+
+func (x *CallFailure) GetCause() string {
+	if x != nil {
+		return x.Cause
+	}
+	return ""
+}
+
+func (x *CallFailure) GetTraceback() string {
+	if x != nil {
+		return x.Traceback
+	}
+	return ""
+}
+
+// RetryCallsRequest retries a page of the failed root calls that match a filter.
+type RetryCallsRequest struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Filter *CallFilter            `protobuf:"bytes,1,opt,name=filter,proto3" json:"filter,omitempty"`
+	// Only the calls that failed after and before these times.
+	FailedSinceMs int64 `protobuf:"varint,2,opt,name=failed_since_ms,json=failedSinceMs,proto3" json:"failed_since_ms,omitempty"`
+	FailedUntilMs int64 `protobuf:"varint,3,opt,name=failed_until_ms,json=failedUntilMs,proto3" json:"failed_until_ms,omitempty"`
+	// Only the calls whose cause contains this text.
+	ErrorContains string `protobuf:"bytes,4,opt,name=error_contains,json=errorContains,proto3" json:"error_contains,omitempty"`
+	// The callers receive it.
+	Reason string `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"`
+	// Also retry the calls that are not resumable, whose handlers repeat all their work.
+	IncludeNonResumable bool `protobuf:"varint,6,opt,name=include_non_resumable,json=includeNonResumable,proto3" json:"include_non_resumable,omitempty"`
+	// Change nothing.
+	DryRun        bool   `protobuf:"varint,7,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"`
+	PageToken     string `protobuf:"bytes,8,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RetryCallsRequest) Reset() {
+	*x = RetryCallsRequest{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RetryCallsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RetryCallsRequest) ProtoMessage() {}
+
+func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RetryCallsRequest.ProtoReflect.Descriptor instead.
+func (*RetryCallsRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *RetryCallsRequest) GetFilter() *CallFilter {
+	if x != nil {
+		return x.Filter
+	}
+	return nil
+}
+
+func (x *RetryCallsRequest) GetFailedSinceMs() int64 {
+	if x != nil {
+		return x.FailedSinceMs
+	}
+	return 0
+}
+
+func (x *RetryCallsRequest) GetFailedUntilMs() int64 {
+	if x != nil {
+		return x.FailedUntilMs
+	}
+	return 0
+}
+
+func (x *RetryCallsRequest) GetErrorContains() string {
+	if x != nil {
+		return x.ErrorContains
+	}
+	return ""
+}
+
+func (x *RetryCallsRequest) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *RetryCallsRequest) GetIncludeNonResumable() bool {
+	if x != nil {
+		return x.IncludeNonResumable
+	}
+	return false
+}
+
+func (x *RetryCallsRequest) GetDryRun() bool {
+	if x != nil {
+		return x.DryRun
+	}
+	return false
+}
+
+func (x *RetryCallsRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
+// RetryCallsResponse lists the matching calls of a page.
+type RetryCallsResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Calls         []*RetriedCall         `protobuf:"bytes,1,rep,name=calls,proto3" json:"calls,omitempty"`
+	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RetryCallsResponse) Reset() {
+	*x = RetryCallsResponse{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RetryCallsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RetryCallsResponse) ProtoMessage() {}
+
+func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RetryCallsResponse.ProtoReflect.Descriptor instead.
+func (*RetryCallsResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *RetryCallsResponse) GetCalls() []*RetriedCall {
+	if x != nil {
+		return x.Calls
+	}
+	return nil
+}
+
+func (x *RetryCallsResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
+}
+
+// RetriedCall is the result for one call.
+type RetriedCall struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	CallId string                 `protobuf:"bytes,1,opt,name=call_id,json=callId,proto3" json:"call_id,omitempty"`
+	Target string                 `protobuf:"bytes,2,opt,name=target,proto3" json:"target,omitempty"`
+	// Why the call was not retried, or empty.
+	Skipped       string `protobuf:"bytes,3,opt,name=skipped,proto3" json:"skipped,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RetriedCall) Reset() {
+	*x = RetriedCall{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RetriedCall) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RetriedCall) ProtoMessage() {}
+
+func (x *RetriedCall) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RetriedCall.ProtoReflect.Descriptor instead.
+func (*RetriedCall) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *RetriedCall) GetCallId() string {
+	if x != nil {
+		return x.CallId
+	}
+	return ""
+}
+
+func (x *RetriedCall) GetTarget() string {
+	if x != nil {
+		return x.Target
+	}
+	return ""
+}
+
+func (x *RetriedCall) GetSkipped() string {
+	if x != nil {
+		return x.Skipped
+	}
+	return ""
+}
+
 // CallCounts counts calls by their state.
 type CallCounts struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -1165,7 +1635,7 @@ type CallCounts struct {
 
 func (x *CallCounts) Reset() {
 	*x = CallCounts{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1177,7 +1647,7 @@ func (x *CallCounts) String() string {
 func (*CallCounts) ProtoMessage() {}
 
 func (x *CallCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1190,7 +1660,7 @@ func (x *CallCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallCounts.ProtoReflect.Descriptor instead.
 func (*CallCounts) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *CallCounts) GetRunning() int64 {
@@ -1242,7 +1712,7 @@ type ListReplicasRequest struct {
 
 func (x *ListReplicasRequest) Reset() {
 	*x = ListReplicasRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1254,7 +1724,7 @@ func (x *ListReplicasRequest) String() string {
 func (*ListReplicasRequest) ProtoMessage() {}
 
 func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1267,7 +1737,7 @@ func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasRequest.ProtoReflect.Descriptor instead.
 func (*ListReplicasRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ListReplicasRequest) GetWorkspace() string {
@@ -1304,7 +1774,7 @@ type ListReplicasResponse struct {
 
 func (x *ListReplicasResponse) Reset() {
 	*x = ListReplicasResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1316,7 +1786,7 @@ func (x *ListReplicasResponse) String() string {
 func (*ListReplicasResponse) ProtoMessage() {}
 
 func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1329,7 +1799,7 @@ func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasResponse.ProtoReflect.Descriptor instead.
 func (*ListReplicasResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ListReplicasResponse) GetImplementations() []*Replicas {
@@ -1373,7 +1843,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1385,7 +1855,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1398,7 +1868,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Replicas) GetWorkspace() string {
@@ -1546,10 +2016,15 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\finclude_data\x18\x02 \x01(\bR\vincludeData\x12\x1b\n" +
 	"\tpage_size\x18\x03 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x04 \x01(\tR\tpageToken\"p\n" +
+	"page_token\x18\x04 \x01(\tR\tpageToken\"\xb3\x01\n" +
 	"\x15ListCallStepsResponse\x12/\n" +
 	"\x05steps\x18\x01 \x03(\v2\x19.aether.admin.v1.CallStepR\x05steps\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\xc9\x01\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12A\n" +
+	"\vdivergences\x18\x03 \x03(\v2\x1f.aether.admin.v1.CallDivergenceR\vdivergences\"e\n" +
+	"\x0eCallDivergence\x12\x13\n" +
+	"\x05at_ms\x18\x01 \x01(\x03R\x04atMs\x12\x1c\n" +
+	"\toperation\x18\x02 \x01(\tR\toperation\x12 \n" +
+	"\vdescription\x18\x03 \x01(\tR\vdescription\"\x80\x02\n" +
 	"\bCallStep\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x16\n" +
@@ -1558,7 +2033,36 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"media_type\x18\x04 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x05 \x01(\fR\x04data\x12\x13\n" +
 	"\x05at_ms\x18\x06 \x01(\x03R\x04atMs\x12/\n" +
-	"\x05files\x18\a \x03(\v2\x19.aether.admin.v1.CallFileR\x05files\"\x9a\x01\n" +
+	"\x05files\x18\a \x03(\v2\x19.aether.admin.v1.CallFileR\x05files\x12\x1f\n" +
+	"\vduration_ms\x18\b \x01(\x03R\n" +
+	"durationMs\x12\x14\n" +
+	"\x05tries\x18\t \x01(\x05R\x05tries\"2\n" +
+	"\x17ListCallFailuresRequest\x12\x17\n" +
+	"\acall_id\x18\x01 \x01(\tR\x06callId\"T\n" +
+	"\x18ListCallFailuresResponse\x128\n" +
+	"\bfailures\x18\x01 \x03(\v2\x1c.aether.admin.v1.CallFailureR\bfailures\"p\n" +
+	"\vCallFailure\x12\x18\n" +
+	"\aattempt\x18\x01 \x01(\x05R\aattempt\x12\x13\n" +
+	"\x05at_ms\x18\x02 \x01(\x03R\x04atMs\x12\x14\n" +
+	"\x05cause\x18\x03 \x01(\tR\x05cause\x12\x1c\n" +
+	"\ttraceback\x18\x04 \x01(\tR\ttraceback\"\xc3\x02\n" +
+	"\x11RetryCallsRequest\x123\n" +
+	"\x06filter\x18\x01 \x01(\v2\x1b.aether.admin.v1.CallFilterR\x06filter\x12&\n" +
+	"\x0ffailed_since_ms\x18\x02 \x01(\x03R\rfailedSinceMs\x12&\n" +
+	"\x0ffailed_until_ms\x18\x03 \x01(\x03R\rfailedUntilMs\x12%\n" +
+	"\x0eerror_contains\x18\x04 \x01(\tR\rerrorContains\x12\x16\n" +
+	"\x06reason\x18\x05 \x01(\tR\x06reason\x122\n" +
+	"\x15include_non_resumable\x18\x06 \x01(\bR\x13includeNonResumable\x12\x17\n" +
+	"\adry_run\x18\a \x01(\bR\x06dryRun\x12\x1d\n" +
+	"\n" +
+	"page_token\x18\b \x01(\tR\tpageToken\"p\n" +
+	"\x12RetryCallsResponse\x122\n" +
+	"\x05calls\x18\x01 \x03(\v2\x1c.aether.admin.v1.RetriedCallR\x05calls\x12&\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"X\n" +
+	"\vRetriedCall\x12\x17\n" +
+	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x16\n" +
+	"\x06target\x18\x02 \x01(\tR\x06target\x12\x18\n" +
+	"\askipped\x18\x03 \x01(\tR\askipped\"\x9a\x01\n" +
 	"\n" +
 	"CallCounts\x12\x18\n" +
 	"\arunning\x18\x01 \x01(\x03R\arunning\x12\x16\n" +
@@ -1600,25 +2104,32 @@ func file_aether_admin_v1_calls_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_calls_proto_rawDescData
 }
 
-var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
+var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
 var file_aether_admin_v1_calls_proto_goTypes = []any{
-	(*CallFilter)(nil),            // 0: aether.admin.v1.CallFilter
-	(*Call)(nil),                  // 1: aether.admin.v1.Call
-	(*LastLaunch)(nil),            // 2: aether.admin.v1.LastLaunch
-	(*CallFile)(nil),              // 3: aether.admin.v1.CallFile
-	(*LinkCallFileRequest)(nil),   // 4: aether.admin.v1.LinkCallFileRequest
-	(*LinkCallFileResponse)(nil),  // 5: aether.admin.v1.LinkCallFileResponse
-	(*ListCallsRequest)(nil),      // 6: aether.admin.v1.ListCallsRequest
-	(*ListCallsResponse)(nil),     // 7: aether.admin.v1.ListCallsResponse
-	(*CancelCallsRequest)(nil),    // 8: aether.admin.v1.CancelCallsRequest
-	(*CancelCallsResponse)(nil),   // 9: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsRequest)(nil),  // 10: aether.admin.v1.ListCallStepsRequest
-	(*ListCallStepsResponse)(nil), // 11: aether.admin.v1.ListCallStepsResponse
-	(*CallStep)(nil),              // 12: aether.admin.v1.CallStep
-	(*CallCounts)(nil),            // 13: aether.admin.v1.CallCounts
-	(*ListReplicasRequest)(nil),   // 14: aether.admin.v1.ListReplicasRequest
-	(*ListReplicasResponse)(nil),  // 15: aether.admin.v1.ListReplicasResponse
-	(*Replicas)(nil),              // 16: aether.admin.v1.Replicas
+	(*CallFilter)(nil),               // 0: aether.admin.v1.CallFilter
+	(*Call)(nil),                     // 1: aether.admin.v1.Call
+	(*LastLaunch)(nil),               // 2: aether.admin.v1.LastLaunch
+	(*CallFile)(nil),                 // 3: aether.admin.v1.CallFile
+	(*LinkCallFileRequest)(nil),      // 4: aether.admin.v1.LinkCallFileRequest
+	(*LinkCallFileResponse)(nil),     // 5: aether.admin.v1.LinkCallFileResponse
+	(*ListCallsRequest)(nil),         // 6: aether.admin.v1.ListCallsRequest
+	(*ListCallsResponse)(nil),        // 7: aether.admin.v1.ListCallsResponse
+	(*CancelCallsRequest)(nil),       // 8: aether.admin.v1.CancelCallsRequest
+	(*CancelCallsResponse)(nil),      // 9: aether.admin.v1.CancelCallsResponse
+	(*ListCallStepsRequest)(nil),     // 10: aether.admin.v1.ListCallStepsRequest
+	(*ListCallStepsResponse)(nil),    // 11: aether.admin.v1.ListCallStepsResponse
+	(*CallDivergence)(nil),           // 12: aether.admin.v1.CallDivergence
+	(*CallStep)(nil),                 // 13: aether.admin.v1.CallStep
+	(*ListCallFailuresRequest)(nil),  // 14: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallFailuresResponse)(nil), // 15: aether.admin.v1.ListCallFailuresResponse
+	(*CallFailure)(nil),              // 16: aether.admin.v1.CallFailure
+	(*RetryCallsRequest)(nil),        // 17: aether.admin.v1.RetryCallsRequest
+	(*RetryCallsResponse)(nil),       // 18: aether.admin.v1.RetryCallsResponse
+	(*RetriedCall)(nil),              // 19: aether.admin.v1.RetriedCall
+	(*CallCounts)(nil),               // 20: aether.admin.v1.CallCounts
+	(*ListReplicasRequest)(nil),      // 21: aether.admin.v1.ListReplicasRequest
+	(*ListReplicasResponse)(nil),     // 22: aether.admin.v1.ListReplicasResponse
+	(*Replicas)(nil),                 // 23: aether.admin.v1.Replicas
 }
 var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	2,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
@@ -1627,16 +2138,20 @@ var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	0,  // 3: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
 	1,  // 4: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
 	0,  // 5: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	12, // 6: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
-	3,  // 7: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
-	16, // 8: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
-	13, // 9: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
-	2,  // 10: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
-	11, // [11:11] is the sub-list for method output_type
-	11, // [11:11] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	13, // 6: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
+	12, // 7: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
+	3,  // 8: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
+	16, // 9: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
+	0,  // 10: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	19, // 11: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
+	23, // 12: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
+	20, // 13: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
+	2,  // 14: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
+	15, // [15:15] is the sub-list for method output_type
+	15, // [15:15] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }
@@ -1650,7 +2165,7 @@ func file_aether_admin_v1_calls_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_calls_proto_rawDesc), len(file_aether_admin_v1_calls_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   17,
+			NumMessages:   24,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

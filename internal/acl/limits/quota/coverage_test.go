@@ -27,12 +27,13 @@ const (
 	byCounts     = "a count per workspace, partition and 1/64 of the retention"
 	byDefaults   = "at most store.MaxCallDefaults small rows per workspace"
 	byFileRefs   = "a small row per reference to a file, which counts in its call"
+	bySchedules  = "at most 10,000 rows of about 24 KiB per workspace"
 	noGrowth     = "it adds no bytes that a client chooses"
 )
 
 // exemptTables has the bound of each table that the view workspace_usage does not cover.
 var exemptTables = map[string]string{
-	"api_keys": byOperator, "revocations": byOperator, "rules": byOperator, "implementations": byOperator,
+	"api_keys": byOperator, "revocations": byOperator, "rules": byOperator, "agent_controls": byOperator, "implementations": byOperator,
 	"gateway_schema_version": byDeployment, "settings": byDeployment, "counters": byDeployment, "index_marks": byDeployment,
 	"positions": byAddresses, "notes": byAddresses, "marks": byAddresses, "pools": byAddresses,
 	"segments": byMessages, "retries": byMessages, "message_ids": byMessages,
@@ -40,20 +41,22 @@ var exemptTables = map[string]string{
 	"audit": byAudit, "task_waits": byWaits, "file_links": byFileRefs, "task_event_trash": byTasks,
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
 	"call_tokens": byTasks, "daily_usage": "a small row per day, root caller and implementation, for 400 days",
-	"witnesses": "a small row per commit, which the indexer removes within seconds",
-	"stored":    byCounts, "stored_upto": byDeployment,
+	"webhook_deliveries": "at most 100,000 small rows for each endpoint that an operator names",
+	"schedules":          bySchedules,
+	"witnesses":          "a small row per commit, which the indexer removes within seconds",
+	"stored":             byCounts, "stored_upto": byDeployment,
 	"task_counts": "the counts of tasks", "kv_accounts": "the counts of keys", "workspace_bytes": "the counts of other kinds",
 }
 
 // countedTables are those whose counts the usage tests of package storetest check.
-var countedTables = []string{"tasks", "task_events", "call_steps", "call_journal", "call_state", "call_histories", "kv", "cards", "grants", "files"}
+var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_state", "call_histories", "kv", "cards", "grants", "files"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{
 	"AppendTaskEvents": "package taskevent calls Meter.ReserveEvents for each batch",
 
 	"AddRule": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
-	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator,
+	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator, "ChangeAgentControl": byOperator,
 	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment,
 	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,
 	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses,
@@ -61,12 +64,13 @@ var unguardedWrites = map[string]string{
 	"CreateWorkspace": byTokens, "LearnMembership": byTokens,
 	"RecordAudit":    byAudit,
 	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
-	"PinHistory": "at most store.MaxPinned ids once per call, which count",
-	"WaitTask":   byWaits,
-	"LinkFile":   byFileRefs, "AdvanceFile": noGrowth,
+	"PinHistory":   "at most store.MaxPinned ids once per call, which count",
+	"SaveSchedule": bySchedules,
+	"WaitTask":     byWaits,
+	"LinkFile":     byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
-	"DelegateGrants": noGrowth, "PackOutput": noGrowth,
+	"DelegateGrants": noGrowth, "PackOutput": noGrowth, "ClaimWebhooks": noGrowth, "SettleWebhooks": noGrowth,
 	"RevokeGrants": byGrants, "RevokeGrantsOf": byGrants,
 }
 

@@ -97,6 +97,9 @@ func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 		if w.Restart != nil {
 			w.Restart.Reason = g.fitted(w.Task.Workspace, w.Restart.Reason)
 		}
+		if f := w.Failure; f != nil {
+			f.Cause, f.Traceback = g.fitted(w.Task.Workspace, f.Cause), g.fitted(w.Task.Workspace, f.Traceback)
+		}
 		admitted = append(admitted, w)
 	}
 	if len(admitted) == 0 {
@@ -167,6 +170,9 @@ func needOf(w *store.TaskWrite) write {
 	bytes := historyGrowth(w)
 	if w.Step != nil {
 		bytes += w.Step.Size()
+	}
+	if w.Record != nil {
+		bytes += w.Record.Size()
 	}
 	return write{w.Task.Workspace, bytes, acceptedWork}
 }

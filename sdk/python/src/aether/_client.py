@@ -145,6 +145,7 @@ class Client:
         attempts: int = 1,
         resumable: bool = False,
         when_busy: WhenBusy | None = None,
+        keep_state: bool = False,
     ) -> C | Callable[[C], C]:
         """Registers the handler that answers calls to this agent or task, and to its pool.
 
@@ -159,16 +160,22 @@ class Client:
                 deploy or a crash, any replica runs it again from its first line.
             when_busy: For a call whose conversation has a queued or running call. The default is
                 `queue` for a resumable handler, and `parallel` otherwise.
+            keep_state: Later calls see a resumable call's `Call.state` even if it waits, fails or
+                is cancelled. A new message cancels a call whose question its sender could answer.
         """
         check.integer("concurrency", concurrency, 1, _MAX_CONCURRENCY)
         check.integer("attempts", attempts, 1, MAX_ATTEMPTS)
+        if keep_state and not resumable:
+            raise InvalidArgument("keep_state needs resumable=True")
         busy = pb.WHEN_BUSY_UNSPECIFIED
         if when_busy is not None:
             busy = check.choice("when_busy", when_busy, WHEN_BUSY)
 
         def register(handler: C) -> C:
             function = self._adapt(handler, _views.Call)
-            self._server.serve(Service(function, concurrency, attempts, bool(resumable), busy))
+            self._server.serve(
+                Service(function, concurrency, attempts, bool(resumable), busy, bool(keep_state))
+            )
             return handler
 
         return register if handler is None else register(handler)

@@ -7,9 +7,14 @@ from langgraph.checkpoint.conformance import checkpointer_test, validate
 from pydantic_ai.durable_exec.conformance import DurableEngineSuite, EngineRun
 
 from aether import proto as pb
+from aether._adapter.deps import DepsGuard
+from aether._adapter.memory import Memory
 from aether._adapter.records import Records
+from aether._adapter.segments import Cache
 from aether.langgraph._saver import Saver
 from aether.pydantic_ai._durability import Durability, Journal, running
+from aether.pydantic_ai._history import History
+from aether.pydantic_ai._previews import Previews
 from world import asked
 
 
@@ -21,18 +26,20 @@ async def test_langgraph_checkpointer(world):
             """Reads from the gateway, as another replica does."""
 
             async def aget_tuple(self, config):
-                self._records = await Records(call, self._records._prefix).load()
+                await self._records.flush()
+                self._records = await Records(call, self._records._prefix, Cache()).load()
                 return await super().aget_tuple(config)
 
         prefixes = itertools.count()
 
         @checkpointer_test(name="aether")
         async def saver():
-            yield Reloading(Records(call, f"{next(prefixes)}/"))
+            yield Reloading(Records(call, f"{next(prefixes)}/", Cache()))
 
         reports.append(await validate(saver))
 
     agent, user = await world.serving(handler), await world.user()
+    agent._server.shared.ordered = False  # As in the adapter.
     await (await user.call(agent.address, "go")).text()
     results = reports[0].results
     assert [failure for result in results.values() for failure in result.failures] == []
@@ -79,7 +86,11 @@ class Engine:
         self._first_id = self._first_id or call.id
         order, step = [], call.step
         call.step = lambda name, body: order.append(name) or step(name, body)
-        running.set(Journal(call))
+        records = Records(call, "unused/", Cache())
+        previews = Previews(call, text=False, reasoning=False)
+        running.set(
+            Journal(History(Memory(records), call.id), previews, DepsGuard(records, None, "deps"))
+        )
         try:
             self._output = (await self._agent.run(call.text, run_id=self._first_id)).output
         except Exception as error:

@@ -22,6 +22,9 @@ class Response:
     tools: Sequence[tuple[str, Json]] = ()
     breaks: bool = False
     """The request fails; a stream does so after its text."""
+    status: int = 200
+    stalls: bool = False
+    """The response never ends; a stream stops after its text."""
 
 
 def use(tool: str, text: str = "", /, **arguments: object) -> Response:
@@ -34,6 +37,7 @@ class ScriptedModel(ThreadingHTTPServer):
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), _Handler)
         self.url = f"http://127.0.0.1:{self.server_port}/v1"
+        self.on_stall: Callable[[], object] = lambda: None
         self.play([])
         threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
 
@@ -75,20 +79,26 @@ class _Handler(BaseHTTPRequestHandler):
         ]
         head = {"id": uuid.uuid4().hex, "created": 1, "model": request["model"]}
         end = {"index": 0, "finish_reason": "tool_calls" if calls else "stop"}
-        if request.get("stream"):
+        if response.status != 200:
+            self._send(response.status, _ERROR)
+        elif request.get("stream"):
             self._begin(200, "text/event-stream")
             for chunk in _chunks(response, calls, end):
                 event = json.dumps(head | chunk | {"object": "chat.completion.chunk"})
                 self.wfile.write(f"data: {event}\n\n".encode())
-            self.wfile.write(b"data: [DONE]\n\n")
+            if not response.stalls:
+                self.wfile.write(b"data: [DONE]\n\n")
         elif response.breaks:
             self._send(500, _ERROR)
-        else:
+        elif not response.stalls:
             message = {"role": "assistant", "content": response.text or None, "tool_calls": calls}
             choices = [end | {"message": message}]
             self._send(
                 200, head | {"object": "chat.completion", "choices": choices, "usage": _USAGE}
             )
+        if response.stalls:
+            self.server.on_stall()
+            self.rfile.read()  # Until the client leaves.
 
     def _begin(self, status: int, media_type: str) -> None:
         self.send_response(status)
@@ -108,4 +118,5 @@ def _chunks(response: Response, calls: list[Json], end: Json) -> Iterator[Json]:
     words = ({"content": word} for word in re.findall(r"\s*\S+\s*", response.text))
     for delta in ({"role": "assistant"}, *words, *({"tool_calls": [call]} for call in calls)):
         yield {"choices": [{"index": 0, "delta": delta}]}
-    yield _ERROR if response.breaks else {"choices": [end | {"delta": {}}], "usage": _USAGE}
+    if not response.stalls:
+        yield _ERROR if response.breaks else {"choices": [end | {"delta": {}}], "usage": _USAGE}

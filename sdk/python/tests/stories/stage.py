@@ -50,6 +50,8 @@ class Stage:
         self.world = world
         self.model = model
         self.paid: list[int] = []
+        self.connection: dict[str, Any] = {}
+        """Options of the workers' connections."""
         self.control: Any = None
         """The framework's own result for the last message."""
         self._openai = openai
@@ -84,7 +86,7 @@ class Stage:
         """Kills the worker, starts another, and returns its address."""
         if self._worker:
             await crash(self._worker)
-        self._worker = await self.world.agent(wait_for_identity=60)
+        self._worker = await self.world.agent(wait_for_identity=60, **self.connection)
         adapter = aether.pydantic_ai if isinstance(agent, Agent) else aether.langgraph
         adapter.serve(self._worker, agent, **options)
         return self._worker.address

@@ -61,7 +61,7 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 	case "serve":
 		handler, opts := p.onCall, []client.ServeOption{client.ServeConcurrency(f.Concurrency), client.ServeWhenBusy(client.WhenBusy(f.WhenBusy))}
 		if f.Scripted {
-			handler = p.onScript
+			handler = p.scriptHandler(f.Text)
 		}
 		if f.Resumable {
 			opts = append(opts, client.ServeResumable())

@@ -1,25 +1,38 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"math/rand/v2"
+	"strings"
+	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
 )
 
-// onScript runs a call's request as a script. Frame.Scripted describes the actions.
-func (p *peer) onScript(ctx context.Context, call *client.Call) error {
-	p.emit(frame{Event: "run", Task: call.ID, Attempt: call.Attempt, Parent: call.ParentID, User: call.User, EndUser: call.EndUser})
-	var script []frame
-	if err := json.Unmarshal(call.Data, &script); err != nil {
-		return err
-	}
-	return p.perform(ctx, call, script)
+// performer is one run of a script. Frame.Scripted describes the actions.
+type performer struct {
+	*peer
+	lock sync.Mutex
 }
 
-func (p *peer) perform(ctx context.Context, call *client.Call, script []frame) error {
+// scriptHandler runs each call's request as a script.
+func (p *peer) scriptHandler(version string) client.CallHandler {
+	return func(ctx context.Context, call *client.Call) error {
+		p.emit(frame{Event: "run", Task: call.ID, Attempt: call.Attempt, Parent: call.ParentID, User: call.User, EndUser: call.EndUser})
+		var script []frame
+		if err := json.Unmarshal([]byte(strings.ReplaceAll(call.Text, "{version}", version)), &script); err != nil {
+			return err
+		}
+		return (&performer{peer: p}).perform(ctx, call, script)
+	}
+}
+
+func (p *performer) perform(ctx context.Context, call *client.Call, script []frame) error {
 	for _, f := range script {
 		text, err := p.act(ctx, call, f)
 		if err == nil {
@@ -33,21 +46,24 @@ func (p *peer) perform(ctx context.Context, call *client.Call, script []frame) e
 }
 
 // act performs one action, and returns the text to write.
-func (p *peer) act(ctx context.Context, call *client.Call, f frame) (string, error) {
+func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string, error) {
 	switch f.Op {
 	case "write":
 		return f.Text, nil
 	case "hold":
 		return "", failure(p.await(ctx, &handlerRun{call: call}, frame{Event: "hold", Task: call.ID, Text: f.Text}))
 	case "step":
-		return client.RunStep(ctx, call, f.Name, func(ctx context.Context, call *client.Call) (string, error) {
-			p.emit(frame{Event: "effect", Task: call.ID, Name: f.Name, Key: call.StepKey})
-			return f.Text, p.perform(ctx, call, f.Script)
-		})
+		return p.step(ctx, call, f)
 	case "ask":
 		reply, err := call.Ask(ctx, f.Text, askOptions(f)...)
+		if reply.Text == "yes" {
+			err = p.perform(ctx, call, f.Next)
+		}
 		return reply.Text, err
 	case "sleep":
+		if f.Kind == "random" {
+			f.DelayMs = rand.IntN(f.DelayMs)
+		}
 		return "", call.Sleep(ctx, time.Duration(f.DelayMs)*time.Millisecond)
 	case "call":
 		return p.callFrom(ctx, call, f)
@@ -58,11 +74,75 @@ func (p *peer) act(ctx context.Context, call *client.Call, f frame) (string, err
 		}
 		value := string(old) + f.Text
 		return value, call.State().Put(ctx, f.Key, []byte(value))
+	case "fill":
+		return "", call.State().Put(ctx, f.Key, make([]byte, f.Number))
+	case "measure":
+		value, _, err := call.State().Get(ctx, f.Key)
+		return fmt.Sprint(len(value)), err
+	case "block":
+		return "", p.perform(ctx, call, f.Script)
+	case "lock":
+		p.lock.Lock()
+		defer p.lock.Unlock()
+		return "", p.perform(ctx, call, f.Script)
+	case "all":
+		_, err := client.All(ctx, call, p.branches(call, f.Script))
+		return "", err
+	case "first":
+		winner, _, err := client.First(ctx, call, p.branches(call, f.Script))
+		if err != nil {
+			return "", err
+		}
+		return winner, p.perform(ctx, call, f.Next)
+	case "try":
+		return p.try(ctx, call, f)
 	}
 	return "", fmt.Errorf("unknown action %q", f.Op)
 }
 
-func askOptions(f frame) (opts []client.AskOption) {
+func (p *performer) step(ctx context.Context, call *client.Call, f frame) (string, error) {
+	switch f.Kind {
+	case "unstorable":
+		_, err := runStep(ctx, p, call, f, make(chan int))
+		return "", err
+	case "date":
+		date, _ := time.Parse(time.RFC3339, f.Text) // an error gives the wrong year
+		date, err := runStep(ctx, p, call, f, date)
+		return fmt.Sprint(date.Year()), err
+	}
+	return runStep(ctx, p, call, f, f.Text)
+}
+
+func runStep[T any](ctx context.Context, p *performer, call *client.Call, f frame, result T) (T, error) {
+	return client.RunStep(ctx, call, f.Name, func(ctx context.Context, call *client.Call) (T, error) {
+		p.emit(frame{Event: "effect", Task: call.ID, Name: f.Name, Key: call.StepKey})
+		return result, p.perform(ctx, call, f.Script)
+	})
+}
+
+func (p *performer) branches(call *client.Call, actions []frame) client.Branches[any] {
+	branches := client.Branches[any]{}
+	for i, action := range actions {
+		branches[cmp.Or(action.Name, fmt.Sprint(i))] = func(ctx context.Context) (any, error) { return nil, p.perform(ctx, call, []frame{action}) }
+	}
+	return branches
+}
+
+func (p *performer) try(ctx context.Context, call *client.Call, f frame) (text string, err error) {
+	err = p.perform(ctx, call, f.Script)
+	caught, ok := errors.AsType[*client.Error](err)
+	if !ok || call.Released() {
+		return "", err
+	}
+	p.emit(frame{Event: "caught", Reason: caught.Message, Kind: caught.Details["type"]})
+	if f.Kind != "quiet" {
+		text = string(caught.Code) + " "
+	}
+	return text, p.perform(ctx, call, f.Next)
+}
+
+func askOptions(f frame) []client.AskOption {
+	opts := []client.AskOption{client.AskKey(f.Key)}
 	if f.Data != "" {
 		opts = append(opts, client.AskData(json.RawMessage(f.Data)))
 	}
@@ -89,7 +169,16 @@ func (p *peer) callFrom(ctx context.Context, call *client.Call, f frame) (string
 	if err != nil || f.Kind == "detached" {
 		return "", err
 	}
-	text, err := answer.Text(ctx)
+	var text string
+	read := func(ctx context.Context) (err error) {
+		text, err = answer.Text(ctx)
+		return err
+	}
+	if f.DelayMs > 0 {
+		err = call.Timeout(ctx, "", time.Duration(f.DelayMs)*time.Millisecond, read)
+	} else {
+		err = read(ctx)
+	}
 	if f.Kind == "relay" {
 		text = ""
 	}

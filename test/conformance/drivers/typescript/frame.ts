@@ -51,6 +51,7 @@ export interface Command {
   finished?: boolean;
   scripted?: boolean;
   script?: Partial<Command>[];
+  next?: Partial<Command>[];
   approvers?: string[];
 }
 

@@ -92,7 +92,7 @@ export class Peer {
         return session.report(given({ taskId: c.task, state: c.status, summary: c.text, completion: c.completion }));
 
       case "serve": {
-        const handler = (call: Call): Promise<void> => (c.scripted ? this.onScript(call) : this.onCall(call));
+        const handler = (call: Call): Promise<void> => (c.scripted ? this.onScript(call, c.text) : this.onCall(call));
         await session.serve(handler, given({ concurrency: c.concurrency, resumable: c.resumable, whenBusy: c.whenBusy }));
         return;
       }
@@ -256,8 +256,9 @@ export class Peer {
     fail(end);
   }
 
-  private onScript(call: Call): Promise<void> {
+  private onScript(call: Call, version: string): Promise<void> {
     return runScript(call, {
+      version,
       session: this.#session,
       emit: (event: string, fields: Result): void => this.emit(event, fields),
       hold: async (text: string): Promise<void> => fail(await this.wait({ call }, "hold", { task: call.id, text })),

@@ -1,10 +1,14 @@
 import type { Answer, Call, Session, Step } from "@aether-gateway/sdk";
+import { AetherError } from "@aether-gateway/sdk";
 import type { Command, Result } from "./frame.js";
 import { callOptions, complete, decode, given } from "./frame.js";
 
 /** What a script needs of its client. */
 interface Stage {
   session: Session;
+  version: string;
+  /** Settles when the last branch that has asked for the lock has left it. */
+  lock?: Promise<unknown>;
   emit(event: string, fields: Result): void;
   hold(text: string): Promise<void>;
 }
@@ -12,7 +16,7 @@ interface Stage {
 /** Runs a call's request as a script. Frame.Scripted in frame.go describes the actions. */
 export function runScript(call: Call, stage: Stage): Promise<void> {
   stage.emit("run", { task: call.id, attempt: call.attempt, parent: call.parentId, user: call.user, endUser: call.endUser });
-  return perform(call, JSON.parse(call.text) as Partial<Command>[] | null, stage);
+  return perform(call, JSON.parse(call.text.replaceAll("{version}", stage.version)) as Partial<Command>[] | null, stage);
 }
 
 async function perform(call: Call, script: Partial<Command>[] | null | undefined, stage: Stage): Promise<void> {
@@ -28,15 +32,14 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
       await stage.hold(c.text);
       return "";
     case "step":
-      return call.step(c.name, async ({ key }: Step): Promise<string> => {
-        stage.emit("effect", { task: call.id, name: c.name, key });
-        await perform(call, c.script, stage);
-        return c.text;
-      });
-    case "ask":
-      return (await call.ask(c.text, { ...(c.data && { data: JSON.parse(c.data) }), ...given({ choices: c.texts, approvers: c.approvers }) })).text;
+      return runStep(call, c, stage);
+    case "ask": {
+      const { text } = await call.ask(c.text, { ...(c.data && { data: JSON.parse(c.data) }), ...given({ choices: c.texts, approvers: c.approvers, key: c.key }) });
+      if (text === "yes") await perform(call, c.next, stage);
+      return text;
+    }
     case "sleep":
-      await call.sleep(c.delayMs ?? 0);
+      await call.sleep((c.delayMs ?? 0) * (c.kind === "random" ? Math.random() : 1));
       return "";
     case "call":
       return callFrom(call, c, stage.session);
@@ -45,8 +48,64 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
       await call.state.put(c.key, value);
       return value;
     }
+    case "fill":
+      await call.state.put(c.key, new Uint8Array(c.number));
+      return "";
+    case "measure":
+      return String((await call.state.get(c.key))?.length);
+    case "block":
+      await perform(call, c.script, stage);
+      return "";
+    case "lock":
+      stage.lock = Promise.resolve(stage.lock).then((): Promise<void> => perform(call, c.script, stage));
+      await stage.lock;
+      return "";
+    case "all":
+      await Promise.all(startBranches(call, c, stage));
+      return "";
+    case "first": {
+      const winner: string = await Promise.race(startBranches(call, c, stage));
+      await perform(call, c.next, stage);
+      return winner;
+    }
+    case "try":
+      return tryScript(call, c, stage);
     default:
       throw new Error(`unknown action ${c.op}`);
+  }
+}
+
+async function runStep(call: Call, c: Command, stage: Stage): Promise<string> {
+  const returning = <T>(result: T): ((step: Step) => Promise<T>) => {
+    return async ({ key }: Step): Promise<T> => {
+      stage.emit("effect", { task: call.id, name: c.name, key });
+      await perform(call, c.script, stage);
+      return result;
+    };
+  };
+  if (c.kind === "unstorable") return String(await call.step(c.name, returning(1n)));
+  if (c.kind !== "date") return call.step(c.name, returning(c.text));
+  const date: Date = await call.step({ name: c.name, parse: (stored: unknown): Date => new Date(String(stored)) }, returning(new Date(c.text)));
+  return String(date.getUTCFullYear());
+}
+
+/** Each promise resolves to the name of its action. */
+function startBranches(call: Call, c: Command, stage: Stage): Promise<string>[] {
+  return (c.script ?? []).map(async (action: Partial<Command>): Promise<string> => {
+    await perform(call, [action], stage);
+    return action.name ?? "";
+  });
+}
+
+async function tryScript(call: Call, c: Command, stage: Stage): Promise<string> {
+  try {
+    await perform(call, c.script, stage);
+    return "";
+  } catch (error: unknown) {
+    if (!(error instanceof AetherError) || call.released) throw error;
+    stage.emit("caught", { reason: error.message, kind: error.details["type"] });
+    await perform(call, c.next, stage);
+    return c.kind === "quiet" ? "" : `${error.code} `;
   }
 }
 
@@ -55,6 +114,6 @@ async function callFrom(call: Call, c: Command, session: Session): Promise<strin
   const [relay, detached] = [c.kind === "relay", c.kind === "detached"];
   const answer: Answer = await call.call(c.to, c.text, { ...callOptions(c), relay, detached });
   if (detached) return "";
-  const text: string = await answer.text();
+  const text: string = await (c.delayMs ? call.timeout(c.delayMs, (signal: AbortSignal): Promise<string> => answer.text({ signal })) : answer.text());
   return relay ? "" : text;
 }

@@ -10,6 +10,7 @@ import { live, useLoad } from "../load.ts";
 import { addressLink, Facts, type Link, Page, Related, Status, type ViewProps, when } from "../page.tsx";
 import { href } from "../route.ts";
 import { Name, Panel } from "../ui.tsx";
+import { CallFailures } from "./callfailures.tsx";
 import { titleOf, took } from "./calls.tsx";
 import { CallTimeline } from "./calltimeline.tsx";
 import { statusBadge, toneOf } from "./tasks.tsx";
@@ -44,6 +45,7 @@ export function CallPage({ admin, route }: ViewProps): JSX.Element {
           <Panel title="Tree" aside={<span class="note">{loaded.value?.cut ? "the newest " : ""}{counted(nodes.length, "call")} {tokens(nodes.map((n) => n.call), "· tokens: ")}</span>}>
             <Tree nodes={nodes} selected={id} />
           </Panel>
+          <CallFailures admin={admin} calls={[...new Set([...(node.depth === 0 ? causesOf(nodes) : []), node])].map((n) => n.call)} />
           <div class="split">
             <CallTimeline admin={admin} node={node} />
             <Summary call={node.call} />
@@ -88,13 +90,17 @@ function Actions({ admin, call, nodes, done }: { admin: Operator; call: Call; no
 }
 
 /** The deepest calls that hold up the tree, or that have made it fail. */
-function Causes({ nodes }: { nodes: readonly Node[] }): JSX.Element {
+function causesOf(nodes: readonly Node[]): Node[] {
   const failed = nodes[0]?.call.status === "failed";
   const counts = (c: Call): boolean => (failed ? c.status === "failed" : !ended.has(c.status));
-  const causes = nodes.filter((n) => counts(n.call) && (n.call.status === "queued" || !n.children.some(counts)) && explain(n.call)).slice(0, maxCauses);
+  return nodes.filter((n) => counts(n.call) && (n.call.status === "queued" || !n.children.some(counts)) && explain(n.call)).slice(0, maxCauses);
+}
+
+function Causes({ nodes }: { nodes: readonly Node[] }): JSX.Element {
+  const failed = nodes[0]?.call.status === "failed";
   return (
     <>
-      {causes.map(({ call }) => {
+      {causesOf(nodes).map(({ call }) => {
         const [first = "", ...rest] = explain(call).split("\n");
         const launch = call.launch?.status === "completed" ? undefined : call.launch;
         const detail = rest.join("\n") || (launch && !first.includes(launch.reason) ? `Last launch: ${launch.reason}` : "");

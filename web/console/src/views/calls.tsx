@@ -1,8 +1,8 @@
 import type { Call } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
 import type { JSX } from "preact";
 import { agentOf, explain, gist, userOf } from "../calltree.ts";
-import { elapsed, line } from "../format.ts";
-import { anyOf, Choice, List, Period, Search, sinceMs, useRows } from "../list.tsx";
+import { elapsed, exact, line } from "../format.ts";
+import { anyOf, Choice, List, PeriodOrRange, rangeMs, Search, sinceMs, useRows } from "../list.tsx";
 import { live } from "../load.ts";
 import { Page, type ViewProps, when } from "../page.tsx";
 import { href } from "../route.ts";
@@ -28,6 +28,10 @@ const layout: Layout<Call> = {
     { title: "State", cell: (c) => statusBadge(c.status) },
     { title: "User", cell: (c) => <Name text={userOf(c)} /> },
     { title: "Agent", cell: (c) => <span class="stacked"><Name text={agentOf(c)} /><Name class="note" text={c.parentId ? `${c.workspace} · sub-call` : c.workspace} /></span> },
+    {
+      title: "Tokens", class: "number",
+      cell: (c) => c.inputTokens + c.outputTokens > 0n ? <span class="stacked"><span>{exact(c.inputTokens)} in</span><span class="note">{exact(c.outputTokens)} out</span></span> : null,
+    },
     { title: "Created", cell: (c) => <span class="stacked">{when(c.createdAt)}<span class="note">{c.endedAtMs > 0n ? "took" : "for"} {took(c)}</span></span> },
   ],
 };
@@ -38,7 +42,7 @@ export function Calls({ admin, route }: ViewProps): JSX.Element {
   const page = useRows(route, live, async (paging, signal) => {
     const filter = {
       user, endUsers: true, workspace, contextId, roots: !agent && !state && !contextId,
-      sinceMs: stableSince(route.query["page"], sinceMs(route)), open: state === "open",
+      sinceMs: stableSince(route.query["page"], rangeMs(route, "since") || sinceMs(route)), untilMs: rangeMs(route, "until"), open: state === "open",
       statuses: state === "waiting" ? waiting : [state].filter((s) => s && s !== "open"),
       ...(agent.includes("::") ? { target: agent } : { implementation: agent }),
     };
@@ -52,9 +56,9 @@ export function Calls({ admin, route }: ViewProps): JSX.Element {
           <Search route={route} name="user" label="User" placeholder="id or end user" />
           <Search route={route} name="agent" label="Agent" placeholder="name or address" />
           <Search route={route} name="workspace" label="Workspace" placeholder="all" />
+          <Search route={route} name="context" label="Conversation" placeholder="context id" />
           <Choice route={route} name="state" label="State" options={anyOf(["open", "running", "queued", "waiting", "completed", "failed", "cancelled"])} />
-          <Period route={route} label="Created in" unset="any period" />
-          {contextId ? <Search route={route} name="context" label="Conversation" /> : null}
+          <PeriodOrRange route={route} label="Created in" unset="any period" />
         </List>
       </div>
     </Page>

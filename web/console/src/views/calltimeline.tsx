@@ -1,3 +1,4 @@
+import type { Call, CallStep } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Operator } from "../admin.ts";
@@ -28,7 +29,8 @@ export function CallTimeline({ admin, node: { call, children } }: { admin: Opera
   const stored = steps.value ?? steps.previous;
   const entries: Entry[] = [
     ...timeline.entries.filter((e) => withdrawn || e.output !== "withdrawn"),
-    ...(stored?.steps ?? []).map((s) => ({ key: `step ${s.name}`, atMs: Number(s.atMs), label: s.failed ? "step failed" : "step", tone: s.failed ? "red" : "pink", title: s.name, body: s.data, files: s.files })),
+    ...(stored?.steps ?? []).map(stepEntry),
+    ...(stored?.divergences ?? []).map((d, i) => ({ key: `divergence ${i}`, atMs: Number(d.atMs), label: "diverged", tone: "amber", title: d.operation, notes: [d.description] })),
     ...children.map((c) => ({ key: c.callId, atMs: Number(c.createdAtMs), label: "sub-call", tone: "blue", title: `${agentOf(c)}: ${c.title}`, link: href(["calls", c.callId]) })),
   ].sort((a, b) => a.atMs - b.atMs);
   const linkOf = async (fileId: string): Promise<string> => (await admin.linkCallFile({ callId: call.callId, fileId })).path;
@@ -39,19 +41,40 @@ export function CallTimeline({ admin, node: { call, children } }: { admin: Opera
       <Trouble text={steps.error} />
       {timeline.omitted > 0 ? <p class="note">The first {counted(timeline.omitted, "event is", "events are")} not shown.</p> : null}
       {stored?.nextPageToken ? <p class="note">Some steps are not shown. <code>gateway calls steps</code> prints all.</p> : null}
-      <ol class="call-events" data-testid="timeline">{entries.map((e) => <EntryView key={e.key} entry={e} since={Number(call.createdAtMs)} linkOf={linkOf} />)}</ol>
+      <ol class="call-events" data-testid="timeline">{entries.map((e) => <EntryView key={e.key} entry={e} call={call} linkOf={linkOf} />)}</ol>
     </Panel>
   );
 }
 
-function EntryView({ entry: e, since, linkOf }: { entry: Entry; since: number; linkOf: (fileId: string) => Promise<string> }): JSX.Element {
+function stepEntry(s: CallStep): Entry {
+  const durationMs = Number(s.durationMs);
+  return {
+    key: `step ${s.name}`, atMs: Number(s.atMs) - durationMs, label: s.failed ? "step failed" : "step", tone: s.failed ? "red" : "pink", title: s.name, body: s.data, files: s.files,
+    timing: s.tries > 0 ? { durationMs, tries: s.tries } : undefined,
+  };
+}
+
+/** A step's bar within the time of its call, with its duration and its tries. */
+function StepTiming({ entry: { atMs, timing, tone }, call }: { entry: Entry; call: Call }): JSX.Element | null {
+  if (!timing) return null;
+  const first = Number(call.createdAtMs);
+  const percent = (ms: number): number => (100 * ms) / Math.max(1, (Number(call.endedAtMs) || Date.now()) - first);
+  return (
+    <span class="step-timing" data-testid="step-timing">
+      <span class="note">{timing.tries > 1 ? `${timing.tries} tries · ` : ""}{elapsed(timing.durationMs)}</span>
+      <span class="gantt"><span class={`tone-${tone}`} style={{ left: `${Math.min(98, percent(atMs - first))}%`, width: `${percent(timing.durationMs)}%` }} /></span>
+    </span>
+  );
+}
+
+function EntryView({ entry: e, call, linkOf }: { entry: Entry; call: Call; linkOf: (fileId: string) => Promise<string> }): JSX.Element {
   const tone = e.tone || toneOf(e.label);
   const title = <Name text={line(e.title)} />;
   const label = `${e.label} ${e.key}`;
-  const head = <><Badge tone={tone}>{e.label.replaceAll("_", " ")}</Badge> {e.link ? <a href={e.link}>{title}</a> : title} {e.output === "withdrawn" ? <Badge tone="grey">withdrawn</Badge> : null}</>;
+  const head = <><Badge tone={tone}>{e.label.replaceAll("_", " ")}</Badge> {e.link ? <a href={e.link}>{title}</a> : title} {e.output === "withdrawn" ? <Badge tone="grey">withdrawn</Badge> : null}<StepTiming entry={e} call={call} /></>;
   return (
     <li class={`tone-${tone}`} data-step={e.label}>
-      <span class="note number">+{elapsed(e.atMs - since)}</span>
+      <span class="note number">+{elapsed(e.atMs - Number(call.createdAtMs))}</span>
       <div>
         {e.body?.length ? (
           <details open={!["step", "tool call", "tool result", "data"].includes(e.label)}>

@@ -1,3 +1,4 @@
+import type { AgentControl } from "@aether-gateway/sdk/gen/aether/admin/v1/agents_pb";
 import type { Replicas } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
 import type { JSX } from "preact";
 import { gist } from "../calltree.ts";
@@ -9,6 +10,14 @@ import { href } from "../route.ts";
 import type { Column, Layout } from "../table.tsx";
 import { Badge, Name } from "../ui.tsx";
 
+/** An implementation, with the pauses and limits of its pool and its agents. */
+type Row = Replicas & { controls: AgentControl[] };
+
+function Control({ of: c }: { of: AgentControl }): JSX.Element {
+  const facts = [!c.address.startsWith("tb::") && c.address, c.pauseReason, c.running && `at most ${exact(c.running)} running`, c.perCaller && `${exact(c.perCaller)} per caller`];
+  return <p class="control"><Badge tone={c.paused ? "amber" : "blue"}>{c.paused ? "paused" : "limited"}</Badge> <Name class="note why" text={facts.filter(Boolean).join(" · ")} /></p>;
+}
+
 function State({ of: r }: { of: Replicas }): JSX.Element {
   if (r.replicas > 0n) return <Badge tone="green">online</Badge>;
   if (!r.launch || ["completed", "cancelled"].includes(r.launch.status)) return <Badge tone="grey">{r.registered ? "starts on demand" : "offline"}</Badge>;
@@ -18,12 +27,12 @@ function State({ of: r }: { of: Replicas }): JSX.Element {
 
 const count = (title: string, of: (r: Replicas) => bigint | undefined): Column<Replicas> => ({ title, class: "number", cell: (r) => (of(r) ? exact(of(r) ?? 0) : none()) });
 
-const layout: Layout<Replicas> = {
+const layout: Layout<Row> = {
   id: "replicas", label: "Implementations", keyOf: (r) => `${r.workspace}::${r.implementation}`,
   linkOf: (r) => href(["calls"], { workspace: r.workspace, agent: r.implementation }),
   columns: [
     { title: "Implementation", cell: (r) => <span class="stacked"><Name text={r.implementation} /><Name class="note" text={r.workspace || "all workspaces"} /></span> },
-    { title: "State", class: "wide", cell: (r) => <State of={r} /> },
+    { title: "State", class: "wide", cell: (r) => <><State of={r} />{r.controls.map((c) => <Control key={c.address} of={c} />)}</> },
     { title: "Replicas", class: "number", cell: (r) => exact(r.replicas) },
     count("Slots", (r) => r.slots), count("Running", (r) => r.calls?.running), count("Queued", (r) => r.calls?.queued),
     count("Waiting", (r) => r.calls?.waiting), count("Failed in 15 min", (r) => r.calls?.failed),
@@ -33,8 +42,12 @@ const layout: Layout<Replicas> = {
 /** The implementations that are registered, connected or called. A row opens their calls. */
 export function ReplicaList({ admin, route }: ViewProps): JSX.Element {
   const page = useRows(route, live, async (paging, signal) => {
-    const r = await admin.listReplicas({ ...paging, workspace: route.query["workspace"] }, { signal });
-    return { rows: r.implementations, next: r.nextPageToken, warning: r.incomplete ? "A gateway did not report all its replicas." : "" };
+    const { workspace } = route.query;
+    const [r, { controls }] = await Promise.all([admin.listReplicas({ ...paging, workspace }, { signal }), admin.listAgentControls({ workspace }, { signal })]);
+    const rows = r.implementations.map((i): Row => ({
+      ...i, controls: controls.filter((c) => c.address.split("::").slice(1, 3).join("::") === `${i.workspace}::${i.implementation}`),
+    }));
+    return { rows, next: r.nextPageToken, warning: r.incomplete ? "A gateway did not report all its replicas." : "" };
   });
   return (
     <div class="replica-list">

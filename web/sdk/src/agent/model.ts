@@ -1,9 +1,12 @@
-import type { LanguageModel } from "ai";
-import { gateway, wrapLanguageModel } from "ai";
+import type { AssistantContent, LanguageModel, ModelMessage } from "ai";
+import { APICallError, gateway, wrapLanguageModel } from "ai";
 import type { Call } from "../call.js";
 import { reasonOf } from "../errors.js";
+import { drop } from "../retry.js";
 import type { Step } from "../steps.js";
 import { decode, encode } from "./codec.js";
+import type { Memory } from "./memory.js";
+import { closeToolCalls, outcomeUnknown } from "./messages.js";
 import { excerpt } from "./tools.js";
 
 type Model = ReturnType<typeof wrapLanguageModel>;
@@ -14,6 +17,8 @@ type StreamPart = StreamResult["stream"] extends ReadableStream<infer P> ? P : n
 interface Recording {
   parts?: StreamPart[];
   wroteText?: boolean;
+  /** The tools that the model has called, as far as the agent had them. */
+  tools?: string[];
 }
 
 /** Stands between the texts of two model responses in the main output. */
@@ -27,16 +32,21 @@ export class ModelSteps {
   structured: boolean = false;
   #hasText: boolean = false;
 
-  constructor(private readonly call: Call) {}
+  constructor(
+    private readonly call: Call,
+    private readonly memory: Memory,
+  ) {}
 
-  wrap(named: LanguageModel): Model {
+  /** `messages` are those of this call that precede the request. */
+  wrap(named: LanguageModel, messages: readonly ModelMessage[]): Model {
     const model = typeof named === "string" ? (globalThis.AI_SDK_DEFAULT_PROVIDER ?? gateway).languageModel(named) : named;
     return wrapLanguageModel({
       model,
       middleware: {
         wrapStream: async ({ doStream, params }): Promise<StreamResult> => {
           this.structured = params.responseFormat?.type === "json";
-          return { stream: streamOf(await this.#request(model.modelId, doStream)) };
+          const offered: string[] = params.tools?.map((tool) => tool.name) ?? [];
+          return { stream: streamOf(await this.#request(model.modelId, messages, offered, doStream)) };
         },
       },
     });
@@ -46,21 +56,29 @@ export class ModelSteps {
    * A failure before any output is stored as a result, so that the AI SDK can retry it and no later run of the call repeats it.
    * A repeated request could propose a finished tool call again, under another id.
    */
-  async #request(modelId: string, open: () => PromiseLike<StreamResult>): Promise<StreamPart[]> {
+  async #request(modelId: string, messages: readonly ModelMessage[], offered: string[], open: () => PromiseLike<StreamResult>): Promise<StreamPart[]> {
     for (;;) {
       let failure: { error: unknown } | undefined;
       const stored: Uint8Array = await this.call.step(`model ${++this.requests}`, async (step: Step): Promise<Uint8Array> => {
         const recorder: Recorder = new Recorder(step, modelId, this.structured, this.#hasText ? separator : "");
+        let parts: StreamPart[];
         try {
-          return encode(await recorder.read(await open()));
+          parts = await recorder.read(await open());
         } catch (error) {
           if (recorder.wrote || step.signal.aborted) throw error;
           failure = { error };
+          // A message that the model refuses would make it refuse the rest of the conversation.
+          await this.memory.save(isRefusal(error) && messages.at(-1)?.role === "user" ? messages.slice(0, -1) : messages);
           return encode({ reason: reasonOf(error) });
         }
+        await this.memory.save(closeToolCalls([...messages, ...responseOf(parts)], () => outcomeUnknown));
+        const tools: string[] = offered.filter((name) => parts.some((part) => part.type === "tool-call" && part.toolName === name));
+        return encode({ parts, wroteText: recorder.wroteText, tools } satisfies Recording);
       });
       if (failure) throw failure.error;
-      const { parts, wroteText = false } = decode<Recording>(stored);
+      const { parts, wroteText = false, tools = [] } = decode<Recording>(stored);
+      const removed: string | undefined = tools.find((name) => !offered.includes(name));
+      if (removed) throw drop(`the agent no longer has the tool ${removed}, which its model has called`);
       this.#hasText ||= wroteText;
       if (parts) return parts;
     }
@@ -70,7 +88,7 @@ export class ModelSteps {
 /** Reads one response, and writes it to the output of its step. */
 class Recorder {
   wrote: boolean = false;
-  #wroteText: boolean = false;
+  wroteText: boolean = false;
   readonly #parts: StreamPart[] = [];
 
   constructor(
@@ -80,7 +98,7 @@ class Recorder {
     private readonly beforeText: string,
   ) {}
 
-  async read({ stream }: StreamResult): Promise<Recording> {
+  async read({ stream }: StreamResult): Promise<StreamPart[]> {
     const write = async (part: StreamPart): Promise<void> => {
       if (part.type === "error") throw part.error;
       this.#keep(part);
@@ -89,7 +107,7 @@ class Recorder {
       await writing;
     };
     await stream.pipeTo(new WritableStream({ write }), { signal: this.step.signal });
-    return { parts: this.#parts, wroteText: this.#wroteText };
+    return this.#parts;
   }
 
   #keep(part: StreamPart): void {
@@ -103,8 +121,8 @@ class Recorder {
     switch (part.type) {
       case "text-delta": {
         if (this.structured || part.delta === "") return undefined;
-        const text: string = this.#wroteText ? part.delta : this.beforeText + part.delta;
-        this.#wroteText = true;
+        const text: string = this.wroteText ? part.delta : this.beforeText + part.delta;
+        this.wroteText = true;
         return step.write(text);
       }
       case "reasoning-delta":
@@ -119,6 +137,28 @@ class Recorder {
         return undefined;
     }
   }
+}
+
+function isRefusal(error: unknown): boolean {
+  return APICallError.isInstance(error) && [400, 413, 415, 422].includes(error.statusCode ?? 0);
+}
+
+/** Returns the assistant's message. The AI SDK makes its own only after the tools have run, and that then replaces this one. */
+function responseOf(parts: readonly StreamPart[]): ModelMessage[] {
+  const content = new Map<string, Exclude<AssistantContent, string>[number]>();
+  for (const part of parts) {
+    const metadata = "providerMetadata" in part && part.providerMetadata && { providerOptions: part.providerMetadata };
+    const type = (["text", "reasoning"] as const).find((kind) => part.type.startsWith(`${kind}-`));
+    if (type && "id" in part) {
+      const before = content.get(`${type} ${part.id}`) as { text: string } | undefined;
+      content.set(`${type} ${part.id}`, { ...before, type, text: (before?.text ?? "") + ("delta" in part ? part.delta : ""), ...metadata });
+    } else if (part.type === "tool-call" && !part.providerExecuted) {
+      const input: unknown = argumentsOf(part.input);
+      content.set(`tool ${part.toolCallId}`, { type: "tool-call", toolCallId: part.toolCallId, toolName: part.toolName, input: typeof input === "object" ? input : {}, ...metadata });
+    }
+  }
+  const kept = [...content.values()].filter((part) => part.type !== "text" || part.text !== "");
+  return kept.length > 0 ? [{ role: "assistant", content: kept }] : [];
 }
 
 function argumentsOf(input: string): unknown {

@@ -1,18 +1,23 @@
-import type { ModelMessage, ToolApprovalRequestOutput, ToolApprovalResponse, ToolResultPart, ToolSet, UserContent } from "ai";
+import type { ModelMessage, ToolApprovalRequestOutput, ToolApprovalResponse, ToolSet, UserContent } from "ai";
 import { ToolLoopAgent } from "ai";
+import { BoundedCache } from "../boundedcache.js";
 import type { Call } from "../call.js";
 import { jsonType } from "../content.js";
 import { invalid } from "../options.js";
 import { encodeQuestion } from "../question.js";
 import type { CallServer, ServeOptions } from "../serve.js";
 import type { Session } from "../session.js";
+import type { MemoryCache } from "./memory.js";
 import { Memory } from "./memory.js";
+import { closeToolCalls, notRun, outputAfter, unstoredMessages } from "./messages.js";
 import { ModelSteps } from "./model.js";
 import { readRequest } from "./request.js";
-import { partsOf, ToolSteps } from "./tools.js";
+import { ToolSteps } from "./tools.js";
+
+const maxCacheBytes: number = 64 << 20;
 
 /** The options of {@link serveAgent}. A function may be async, and runs again on a replay. */
-export interface AgentOptions extends Omit<ServeOptions, "resumable"> {
+export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState"> {
   /** Returns the content of the user message. The default has the request's text and files. */
   input?: (call: Call) => UserContent | Promise<UserContent>;
   /** Returns the agent's call options, as its `callOptionsSchema` describes them. */
@@ -35,13 +40,12 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   if ("streamRetries" in settings && settings.streamRetries) throw invalid("use the option attempts in place of the agent's streamRetries");
   const { input = readRequest, callOptions: _, approvers, ...serveOptions } = options;
   if (approvers) encodeQuestion("", { approvers }); // checks them
+  const cache: MemoryCache = new BoundedCache(maxCacheBytes);
   const handler = async (call: Call): Promise<void> => {
-    const memory: Memory = await Memory.load(call);
-    const run: AgentRun = new AgentRun(call, settings, options);
-    const messages: ModelMessage[] = await run.answer(memory.messages, await input(call));
-    await memory.save(messages, session.maxPayloadBytes);
+    const memory: Memory = await Memory.load(call, cache, session.maxPayloadBytes);
+    await new AgentRun(call, memory, settings, options).answer(await input(call));
   };
-  return session.serve(handler, { ...serveOptions, resumable: true });
+  return session.serve(handler, { ...serveOptions, resumable: true, ordered: false, keepState: true });
 }
 
 /** One run of a call's handler. */
@@ -54,31 +58,51 @@ class AgentRun {
 
   constructor(
     private readonly call: Call,
+    private readonly memory: Memory,
     settings: Settings,
     private readonly options: AgentOptions,
   ) {
-    this.#models = new ModelSteps(call);
-    this.#tools = new ToolSteps(call);
+    this.#models = new ModelSteps(call, memory);
+    this.#tools = new ToolSteps(call, memory);
     // The agent's own prepareCall may replace its model and its tools.
     const prepareCall: Settings["prepareCall"] = async (given) => this.#withSteps((await settings.prepareCall?.(given)) ?? given);
     // The call reports an error, so the AI SDK need not print it.
     this.#agent = new ToolLoopAgent({ onError: (): void => undefined, ...settings, prepareCall });
   }
 
-  /** Returns the messages that the call adds to the history. */
-  async answer(history: readonly ModelMessage[], content: UserContent): Promise<ModelMessage[]> {
-    this.#messages.push({ role: "user", content });
+  async answer(content: UserContent): Promise<void> {
+    const { call, memory } = this;
+    const history: ModelMessage[] = memory.exchanges.flatMap((exchange) => exchange.messages);
+    const request: ModelMessage = { role: "user", content };
+    const unstored = await call.step("request", async (): Promise<unknown> => {
+      const messages: ModelMessage[] = await unstoredMessages(call, memory.exchanges.at(-1));
+      await memory.save([...messages, request]);
+      return messages;
+    });
+    this.#messages.push(...(unstored as ModelMessage[]), request);
     for (;;) {
       const result: Result = await this.#advance(history);
       const requests = (await result.content).filter((part) => part.type === "tool-approval-request").filter((part) => !part.isAutomatic);
       if (requests.length === 0) {
         if (this.#models.structured) await this.call.writeData(jsonType, JSON.stringify(await result.output));
-        return [...this.#messages, ...closeToolCalls(this.#messages)];
+        // A tool without `execute` ends the run.
+        await call.step("end", () => memory.save(closeToolCalls(this.#messages, () => notRun)));
+        return;
       }
-      const responses: ToolApprovalResponse[] = [];
-      for (const request of requests) responses.push(await this.#approve(request));
-      this.#messages.push({ role: "tool", content: responses });
+      this.#messages.push({ role: "tool", content: await this.#decide(requests) });
     }
+  }
+
+  async #decide(requests: ToolApprovalRequestOutput<ToolSet>[]): Promise<ToolApprovalResponse[]> {
+    const decisions: ToolApprovalResponse[] = [];
+    const outputOf = (id: string) => outputAfter(decisions[requests.findIndex(({ toolCall }) => toolCall.toolCallId === id)], decisions.length === requests.length);
+    const remember = (): Promise<null> => this.call.step(`decisions ${this.#models.requests} ${decisions.length}`, () => this.memory.save(closeToolCalls(this.#messages, outputOf)));
+    await remember();
+    for (const request of requests) {
+      decisions.push(await this.#approve(request));
+      await remember();
+    }
+    return decisions;
   }
 
   /** Runs the agent until it ends or needs an approval. */
@@ -101,9 +125,10 @@ class AgentRun {
     const own = prepared as Partial<Settings>;
     const prepareStep: Settings["prepareStep"] = async (step) => {
       if (this.#tools.failure) throw this.#tools.failure;
-      await this.#tools.reportOthers([...this.#messages, ...step.responseMessages]);
+      const messages: ModelMessage[] = [...this.#messages, ...step.responseMessages];
+      await this.#tools.reportOthers(messages);
       const changes = await own.prepareStep?.(step);
-      return { ...changes, model: this.#models.wrap(changes?.model ?? step.model) };
+      return { ...changes, model: this.#models.wrap(changes?.model ?? step.model, messages) };
     };
     return { ...prepared, prepareStep, tools: own.tools && this.#tools.wrap(own.tools), toolApproval: this.#tools.wrapRules(own.toolApproval) };
   }
@@ -118,16 +143,4 @@ class AgentRun {
     const denial = !approved && reply.note && { reason: `The tool call was denied. The user said: ${reply.note}` };
     return { type: "tool-approval-response", approvalId, approved, ...denial, ...(providerExecuted && { providerExecuted }) };
   }
-}
-
-/** Answers the calls of tools without `execute`, which end a run. Models reject a history with an open tool call. */
-function closeToolCalls(messages: readonly ModelMessage[]): ModelMessage[] {
-  const open = new Map<string, ToolResultPart>();
-  for (const part of partsOf(messages)) {
-    if (part.type === "tool-result") open.delete(part.toolCallId);
-    if (part.type !== "tool-call" || part.providerExecuted) continue;
-    const { toolCallId, toolName } = part;
-    open.set(toolCallId, { type: "tool-result", toolCallId, toolName, output: { type: "text", value: "The tool was not run." } });
-  }
-  return open.size > 0 ? [{ role: "tool", content: [...open.values()] }] : [];
 }

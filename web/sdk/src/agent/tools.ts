@@ -4,14 +4,19 @@ import { reasonOf } from "../errors.js";
 import type { Step } from "../steps.js";
 import { diagnostic } from "../text.js";
 import { decode, encode } from "./codec.js";
+import type { Memory } from "./memory.js";
+import { partsOf } from "./messages.js";
 
 type Rules = ToolApprovalConfiguration<ToolSet, Record<string, unknown>>;
 type Rule = Extract<Rules, (...args: never[]) => unknown>;
-type Execute = NonNullable<ToolSet[string]["execute"]>;
+type Tool = ToolSet[string];
+type Execute = NonNullable<Tool["execute"]>;
 
 /** The result of a tool's step. The model reads a tool's error, so that is a result too. */
 interface Outcome {
   output?: unknown;
+  /** The text of a failure, which has one of the following. */
+  reason?: string;
   thrown?: unknown;
   error?: { name: string; message: string };
 }
@@ -33,11 +38,14 @@ export class ToolSteps {
   readonly #reported = new Set<string>();
   #resultsMet: number = 0;
 
-  constructor(private readonly call: Call) {}
+  constructor(
+    private readonly call: Call,
+    private readonly memory: Memory,
+  ) {}
 
   wrap(tools: ToolSet): ToolSet {
     const entries = Object.entries(tools).map(([name, tool]) => {
-      const execute: Execute = (input, options) => this.#execute(name, options.toolCallId, () => tool.execute?.(input as never, options));
+      const execute: Execute = (input, options) => this.#execute(name, tool, input, options);
       return [name, tool.execute ? { ...tool, execute } : tool];
     });
     return Object.fromEntries(entries) as ToolSet;
@@ -62,13 +70,22 @@ export class ToolSteps {
     this.#resultsMet = results.length;
   }
 
-  async #execute(name: string, id: string, execute: () => unknown): Promise<unknown> {
-    const stored: Uint8Array = await this.call
-      .step(this.#stepName(`tool ${name}`, id), async (step: Step): Promise<Uint8Array> => encode(await runTool(step, id, execute)))
-      .catch((error: unknown): never => {
-        this.failure ??= error;
-        throw error;
-      });
+  async #execute(name: string, tool: Tool, input: unknown, options: Parameters<Execute>[1]): Promise<unknown> {
+    const id: string = options.toolCallId;
+    const work = async (step: Step): Promise<Uint8Array> => {
+      const outcome: Outcome = await runTool(step, () => tool.execute?.(input as never, options));
+      const encoded: Uint8Array = encode(outcome);
+      // The AI SDK reports an error of toModelOutput when it calls that itself.
+      const output = await modelOutput(tool, id, input, outcome).catch((): undefined => undefined);
+      if (output) await this.memory.saveResult({ type: "tool-result", toolCallId: id, toolName: name, output });
+      // The report comes last, so that it is stored together with the result.
+      await step.toolResult(id, "output" in outcome ? excerpt(outcome.output) : new Error(outcome.reason));
+      return encoded;
+    };
+    const stored: Uint8Array = await this.call.step(this.#stepName(`tool ${name}`, id), work).catch((error: unknown): never => {
+      this.failure ??= error;
+      throw error;
+    });
     this.#reported.add(id);
     const outcome: Outcome = decode(stored);
     if (outcome.error) throw Object.assign(new Error(), outcome.error);
@@ -85,12 +102,14 @@ export class ToolSteps {
   }
 }
 
-/** Returns the parts of all messages. */
-export function partsOf(messages: readonly ModelMessage[]): Exclude<ModelMessage["content"], string>[number][] {
-  return messages.flatMap(({ content }) => (typeof content === "string" ? [] : [...content]));
+/** Follows the AI SDK's conversion of a result, which it does not export. */
+async function modelOutput(tool: Tool, toolCallId: string, input: unknown, { output, error, reason }: Outcome): Promise<ToolResultPart["output"]> {
+  if (reason !== undefined) return { type: "error-text", value: error ? `${error.name}: ${error.message}` : reason };
+  if (tool.toModelOutput) return tool.toModelOutput({ toolCallId, input, output } as never);
+  return typeof output === "string" ? { type: "text", value: output } : { type: "json", value: JSON.parse(JSON.stringify(output ?? null)) };
 }
 
-async function runTool(step: Step, id: string, execute: () => unknown): Promise<Outcome> {
+async function runTool(step: Step, execute: () => unknown): Promise<Outcome> {
   let output: unknown;
   try {
     output = await execute();
@@ -98,10 +117,9 @@ async function runTool(step: Step, id: string, execute: () => unknown): Promise<
     if (Symbol.asyncIterator in Object(output)) for await (const value of output as AsyncIterable<unknown>) output = value;
   } catch (error) {
     step.signal.throwIfAborted();
-    await step.toolResult(id, new Error(diagnostic(reasonOf(error), maxReport)));
-    return error instanceof Error ? { error: { name: error.name, message: error.message } } : { thrown: error ?? null };
+    const reason: string = diagnostic(reasonOf(error), maxReport);
+    return error instanceof Error ? { reason, error: { name: error.name, message: error.message } } : { reason, thrown: error ?? null };
   }
-  await step.toolResult(id, excerpt(output));
   return { output };
 }
 

@@ -2,7 +2,7 @@
 
 import dataclasses
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any
 
 from pydantic import ValidationError
@@ -10,8 +10,8 @@ from pydantic import ValidationError
 from .._base import checks as check
 from .._calls.event import decode_value
 from .._calls.question import Reply, build_question
-from .._worker.call import Call
-from .records import digest
+from .opentools import OpenTools
+from .records import Records, digest
 from .serving import AdapterOptions, jsonable
 
 APPROVE, DENY = "approve", "deny"
@@ -31,10 +31,14 @@ class Approval:
 
 
 class Questions:
-    """Asks the questions of one call."""
+    """Asks the questions of one call. `flush` stores its progress before each."""
 
-    def __init__(self, call: Call, options: AdapterOptions) -> None:
-        self._call = call
+    def __init__(
+        self, records: Records, options: AdapterOptions, flush: Callable[[], Awaitable[None]]
+    ) -> None:
+        self.open_tools = OpenTools(records)
+        self.flush = flush
+        self._call = records.call
         self._approvers = options.get("approvers")
 
     async def ask(
@@ -59,6 +63,7 @@ class Questions:
             spec.question.decisions.update(decisions)
             # An older worker would take an edit for an approval. With this key, it asks again.
             spec.key = digest(spec.key, sorted(decisions.items()))
+        await self.flush()
         return await self._call._ask(spec, text)
 
     async def approve(self, occasion: str, approval: Approval, read: Callable[[Reply], Any]) -> Any:
@@ -68,14 +73,19 @@ class Questions:
         if approval.decisions:
             data["reads_note"] = True  # A chat then sends a typed message as the note of a denial.
         text, current, mistakes = question, occasion, 0
+        self.open_tools.withhold(occasion, [approval.tool_call["id"]])
         while True:
             reply = await self.ask(current, text, data, [APPROVE, DENY], approval.decisions)
             try:
-                return read(reply)
+                decision = read(reply)
             except ValueError as error:
                 mistakes += 1
                 text = f"The reply is not valid: {_describe(error)}.\n\n{question}"
                 current = f"{occasion} {mistakes}"
+            else:
+                if reply.text == APPROVE:
+                    self.open_tools.permit(occasion, approval.tool_call["id"])
+                return decision
 
 
 def decision_of(reply: Reply) -> Any:

@@ -1,118 +1,236 @@
-"""Values of any size in a conversation's state."""
+"""The named values of each call in a conversation. A write stores only the chunks that are new."""
 
+import asyncio
+import contextlib
+import functools
 import hashlib
-import json
-import re
-import uuid
-from collections.abc import Iterable, Iterator
+import time
+from collections.abc import AsyncIterator, Collection, Iterable
 from typing import Any, Self
 
+from .._journal.log import StateChange
+from .._messages.message import Drop
 from .._worker.call import Call
+from .chunks import Chunks, MissingChunk
+from .segments import Cache, Segment, read_segments
 
-# The first byte of a record: the value follows, or the keys of its chunks.
-_INLINE, _CHUNKED = b"=", b"@"
-_RECORD, _OWN, _SHARED = "record/", "chunk/", "shared/"
+SHARED = "shared/"
+"""Begins the name of a record that later calls read. Only its first turn may change it."""
+STANDALONE = SHARED + "standalone/"
+"""Begins a shared record that uses no chunk of another call, so it outlives that call's erasure."""
 
-_BASE64 = re.compile(rb"[A-Za-z0-9+/_-]{128,}")
-_MIN_SHARED = 64 << 10
-_MAX_CHUNK = 512 << 10
+_MIN_KEPT = 8 << 10
+"""A compaction keeps a segment if so many of its bytes, and at least half, are still used."""
+_COMPACT_BYTES, _COMPACT_SEGMENTS = 8 << 20, 1000
+"""The growth after which a running call compacts its segments."""
 
 
 class Records:
-    """A write-through copy of the state below a prefix. Each write is atomic.
+    """One call's records. A value must not change after `put` or `get`.
 
-    Frameworks repeat an attachment as base64 in every checkpoint, so long runs of base64 are stored
-    once, by their hash. They stay until the conversation ends, because a concurrent call of the
-    conversation may refer to them.
+    Changes stay in memory until `flush` or `writing`, which store all of them or none.
     """
 
-    def __init__(self, call: Call, prefix: str) -> None:
-        self._state = call.state
+    def __init__(self, call: Call, prefix: str, cache: Cache) -> None:
+        self.call = call
+        self.segments: list[Segment] = []
+        """Those of all calls, in order."""
+        self.old_entries: dict[str, bytes] = {}
+        """What release 0.3.0 has stored below the prefix."""
         self._prefix = prefix
-        self._limit = min(call._hold.connection.session.max_payload, _MAX_CHUNK)
-        self._stored: dict[str, bytes] = {}
+        self._cache = cache
+        self._nodes: dict[str, dict[str, bytes]] = {call.id: {}}
+        """The stored records, by call and name."""
+        self._values: dict[str, Any] = {}
+        self._changed: set[str] = set()
+        self._cleanup: list[StateChange] = []
+        """The changes that follow the segment of the next write."""
+        self._unconfirmed: list[str] = []
+        """The keys that the next write deletes before its segment."""
+        self._lock = asyncio.Lock()
+        self._new_bytes = self._new_segments = 0
+        self._index()
 
     async def load(self) -> Self:
-        async for key, value in self._state.items(self._prefix):
-            self._stored[key.removeprefix(self._prefix)] = value
+        self.segments, others = await read_segments(self.call, self._prefix, self._cache)
+        self.old_entries = {key.removeprefix(self._prefix): value for key, value in others.items()}
+        self._discard_unconfirmed()
+        self._cache.put(self.call, self.segments)
+        for segment in self.segments:
+            self._apply(segment)
+        self._index()
+        try:
+            self._values = {n: self.read(self.call.id, n) for n in self._nodes[self.call.id]}
+        except MissingChunk:
+            raise Drop("the call cannot continue, because an earlier one was erased") from None
+        own = self._own_segments()
+        self._new_bytes, self._new_segments = sum(segment.size for segment in own), len(own)
         return self
 
     def names(self, prefix: str) -> list[str]:
-        keys = (key for key in self._stored if key.startswith(_RECORD + prefix))
-        return sorted(key.removeprefix(_RECORD) for key in keys)
+        return sorted(name for name in self._values if name.startswith(prefix))
 
-    def __contains__(self, name: str) -> bool:
-        return _RECORD + name in self._stored
+    def get(self, name: str) -> Any:
+        return self._values.get(name)
 
-    def __getitem__(self, name: str) -> bytes:
-        record = self._stored[_RECORD + name]
-        if record.startswith(_INLINE):
-            return record[1:]
-        return b"".join(self._stored[key] for key in _chunks_of(record))
+    def put(self, name: str, value: object) -> None:
+        """None deletes the record."""
+        if value != self.get(name):
+            self._changed.add(name)
+            self._values[name] = value
+            if value is None:
+                del self._values[name]
 
-    async def put(self, name: str, value: bytes) -> None:
-        if len(value) < min(self._limit, _MIN_SHARED):
-            record = _INLINE + value
-        else:
-            keys = []
-            for key, chunk in self._split(value):
-                keys.append(key)
-                if key not in self._stored:
-                    await self._write(key, chunk)
-            record = _CHUNKED + " ".join(keys).encode()
-        replaced = self._stored.get(_RECORD + name, _INLINE)
-        await self._write(_RECORD + name, record)
-        await self._release(replaced)
-
-    async def delete(self, names: Iterable[str]) -> None:
+    def delete(self, names: Iterable[str]) -> None:
         for name in names:
-            if (record := self._stored.pop(_RECORD + name, None)) is not None:
-                await self._state.delete(self._prefix + _RECORD + name)
-                await self._release(record)
+            self.put(name, None)
 
-    async def _write(self, key: str, value: bytes) -> None:
-        await self._state.put(self._prefix + key, value)
-        self._stored[key] = value
+    def stored(self, prefix: str) -> list[tuple[str, str]]:
+        """Returns the names and call ids of all calls' stored records, ordered by name."""
+        calls = self._nodes.items()
+        return sorted(
+            (n, call_id) for call_id, nodes in calls for n in nodes if n.startswith(prefix)
+        )
 
-    async def _release(self, record: bytes) -> None:
-        for key in _chunks_of(record):
-            if key.startswith(_OWN) and self._stored.pop(key, None) is not None:
-                await self._state.delete(self._prefix + key)
+    def read(self, call_id: str, name: str) -> Any:
+        """Returns a stored record of any call, or raises MissingChunk."""
+        return self._chunks.decode(self._nodes[call_id][name])
 
-    def _split(self, value: bytes) -> Iterator[tuple[str, bytes]]:
-        end = 0
-        for run in _BASE64.finditer(value):
-            if run.end() - run.start() >= _MIN_SHARED:
-                yield from self._cut(value[end : run.start()], shared=False)
-                yield from self._cut(run[0], shared=True)
-                end = run.end()
-        yield from self._cut(value[end:], shared=False)
+    def next_position(self) -> int:
+        """The clock orders the calls that do not see each other."""
+        last = self.segments[-1].position if self.segments else 0
+        return max(last + 1, time.time_ns() // 1_000_000)
 
-    def _cut(self, data: bytes, *, shared: bool) -> Iterator[tuple[str, bytes]]:
-        for start in range(0, len(data), self._limit):
-            chunk = data[start : start + self._limit]
-            key = _SHARED + hashlib.sha256(chunk).hexdigest() if shared else _OWN + uuid.uuid4().hex
-            yield key, chunk
+    def replace_old_entries(self, entries: dict[str, bytes]) -> None:
+        for key in self.old_entries.keys() - entries.keys():
+            self._cleanup.append(StateChange(key=self._prefix + key, delete=True))
+        for key, value in entries.items() - self.old_entries.items():
+            self._cleanup.append(StateChange(key=self._prefix + key, value=value))
+        self.old_entries = {}
 
+    def delete_calls(self, call_ids: Collection[str]) -> None:
+        """Precedes `finish`, which then stores the chunks of theirs that this call uses."""
+        keys = [key for s in self.segments if s.call_id in call_ids for key in s.keys]
+        self._cleanup += _deletions(keys)
+        self.segments = [s for s in self.segments if s.call_id not in call_ids]
+        self._borrowable = set()
 
-class Notes:
-    """JSON values that the turns of one call share. The notes of a later call replace them."""
+    @contextlib.asynccontextmanager
+    async def writing(self, step: str = "") -> AsyncIterator[list[StateChange]]:
+        """Yields the changes of the state, which the block must store with the step."""
+        async with self._lock:
+            segment = Segment(self.next_position(), self.call.id, step=step)
+            async with self._appending(segment, self._changed) as changes:
+                yield changes
+            if self._new_bytes > _COMPACT_BYTES or self._new_segments > _COMPACT_SEGMENTS:
+                await self._compact(final=False)
 
-    _NAME = "notes"
+    async def flush(self) -> None:
+        async with self.writing() as changes:
+            await self._store(changes)
 
-    def __init__(self, records: Records, call_id: str) -> None:
-        self._records = records
-        self._call_id = call_id
-        stored = json.loads(records[self._NAME]) if self._NAME in records else {}
-        self._values: dict[str, Any] = stored.get(call_id, {})
+    async def finish(self) -> None:
+        """Stores the changes, and drops the chunks that the call no longer uses."""
+        async with self._lock:
+            await self._compact(final=True)
+        self._cache.put(self.call, self.segments)
 
-    def get(self, key: str) -> Any:
-        return self._values.get(key)
+    async def _compact(self, *, final: bool) -> None:
+        used: set[bytes] = set()
+        for value in self._values.values():
+            self._chunks.collect(self._chunks.encode(value), used)
+        for segment in self._own_segments():
+            size = sum(len(chunk) for key, chunk in segment.chunks.items() if key in used)
+            if size < max(_MIN_KEPT, segment.size // 2):
+                self.segments.remove(segment)
+                self._cleanup += _deletions(segment.keys)
+        self._index_own()
+        segment = Segment(self.next_position(), self.call.id, replaces=True, final=final)
+        async with self._appending(segment, self._values) as changes:
+            await self._store(changes)
+        self._new_bytes = self._new_segments = 0
+        self._index()
 
-    async def set(self, key: str, value: object) -> None:
-        if value != self.get(key):
-            self._values[key] = value
-            await self._records.put(self._NAME, json.dumps({self._call_id: self._values}).encode())
+    @contextlib.asynccontextmanager
+    async def _appending(
+        self, segment: Segment, names: Iterable[str]
+    ) -> AsyncIterator[list[StateChange]]:
+        for name in names:
+            self._add_record(segment, name)
+        changed, self._changed = self._changed, set()
+        if not segment.records:
+            yield []
+            return
+        entries = segment.encode(self._prefix, self.call._hold.connection.session.max_payload)
+        puts = [StateChange(key=key, value=value) for key, value in entries.items()]
+        # Release 0.3.0 of the gateway could store the deletions, and not the step.
+        cleanup = [] if segment.step else self._cleanup[:]
+        try:
+            yield [*_deletions(self._unconfirmed), *puts, *cleanup]
+        except BaseException:
+            self._changed |= changed | segment.records.keys()
+            self._unconfirmed += segment.keys
+            self._index_own()
+            raise
+        self._unconfirmed, self._cleanup = [], self._cleanup[len(cleanup) :]
+        self.segments.append(segment)
+        self._apply(segment)
+        self._new_bytes += segment.size
+        self._new_segments += 1
+
+    def _add_record(self, segment: Segment, name: str) -> None:
+        if name not in self._values:
+            if name in self._nodes[self.call.id]:
+                segment.records[name] = None
+            return
+        node = segment.records[name] = self._chunks.encode(self._values[name])
+        standalone = name.startswith(STANDALONE)
+        for key, chunk in self._chunks.collect(node, self._visited[standalone]).items():
+            if key not in self._own_chunks and (standalone or key not in self._borrowable):
+                self._own_chunks.add(key)
+                segment.chunks[key] = chunk
+
+    async def _store(self, changes: list[StateChange]) -> None:
+        if changes:
+            assert self.call._run is not None
+            await self.call._run.log.save_unordered(None, changes)
+
+    @functools.cached_property
+    def _borrowable(self) -> set[bytes]:
+        """The chunks of earlier calls' shared records. `replaces` may remove a later call."""
+        held: dict[str, dict[bytes, bytes]] = {}
+        for segment in self.segments:
+            if segment.call_id < self.call.id:
+                held.setdefault(segment.call_id, {}).update(segment.chunks)
+        found: set[bytes] = set()
+        for name, call_id in self.stored(SHARED):
+            Chunks(held.get(call_id, {})).collect(self._nodes[call_id][name], found)
+        return found
+
+    def _apply(self, segment: Segment) -> None:
+        before = {} if segment.replaces else self._nodes.get(segment.call_id, {})
+        after = {**before, **segment.records}
+        self._nodes[segment.call_id] = {name: node for name, node in after.items() if node}
+
+    def _own_segments(self) -> list[Segment]:
+        return [segment for segment in self.segments if segment.call_id == self.call.id]
+
+    def _index(self) -> None:
+        self._chunks = Chunks({key: c for s in self.segments for key, c in s.chunks.items()})
+        self._index_own()
+
+    def _index_own(self) -> None:
+        self._own_chunks = {key for segment in self._own_segments() for key in segment.chunks}
+        self._visited: dict[bool, set[bytes]] = {False: set(), True: set()}
+        """The trees that are stored, by whether they are standalone."""
+
+    def _discard_unconfirmed(self) -> None:
+        """Release 0.3.0 of the gateway stores a segment before its step, not with it."""
+        steps = self.call._require_replay("an adapter").log.steps
+        for segment in self._own_segments()[-1:]:
+            if segment.step and segment.step not in steps:
+                self.segments.remove(segment)
+                self._unconfirmed += segment.keys
 
 
 def digest(*parts: object) -> str:
@@ -120,5 +238,5 @@ def digest(*parts: object) -> str:
     return hashlib.sha256(ascii(parts).encode()).hexdigest()[:32]
 
 
-def _chunks_of(record: bytes) -> list[str]:
-    return record[1:].decode().split() if record.startswith(_CHUNKED) else []
+def _deletions(keys: list[str]) -> list[StateChange]:
+    return [StateChange(key=key, delete=True) for key in keys]

@@ -44,7 +44,7 @@ def register(client: Client, handler: CallHandler, options: AdapterOptions, know
     passed: Any = {
         k: v for k, v in options.items() if k in ("concurrency", "attempts", "when_busy")
     }
-    client.serve(handler, resumable=True, **passed)
+    client.serve(handler, resumable=True, keep_state=True, **passed)
     client._server.shared.ordered = False  # An adapter names each of its operations.
 
 

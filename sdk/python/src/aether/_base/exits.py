@@ -13,7 +13,7 @@ from collections.abc import Callable, Coroutine, Generator
 from typing import Any
 
 from . import checks as check
-from . import fork
+from . import fork, taskorder
 
 _EXITS = (SystemExit, KeyboardInterrupt)
 
@@ -56,11 +56,18 @@ def is_signal(error: BaseException) -> bool:
     return isinstance(error, KeyboardInterrupt) and operation != "RAISE_VARARGS"
 
 
+def start_ordered(work: Coroutine[Any, Any, Any], name: str) -> asyncio.Task[Any]:
+    """Starts a handler whose tasks have a repeatable order, unless the program has a factory."""
+    if asyncio.get_running_loop().get_task_factory() in (None, _create_task):
+        return taskorder.start_root(work, name)
+    return asyncio.create_task(work)
+
+
 def _create_task(loop: asyncio.AbstractEventLoop, work: Any, **options: Any) -> asyncio.Task[Any]:
     context = options.get("context")
     containment = _containment.get() if context is None else context.get(_containment)
     if containment is not None and containment.running and asyncio.iscoroutine(work):
-        work = _Contained(work, containment)
+        return taskorder.start(_Contained(work, containment), loop, **options)
     return asyncio.Task(work, loop=loop, **options)
 
 

@@ -86,6 +86,7 @@ class Function:
             discard(function)
             raise InvalidArgument("pass the function and its arguments; do not call it")
         self.target = function
+        self.arguments = (*args, *kwargs.values())
         self.is_async = is_async(function)
         self._call: Callable[[], Any] = functools.partial(function, *args, **kwargs)
         self._executor = executor

@@ -49,6 +49,7 @@ class Hold:
         if self.context_id is not context_id:
             _by_context_id[id(self.context_id)] = self
         self.call_id: str = assignment.task_id
+        self.key_seed: str = assignment.call.key_seed or self.call_id
         self.turn: int = assignment.turn
         self.output = Output(connection, self.call_id, self.turn)
         self.files = Files(connection)

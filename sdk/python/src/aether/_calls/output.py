@@ -7,7 +7,7 @@ import contextlib
 import copy
 import dataclasses
 import math
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from typing import Protocol
 
 from .. import proto as pb
@@ -21,6 +21,9 @@ _TEXT, _DATA = pb.StoredEvent.KIND_TEXT, pb.StoredEvent.KIND_DATA
 _MAX_EVENTS = 256
 _MAX_BATCH = 256 << 10
 """Bytes of text in one event, and of data in one append. A larger part goes alone."""
+
+_MAX_LENT = 16 << 10
+"""The bytes of output that another request may carry."""
 
 
 @dataclasses.dataclass(slots=True)
@@ -153,6 +156,9 @@ class Output:
         self._due = asyncio.Event()
         """Wakes a pump that waits for its interval."""
         self._changed = asyncio.Event()
+        self._sending = asyncio.Lock()
+        self._lent = 0
+        """The first pieces, which another request is carrying."""
 
     async def text(self, source: Source, name: str, text: str | bytes) -> None:
         await self._admit(source)
@@ -232,6 +238,28 @@ class Output:
             await self._changed.wait()
         self._check_open()
 
+    @contextlib.asynccontextmanager
+    async def lend(self) -> AsyncIterator[list[pb.StoredEvent]]:
+        """As `flush`, but leaves the last events to a request that the block sends.
+
+        They follow `offset`. If the block raises an error, the pump sends them instead.
+        """
+        if self._size > _MAX_LENT or self._count_batch(_MAX_LENT) < len(self._pieces):
+            await self.flush()
+        async with self._sending:
+            self._check_open()
+            fits = self._pieces and len(self._pieces[0].data) <= _MAX_LENT
+            self._lent = count = self._count_batch(_MAX_LENT) if fits else 0
+            if count:
+                self._live.begin_append()
+            try:
+                yield [self._pieces[index].encode() for index in range(count)]
+            finally:
+                self._lent = 0
+            self._take(count)
+            self.offset += count
+            self._rest_if_idle()
+
     @contextlib.contextmanager
     def paused(self) -> Iterator[None]:
         """Makes writers wait."""
@@ -273,15 +301,23 @@ class Output:
                 timer = loop.call_at(due, self._due.set)
                 await self._due.wait()
                 timer.cancel()
-            await self._prepare()
-            batch = self._take()
-            if self._closed and not self._pieces:
-                return batch
-            if not self._closed and not self._pieces:
-                self._work.clear()
-                self._urgent = False
-            last = loop.time()
-            await self._append(batch)
+            if self._pieces and self._pieces[-1].step:
+                await asyncio.sleep(0)  # If the step has ended, its result carries the output.
+            async with self._sending:
+                if not self._work.is_set():
+                    continue
+                await self._prepare()
+                batch = [piece.encode() for piece in self._take(self._count_batch(self._limit))]
+                if self._closed and not self._pieces:
+                    return batch
+                self._rest_if_idle()
+                last = loop.time()
+                await self._append(batch)
+
+    def _rest_if_idle(self) -> None:
+        if not self._closed and not self._pieces:
+            self._work.clear()
+            self._urgent = False
 
     async def _prepare(self) -> None:
         """Sends the requests and the upload that precede the next batch."""
@@ -339,7 +375,7 @@ class Output:
         (self.filter or self).add(piece)
 
     def add(self, piece: Piece) -> None:
-        last = self._pieces[-1] if self._pieces else None
+        last = self._pieces[-1] if len(self._pieces) > self._lent else None
         if last and piece.continues(last) and len(last.data) + len(piece.data) <= self._limit:
             last.data += piece.data
             last.child_seq = piece.child_seq
@@ -354,17 +390,19 @@ class Output:
         if self._full:
             self._hurry()
 
-    def _take(self) -> list[pb.StoredEvent]:
-        batch: list[pb.StoredEvent] = []
-        size = 0
-        while self._pieces and len(batch) < _MAX_EVENTS:
-            piece = self._pieces[0]
-            length = len(piece.data)
-            if piece.request or piece.upload or (batch and size + length > self._limit):
+    def _count_batch(self, limit: int) -> int:
+        """Returns how many of the first pieces one request can store."""
+        count = size = 0
+        for piece in self._pieces:
+            size += len(piece.data)
+            if piece.request or piece.upload or count == _MAX_EVENTS or (count and size > limit):
                 break
-            batch.append(self._pieces.popleft().encode())
-            size += length
-        self._size -= size
+            count += 1
+        return count
+
+    def _take(self, count: int) -> list[Piece]:
+        batch = [self._pieces.popleft() for _ in range(count)]
+        self._size -= sum(len(piece.data) for piece in batch)
         self._changed.set()
         return batch
 

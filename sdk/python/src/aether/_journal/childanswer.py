@@ -58,6 +58,7 @@ class ChildAnswer(Answer):
         """The end or the question that the child had reached at that look."""
         self._settled = False
         self._readable = True
+        self._last_read = ""
 
     async def reply(
         self,
@@ -123,6 +124,7 @@ class ChildAnswer(Answer):
             read = _Read(run, self, subscription)
             await run.execute(read)
             read.data()
+            self._last_read = read.id
             return read.batch
         with self._hold.waiting():
             await self._look()
@@ -176,7 +178,9 @@ class ChildAnswer(Answer):
         error = super()._outcome(last)
         if isinstance(error, CallFailed):
             ended = "was cancelled" if last.status == "cancelled" else "failed"
-            return type(error)(f"the child {self._source} at {self._to} {ended}: {error.message}")
+            error = type(error)(f"the child {self._source} at {self._to} {ended}: {error.message}")
+            if self._run is not None and self._last_read:
+                self._run.failures.add(self._last_read, error)
         return error
 
 

@@ -8,6 +8,7 @@ import hashlib
 import time
 import uuid
 import zlib
+from typing import NamedTuple
 
 from .operation import Operation
 from .order import BEGIN, Entry, Order
@@ -16,8 +17,8 @@ _KEYS = uuid.UUID("5e7c1b0a-8f0d-4c57-9a43-6b1de2a7c934")
 """The namespace of step keys. A change would repeat the side effects of open calls."""
 
 
-def step_key(call_id: str, name: str) -> str:
-    return str(uuid.uuid5(_KEYS, f"{call_id}/{name}"))
+def step_key(seed: str, name: str) -> str:
+    return str(uuid.uuid5(_KEYS, f"{seed}/{name}"))
 
 
 def digest(*parts: str | bytes) -> str:
@@ -30,8 +31,7 @@ def digest(*parts: str | bytes) -> str:
     return hashed.hexdigest()[:32]
 
 
-@dataclasses.dataclass(frozen=True, slots=True)
-class Branch:
+class Branch(NamedTuple):
     """What a task or a thread of the handler has last seen. A new task inherits it."""
 
     cause: int = 0
@@ -49,6 +49,8 @@ class Thread:
     """Its last operation."""
     expired: set[Operation] = dataclasses.field(default_factory=set)
     """The time limits around it that have passed."""
+    passing: BaseException | None = None
+    """The exception after which it is cleaning up."""
 
 
 _START = Branch()
@@ -112,6 +114,13 @@ class Numbers:
                 self._taken.add(op_id)
                 return op_id
         return self.take_next(prefix)
+
+    def taken(self) -> list[str]:
+        """Returns the ids so far, except those of steps, whose names are unique."""
+        return sorted(op_id for op_id in self._taken if not op_id.startswith("step:"))
+
+    def skip(self, taken: list[str]) -> None:
+        self._taken.update(taken)
 
     def take_next(self, prefix: str) -> str:
         while (op_id := f"{prefix}#{self._lowest[prefix]}") in self._taken:

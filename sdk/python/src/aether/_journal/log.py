@@ -1,68 +1,31 @@
-"""Reads and writes a call's journal at the gateway, and caches recent journals."""
+"""Reads and writes a call's journal at the gateway."""
 
 import asyncio
 import collections
+import contextlib
 import copy
 import dataclasses
 import hashlib
+import uuid
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from .. import proto as pb
+from .._calls.answer import operate
 from .._calls.hold import Hold
+from .._connection.query import query
 from .._connection.session import APPS, JOURNAL
 from ..errors import AetherError, Unsupported
-from .order import Entry, Order, name_of, type_of
+from .cache import OVERHEAD, Cache, Stored
+from .order import RESULT, Entry, Order, name_of, type_of
 
 StateChange = pb.JournalChange.StateChange
-
-_CACHE_BYTES = 32 << 20
-_CACHED_STEP_BYTES = 4 << 20
-"""The results that the cache keeps of one call. A replay reads the others when it needs them."""
 
 _BATCH_BYTES = 1 << 20
 _FRAME_ROOM = 32 << 10
 """What a frame holds beyond the largest payload."""
 
-_OVERHEAD = 512
-"""About the memory of a message beside its content."""
-
-
-@dataclasses.dataclass(slots=True)
-class Stored:
-    """The records that the gateway has confirmed, and some results of steps."""
-
-    seq: int = 0
-    digest: bytes = b""
-    records: list[bytes] = dataclasses.field(default_factory=list)
-    steps: dict[str, bytes] = dataclasses.field(default_factory=dict)
-    step_bytes: int = 0
-
-    def keep(self, step: pb.CallStep) -> None:
-        if not step.failed and self.step_bytes + len(step.data) <= _CACHED_STEP_BYTES:
-            self.steps[step.name] = step.SerializeToString()
-            self.step_bytes += len(step.data) + _OVERHEAD
-
-
-class Cache:
-    """The journals of the calls that a client has released. It drops the oldest."""
-
-    def __init__(self) -> None:
-        self._journals: dict[str, tuple[Stored, int]] = {}
-        self._bytes = 0
-
-    def take(self, call_id: str) -> Stored:
-        stored, size = self._journals.pop(call_id, (Stored(), 0))
-        self._bytes -= size
-        return stored
-
-    def put(self, call_id: str, stored: Stored) -> None:
-        self.take(call_id)
-        size = _OVERHEAD + stored.step_bytes + sum(map(len, stored.records))
-        own = dataclasses.replace(stored, records=stored.records[:], steps=dict(stored.steps))
-        self._journals[call_id] = own, size
-        self._bytes += size
-        while self._bytes > _CACHE_BYTES:
-            self.take(next(iter(self._journals)))
+_END_BYTES = 4 << 10
+"""The entries that go with the operation that ends a turn."""
 
 
 @dataclasses.dataclass(slots=True)
@@ -91,6 +54,7 @@ class Log:
         self._stored = Stored()
         self._appended = 0
         self._writer: asyncio.Task[None] | None = None
+        self._writing = asyncio.Lock()
         self._rejection: AetherError | None = None
         self._detached = False
 
@@ -122,10 +86,11 @@ class Log:
             token = page.next_page_token
             if not token:
                 self.steps = {step.name: step for step in journal.steps}
+                self._stored = Stored(seq=journal.last_record)
                 return journal
 
     def remember(self) -> None:
-        if self._stored.seq:
+        if self._stored.seq and self.order.entries:
             self._cache.put(self._hold.call_id, self._stored)
 
     def take_step(self, name: str) -> pb.CallStep | None:
@@ -157,45 +122,126 @@ class Log:
     def append(
         self, entry: Entry, step: pb.CallStep | None = None, state: Sequence[StateChange] = ()
     ) -> None:
-        *parts, last = _split(entry)
-        self.unstored += [Unstored(part, None, (), self._showing()) for part in parts]
+        last = entry
+        if entry.HasField("result"):
+            *parts, last = _split(entry)
+            for part in parts:
+                self.unstored.append(Unstored(part, None, (), self._showing()))
+            self._appended += len(parts)
         self.order.apply(entry)
         self.unstored.append(Unstored(last, step, state, self._showing()))
-        self._appended += len(parts) + 1
+        self._appended += 1
 
     def _showing(self) -> str:
         return self.order.showing.label if self.order.showing else ""
 
-    async def flush(self) -> None:
-        """Waits until all entries are stored. A rejection also fails the attempt."""
+    async def flush(self, *, inline: bool = False) -> None:
+        """Waits until all entries are stored. A rejection also fails the attempt.
+
+        A caller that nobody cancels may write `inline`, which saves a task.
+        """
         wanted = self._appended
         while self._appended - len(self.unstored) < wanted:
             await self._hold.check()
             if self._rejection is not None:
                 raise self._rejection._copy()
+            if inline:
+                await self._write()
+                continue
             if self._writer is None or self._writer.done():
                 self._writer = asyncio.create_task(self._write())
             await asyncio.wait([self._writer])
 
-    async def save_unordered(self, step: pb.CallStep, state: Sequence[StateChange] = ()) -> None:
-        for change in state:
-            await change_state(self._hold, change)
-        save = pb.SaveStep(step=step, offset=self._hold.output.offset)
-        await self._hold.request(pb.UpstreamMessage(save_step=save))
+    async def save_unordered(
+        self, step: pb.CallStep | None, state: Sequence[StateChange] = (), *, wrote: bool = True
+    ) -> None:
+        """Stores a step, state and the output that it `wrote`, in a call without an order."""
+        if JOURNAL not in self._hold.connection.session.extensions:
+            await self._save_separately(step, state, wrote=wrote)
+            return
+        op_id = f"step:{step.name}#0" if step else "put:#0"
+        result = pb.JournalResult(failed=bool(step and step.failed), wrote=wrote)
+        self.append(Entry(kind=RESULT, id=op_id, result=result), step, state)
+        await self.flush()
+
+    async def prepare_end(self) -> None:
+        """Stores the entries that cannot go with the operation that ends the turn."""
+        if len(self._last_batch()) < len(self.unstored):
+            await self.flush()
+
+    async def release(self, operation: pb.TaskOperation) -> None:
+        """As `end_turn`, for a handler that still runs. It adds the last output."""
+        output = self._hold.output
+        async with self._writing, output.lend() as events:
+            operation.events.extend(events)
+            operation.offset = output.offset
+            await self._send_end(operation)
+
+    async def end_turn(self, operation: pb.TaskOperation) -> None:
+        """Applies an operation and stores the last entries, or does neither."""
+        async with self._writing:
+            await self._send_end(operation)
 
     def abort(self) -> None:
         if self._writer is not None:
             self._writer.cancel()
 
+    async def _send_end(self, operation: pb.TaskOperation) -> None:
+        hold, batch = self._hold, self._last_batch()
+        operation.task_id, operation.turn = hold.call_id, hold.turn
+        if operation.op != operation.OP_TYPE_COMPLETE:
+            self.remember()
+        if batch and not self._rejection:
+            operation.operation_id = uuid.uuid4().hex
+            change = _change_of(batch)
+            request = pb.WriteJournal(
+                task_id=hold.call_id,
+                turn=hold.turn,
+                seq=self._stored.seq + 1,
+                digest=self._next_digest(change.record.SerializeToString()),
+                change=change.SerializeToString(),
+                end=operation,
+            )
+            frame = pb.UpstreamMessage(write_journal=request)
+            with contextlib.suppress(Unsupported):
+                await query(hold.connection, frame, idempotent=True, requires=JOURNAL, patient=True)
+                return
+        await operate(hold.connection, operation, patient=True)
+
+    def _last_batch(self) -> list[Unstored]:
+        """Returns the first entries, as far as they fit beside any operation."""
+        batch: list[Unstored] = []
+        size = 0
+        for item in self.unstored:
+            size += item.entry.ByteSize()
+            if item.step or item.state or size > _END_BYTES:
+                break
+            batch.append(item)
+        return batch
+
+    async def _save_separately(
+        self, step: pb.CallStep | None, state: Sequence[StateChange], *, wrote: bool
+    ) -> None:
+        """Stores a step at a gateway without the extension."""
+        if wrote:
+            await self._hold.output.flush()
+        for change in state:
+            await change_state(self._hold, change)
+        if step is not None:
+            save = pb.SaveStep(step=step, offset=self._hold.output.offset)
+            await self._hold.request(pb.UpstreamMessage(save_step=save))
+
     async def _write(self) -> None:
-        batch = self._next_batch()
         try:
-            if not self._detached:
-                await self._send(batch)
-            for item in batch:
-                if item.step and self._detached:
-                    await self.save_unordered(item.step, item.state)
-                self.unstored.popleft()
+            async with self._writing:
+                batch = [] if self._rejection else self._next_batch()
+                if batch and not self._detached:
+                    await self._send(batch)
+                for item in batch:
+                    if self._detached:
+                        wrote = item.entry.result.wrote
+                        await self._save_separately(item.step, item.state, wrote=wrote)
+                    self.unstored.popleft()
         except AetherError as error:
             self._rejection = error
             self._hold.output.reject(error)
@@ -204,43 +250,61 @@ class Log:
         batch: list[Unstored] = []
         size = 0
         for item in self.unstored:
-            messages = [item.entry, *item.state, *([item.step] if item.step else [])]
-            size += sum(_OVERHEAD + message.ByteSize() for message in messages)
+            size += OVERHEAD + item.entry.ByteSize()
+            if item.step:
+                size += OVERHEAD + item.step.ByteSize()
+            for change in item.state:
+                size += OVERHEAD + change.ByteSize()
             if batch and size > _BATCH_BYTES:
                 break
             batch.append(item)
         return batch
 
+    def _next_digest(self, record: bytes) -> bytes:
+        chained = b"%s%d %s" % (self._stored.digest, self._hold.turn, record)
+        return hashlib.sha256(chained).digest()[:16]
+
     async def _send(self, batch: list[Unstored]) -> None:
-        hold, stored = self._hold, self._stored
-        change = pb.JournalChange(
-            record=pb.JournalRecord(entries=[item.entry for item in batch]),
-            steps=[item.step for item in batch if item.step],
-            state=[change for item in batch for change in item.state],
-            showing=batch[-1].showing,
-        )
-        record, encoded = change.record.SerializeToString(), change.SerializeToString()
-        digest = hashlib.sha256(b"%s%d %s" % (stored.digest, hold.turn, record)).digest()[:16]
-        room = hold.connection.session.max_payload + _FRAME_ROOM
+        change = _change_of(batch)
         try:
-            for part, start in enumerate(range(0, len(encoded), room)):
-                request = pb.WriteJournal(
-                    seq=stored.seq + 1,
-                    digest=digest,
-                    change=encoded[start : start + room],
-                    part=part,
-                    offset=hold.output.offset,
-                    more=start + room < len(encoded),
-                )
-                await hold.request(pb.UpstreamMessage(write_journal=request), JOURNAL)
+            if any((item.step or item.state) and item.entry.result.wrote for item in batch):
+                async with self._hold.output.lend() as events:
+                    change.events.extend(events)
+                    await self._send_change(change)
+            else:
+                await self._send_change(change)
         except Unsupported:
             self._detached = True
             self._on_detached()
-            return
+
+    async def _send_change(self, change: pb.JournalChange) -> None:
+        hold, stored = self._hold, self._stored
+        record, encoded = change.record.SerializeToString(), change.SerializeToString()
+        digest = self._next_digest(record)
+        room = hold.connection.session.max_payload + _FRAME_ROOM
+        for part, start in enumerate(range(0, len(encoded), room)):
+            frame = pb.UpstreamMessage()
+            request = frame.write_journal
+            request.seq, request.digest, request.offset = stored.seq + 1, digest, hold.output.offset
+            request.change = encoded[start : start + room]
+            request.part, request.more = part, start + room < len(encoded)
+            await hold.request(frame, JOURNAL)
         stored.seq, stored.digest = stored.seq + 1, digest
         stored.records.append(record)
         for step in change.steps:
             stored.keep(step)
+
+
+def _change_of(batch: list[Unstored]) -> pb.JournalChange:
+    change = pb.JournalChange(showing=batch[-1].showing)
+    entries = change.record.entries
+    for item in batch:
+        entries.append(item.entry)
+        if item.step:
+            change.steps.append(item.step)
+        if item.state:
+            change.state.extend(item.state)
+    return change
 
 
 async def change_state(hold: Hold, change: StateChange) -> None:

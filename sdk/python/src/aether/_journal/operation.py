@@ -33,6 +33,8 @@ class Operation:
         """What `perform` has raised in this run."""
         self.cancelled = 0
         """`Task.cancelling()` when the handler stopped waiting."""
+        self.cancelled_promptly = False
+        """An outcome has caused that, and not a native timer."""
         self.done = False
         self.abandoned = False
         self.wake: asyncio.Future[None] | None = None

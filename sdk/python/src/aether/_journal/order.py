@@ -9,13 +9,13 @@ Entry = pb.JournalEntry
 
 BEGIN, END, ABANDON = Entry.KIND_BEGIN, Entry.KIND_END, Entry.KIND_ABANDON
 WRITE, SHOW, RESULT = Entry.KIND_WRITE, Entry.KIND_SHOW, Entry.KIND_RESULT
-CUT, RETRY = Entry.KIND_CUT, Entry.KIND_RETRY
+CUT, RETRY, REOPEN = Entry.KIND_CUT, Entry.KIND_RETRY, Entry.KIND_REOPEN
 
 RETRY_AFTER, DROP, UNSTORABLE = "RETRY_AFTER", "DROP", "UNSTORABLE"
 """The error codes of steps that did not simply fail."""
 
 TIMERS = ("sleep", "timeout")
-_COMMITTING = ("step", "child", "ask", "put", "reply")
+COMMITTING = ("step", "child", "ask", "put", "reply")
 """The operations whose begin makes all earlier failures final."""
 
 
@@ -46,17 +46,23 @@ class Order:
         self.strikes = 0
         """The divergences in a row that have cost a question its reply."""
         self.repeats = collections.Counter[str]()
+        self.reopened: set[str] = set()
+        """The failures before the tail that the next RETRY voids."""
 
     def apply(self, entry: Entry) -> None:
         kind = entry.kind
         if kind == CUT:
-            self._cut(entry)
+            cost_a_reply = self._cut(entry.position, entry.at_ms)
+            self.strikes += cost_a_reply
+        elif kind == REOPEN:
+            self.reopened.add(entry.id)
         elif kind == RETRY:
             self._retry(entry)
         elif kind != RESULT:
             self.entries.append(entry)
         if kind == BEGIN:
             self.begins[entry.id] = entry
+            self.reopened.clear()
         elif kind == SHOW:
             self.showing = entry
         elif kind in (END, ABANDON, RESULT):
@@ -72,7 +78,7 @@ class Order:
         end = len(self.entries) - omit
         for index in reversed(range(end)):
             entry = self.entries[index]
-            if entry.kind == BEGIN and type_of(entry.id) in _COMMITTING:
+            if entry.kind == BEGIN and type_of(entry.id) in COMMITTING:
                 return self.entries[index + 1 : end]
         return self.entries[:end]
 
@@ -87,22 +93,24 @@ class Order:
         if type_of(entry.id) == "ask" and not was_loose:
             self.strikes = 0
 
-    def _cut(self, cut: Entry) -> None:
-        rest = self.entries[cut.position :]
-        del self.entries[cut.position :]
+    def _cut(self, position: int, at_ms: int) -> bool:
+        """Returns whether a question has lost its reply."""
+        rest = self.entries[position:]
+        del self.entries[position:]
         self.loose = {e.id: e for e in rest if e.kind in (END, ABANDON)} | self.loose
         for entry in list(self.loose.values()):
             if entry.kind == ABANDON and type_of(entry.id) in (*TIMERS, "ask", "get"):
                 del self.loose[entry.id]
-                self._restart_timer(entry.id, cut.at_ms)
+                self._restart_timer(entry.id, at_ms)
         questions = [op_id for op_id in self._without_outcome() if type_of(op_id) == "ask"]
         void = [op_id for op_id in questions if not self.is_distinct(op_id)]
-        self.strikes += any(op_id in self.results for op_id in void)
+        cost_a_reply = any(op_id in self.results for op_id in void)
         for op_id in void:
             self.results.pop(op_id, None)
             self.loose.pop(op_id, None)
         if self.showing and self.showing.id in void:
             self.showing = None
+        return cost_a_reply
 
     def _retry(self, retry: Entry) -> None:
         """Voids the failures in the tail, or with an id only those that were a RETRY_AFTER."""
@@ -117,18 +125,32 @@ class Order:
                 del self.begins[entry.id]
                 self.results.pop(entry.id, None)
         for op_id in self._without_outcome() - self.loose.keys():
-            result = self.results.get(op_id, pb.JournalResult())
-            code = result.error.code
-            if result.failed and (code == RETRY_AFTER if retry.id else code != UNSTORABLE):
+            if self._is_repeatable(op_id, retry):
                 del self.results[op_id]
             if type_of(op_id) == "timeout" and not retry.id:
                 self._restart_timer(op_id, retry.at_ms)
+        self._void_reopened(retry)
         self.showing = None
         if retry.id:
             self.repeats[retry.id] += 1
         else:
             self.attempt, self.strikes = retry.attempt, 0
             self.stale_children = self._unsettled_children(rest)
+
+    def _is_repeatable(self, op_id: str, retry: Entry) -> bool:
+        result = self.results.get(op_id, pb.JournalResult())
+        code = result.error.code
+        return result.failed and (code == RETRY_AFTER if retry.id else code != UNSTORABLE)
+
+    def _void_reopened(self, retry: Entry) -> None:
+        void = {op_id for op_id in self.reopened if self._is_repeatable(op_id, retry)}
+        self.reopened.clear()
+        ends = {e.id: at for at, e in enumerate(self.entries) if e.kind == END and e.id in void}
+        if ends:
+            self._cut(min(ends.values()), retry.at_ms)
+        for op_id in ends:
+            self.results.pop(op_id, None)
+            self.loose.pop(op_id, None)
 
     def is_failure(self, entry: Entry) -> bool:
         if entry.kind == ABANDON:

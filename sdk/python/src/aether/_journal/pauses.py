@@ -74,7 +74,7 @@ class _Timer(Operation):
 
     def __init__(self, run: Run, prefix: str, duration_ms: int) -> None:
         super().__init__(run.numbers.take(prefix, duration_ms))
-        self.begin.at_ms, self.begin.duration_ms = run.now_ms(), duration_ms
+        self.begin.duration_ms = duration_ms
 
     def deliver(self) -> None:
         super().deliver()

@@ -2,7 +2,6 @@
 
 import asyncio
 import contextvars
-import itertools
 from collections.abc import Callable
 
 ITERATIONS = 32
@@ -39,9 +38,10 @@ class Quiet:
             self._iteration += ITERATIONS
         waiting = self._waiting
         try:
-            for callback in [
-                *itertools.takewhile(lambda c: waiting[c] <= self._iteration, waiting)
-            ]:
+            while waiting:
+                callback = next(iter(waiting))
+                if waiting[callback] > self._iteration:
+                    break
                 del waiting[callback]
                 callback()
         finally:

@@ -2,25 +2,43 @@
 
 import time
 
-from .order import BEGIN, SHOW, WRITE, Entry, Order, name_of, type_of
+from .._calls.hold import Hold
+from . import native
+from .order import ABANDON, BEGIN, END, SHOW, WRITE, Entry, Order, name_of, type_of
 from .transcript import Transcript, same_output
 
 MARGIN = 2.0
 """The seconds by which a run may be later than the one that made an entry."""
 
+_BUSY_MARGIN = 60.0
+"""The same while a branch is at work, if a divergence would make the user reply again."""
+
+_TOLERANCE = 0.1
+"""The seconds by which two runs may measure a native timer differently."""
+
 
 class Replay:
     """The position of a run that has not caught up."""
 
-    def __init__(self, order: Order, transcript: Transcript) -> None:
+    def __init__(self, order: Order, transcript: Transcript, hold: Hold) -> None:
         self.position = 0
         self.early: dict[str, Entry] = {}
         """The begins of this run that the position has not passed."""
         self._order = order
         self._transcript = transcript
+        self._hold = hold
         self._progress = time.monotonic()
+        self._passed_ms = 0
+        """When the earlier run was at this position."""
+        self._unprompted = [
+            entry.at_ms
+            for entry in order.entries
+            if entry.kind in (BEGIN, ABANDON) and not entry.prompt
+        ]
+        """When the handler did something that no outcome had caused."""
 
     def step(self) -> None:
+        self._passed_ms = self._order.entries[self.position].at_ms or self._passed_ms
         self.position += 1
         self._progress = time.monotonic()
 
@@ -41,7 +59,38 @@ class Replay:
 
     def patience(self, expected: Entry) -> float:
         """Returns the seconds that a quiet handler has left to make an entry."""
-        return self._progress + expected.wait_ms / 1000 + MARGIN - time.monotonic()
+        late = time.monotonic() - self._progress - expected.wait_ms / 1000
+        if MARGIN <= late < _BUSY_MARGIN and self._may_only_be_slow():
+            return MARGIN
+        return MARGIN - late
+
+    def pause_before(self, outcome: Entry) -> float:
+        """Returns the seconds for which an outcome should wait, to keep native timers in order.
+
+        If a running timer has fired in the earlier run, this run must wait for it too. Until then
+        it keeps that run's pace. A timer that it began early could otherwise fire in between.
+        """
+        if not self._unprompted or not 0 < outcome.at_ms <= self._unprompted[-1]:
+            return 0
+        now, waited = self._hold.connection.loop.time(), time.monotonic() - self._progress
+        left = [timer.when() - now for timer in native.timers(self._hold)]
+        for seconds in left:
+            due_ms = self._passed_ms + (waited + seconds) * 1000
+            for fired_ms in self._unprompted:
+                if abs(fired_ms - due_ms) < 3 * _TOLERANCE * 1000:
+                    return min(seconds - (fired_ms - outcome.at_ms) / 1000, *left) - _TOLERANCE
+        return 0
+
+    def _may_only_be_slow(self) -> bool:
+        """Whether the run is worth waiting for: it shows no change, and a reply is at stake."""
+        order = self._order
+        for op_id, begin in self.early.items():
+            if op_id not in order.begins or order.begins[op_id].cause != begin.cause:
+                return False
+        shown = (entry.id for entry in order.entries if entry.kind == SHOW)
+        passed = {e.id for e in order.entries[: self.position] if e.kind in (END, ABANDON)}
+        at_stake = any(op_id not in passed and not order.is_distinct(op_id) for op_id in shown)
+        return at_stake and native.is_busy(self._hold)
 
     def contradicts(self, expected: Entry) -> bool:
         """Whether a quiet handler has certainly done something else than an entry says."""

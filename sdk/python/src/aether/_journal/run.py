@@ -9,16 +9,17 @@ from collections.abc import Awaitable
 from typing import Any
 
 from .. import proto as pb
+from .._calls.answer import operate
 from .._calls.hold import Hold
-from .._connection.session import JOURNAL
 from ..errors import AetherError, Diverged, TurnEnded
-from . import identity
+from . import identity, native
+from .failures import Failures
 from .identity import Numbers
 from .log import Log
 from .operation import Operation
-from .order import ABANDON, CUT, END, RETRY, TIMERS, WRITE, Entry, type_of
+from .order import ABANDON, COMMITTING, CUT, END, REOPEN, RETRY, TIMERS, WRITE, Entry, type_of
 from .replay import Replay
-from .shared import Shared
+from .shared import NESTED_TIMEOUTS, Shared
 from .transcript import Transcript
 from .waits import Waits
 from .work import Work
@@ -35,8 +36,9 @@ class Run:
 
     def __init__(self, hold: Hold, shared: Shared, assignment: pb.TaskAssignment) -> None:
         self.hold = hold
+        self.shared = shared
         self.rehearsal = shared.rehearsal
-        self.ordered = shared.ordered and JOURNAL in hold.connection.session.extensions
+        self.ordered = shared.ordered and bool(assignment.call.key_seed)
         self.has_parent = bool(assignment.call.parent_id)
         self.open: dict[str, Operation] = {}
         self.closed = False
@@ -46,6 +48,7 @@ class Run:
         self.order = self.log.order
         self.numbers = Numbers(self.order)
         self.work = Work(self)
+        self.failures = Failures()
         self.transcript = Transcript(hold.output, self._wrote, self._repairing)
         self.replay: Replay | None = None
         hold.output.filter = self.transcript
@@ -89,7 +92,7 @@ class Run:
         if attempt > self.order.attempt:
             self.log.append(Entry(kind=RETRY, attempt=attempt, at_ms=self.now_ms()))
         self.numbers = Numbers(self.order)
-        self.replay = Replay(self.order, self.transcript)
+        self.replay = Replay(self.order, self.transcript, self.hold)
 
     def start(self) -> None:
         """Precedes the handler's first line."""
@@ -113,8 +116,10 @@ class Run:
         await self.check()
         task = asyncio.current_task()
         assert task is not None
+        if self.rehearsal:
+            self._check_timeouts(task, fired=0)
         self.begin(operation)
-        owed = self._owed.pop(task, 0)
+        owed = self._owed.pop(task, 0) if self._owed else 0
         if 0 < owed <= task.cancelling():
             self.cancel(operation, owed)
         if thread := identity.thread.get():
@@ -132,6 +137,8 @@ class Run:
                 self.cancel(operation, max(task.cancelling(), 1))
                 if self.over:
                     raise
+                if not operation.cancelled_promptly:
+                    self._check_timeouts(task, fired=1)
         identity.note_outcome(operation.id)
         if operation.abandoned or (operation.cancelled and (self.closed or not self.ordered)):
             raise TimeoutError if thread and thread.expired else cancellation
@@ -141,9 +148,12 @@ class Run:
     def begin(self, operation: Operation) -> None:
         entry, branch = operation.begin, identity.branch()
         entry.cause, entry.wait_ms = branch.cause, self._elapsed_ms(branch.since)
-        entry.prompt = self._is_prompt()
+        kind = type_of(operation.id)
+        entry.prompt, entry.at_ms = self._is_prompt(), self.now_ms()
+        if kind in COMMITTING:
+            self.failures.note_begin()
         operation.new = operation.id not in self.order.begins
-        if type_of(operation.id) == "ask":
+        if kind == "ask":
             entry.position = self._outcomes
             entry.output.CopyFrom(self.transcript.mark())
             if self.replay and self.replay.is_misplaced(entry):
@@ -160,7 +170,7 @@ class Run:
         """Notes that the handler has stopped waiting."""
         if operation.cancelled:
             return  # A scope that cancels in each iteration must not keep the handler from quiet.
-        operation.cancelled = level
+        operation.cancelled, operation.cancelled_promptly = level, self._is_prompt()
         self._stir()
         if not self.replay and not operation.done:
             self.work.cancel(operation)
@@ -178,14 +188,14 @@ class Run:
 
     def nudge(self) -> None:
         """Reports news that does not come from the handler."""
-        if self._advance not in self._quiet:
-            self._loop.call_soon(self._advance)
+        if self.advance not in self._quiet:
+            self._loop.call_soon(self.advance)
 
     def wake_in(self, seconds: float) -> None:
         due = self._loop.time() + max(seconds, 0.001)
         if self._alarm is None or due < self._alarm.when():
             self._clear_alarm()
-            self._alarm = self._loop.call_at(due, self._advance)
+            self._alarm = self._loop.call_at(due, self.advance)
 
     def hand(self, operation: Operation, *, abandoned: bool) -> None:
         """Gives the handler an outcome."""
@@ -194,7 +204,8 @@ class Run:
         elif self.ordered and not self.closed:
             self._record_outcome(operation, abandoned)
             if self.rehearsal and self.rehearsal.replay and not self.work.busy:
-                self.replay = Replay(self.order, self.transcript)  # It hands out nothing more.
+                # A replay that drains hands out nothing more.
+                self.replay = Replay(self.order, self.transcript, self.hold)
                 self.waits.drain()
                 return
         del self.open[operation.id]
@@ -210,6 +221,14 @@ class Run:
         self._aborted = True
         self.hold.output.reject(error)
 
+    def reopen_failures(self, error: BaseException) -> None:
+        """Lets the next attempt repeat the failures for which the handler has raised an error."""
+        if self.ordered and not self.replay:
+            tail = {entry.id for entry in self.order.tail()}
+            for op_id in self.failures.behind(error):
+                if op_id not in tail:
+                    self.log.append(Entry(kind=REOPEN, id=op_id))
+
     async def close(self, *, completing: bool) -> None:
         """Ends the work that the handler has left, so that a new attempt repeats no step."""
         self.closed = True
@@ -224,21 +243,41 @@ class Run:
         if not self.replay or self._outcomes:
             self.transcript.settle()
         if not completing or self.transcript.diverged:
-            await self.log.flush()
+            await self.log.prepare_end()
+
+    async def replays_end(self) -> bool:
+        """Whether a handler under test runs once more, as after a crash before its completion."""
+        rehearsal = self.rehearsal
+        if rehearsal is None or not rehearsal.replay or rehearsal.returned or self.has_parent:
+            return False
+        rehearsal.returned = True
+        await self.log.flush()
+        return True
+
+    async def end_turn(self, operation: pb.TaskOperation) -> None:
+        """Reports the handler's outcome. After a completion, only a divergence is of interest."""
+        if operation.op == operation.OP_TYPE_COMPLETE and not self.transcript.diverged:
+            await operate(self.hold.connection, operation, patient=True)
+        else:
+            await self.log.end_turn(operation)
 
     def abort(self) -> None:
         """Ends the SDK's own work, after the turn."""
         self._aborted = True
-        self._quiet.forget(self._advance)
+        self._quiet.forget(self.advance)
         self._clear_alarm()
         self.waits.abort()
         self.log.abort()
         if self._loading is not None:
             self._loading.cancel()
 
+    def _check_timeouts(self, task: asyncio.Task[Any], *, fired: int) -> None:
+        if self.ordered and native.count_timeouts(self.hold, task) + fired > 1:
+            self.shared.warn(self.hold.call_id, NESTED_TIMEOUTS)
+
     def _stir(self) -> None:
         if not self.closed and not self.over:
-            self._quiet.restart(self._advance)
+            self._quiet.restart(self.advance)
 
     def _wrote(self) -> None:
         if not self._is_prompt():
@@ -260,9 +299,9 @@ class Run:
             self._alarm.cancel()
             self._alarm = None
 
-    def _advance(self) -> None:
+    def advance(self) -> None:
         """Does the next thing, if the handler is quiet."""
-        if not self._running or self.closed or self.over or self._advance in self._quiet:
+        if not self._running or self.closed or self.over or self.advance in self._quiet:
             return
         self._reacting = False
         if self._loading or self.waits.releasing or self.transcript.writers:
@@ -285,13 +324,17 @@ class Run:
             self.waits.consider()
 
     def _advance_replay(self, replay: Replay) -> None:
-        expected = replay.expected(quiet=True)
+        expected = replay.expected(quiet=True) or self._restore_implied_end(replay)
         if expected is None:
             self._go_live()
             return
         operation = self.open.get(expected.id)
         if operation and expected.kind == END:
-            self._hand_result(operation)
+            pause = replay.pause_before(expected)
+            if pause > 0:
+                self.wake_in(pause)
+            else:
+                self._hand_result(operation)
         elif operation and expected.kind == ABANDON and operation.cancelled:
             self.hand(operation, abandoned=True)
         elif self.open:  # Otherwise nobody waits for the SDK, and the handler may take its time.
@@ -302,6 +345,18 @@ class Run:
                 self.wake_in(patience)
             else:
                 self._diverge(f"does not repeat {_describe(expected)}")
+
+    def _restore_implied_end(self, replay: Replay) -> Entry | None:
+        """Adds the END of a lone successful step, on which an earlier run may have acted."""
+        stored = self.open.keys() - replay.early.keys()
+        if len(stored) != 1:
+            return None
+        (op_id,) = stored
+        result = self.order.results.get(op_id)
+        if type_of(op_id) != "step" or result is None or result.failed or op_id in self.order.loose:
+            return None
+        self.log.append(Entry(kind=END, id=op_id))
+        return self.order.entries[-1]
 
     def _hand_result(self, operation: Operation) -> None:
         if operation.result is None:
@@ -320,7 +375,7 @@ class Run:
                 self.fail(error)
             elif error is not None:
                 self.fail(Diverged(f"the result of {operation.id!r} cannot be loaded: {error}"))
-            self._advance()
+            self.advance()
 
         self._loading = operation.context.run(asyncio.ensure_future, loading)
         self._loading.add_done_callback(loaded)
@@ -331,11 +386,12 @@ class Run:
         self.record(entry)
 
     def _record_outcome(self, operation: Operation, abandoned: bool) -> None:
+        entry = Entry(kind=ABANDON if abandoned else END, id=operation.id, at_ms=self.now_ms())
         if abandoned:
-            self.record(Entry(kind=ABANDON, id=operation.id, wait_ms=self._elapsed_ms()))
-        else:
-            result = None if operation.id in self.order.results else operation.result
-            self.record(Entry(kind=END, id=operation.id, result=result))
+            entry.wait_ms, entry.prompt = self._elapsed_ms(), operation.cancelled_promptly
+        elif operation.result is not None and operation.id not in self.order.results:
+            entry.result.CopyFrom(operation.result)
+        self.record(entry)
 
     def _go_live(self) -> None:
         assert self.replay is not None
@@ -344,6 +400,8 @@ class Run:
         self._marked = max(marks, default=0)
         for entry in early.values():
             self._record_begin(entry)
+        if self.waits.has_missed_timer(self.open.values()):
+            self.work.admit(False)
         for operation in list(self.open.values()):
             self.work.add(operation)
         self._stir()
@@ -355,7 +413,8 @@ class Run:
             self.rehearsal.differences.append(how)
         expected = self.replay.expected(quiet=False)
         at = expected.id if expected else ""
-        self.log.append(Entry(kind=CUT, id=at, position=self.replay.position, at_ms=self.now_ms()))
+        position = self.replay.position
+        self.log.append(Entry(kind=CUT, id=at, position=position, label=how, at_ms=self.now_ms()))
         self.transcript.diverged = True
         self._go_live()
 

@@ -18,7 +18,7 @@ class Step:
 
     @property
     def key(self) -> str:
-        return step_key(self.hold.call_id, self.name)
+        return step_key(self.hold.key_seed, self.name)
 
 
 current = contextvars.ContextVar[Step | None]("step", default=None)

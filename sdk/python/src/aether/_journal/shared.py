@@ -2,9 +2,22 @@
 
 import asyncio
 import dataclasses
+import logging
 
-from .log import Cache
+from .arguments import Arguments
+from .cache import Cache
 from .quiet import Quiet
+
+log = logging.getLogger("aether")
+
+TIMEOUT_ACROSS_RELEASE = (
+    "releases its worker inside a timeout of asyncio, which starts again in each run; "
+    "use call.timeout"
+)
+CHANGED_ARGUMENT = (
+    "has a step that changes its argument; a replay skips the step, so return the new value"
+)
+NESTED_TIMEOUTS = "nests timeouts of asyncio, so another one can fire in a replay; use call.timeout"
 
 
 @dataclasses.dataclass(slots=True)
@@ -20,7 +33,12 @@ class Rehearsal:
     called: set[str] = dataclasses.field(default_factory=set)
     """The addresses of the children."""
     detached: set[str] = dataclasses.field(default_factory=set)
+    arguments: dict[tuple[str, int, str], Arguments] = dataclasses.field(default_factory=dict)
+    """Of the steps that have run, by call, attempt and id."""
+    returned: bool = False
+    """The tested handler has reached its end once."""
     differences: list[str] = dataclasses.field(default_factory=list)
+    warnings: list[str] = dataclasses.field(default_factory=list)
 
 
 class Shared:
@@ -30,3 +48,12 @@ class Shared:
         self.ordered = True
         """False for a handler that continues from checkpoints, and so repeats no order."""
         self.rehearsal: Rehearsal | None = None
+        self._warned: set[str] = set()
+
+    def warn(self, call_id: str, construct: str) -> None:
+        """Reports a construct that the journal cannot replay, once for each client."""
+        if construct not in self._warned:
+            self._warned.add(construct)
+            log.warning("the handler of call %s %s", call_id, construct)
+            if self.rehearsal:
+                self.rehearsal.warnings.append(construct)

@@ -69,6 +69,8 @@ class Transcript:
         self.writers = 0
         """The branches that are inside a write, outside steps."""
         self.diverged = False
+        self.written: dict[str, list[int]] = {}
+        """The bytes of text and the parts outside steps, by the name of their output."""
         self._output = output
         self._on_activity = on_activity
         self._on_repair = on_repair
@@ -92,6 +94,15 @@ class Transcript:
     def restore_unordered(self, journal: pb.CallJournal) -> None:
         self._own = {own.name: _Stored(pb.OwnOutput(written=own)) for own in journal.written}
         self._output.relayed |= journal.relayed
+
+    def skip_to(self, written: dict[str, list[int]]) -> None:
+        """Continues after an earlier run's `written`, in a call without an order."""
+        for name, (text_bytes, parts) in written.items():
+            own_bytes, own_parts = self.written.get(name, (0, 0))
+            if stored := self._own.get(name):
+                stored.text_bytes = max(stored.text_bytes - text_bytes + own_bytes, 0)
+                stored.parts = max(stored.parts - parts + own_parts, 0)
+        self.written |= written
 
     def mark(self) -> pb.OutputMark:
         pieces = self._pieces % (1 << 32) if self._several_writers else 0
@@ -189,7 +200,9 @@ class Transcript:
             self._digest.update(b"\xff%s\xff" % piece.name.encode())
         self._digest.update(content)
         self._pieces += zlib.crc32(content, zlib.crc32(piece.name.encode()))
-        self.size += 1 if piece.media_type else len(content)
+        size = 1 if piece.media_type else len(content)
+        self.size += size
+        self.written.setdefault(piece.name, [0, 0])[1 if piece.media_type else 0] += size
         writer = identity.branch_owner()
         self._first_writer = self._first_writer or writer
         self._several_writers |= writer is not self._first_writer

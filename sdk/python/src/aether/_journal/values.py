@@ -16,9 +16,11 @@ from typing import Any
 from .._base import checks as check
 from .._calls.event import JSON, encode_value
 from ..errors import InvalidArgument
+from .details import describe, restore
 
 _TYPED = "application/vnd.aether.typed+json"
-_SCALARS = (datetime.date, datetime.time, datetime.timedelta, decimal.Decimal, uuid.UUID, enum.Enum)
+_MASKED = b'"**********"'
+SCALARS = (datetime.date, datetime.time, datetime.timedelta, decimal.Decimal, uuid.UUID, enum.Enum)
 
 
 class Codec:
@@ -45,10 +47,18 @@ class Codec:
         if kind is None:
             raise InvalidArgument(f"{reason}; annotate the function's result, or pass its type")
         adapter = _adapter(kind)
-        data = adapter.dump_json(adapter.validate_python(value), by_alias=True, round_trip=True)
+        value = adapter.validate_python(value)
+        data = adapter.dump_json(value, by_alias=True, round_trip=True)
+        if _MASKED in data and adapter.validate_json(data) != value:
+            raise InvalidArgument("the result has a secret, which Pydantic does not store")
         return media_type, check.payload("the result", data, limit)
 
-    def decode(self, media_type: str, data: bytes) -> Any:
+    def details(self, media_type: str, value: object) -> bytes:
+        """Returns what `decode` needs beside the encoded value."""
+        described = describe(value) if media_type.startswith(_TYPED) else None
+        return json.dumps(described, separators=(",", ":")).encode() if described else b""
+
+    def decode(self, media_type: str, data: bytes, details: bytes = b"") -> Any:
         if media_type == JSON and self._declared is None:
             return json.loads(data)
         if media_type != JSON and not media_type.startswith(_TYPED):
@@ -56,7 +66,8 @@ class Codec:
         kind = self._type() or _find_class(media_type.partition("class=")[2].strip('"'))
         if kind is None:
             raise InvalidArgument("the stored result has a type that the step no longer declares")
-        return _adapter(kind).validate_json(data)
+        value = _adapter(kind).validate_json(data)
+        return restore(value, json.loads(details)) if details else value
 
     def _type(self) -> Any:
         return self._declared if self._declared is not None else _annotation(self._function)
@@ -103,4 +114,4 @@ def _find_class(name: str) -> type | None:
     if not isinstance(found, type):
         return None
     is_record = dataclasses.is_dataclass(found) or hasattr(found, "model_validate_json")
-    return found if is_record or issubclass(found, _SCALARS) else None
+    return found if is_record or issubclass(found, SCALARS) else None

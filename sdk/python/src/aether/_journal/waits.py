@@ -2,18 +2,21 @@
 
 import asyncio
 import collections
+import contextlib
 import copy
 import dataclasses
 import logging
 import time
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from .. import proto as pb
-from .._calls.answer import operate
 from ..errors import AetherError, Diverged, NotFound, TurnEnded
-from .nativetimers import may_have_timer
+from . import native
 from .operation import Operation, failure
-from .order import RESULT, SHOW, Entry, type_of
+from .order import RESULT, SHOW, TIMERS, Entry, type_of
+from .quiet import ITERATIONS
+from .shared import TIMEOUT_ACROSS_RELEASE
 
 if TYPE_CHECKING:
     from .run import Run
@@ -113,11 +116,17 @@ class Waits:
         if timer.new or not self.catching_up:
             run.work.end(timer, pb.JournalResult(at_ms=due, failed=type_of(timer.id) == "timeout"))
 
+    def has_missed_timer(self, operations: Iterable[Operation]) -> bool:
+        """Whether a timer of an earlier run is due. No step starts before it could cancel that."""
+        old = (o for o in operations if not o.new and type_of(o.id) in TIMERS)
+        return any(self._due(timer) <= self._run.now_ms() for timer in old)
+
     def consider(self) -> None:
         """Starts a release if the handler can only wait."""
         run, wait = self._run, self._next_wait()
         overdue = wait and (not run.ordered or time.monotonic() > wait.since + _PATIENCE)
-        run.work.admit(not self.draining and not overdue)
+        missed = self.catching_up and self.has_missed_timer(self.timers)
+        run.work.admit(not (self.draining or overdue or missed))
         if run.work.busy:
             return
         if run.work.stalled and not self.draining:
@@ -127,6 +136,8 @@ class Waits:
         if self._yielding and not (self.draining or wait) and self._stays_for_timer():
             self._decline()
         if self.draining or wait or self._yielding or self._only_sleeps():
+            if run.ordered and not self.draining and native.has_timeout(run.hold):
+                run.shared.warn(run.hold.call_id, TIMEOUT_ACROSS_RELEASE)
             run.work.admit(False)
             self.releasing = asyncio.create_task(self._release(set(run.open)))
 
@@ -146,10 +157,23 @@ class Waits:
         spec.timeout_ms = self._skip(max(delay_ms, 1))
         return wait_for(spec)
 
+    async def back_off(self, seconds: float) -> None:
+        """Waits between two tries of a step. Under test it only lets the timers pass that time."""
+        run = self._run
+        if run.rehearsal is None:
+            await asyncio.sleep(seconds)
+            return
+        self._skip(round(seconds * 1000))
+        while not run.over and any(self._due(timer) <= run.now_ms() for timer in self.timers):
+            run.nudge()
+            await asyncio.sleep(0.001)
+        for _ in range(ITERATIONS):  # A time limit cancels the step meanwhile.
+            await asyncio.sleep(0)
+
     def _stays_for_timer(self) -> bool:
         """Whether a native timer keeps the call in its slot. In a deadlock, none does."""
         hold = self._run.hold
-        return not self._deadlock and may_have_timer(hold.connection.loop, hold)
+        return not self._deadlock and native.may_have_timer(hold.connection.loop, hold)
 
     def _decline(self) -> None:
         """Ignores a request for the slot. The gateway repeats it while calls wait."""
@@ -175,7 +199,7 @@ class Waits:
         return begin.at_ms + begin.duration_ms
 
     def _first_timer(self) -> Operation | None:
-        return min(self.timers, key=self._due, default=None)
+        return min(self.timers, key=self._due) if self.timers else None
 
     def _only_sleeps(self) -> bool:
         run = self._run
@@ -188,6 +212,8 @@ class Waits:
         return sorted({operation.child_id for operation in self._run.open.values()} - {"", *asking})
 
     def _next_wait(self) -> _Wait | None:
+        if not self._pending:
+            return None
         waits = {op_id: wait for op_id, wait in self._pending.items() if not wait.rejection.done()}
         showing = self._run.order.showing
         if showing and showing.id in waits:
@@ -204,24 +230,24 @@ class Waits:
                     run.transcript.settle()
                 if wait and run.ordered:
                     self._show(wait)
-                await hold.output.flush()
-                await run.log.flush()
+                await run.log.prepare_end()
                 moved = waiting != {op_id for op_id, o in run.open.items() if not o.cancelled}
                 if run.closed or run.over or (not draining and (moved or self.draining)):
                     return
                 operation = rejection() if draining else self._propose(wait)
                 if operation is None:
                     return
-                operation.task_id, operation.turn = hold.call_id, hold.turn
-                operation.offset = hold.output.offset
-                run.log.remember()
                 hold.releasing = True
-                await operate(hold.connection, operation, patient=True)
+                await run.log.release(operation)
                 hold.lose()
         except (TurnEnded, NotFound):
             hold.lose()
         except AetherError as error:
             hold.releasing = False
+            # If the output or the entries were at fault, this fails the attempt.
+            with contextlib.suppress(AetherError):
+                await hold.output.flush()
+                await run.log.flush()
             self._rejected(wait, error)
         finally:
             self.releasing = None
@@ -238,9 +264,15 @@ class Waits:
             )
             run.fail(Diverged(reason))
         elif not wait.spec.child_id:
-            label = f"{run.hold.turn}.{len(run.order.entries)}.{run.now_ms()}"
-            mark = run.transcript.mark()
-            run.record(Entry(kind=SHOW, id=op_id, label=label, output=mark, at_ms=run.now_ms()))
+            self._record_show(op_id)
+
+    def _record_show(self, op_id: str) -> str:
+        """Returns the label by which the gateway knows this showing."""
+        run = self._run
+        label = f"{run.hold.turn}.{len(run.order.entries)}.{run.now_ms()}"
+        mark = run.transcript.mark()
+        run.record(Entry(kind=SHOW, id=op_id, label=label, output=mark, at_ms=run.now_ms()))
+        return label
 
     def _propose(self, wait: _Wait | None) -> pb.TaskOperation | None:
         run, timer, children = self._run, self._first_timer(), self._children()
@@ -256,19 +288,21 @@ class Waits:
         if wait and showing and showing.id == wait.operation.id:
             spec.showing = showing.label
             if run.rehearsal and wait.text in run.rehearsal.unanswered:
-                self._skip_question(spec)
+                self._skip_question(spec, showing)
         # The parents above a call cannot pass a reply down to it while it is awake.
         if children and (wait is None or (spec.showing and not run.has_parent)):
             spec.depends_on.extend(children)
             spec.wake_on_any = True
         return wait_for(spec, wait.text if wait else "")
 
-    def _skip_question(self, spec: pb.WaitSpec) -> None:
-        spec.timeout_ms = spec.timeout_ms or _QUESTION_TIMEOUT_MS
-        if 0 < spec.wake_after_ms < spec.timeout_ms:
+    def _skip_question(self, spec: pb.WaitSpec, showing: Entry) -> None:
+        left = showing.at_ms + (spec.timeout_ms or _QUESTION_TIMEOUT_MS) - self._run.now_ms()
+        if 0 < spec.wake_after_ms < left:
             spec.wake_after_ms = self._skip(spec.wake_after_ms)
         else:
-            spec.timeout_ms = self._skip(spec.timeout_ms)
+            # The gateway would keep the real deadline of the earlier showing.
+            spec.showing = self._record_show(showing.id)
+            spec.timeout_ms = self._skip(max(left, 0))
 
     def _rejected(self, wait: _Wait | None, error: AetherError) -> None:
         run = self._run

@@ -145,7 +145,9 @@ class Work:
         self.admit(completing or not run.waits.draining)
         for operation in list(run.open.values()):
             running = operation.task is not None and not operation.task.done()
-            if not running:
+            if operation in self._abandoned:
+                run.hand(operation, abandoned=True)
+            elif not running:
                 has_result = operation.task is not None and operation.result is not None
                 run.hand(operation, abandoned=not has_result)
             elif not operation.keeps_worker and not operation.child_id:
@@ -192,6 +194,12 @@ class Work:
                 raise
             operation.error, result = error, failure(error)
         self.end(operation, result)
+        task = operation.task
+        if task is not None and task in self.busy and not operation.cancelled:
+            # As `vacate`, but two iterations of the loop earlier.
+            task.remove_done_callback(self.vacate)
+            self.busy.remove(task)
+            self._run.advance()
 
     def _is_implied(self, operation: Operation) -> bool:
         """Whether any later run begins the operation too, even without the unstored entries.
@@ -202,7 +210,8 @@ class Work:
         order = run.order
         if len(run.open) > 1 or not order.entries or order.entries[-1] is not operation.begin:
             return False
-        if any(map(order.is_failure, order.tail(omit=1))):
-            return False  # Only its stored begin makes that failure final.
         earlier = [item.entry for item in run.log.unstored if item.entry.kind != WRITE][:-1]
-        return len(earlier) <= 1 and all(e.kind == END and type_of(e.id) == "step" for e in earlier)
+        if len(earlier) > 1 or any(e.kind != END or type_of(e.id) != "step" for e in earlier):
+            return False
+        # Only its stored begin makes a failure final.
+        return not any(map(order.is_failure, order.tail(omit=1)))

@@ -26,6 +26,7 @@ class ServeOptions(TypedDict, total=False):
     attempts: int
     resumable: bool
     when_busy: WhenBusy | None
+    keep_state: bool
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -35,6 +36,7 @@ class Service:
     attempts: int
     resumable: bool
     when_busy: pb.WhenBusy
+    keep_state: bool
 
 
 class Server(Part):
@@ -166,7 +168,9 @@ class Server(Part):
                     max_attempts=service.attempts,
                     lingering=lingering,
                     resumable=service.resumable,
+                    journal=service.resumable,
                     when_busy=service.when_busy,
+                    keep_state=service.keep_state,
                 )
                 await insist(link, pb.UpstreamMessage(serve_calls=request))
         except AetherError as error:

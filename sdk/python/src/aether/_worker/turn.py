@@ -8,7 +8,7 @@ from typing import TypeAlias
 from .. import proto as pb
 from .._base import checks as check
 from .._base import trace
-from .._base.exits import Containment
+from .._base.exits import Containment, start_ordered
 from .._base.threads import handling
 from .._calls import hold as _hold
 from .._calls.answer import operate
@@ -24,6 +24,7 @@ from .._messages.acks import Settlement, Verdict
 from .._messages.failure import leaves, settlement_of
 from ..errors import AetherError, Diverged, InvalidArgument, NotFound, TurnEnded
 from .call import USE_ASK, Call, NeedsInput
+from .failure import describe_failure
 
 CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
 
@@ -121,7 +122,10 @@ class Turn:
         if self._draining and self._run is not None:
             await self.give_back()
             return
-        self._handling = self._connection.loop.create_task(self._handle(handler))
+        if self._run is not None and self._run.ordered:
+            self._handling = start_ordered(self._handle(handler), self.call.id)
+        else:
+            self._handling = self._connection.loop.create_task(self._handle(handler))
         pump = self._connection.loop.create_task(self._pump())
         try:
             await asyncio.sleep(0)  # A handler that never waits has then ended.
@@ -171,6 +175,8 @@ class Turn:
         handler_is_active.set(self._hold.is_active)
         try:
             await self._invoke(handler)
+            if self._run is not None and await self._run.replays_end():
+                return rejection()
             self.output.close()  # Before the pump wakes, so that a short answer ends in one frame.
             outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
         except BaseException as error:
@@ -198,6 +204,7 @@ class Turn:
         if sleep is not None:
             return sleep
         failure = _settled(settlement_of(error, self.call.attempt, self.call))
+        describe_failure(failure, error)
         failure.final |= steps is not None and steps.is_final(error)
         return failure
 
@@ -237,15 +244,18 @@ class Turn:
         outcome.events.extend(rest)
         outcome.offset = self.output.offset
         try:
-            await self._operate(outcome)
+            await self._operate(outcome, self._run)
         except AetherError as error:
             await self._operate(_failure(error, outcome))
 
-    async def _operate(self, operation: pb.TaskOperation) -> bool:
-        """Returns False if the turn has ended."""
+    async def _operate(self, operation: pb.TaskOperation, run: Run | None = None) -> bool:
+        """Returns False if the turn has ended. A `run` adds its last entries."""
         operation.task_id, operation.turn = self.call.id, self.number
         try:
-            await operate(self._connection, operation, patient=True)
+            if run is None:
+                await operate(self._connection, operation, patient=True)
+            else:
+                await run.end_turn(operation)
         except (TurnEnded, NotFound):
             return False
         return True
@@ -256,6 +266,7 @@ def _failure(reason: object, replaced: pb.TaskOperation | None = None) -> pb.Tas
     failure = _Operation(op=_Operation.OP_TYPE_FAIL, reason=check.diagnostic(reason))
     if replaced is not None:
         failure.final, failure.retry_after_ms = replaced.final, replaced.retry_after_ms
+    failure.failure.SetInParent()  # Otherwise a final reason counts as chosen for the caller.
     failure.final |= isinstance(reason, Diverged)
     return failure
 

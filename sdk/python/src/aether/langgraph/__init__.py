@@ -18,6 +18,7 @@ except ModuleNotFoundError as error:
 
 from .._adapter.delegate import Delegate
 from .._adapter.records import digest
+from .._adapter.segments import Cache
 from .._adapter.serving import register, run_until_stopped
 from .._client import Client
 from .._connection.card import Card
@@ -37,7 +38,7 @@ def run(graph: GraphSource, *, card: Card | None = None, **options: Unpack[Optio
 def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> None:
     """Answers the client's calls with a graph or a factory. Its own checkpointer is not used."""
     check_source(graph, options)
-    register(client, functools.partial(answer, client, graph, options), options, Options)
+    register(client, functools.partial(answer, client, graph, options, Cache()), options, Options)
 
 
 def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> BaseTool:

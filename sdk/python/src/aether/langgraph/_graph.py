@@ -14,16 +14,21 @@ from langgraph.types import Command, StateSnapshot
 
 from .._adapter.answer import SEPARATOR
 from .._adapter.content import Attachment
+from .._adapter.memory import Memory
+from .._adapter.opentools import ALL
 from .._adapter.questions import APPROVE, DENY, Questions
-from .._adapter.records import Notes, Records
+from .._adapter.records import Records
+from .._adapter.released import take_old_records
 from .._adapter.request import read_request
+from .._adapter.segments import Cache
 from .._adapter.serving import resolve
 from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
 from ._interrupts import Interrupts
 from ._messages import chat_of
-from ._nodes import NodeCall, Nodes, NodeSaver
+from ._nodes import NodeCall, Nodes
+from ._nodesaver import NodeSaver
 from ._options import Graph, GraphSource, Options, open_graph
 from ._reporter import Reporter
 from ._result import mark_earlier, write_result
@@ -31,55 +36,70 @@ from ._review import Denials
 from ._runtime import default_context, runtime_config
 from ._speech import Speaker
 from ._store import Store
+from ._thread import CALL, with_whole_values
 
 running = contextvars.ContextVar[Nodes | None]("nodes", default=None)
 
-_CALL = "aether_call"
-"""The metadata key of the call that wrote a checkpoint."""
 _EARLIER = "earlier"
-"""The note with the messages that precede the call's answer. Release 0.3.0 wrote none."""
+"""The record with the call's messages that precede its answer. Release 0.3.0 wrote none."""
 _WAITING = "waiting"
-"""The note with the `_next_nodes` at the call's last question."""
+"""The record with the `_next_nodes` at the call's last question."""
+_THREAD = "thread"
 
 
-async def answer(client: Client, source: GraphSource, options: Options, call: Call) -> object:
+async def answer(
+    client: Client, source: GraphSource, options: Options, cache: Cache, call: Call
+) -> object:
     nodes = Nodes(call)
     running.set(nodes)
-    inner = NodeCall(call, nodes.current)
-    records = await Records(call, "langgraph/").load()
-    # Callers choose context ids, so only a call's id is safe as a key in the graph's own stores.
-    if "thread" not in records:
-        await records.put("thread", call.id.encode())
-    config = merge_configs(await resolve(options.get("config"), inner), _thread(records))
+    records = await Records(call, "langgraph/", cache).load()
+    memory, old_records = Memory(records), take_old_records(records, _THREAD)
+    if nodes.finished and not records.names(""):
+        raise Drop("the call cannot continue, because its conversation no longer has its state")
+    thread = _thread(memory, old_records)
+    config = await resolve(options.get("config"), NodeCall(call, nodes.current))
+    config = merge_configs(config, thread)
     async with open_graph(source, config, options) as graph:
         store = graph.store
         if store is None:
             store = Store(client, call, shared=options.get("shared_store", False))
-        return await _run(graph.copy({"store": store}), config, options, nodes, records)
+        saver = NodeSaver(memory, graph, thread, nodes)
+        await saver.open(old_records, nodes.finished)
+        prepared = with_whole_values(graph).copy({"store": store, "checkpointer": saver})
+        result = await _run(prepared, config, options, nodes, saver)
+    await saver.finish()
+    return result
 
 
-def _thread(records: Records) -> RunnableConfig:
-    return {"configurable": {"thread_id": records["thread"].decode()}}
+def _thread(memory: Memory, old_records: dict[str, bytes]) -> RunnableConfig:
+    records, shared = memory.records, memory.value(_THREAD)
+    # Callers choose context ids, so only a call's id is safe as a key in the graph's own stores.
+    own = (
+        records.get(_THREAD) or old_records.get(_THREAD, b"").decode() or shared or records.call.id
+    )
+    records.put(_THREAD, own)
+    if not shared:
+        memory.set_value(_THREAD, own)
+    return {"configurable": {"thread_id": own}}
 
 
 async def _run(
-    graph: Graph, config: RunnableConfig, options: Options, nodes: Nodes, records: Records
+    graph: Graph, config: RunnableConfig, options: Options, nodes: Nodes, saver: NodeSaver
 ) -> object:
-    call, thread = nodes.call, _thread(records)
+    call, thread, records = nodes.call, saver.thread, saver.memory.records
     inner = NodeCall(call, nodes.current)
-    saver = NodeSaver(records, getattr(graph.checkpointer, "serde", None), nodes)
-    graph = graph.copy({"checkpointer": saver})
     state = await graph.aget_state(thread, subgraphs=True)
+    of_other_calls = mark_earlier(chat_of({"messages": saver.earlier_messages()}) or [])
     context = await resolve(options.get("context"), inner)
     if context is None:
         context = default_context(graph)
+    saver.watch(context)
 
-    notes = Notes(records, call.id)
-    denials = Denials(notes)
+    denials = Denials(records)
     speaker = Speaker(nodes, streams=options.get("stream", True))
     answering = options.get("nodes", () if "output" in options else None)
     reporter = Reporter(nodes, speaker, answering, state.values)
-    own: RunnableConfig = {"callbacks": [denials, reporter], "metadata": {_CALL: call.id}}
+    own: RunnableConfig = {"callbacks": [denials, reporter], "metadata": {CALL: call.id}}
     config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
     async def advance(value: Any) -> StateSnapshot:
@@ -97,22 +117,25 @@ async def _run(
                 async for _ in stream:
                     pass
         finally:
-            await nodes.stop()
+            await saver.stop()
         return await graph.aget_state(thread, subgraphs=True)
 
-    if (state.metadata or {}).get(_CALL) != call.id:
+    if (state.metadata or {}).get(CALL) != call.id:
         mapped = "input" in options
         request = await (resolve(options["input"], inner) if mapped else _input(graph, call))
-        await notes.set(_EARLIER, _earlier(graph, state, request))
+        records.put(_EARLIER, _earlier(graph, state, request, of_other_calls))
         state = await advance(request)
-    earlier = notes.get(_EARLIER)
-    questions = Questions(call, options)
+    earlier = records.get(_EARLIER)
+    if earlier is not None:
+        earlier = of_other_calls + earlier
+    questions = Questions(records, options, saver.flush)
     interrupts = Interrupts(questions, denials, old_call=earlier is None)
-    _require_nodes(state, notes.get(_WAITING) or {})
+    _require_nodes(state, records.get(_WAITING) or {})
     while state.tasks:
-        await notes.set(_WAITING, _next_nodes(state))
+        records.put(_WAITING, _next_nodes(state))
         await _pass_breakpoint(graph, state, questions)
         replies = await interrupts.collect_replies(state, saver.answered_interrupts())
+        await saver.flush()
         state = await advance(Command(resume=replies) if replies else None)
     return await write_result(call, _output(graph, state), earlier, speaker.said(), options)
 
@@ -133,8 +156,8 @@ def _require_nodes(state: StateSnapshot, waiting: dict[str, list[str]]) -> None:
             raise Drop(f"the graph no longer has the node {min(removed)!r}, where the call waited")
 
 
-def _earlier(graph: Graph, state: StateSnapshot, request: object) -> list[str]:
-    stored = chat_of(state.values) or []
+def _earlier(graph: Graph, state: StateSnapshot, request: object, known: list[str]) -> list[str]:
+    stored = [] if known else chat_of(state.values) or []
     channel = graph.channels.get("messages")
     if channel is None or isinstance(channel, LastValue):
         # The run replaces these messages, so an equal text in its output is a new one.
@@ -181,9 +204,11 @@ async def _pass_breakpoint(graph: Graph, state: StateSnapshot, questions: Questi
     if listed := ", ".join(sorted(names)):
         occasion = state.config["configurable"]["checkpoint_id"]
         text = f"Continue with {listed}?"
+        questions.open_tools.withhold(occasion, [ALL])
         reply = await questions.ask(occasion, text, choices=[APPROVE, DENY])
         if reply.text != APPROVE:
             raise Drop(f"{reply.by} denied {listed}")
+        questions.open_tools.permit(occasion, ALL)
 
 
 def _output(graph: Graph, state: StateSnapshot) -> Any:

@@ -25,27 +25,25 @@ class Interrupts:
 
     async def collect_replies(self, state: StateSnapshot, answered: set[str]) -> dict[str, Any]:
         """Asks about each pending interrupt, and returns the values that resume them, by id."""
-        return {
-            interrupt.id: await self._reply(interrupt, values)
-            for interrupt, values in _pending(state)
-            if interrupt.id not in answered
-        }
+        pending = [(item, values) for item, values in _pending(state) if item.id not in answered]
+        for interrupt, values in pending:
+            tool_ids = [tool_call["id"] for tool_call in _tool_calls(interrupt, values)]
+            self._questions.open_tools.withhold(interrupt.id, tool_ids)
+        return {interrupt.id: await self._reply(interrupt, values) for interrupt, values in pending}
 
     async def _reply(self, interrupt: Interrupt[Any], values: Any) -> Any:
-        data = jsonable(interrupt.value)
+        data, tool_calls = jsonable(interrupt.value), _tool_calls(interrupt, values)
         match data:
-            case {"tool_call": {"name": str()} as action}:
-                tool_call = _tool_call(action, values, interrupt.id, set())
-                approval = Approval(tool_call, _text_of(data), {} if self._old_call else data)
+            case {"tool_call": {"name": str()}}:
+                approval = Approval(tool_calls[0], _text_of(data), {} if self._old_call else data)
                 return await self._questions.approve(interrupt.id, approval, lambda r: r.text)
             case {"action_requests": list(actions), "review_configs": list(configs)}:
-                return await self._review_all(interrupt.id, actions, configs, values)
-            case {"type": "tool_approval", "tool_call_id": tool_id, "name": name, "args": args} if (
-                not self._old_call
-            ):
-                tool_call = {"id": tool_id, "name": name, "arguments": args}
-                config = {"allowed_decisions": list(allowed_by(interrupt.response_schema))}
-                return await self._review(interrupt.id, tool_call, data, config)
+                return await self._review_all(interrupt.id, actions, configs, tool_calls)
+        if tool_calls and not self._old_call:
+            config = {"allowed_decisions": list(allowed_by(interrupt.response_schema))}
+            return await self._review(interrupt.id, tool_calls[0], data, config)
+        for tool_call in tool_calls:  # The adapter cannot tell what the reply permits.
+            self._questions.open_tools.permit(interrupt.id, tool_call["id"])
         return await self._ask(interrupt, data)
 
     async def _ask(self, interrupt: Interrupt[Any], data: Any) -> Any:
@@ -68,13 +66,11 @@ class Interrupts:
         return value_of(reply)
 
     async def _review_all(
-        self, occasion: str, actions: list[Any], configs: list[Any], values: Any
+        self, occasion: str, actions: list[Any], configs: list[Any], tool_calls: list[Any]
     ) -> dict[str, Any]:
-        decisions, used = [], set[str]()
+        decisions = []
         by_tool = {config.get("action_name"): config for config in configs}
-        for index, action in enumerate(actions):
-            tool_call = _tool_call(action, values, f"{occasion}-{index}", used)
-            used.add(tool_call["id"])
+        for action, tool_call in zip(actions, tool_calls, strict=True):
             config = by_tool.get(action["name"], {})
             decisions.append(await self._review(occasion, tool_call, action, config))
         return {"decisions": decisions}
@@ -91,7 +87,7 @@ class Interrupts:
             approval = Approval(tool_call, action.get("description", ""), details, decisions)
         read = functools.partial(read_decision, tool_call, allowed)
         decision = await self._questions.approve(occasion, approval, read)
-        await self._denials.record(tool_call, decision)
+        self._denials.record(tool_call, decision)
         return decision
 
 
@@ -129,6 +125,21 @@ def _label(choice: object) -> str:
         keys = ("label", "title", "name", "value", "id")
         choice = next((choice[key] for key in keys if key in choice), choice)
     return choice if isinstance(choice, str) else json.dumps(choice, ensure_ascii=False)
+
+
+def _tool_calls(interrupt: Interrupt[Any], values: Any) -> list[dict[str, Any]]:
+    """Returns the tool calls whose approval an interrupt requests."""
+    found: list[dict[str, Any]] = []
+    match jsonable(interrupt.value):
+        case {"tool_call": {"name": str()} as action}:
+            found.append(_tool_call(action, values, interrupt.id, set()))
+        case {"action_requests": list(actions), "review_configs": list()}:
+            for index, action in enumerate(actions):
+                used = {tool_call["id"] for tool_call in found}
+                found.append(_tool_call(action, values, f"{interrupt.id}-{index}", used))
+        case {"type": "tool_approval", "tool_call_id": tool_id, "name": name, "args": arguments}:
+            found.append({"id": tool_id, "name": name, "arguments": arguments})
+    return found
 
 
 def _tool_call(action: Any, values: Any, default_id: str, used: set[str]) -> dict[str, Any]:

@@ -4,12 +4,11 @@ import asyncio
 import collections
 import contextlib
 import json
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from typing import Any, NoReturn
 
-from langchain_core.runnables import RunnableConfig
 from langgraph.checkpoint.base import WRITES_IDX_MAP
-from langgraph.checkpoint.serde.base import SerializerProtocol
 from langgraph.checkpoint.serde.types import ERROR
 from langgraph.config import get_config
 
@@ -17,11 +16,11 @@ from .. import proto as pb
 from .._adapter.records import Records
 from .._calls.event import JSON
 from .._calls.output import Source
+from .._journal.log import StateChange
 from .._journal.scope import Step
 from .._journal.steps import MAX_STEPS
 from .._worker.call import Call
 from ..errors import InvalidArgument
-from ._saver import Saver
 
 _STEP = "node "
 
@@ -59,11 +58,14 @@ class Node:
         self.step = Step(call._hold, f"{_STEP}{name[:48]} {task_id}")
         self.writer = NodeCall(call, lambda: self)
         self.failed = False
+        self.started, self.tries = time.monotonic(), 1
         self.reported: set[str] = set()
         """The fingerprints of its texts, tool calls and tool results."""
         self.requests = collections.Counter[str]()
         self.awaited_children = 0
         self.last_write: asyncio.Task[None] | None = None
+        self.held_back: list[Callable[[], Awaitable[None]]] = []
+        """Output that goes with the step, so that Stop cannot undo a result that the user saw."""
         self.busy: asyncio.Task[Any] | None = None
         """Delays a release of the worker, as a running step does."""
 
@@ -102,8 +104,12 @@ class Nodes:
         """Opens a node, and withdraws the output of its earlier run."""
         node = Node(self.call, name, task_id, parent)
         if earlier := self._family(task_id):
+            node.started, node.tries = earlier[0].started, earlier[0].tries + 1
             self._forget(earlier)
             self.write(node, lambda: self._void(earlier))
+        if parent:  # A subgraph without checkpoints stores its steps only at its end.
+            for other in self._family(parent.task_id):
+                self._release(other)
         self.open[task_id] = node
         self._occupy(node)
         return node
@@ -116,32 +122,37 @@ class Nodes:
                 await previous
             await work()
 
-        node.last_write = self._track(asyncio.create_task(in_order(node.last_write)))
+        self._release(node)
+        node.last_write = self.track(asyncio.create_task(in_order(node.last_write)))
 
-    async def end(
-        self, task_id: str, channels: set[str], store: Callable[[str], Awaitable[None]]
-    ) -> None:
-        """Calls `store` with the name of the step that confirms a task's writes, or with ""."""
+    async def end(self, task_id: str, channels: set[str]) -> list[Node]:
+        """Waits for a task's output. Returns its nodes for `save`, if it has succeeded."""
         family = self._family(task_id)
-        try:
-            await _written(family)
-            if ERROR in channels:
-                self._forget(family)
-                await self._void(family)
-                await store("")
-            elif not family or channels <= WRITES_IDX_MAP.keys():  # An interrupt.
-                await store("")
-            else:
-                # A silent node needs no step, but operators see the progress by it.
-                spare = len(self.finished) < MAX_STEPS // 2
-                saved = [node for node in reversed(family) if spare or node.step.source.wrote]
-                await store(saved[-1].step.name if saved else "")
-                for node in saved:
-                    await self._save(node)
-                self._forget(family)
-        finally:
+        await _written(family)
+        if ERROR in channels:
+            self._forget(family)
+            await self._void(family)
+            return []
+        if channels <= WRITES_IDX_MAP.keys():  # An interrupt.
             for node in family:
                 _vacate(node)
+            return []
+        return family
+
+    async def save(self, family: list[Node], records: Records) -> None:
+        """Stores the steps of a node and its descendants. The records go with the last step."""
+        await _written(family)
+        # A silent node needs no step, but operators see the progress by it.
+        spare = len(self.finished) < MAX_STEPS // 2
+        saved = [node for node in family if spare or node.step.source.wrote or node.held_back]
+        for node in reversed(saved[1:]):
+            await self._save(node, [])
+        if saved:
+            async with records.writing(saved[0].step.name) as changes:
+                await self._save(saved[0], changes)
+        else:
+            await records.flush()
+        self._forget(family)
 
     @contextlib.asynccontextmanager
     async def awaiting_child(self, node: Node) -> AsyncIterator[None]:
@@ -172,6 +183,11 @@ class Nodes:
         await asyncio.gather(*self._tasks, return_exceptions=True)
         self._tasks.clear()
 
+    def track(self, task: asyncio.Task[Any]) -> asyncio.Task[Any]:
+        """Has `stop` cancel a task."""
+        self._tasks.add(task)
+        return task
+
     def _family(self, task_id: str) -> list[Node]:
         """Returns a node and its open descendants. A subgraph may have no checkpoints."""
         head = self.open.get(task_id)
@@ -184,20 +200,24 @@ class Nodes:
 
     def _occupy(self, node: Node) -> None:
         if node is node.lineage[0] and self.open.get(node.task_id) is node:
-            node.busy = self._track(asyncio.create_task(asyncio.Event().wait()))
+            node.busy = self.track(asyncio.create_task(asyncio.Event().wait()))
             self.run.work.occupy(node.busy)
 
-    def _track(self, task: asyncio.Task[Any]) -> asyncio.Task[Any]:
-        self._tasks.add(task)
-        return task
+    def _release(self, node: Node) -> None:
+        held_back, node.held_back = node.held_back, []
+        for work in held_back:
+            self.write(node, work)
 
-    async def _save(self, node: Node) -> None:
-        hold, name = self.call._hold, node.step.name
-        node.step.source.open = False
-        await hold.output.flush()
+    async def _save(self, node: Node, changes: list[StateChange]) -> None:
+        await _written([node])
+        held_back, node.held_back = node.held_back, []
+        for work in held_back:
+            await work()
+        name, node.step.source.open = node.step.name, False
         data = json.dumps(sorted(node.reported)).encode()
-        step = pb.CallStep(name=name, media_type=JSON, data=data)
-        await self.run.log.save_unordered(step)
+        step = pb.CallStep(name=name, media_type=JSON, data=data, tries=node.tries)
+        step.duration_ms = round((time.monotonic() - node.started) * 1000)
+        await self.run.log.save_unordered(step, changes)
         self.finished.add(name)
         self._reported.setdefault(name, set()).update(node.reported)
 
@@ -206,55 +226,6 @@ class Nodes:
         for node in nodes:
             if node.step.source.wrote:
                 await self.call._hold.void(step=node.step.name)
-
-
-class NodeSaver(Saver):
-    """Stores a node's writes and then its step. After a crash in between, the node runs again."""
-
-    def __init__(self, records: Records, serde: SerializerProtocol | None, nodes: Nodes) -> None:
-        super().__init__(records, serde)
-        self._nodes = nodes
-        self._ending: dict[asyncio.Future[BaseException | None], str] = {}
-        """The outcomes of the writes that are pending or have failed, with their namespaces."""
-
-    async def aput_writes(
-        self,
-        config: RunnableConfig,
-        writes: Sequence[tuple[str, Any]],
-        task_id: str,
-        task_path: str = "",
-    ) -> None:
-        async def store(step: str) -> None:
-            condition = [self._nodes.call.id, step] if step else None
-            await self._put_writes(config, writes, task_id, task_path, condition)
-
-        if self._nodes.call.cancelled:
-            return
-        outcome = self._loop.create_future()
-        self._ending[outcome] = config["configurable"].get("checkpoint_ns", "")
-        try:
-            await self._nodes.end(task_id, {channel for channel, _ in writes}, store)
-        except BaseException as error:
-            outcome.set_result(error)
-            raise
-        outcome.set_result(None)
-        del self._ending[outcome]
-
-    async def aput(self, config: RunnableConfig, *args: Any, **kwargs: Any) -> RunnableConfig:
-        namespace = config["configurable"].get("checkpoint_ns", "")
-        # LangGraph does not wait for the writes, and the checkpoint contains them.
-        for outcome in [o for o, own in self._ending.items() if own == namespace]:
-            if error := await asyncio.shield(outcome):
-                raise error
-        saved = await super().aput(config, *args, **kwargs)
-        await self._compact(saved)
-        if not namespace and not self._nodes.open:
-            await self._nodes.admitted()  # A draining worker starts no further node.
-        return saved
-
-    def _holds(self, condition: Sequence[str]) -> bool:
-        call_id, step = condition
-        return call_id != self._nodes.call.id or step in self._nodes.finished
 
 
 def task_id_of(metadata: dict[str, Any] | None) -> str:

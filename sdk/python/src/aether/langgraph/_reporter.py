@@ -170,7 +170,7 @@ class Reporter(BaseCallbackHandler):
                 outcome = (
                     {"error": message.text} if failed else {"result": excerpt(message.content)}
                 )
-                self._once(node, node.writer.tool_result, message.tool_call_id, **outcome)
+                self._report_result(node, message.tool_call_id, outcome)
 
     def _report_response(self, run: _Run, message: AIMessage, *, private: bool) -> None:
         node = run.node
@@ -180,13 +180,17 @@ class Reporter(BaseCallbackHandler):
             if new:
                 self._speaker.say(node, message, shown=not internal or bool(self._answering))
         for use in message.tool_calls:
-            if use["id"]:
-                fields = {"name": use["name"], "arguments": excerpt(use["args"])}
-                self._once(node, node.writer.tool_call, use["id"], **fields)
+            if not use["id"]:
+                continue
+            new = self._is_new(node, "name arguments", use["id"])
+            if new:
+                fields = use["id"], use["name"], excerpt(use["args"])
+                self._nodes.write(node, functools.partial(node.writer.tool_call, *fields))
 
-    def _once(self, node: Node, write: Callable[..., Any], tool_id: str, **fields: Any) -> None:
-        if self._is_new(node, " ".join(fields), tool_id):
-            self._nodes.write(node, lambda: write(tool_id, **fields))
+    def _report_result(self, node: Node, tool_id: str, outcome: dict[str, Any]) -> None:
+        new = self._is_new(node, " ".join(outcome), tool_id)
+        if new:
+            node.held_back.append(lambda: node.writer.tool_result(tool_id, **outcome))
 
     def _is_new(self, node: Node, kind: str, content: str) -> bool:
         fingerprint = digest(node.lineage[0].task_id, kind, content)

@@ -8,7 +8,7 @@ from langchain_core.callbacks import BaseCallbackHandler
 from pydantic import BaseModel, Field, TypeAdapter
 
 from .._adapter.questions import APPROVE, DENY, decision_of
-from .._adapter.records import Notes, digest
+from .._adapter.records import Records, digest
 from .._adapter.serving import jsonable
 from .._calls.question import Reply
 from .._messages.message import Drop
@@ -90,18 +90,18 @@ class Denials(BaseCallbackHandler):
     raise_error = True
     ignore_llm = ignore_chain = ignore_chat_model = True
 
-    def __init__(self, notes: Notes) -> None:
-        self._notes = notes
+    def __init__(self, records: Records) -> None:
+        self._records = records
 
-    async def record(self, tool_call: dict[str, Any], decision: dict[str, Any]) -> None:
+    def record(self, tool_call: dict[str, Any], decision: dict[str, Any]) -> None:
         proposed = {"name": tool_call["name"], "args": tool_call["arguments"]}
         permitted = decision["type"] == "approve" or decision.get("edited_action") == proposed
         denied = None if permitted else _digest_of(proposed["args"])
-        await self._notes.set(_key(tool_call["id"], tool_call["name"]), denied)
+        self._records.put(_key(tool_call["id"], tool_call["name"]), denied)
 
     def on_tool_start(self, serialized: dict[str, Any], input_str: str, **run: Any) -> None:
         name = serialized.get("name")
-        denied = self._notes.get(_key(run.get("tool_call_id"), name))
+        denied = self._records.get(_key(run.get("tool_call_id"), name))
         # Some models use an id again for their next proposal.
         if denied and denied == _digest_of(run.get("inputs")):
             raise Drop(f"the agent tried to run {name} against the reviewer's decision")

@@ -1,10 +1,9 @@
-"""LangGraph's checkpoints in a conversation's state."""
+"""LangGraph's checkpoints in a call's records."""
 
 import asyncio
-from collections.abc import AsyncIterator, Coroutine, Sequence
-from typing import Any, TypeVar
+from collections.abc import AsyncIterator, Collection, Coroutine, Sequence
+from typing import Any, Final, TypeVar
 
-import ormsgpack
 from langchain_core.runnables import RunnableConfig
 from langgraph.checkpoint.base import (
     WRITES_IDX_MAP,
@@ -21,10 +20,13 @@ from langgraph.types import Interrupt
 
 from .._adapter.records import Records, digest
 from ..errors import InvalidArgument
+from ._values import Values
 
 T = TypeVar("T")
 
-_CHECKPOINTS, _WRITES = "checkpoint/", "writes/"
+CHECKPOINTS, WRITES = "checkpoint/", "writes/"
+DELTA_COUNTERS: Final = "counters_since_delta_snapshot"
+"""The metadata key with the delta channels that a checkpoint omits."""
 
 
 class Saver(BaseCheckpointSaver[int]):
@@ -34,14 +36,20 @@ class Saver(BaseCheckpointSaver[int]):
         super().__init__(serde=serde)
         self._records = records
         self._loop = asyncio.get_running_loop()
-        self._writing = asyncio.Lock()
+        self._values = Values(self.serde)
+
+    def with_allowlist(self, extra_allowlist: Collection[tuple[str, ...]]) -> "Saver":
+        """A copy would lose what the saver keeps in memory."""
+        self.serde = super().with_allowlist(extra_allowlist).serde
+        self._values.serde = self.serde
+        return self
 
     async def aget_tuple(self, config: RunnableConfig) -> CheckpointTuple | None:
         if config["configurable"].get("checkpoint_id"):
             path = _path(config)
         else:
             path = max(self._paths(_namespace(config)), default="")
-        return self._tuple(path) if _CHECKPOINTS + path in self._records else None
+        return self._tuple(path) if self._records.get(CHECKPOINTS + path) else None
 
     async def alist(
         self,
@@ -74,19 +82,7 @@ class Saver(BaseCheckpointSaver[int]):
         metadata: CheckpointMetadata,
         new_versions: ChannelVersions,
     ) -> RunnableConfig:
-        given = config["configurable"]
-        record = {
-            "thread": str(given["thread_id"]),
-            "namespace": given.get("checkpoint_ns", ""),
-            "parent": given.get("checkpoint_id"),
-            "checkpoint": self.serde.dumps_typed(checkpoint),
-            "metadata": self.serde.dumps_typed(get_checkpoint_metadata(config, metadata)),
-            "partial": bool(metadata.get("counters_since_delta_snapshot")),
-        }
-        saved = _config(record, checkpoint["id"])
-        async with self._writing:
-            await self._records.put(_CHECKPOINTS + _path(saved), ormsgpack.packb(record))
-        return saved
+        return self._put(config, checkpoint, metadata)
 
     async def aput_writes(
         self,
@@ -95,21 +91,21 @@ class Saver(BaseCheckpointSaver[int]):
         task_id: str,
         task_path: str = "",
     ) -> None:
-        await self._put_writes(config, writes, task_id, task_path, None)
+        self._put_writes(config, writes, task_id, task_path)
 
     async def adelete_thread(self, thread_id: str) -> None:
-        await self._delete(self._paths(_thread(thread_id)))
+        self._delete(self._paths(_thread(thread_id)))
 
     async def adelete_for_runs(self, run_ids: Sequence[str]) -> None:
         paths = self._paths("")
-        await self._delete([p for p in paths if self._tuple(p).metadata.get("run_id") in run_ids])
+        self._delete([p for p in paths if self._tuple(p).metadata.get("run_id") in run_ids])
 
     async def acopy_thread(self, source_thread_id: str, target_thread_id: str) -> None:
         source, target = _thread(source_thread_id), _thread(target_thread_id)
-        for kind in (_WRITES, _CHECKPOINTS):
+        for kind in (WRITES, CHECKPOINTS):
             for name in self._records.names(kind + source):
-                record = self._read(name) | {"thread": str(target_thread_id)}
-                await self._records.put(name.replace(source, target, 1), ormsgpack.packb(record))
+                record = self._records.get(name) | {"thread": str(target_thread_id)}
+                self._records.put(name.replace(source, target, 1), record)
 
     async def aprune(self, thread_ids: Sequence[str], *, strategy: str = "keep_latest") -> None:
         if strategy not in ("keep_latest", "delete"):
@@ -118,7 +114,7 @@ class Saver(BaseCheckpointSaver[int]):
             if strategy == "delete":
                 await self.adelete_thread(thread_id)
             for path in {p.rpartition("/")[0]: p for p in self._paths(_thread(thread_id))}.values():
-                await self._keep_only(path)
+                self._keep_only(self._tuple(path).config)
 
     def answered_interrupts(self) -> set[str]:
         """Returns the ids of the interrupts whose replies the tasks have stored.
@@ -126,7 +122,7 @@ class Saver(BaseCheckpointSaver[int]):
         After a failure LangGraph still lists them, and would give a repeated reply to the task's
         next interrupt.
         """
-        tasks = map(self._read, self._records.names(_WRITES))
+        tasks = map(self._records.get, self._records.names(WRITES))
         return {key for task in tasks for key, answered in task["answered"].items() if answered}
 
     # A plain node runs in a thread, and its subgraphs use the blocking methods.
@@ -152,83 +148,113 @@ class Saver(BaseCheckpointSaver[int]):
             raise InvalidArgument("an async node must run a subgraph with ainvoke, not with invoke")
         return asyncio.run_coroutine_threadsafe(work, self._loop).result()
 
-    async def _put_writes(
+    def _put(
+        self, config: RunnableConfig, checkpoint: Checkpoint, metadata: CheckpointMetadata
+    ) -> RunnableConfig:
+        values = {name: self._values.encode(v) for name, v in checkpoint["channel_values"].items()}
+        return self._put_encoded(config, checkpoint, metadata, values)
+
+    def _put_encoded(
         self,
         config: RunnableConfig,
-        writes: Sequence[tuple[str, Any]],
-        task_id: str,
-        task_path: str,
-        condition: Sequence[str] | None,
+        checkpoint: Checkpoint,
+        metadata: CheckpointMetadata,
+        values: dict[str, Any],
+    ) -> RunnableConfig:
+        omitted = metadata.get(DELTA_COUNTERS) or {}
+        record = {
+            "thread": str(config["configurable"]["thread_id"]),
+            "namespace": namespace_of(config),
+            "parent": config["configurable"].get("checkpoint_id"),
+            "checkpoint": self._values.serialize({**checkpoint, "channel_values": {}}),
+            "metadata": self._values.serialize(get_checkpoint_metadata(config, metadata)),
+            "values": values,
+            "deltas": [name for name in omitted if name in checkpoint["channel_versions"]],
+        }
+        saved = _config(record, checkpoint["id"])
+        self._records.put(CHECKPOINTS + _path(saved), record)
+        return saved
+
+    def _put_writes(
+        self, config: RunnableConfig, writes: Sequence[tuple[str, Any]], task_id: str, path: str
     ) -> None:
-        """Stores a task's writes. Its results count only while `_holds(condition)`."""
-        name = f"{_WRITES}{_path(config)}/{digest(task_id)}"
-        async with self._writing:
-            earlier = self._read(name) if name in self._records else {}
-            merged = {write[0]: write for write in self._valid(earlier)} if earlier else {}
-            for position, (channel, value) in enumerate(writes):
-                index = WRITES_IDX_MAP.get(channel, position)
-                if index < 0 or index not in merged:
-                    merged[index] = [index, channel, self.serde.dumps_typed(value)]
-            record = {
-                "task": task_id,
-                "path": task_path,
-                "condition": condition,
-                "answered": _answered(earlier.get("answered", {}), dict(writes)),
-                "writes": [merged[index] for index in sorted(merged)],
-            }
-            await self._records.put(name, ormsgpack.packb(record))
+        name = f"{WRITES}{_path(config)}/{digest(task_id)}"
+        earlier = self._records.get(name) or {}
+        merged = {write[0]: write for write in earlier.get("writes", ())}
+        for position, (channel, value) in enumerate(writes):
+            index = WRITES_IDX_MAP.get(channel, position)
+            if index < 0 or index not in merged:
+                merged[index] = [index, channel, self._values.encode(value)]
+        record = {
+            "task": task_id,
+            "path": path,
+            "answered": _answered(earlier.get("answered", {}), dict(writes)),
+            "writes": [merged[index] for index in sorted(merged)],
+        }
+        self._records.put(name, record)
 
-    def _holds(self, condition: Sequence[str]) -> bool:
-        return True
-
-    def _valid(self, record: dict[str, Any]) -> Sequence[Any]:
-        holds = record["condition"] is None or self._holds(record["condition"])
-        return [write for write in record["writes"] if holds or write[0] < 0]
-
-    async def _compact(self, config: RunnableConfig) -> None:
+    def _compact(self, config: RunnableConfig) -> None:
         """Deletes what a new checkpoint supersedes, with the subgraphs of its finished tasks."""
-        await self._keep_only(_path(config))
+        self._keep_only(config)
         if not config["configurable"]["checkpoint_ns"]:
             paths = self._paths(_thread(config["configurable"]["thread_id"]))
             nested = [path for path in paths if not path.startswith(_namespace(config))]
             # A subgraph with a memory of its own has no task id in its namespace.
-            await self._delete(
-                [p for p in nested if ":" in self._read(_CHECKPOINTS + p)["namespace"]]
+            self._delete(
+                [p for p in nested if ":" in self._records.get(CHECKPOINTS + p)["namespace"]]
             )
 
-    async def _keep_only(self, path: str) -> None:
-        paths = self._paths(path.rpartition("/")[0])
-        # A delta channel's value is the sum of the writes of earlier checkpoints.
-        if not any(self._read(_CHECKPOINTS + other)["partial"] for other in paths):
-            await self._delete([other for other in paths if other != path])
+    def _keep_only(self, config: RunnableConfig) -> None:
+        """A delta channel also needs the checkpoints back to its last snapshot."""
+        path, kept = _path(config), set()
+        deltas = set(self._records.get(CHECKPOINTS + path).get("deltas", ()))
+        while record := self._records.get(CHECKPOINTS + path):
+            kept.add(path)
+            deltas.difference_update(record.get("values", ()))
+            if not deltas:
+                break
+            path = f"{_namespace(config)}{record['parent']}"
+        self._delete([other for other in self._paths(_namespace(config)) if other not in kept])
 
-    async def _delete(self, paths: Sequence[str]) -> None:
+    def _subgraph_records(self, config: RunnableConfig) -> dict[str, Any]:
+        names = self._records.names(CHECKPOINTS) + self._records.names(WRITES)
+        return {name: self._records.get(name) for name in names if _namespace(config) not in name}
+
+    def _delete_checkpoint(self, config: RunnableConfig) -> None:
+        self._delete([_path(config)])
+
+    def _delete(self, paths: Sequence[str]) -> None:
         for path in paths:
-            writes = self._records.names(f"{_WRITES}{path}/")
-            await self._records.delete([*writes, _CHECKPOINTS + path])
+            writes = self._records.names(f"{WRITES}{path}/")
+            self._records.delete([*writes, CHECKPOINTS + path])
 
     def _paths(self, prefix: str) -> Sequence[str]:
-        return [n.removeprefix(_CHECKPOINTS) for n in self._records.names(_CHECKPOINTS + prefix)]
+        return [n.removeprefix(CHECKPOINTS) for n in self._records.names(CHECKPOINTS + prefix)]
 
-    def _read(self, name: str) -> dict[str, Any]:
-        record: dict[str, Any] = ormsgpack.unpackb(self._records[name])
-        return record
+    def _decode_channel(self, name: str, encoded: Any) -> Any:
+        return self._values.decode(encoded)
 
     def _tuple(self, path: str) -> CheckpointTuple:
-        record, load = self._read(_CHECKPOINTS + path), self.serde.loads_typed
-        checkpoint = load(tuple(record["checkpoint"]))
-        tasks = map(self._read, self._records.names(f"{_WRITES}{path}/"))
+        record, load = self._records.get(CHECKPOINTS + path), self._values.decode
+        checkpoint = load(record["checkpoint"])
+        for name, encoded in record.get("values", {}).items():
+            checkpoint["channel_values"][name] = self._decode_channel(name, encoded)
+        tasks = map(self._records.get, self._records.names(f"{WRITES}{path}/"))
         return CheckpointTuple(
             config=_config(record, checkpoint["id"]),
             checkpoint=checkpoint,
-            metadata=load(tuple(record["metadata"])),
+            metadata=load(record["metadata"]),
             parent_config=_config(record, record["parent"]) if record["parent"] else None,
             pending_writes=[
-                (task["task"], channel, load(tuple(value)))
+                (task["task"], channel, load(value))
                 for task in sorted(tasks, key=lambda task: (task["path"], task["task"]))
-                for _, channel, value in self._valid(task)
+                for _, channel, value in task["writes"]
             ],
         )
+
+
+def namespace_of(config: RunnableConfig) -> str:
+    return str(config["configurable"].get("checkpoint_ns", ""))
 
 
 def _answered(earlier: dict[str, bool], writes: dict[str, Any]) -> dict[str, bool]:

@@ -15,7 +15,7 @@ from aether.proto import file_pb2 as aether_dot_v1_dot_file__pb2
 from aether.proto import task_pb2 as aether_dot_v1_dot_task__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x1b\x61\x65ther/v1/application.proto\x12\taether.v1\x1a\x14\x61\x65ther/v1/file.proto\x1a\x14\x61\x65ther/v1/task.proto\"T\n\x0bReadJournal\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x12\n\npage_token\x18\x04 \x01(\t\"\x94\x02\n\x0b\x43\x61llJournal\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\"\n\x05steps\x18\x02 \x03(\x0b\x32\x13.aether.v1.CallStep\x12#\n\x05waits\x18\x03 \x03(\x0b\x32\x14.aether.v1.EndedWait\x12)\n\x07written\x18\x04 \x03(\x0b\x32\x18.aether.v1.WrittenOutput\x12\x34\n\x07relayed\x18\x05 \x03(\x0b\x32#.aether.v1.CallJournal.RelayedEntry\x12\x17\n\x0fnext_page_token\x18\x06 \x01(\t\x1a.\n\x0cRelayedEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x04:\x02\x38\x01\"n\n\x08\x43\x61llStep\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x12\n\nmedia_type\x18\x02 \x01(\t\x12\x0c\n\x04\x64\x61ta\x18\x03 \x01(\x0c\x12\x0e\n\x06\x66\x61iled\x18\x04 \x01(\x08\x12\"\n\x05\x66iles\x18\xa1\x01 \x03(\x0b\x32\x12.aether.v1.FileRef\"?\n\tEndedWait\x12\x0b\n\x03key\x18\x01 \x01(\t\x12%\n\x05reply\x18\x02 \x01(\x0b\x32\x16.aether.v1.StoredEvent\"@\n\rWrittenOutput\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x12\n\ntext_bytes\x18\x02 \x01(\x04\x12\r\n\x05parts\x18\x03 \x01(\x04\"q\n\x08SaveStep\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12!\n\x04step\x18\x04 \x01(\x0b\x32\x13.aether.v1.CallStep\x12\x0f\n\x06offset\x18\xc8\x01 \x01(\x04\"v\n\nVoidOutput\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x0c\n\x04step\x18\x04 \x01(\t\x12\x10\n\x08\x63hild_id\x18\x05 \x01(\t\x12\x15\n\rtext_of_steps\x18\x14 \x03(\t\"\x1e\n\x08\x43\x61llDone\x12\x12\n\nrequest_id\x18\x01 \x01(\t\"C\n\x0bReleaseCall\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\x0c\n\x04turn\x18\x02 \x01(\x04\x12\x15\n\roptional_turn\x18\x03 \x01(\x04\"k\n\rListQuestions\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x11\n\tworkspace\x18\x02 \x01(\t\x12\x10\n\x08\x65nd_user\x18\x03 \x01(\t\x12\r\n\x05limit\x18\x04 \x01(\r\x12\x12\n\npage_token\x18\x05 \x01(\t\"g\n\x0cQuestionList\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12*\n\tquestions\x18\x02 \x03(\x0b\x32\x17.aether.v1.OpenQuestion\x12\x17\n\x0fnext_page_token\x18\x03 \x01(\t\"}\n\x0cOpenQuestion\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12%\n\x05\x65vent\x18\x02 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12\x0e\n\x06target\x18\x03 \x01(\t\x12\x11\n\tworkspace\x18\x04 \x01(\t\x12\x12\n\ncontext_id\x18\x05 \x01(\t\"o\n\x11ListConversations\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x11\n\tworkspace\x18\x02 \x01(\t\x12\x10\n\x08\x65nd_user\x18\x03 \x01(\t\x12\r\n\x05limit\x18\x04 \x01(\r\x12\x12\n\npage_token\x18\x05 \x01(\t\"s\n\x10\x43onversationList\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x32\n\rconversations\x18\x02 \x03(\x0b\x32\x1b.aether.v1.ConversationInfo\x12\x17\n\x0fnext_page_token\x18\x03 \x01(\t\"\x99\x01\n\x10\x43onversationInfo\x12\x12\n\ncontext_id\x18\x01 \x01(\t\x12\x11\n\tworkspace\x18\x02 \x01(\t\x12\r\n\x05title\x18\x03 \x01(\t\x12\x0e\n\x06target\x18\x04 \x01(\t\x12\x14\n\x0clast_used_ms\x18\x05 \x01(\x03\x12)\n\x08question\x18\x06 \x01(\x0b\x32\x17.aether.v1.OpenQuestion\"\xf3\x01\n\x15\x43onversationOperation\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x33\n\x02op\x18\x02 \x01(\x0e\x32\'.aether.v1.ConversationOperation.OpType\x12\x12\n\ncontext_id\x18\x03 \x01(\t\x12\x11\n\tworkspace\x18\x04 \x01(\t\x12\x10\n\x08\x65nd_user\x18\x05 \x01(\t\x12\r\n\x05title\x18\x06 \x01(\t\"I\n\x06OpType\x12\x17\n\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x12\n\x0eOP_TYPE_RENAME\x10\x01\x12\x12\n\x0eOP_TYPE_DELETE\x10\x02\"\xd4\x02\n\x12\x43\x61llStateOperation\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x30\n\x02op\x18\x04 \x01(\x0e\x32$.aether.v1.CallStateOperation.OpType\x12\x0b\n\x03key\x18\x05 \x01(\t\x12\r\n\x05value\x18\x06 \x01(\x0c\x12\r\n\x05\x61\x66ter\x18\x07 \x01(\t\x12!\n\x04\x66ile\x18\xd2\x01 \x01(\x0b\x32\x12.aether.v1.FileRef\x12\x0f\n\x06sliced\x18\xd3\x01 \x01(\x08\x12\x0f\n\x06offset\x18\xd4\x01 \x01(\x04\"i\n\x06OpType\x12\x17\n\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x0f\n\x0bOP_TYPE_GET\x10\x01\x12\x0f\n\x0bOP_TYPE_PUT\x10\x02\x12\x12\n\x0eOP_TYPE_DELETE\x10\x03\x12\x10\n\x0cOP_TYPE_LIST\x10\x04\"\xaf\x01\n\x11\x43\x61llStateResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x33\n\x07\x65ntries\x18\x02 \x03(\x0b\x32\".aether.v1.CallStateResponse.Entry\x12\x0c\n\x04more\x18\x03 \x01(\x08\x1a\x43\n\x05\x45ntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c\x12\r\n\x04size\x18\xd2\x01 \x01(\x04\x12\x0f\n\x06sha256\x18\xd3\x01 \x01(\x0c\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x1b\x61\x65ther/v1/application.proto\x12\taether.v1\x1a\x14\x61\x65ther/v1/file.proto\x1a\x14\x61\x65ther/v1/task.proto\"T\n\x0bReadJournal\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x12\n\npage_token\x18\x04 \x01(\t\"\xaa\x02\n\x0b\x43\x61llJournal\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\"\n\x05steps\x18\x02 \x03(\x0b\x32\x13.aether.v1.CallStep\x12#\n\x05waits\x18\x03 \x03(\x0b\x32\x14.aether.v1.EndedWait\x12)\n\x07written\x18\x04 \x03(\x0b\x32\x18.aether.v1.WrittenOutput\x12\x34\n\x07relayed\x18\x05 \x03(\x0b\x32#.aether.v1.CallJournal.RelayedEntry\x12\x17\n\x0fnext_page_token\x18\x06 \x01(\t\x12\x14\n\x0blast_record\x18\xd2\x01 \x01(\x04\x1a.\n\x0cRelayedEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x04:\x02\x38\x01\"\x92\x01\n\x08\x43\x61llStep\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x12\n\nmedia_type\x18\x02 \x01(\t\x12\x0c\n\x04\x64\x61ta\x18\x03 \x01(\x0c\x12\x0e\n\x06\x66\x61iled\x18\x04 \x01(\x08\x12\x13\n\x0b\x64uration_ms\x18\x05 \x01(\x03\x12\r\n\x05tries\x18\x06 \x01(\r\x12\"\n\x05\x66iles\x18\xa1\x01 \x03(\x0b\x32\x12.aether.v1.FileRef\"?\n\tEndedWait\x12\x0b\n\x03key\x18\x01 \x01(\t\x12%\n\x05reply\x18\x02 \x01(\x0b\x32\x16.aether.v1.StoredEvent\"@\n\rWrittenOutput\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x12\n\ntext_bytes\x18\x02 \x01(\x04\x12\r\n\x05parts\x18\x03 \x01(\x04\"q\n\x08SaveStep\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12!\n\x04step\x18\x04 \x01(\x0b\x32\x13.aether.v1.CallStep\x12\x0f\n\x06offset\x18\xc8\x01 \x01(\x04\"v\n\nVoidOutput\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x0c\n\x04step\x18\x04 \x01(\t\x12\x10\n\x08\x63hild_id\x18\x05 \x01(\t\x12\x15\n\rtext_of_steps\x18\x14 \x03(\t\"\x1e\n\x08\x43\x61llDone\x12\x12\n\nrequest_id\x18\x01 \x01(\t\"C\n\x0bReleaseCall\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\x0c\n\x04turn\x18\x02 \x01(\x04\x12\x15\n\roptional_turn\x18\x03 \x01(\x04\"k\n\rListQuestions\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x11\n\tworkspace\x18\x02 \x01(\t\x12\x10\n\x08\x65nd_user\x18\x03 \x01(\t\x12\r\n\x05limit\x18\x04 \x01(\r\x12\x12\n\npage_token\x18\x05 \x01(\t\"g\n\x0cQuestionList\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12*\n\tquestions\x18\x02 \x03(\x0b\x32\x17.aether.v1.OpenQuestion\x12\x17\n\x0fnext_page_token\x18\x03 \x01(\t\"}\n\x0cOpenQuestion\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12%\n\x05\x65vent\x18\x02 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12\x0e\n\x06target\x18\x03 \x01(\t\x12\x11\n\tworkspace\x18\x04 \x01(\t\x12\x12\n\ncontext_id\x18\x05 \x01(\t\"o\n\x11ListConversations\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x11\n\tworkspace\x18\x02 \x01(\t\x12\x10\n\x08\x65nd_user\x18\x03 \x01(\t\x12\r\n\x05limit\x18\x04 \x01(\r\x12\x12\n\npage_token\x18\x05 \x01(\t\"s\n\x10\x43onversationList\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x32\n\rconversations\x18\x02 \x03(\x0b\x32\x1b.aether.v1.ConversationInfo\x12\x17\n\x0fnext_page_token\x18\x03 \x01(\t\"\x99\x01\n\x10\x43onversationInfo\x12\x12\n\ncontext_id\x18\x01 \x01(\t\x12\x11\n\tworkspace\x18\x02 \x01(\t\x12\r\n\x05title\x18\x03 \x01(\t\x12\x0e\n\x06target\x18\x04 \x01(\t\x12\x14\n\x0clast_used_ms\x18\x05 \x01(\x03\x12)\n\x08question\x18\x06 \x01(\x0b\x32\x17.aether.v1.OpenQuestion\"\xf3\x01\n\x15\x43onversationOperation\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x33\n\x02op\x18\x02 \x01(\x0e\x32\'.aether.v1.ConversationOperation.OpType\x12\x12\n\ncontext_id\x18\x03 \x01(\t\x12\x11\n\tworkspace\x18\x04 \x01(\t\x12\x10\n\x08\x65nd_user\x18\x05 \x01(\t\x12\r\n\x05title\x18\x06 \x01(\t\"I\n\x06OpType\x12\x17\n\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x12\n\x0eOP_TYPE_RENAME\x10\x01\x12\x12\n\x0eOP_TYPE_DELETE\x10\x02\"\xeb\x02\n\x12\x43\x61llStateOperation\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x30\n\x02op\x18\x04 \x01(\x0e\x32$.aether.v1.CallStateOperation.OpType\x12\x0b\n\x03key\x18\x05 \x01(\t\x12\r\n\x05value\x18\x06 \x01(\x0c\x12\r\n\x05\x61\x66ter\x18\x07 \x01(\t\x12!\n\x04\x66ile\x18\xd2\x01 \x01(\x0b\x32\x12.aether.v1.FileRef\x12\x0f\n\x06sliced\x18\xd3\x01 \x01(\x08\x12\x0f\n\x06offset\x18\xd4\x01 \x01(\x04\x12\x15\n\x0cknown_sha256\x18\xd5\x01 \x01(\x0c\"i\n\x06OpType\x12\x17\n\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x0f\n\x0bOP_TYPE_GET\x10\x01\x12\x0f\n\x0bOP_TYPE_PUT\x10\x02\x12\x12\n\x0eOP_TYPE_DELETE\x10\x03\x12\x10\n\x0cOP_TYPE_LIST\x10\x04\"\xbf\x01\n\x11\x43\x61llStateResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x33\n\x07\x65ntries\x18\x02 \x03(\x0b\x32\".aether.v1.CallStateResponse.Entry\x12\x0c\n\x04more\x18\x03 \x01(\x08\x12\x0e\n\x05known\x18\xd2\x01 \x01(\x08\x1a\x43\n\x05\x45ntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c\x12\r\n\x04size\x18\xd2\x01 \x01(\x04\x12\x0f\n\x06sha256\x18\xd3\x01 \x01(\x0c\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'aether.proto.application_pb2', globals())
@@ -28,45 +28,45 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _READJOURNAL._serialized_start=86
   _READJOURNAL._serialized_end=170
   _CALLJOURNAL._serialized_start=173
-  _CALLJOURNAL._serialized_end=449
-  _CALLJOURNAL_RELAYEDENTRY._serialized_start=403
-  _CALLJOURNAL_RELAYEDENTRY._serialized_end=449
-  _CALLSTEP._serialized_start=451
-  _CALLSTEP._serialized_end=561
-  _ENDEDWAIT._serialized_start=563
-  _ENDEDWAIT._serialized_end=626
-  _WRITTENOUTPUT._serialized_start=628
-  _WRITTENOUTPUT._serialized_end=692
-  _SAVESTEP._serialized_start=694
-  _SAVESTEP._serialized_end=807
-  _VOIDOUTPUT._serialized_start=809
-  _VOIDOUTPUT._serialized_end=927
-  _CALLDONE._serialized_start=929
-  _CALLDONE._serialized_end=959
-  _RELEASECALL._serialized_start=961
-  _RELEASECALL._serialized_end=1028
-  _LISTQUESTIONS._serialized_start=1030
-  _LISTQUESTIONS._serialized_end=1137
-  _QUESTIONLIST._serialized_start=1139
-  _QUESTIONLIST._serialized_end=1242
-  _OPENQUESTION._serialized_start=1244
-  _OPENQUESTION._serialized_end=1369
-  _LISTCONVERSATIONS._serialized_start=1371
-  _LISTCONVERSATIONS._serialized_end=1482
-  _CONVERSATIONLIST._serialized_start=1484
-  _CONVERSATIONLIST._serialized_end=1599
-  _CONVERSATIONINFO._serialized_start=1602
-  _CONVERSATIONINFO._serialized_end=1755
-  _CONVERSATIONOPERATION._serialized_start=1758
-  _CONVERSATIONOPERATION._serialized_end=2001
-  _CONVERSATIONOPERATION_OPTYPE._serialized_start=1928
-  _CONVERSATIONOPERATION_OPTYPE._serialized_end=2001
-  _CALLSTATEOPERATION._serialized_start=2004
-  _CALLSTATEOPERATION._serialized_end=2344
-  _CALLSTATEOPERATION_OPTYPE._serialized_start=2239
-  _CALLSTATEOPERATION_OPTYPE._serialized_end=2344
-  _CALLSTATERESPONSE._serialized_start=2347
-  _CALLSTATERESPONSE._serialized_end=2522
-  _CALLSTATERESPONSE_ENTRY._serialized_start=2455
-  _CALLSTATERESPONSE_ENTRY._serialized_end=2522
+  _CALLJOURNAL._serialized_end=471
+  _CALLJOURNAL_RELAYEDENTRY._serialized_start=425
+  _CALLJOURNAL_RELAYEDENTRY._serialized_end=471
+  _CALLSTEP._serialized_start=474
+  _CALLSTEP._serialized_end=620
+  _ENDEDWAIT._serialized_start=622
+  _ENDEDWAIT._serialized_end=685
+  _WRITTENOUTPUT._serialized_start=687
+  _WRITTENOUTPUT._serialized_end=751
+  _SAVESTEP._serialized_start=753
+  _SAVESTEP._serialized_end=866
+  _VOIDOUTPUT._serialized_start=868
+  _VOIDOUTPUT._serialized_end=986
+  _CALLDONE._serialized_start=988
+  _CALLDONE._serialized_end=1018
+  _RELEASECALL._serialized_start=1020
+  _RELEASECALL._serialized_end=1087
+  _LISTQUESTIONS._serialized_start=1089
+  _LISTQUESTIONS._serialized_end=1196
+  _QUESTIONLIST._serialized_start=1198
+  _QUESTIONLIST._serialized_end=1301
+  _OPENQUESTION._serialized_start=1303
+  _OPENQUESTION._serialized_end=1428
+  _LISTCONVERSATIONS._serialized_start=1430
+  _LISTCONVERSATIONS._serialized_end=1541
+  _CONVERSATIONLIST._serialized_start=1543
+  _CONVERSATIONLIST._serialized_end=1658
+  _CONVERSATIONINFO._serialized_start=1661
+  _CONVERSATIONINFO._serialized_end=1814
+  _CONVERSATIONOPERATION._serialized_start=1817
+  _CONVERSATIONOPERATION._serialized_end=2060
+  _CONVERSATIONOPERATION_OPTYPE._serialized_start=1987
+  _CONVERSATIONOPERATION_OPTYPE._serialized_end=2060
+  _CALLSTATEOPERATION._serialized_start=2063
+  _CALLSTATEOPERATION._serialized_end=2426
+  _CALLSTATEOPERATION_OPTYPE._serialized_start=2321
+  _CALLSTATEOPERATION_OPTYPE._serialized_end=2426
+  _CALLSTATERESPONSE._serialized_start=2429
+  _CALLSTATERESPONSE._serialized_end=2620
+  _CALLSTATERESPONSE_ENTRY._serialized_start=2553
+  _CALLSTATERESPONSE_ENTRY._serialized_end=2620
 # @@protoc_insertion_point(module_scope)

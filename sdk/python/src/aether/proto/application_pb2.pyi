@@ -15,7 +15,7 @@ class CallDone(_message.Message):
     def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class CallJournal(_message.Message):
-    __slots__ = ["next_page_token", "relayed", "request_id", "steps", "waits", "written"]
+    __slots__ = ["last_record", "next_page_token", "relayed", "request_id", "steps", "waits", "written"]
     class RelayedEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -23,27 +23,30 @@ class CallJournal(_message.Message):
         key: str
         value: int
         def __init__(self, key: _Optional[str] = ..., value: _Optional[int] = ...) -> None: ...
+    LAST_RECORD_FIELD_NUMBER: _ClassVar[int]
     NEXT_PAGE_TOKEN_FIELD_NUMBER: _ClassVar[int]
     RELAYED_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     STEPS_FIELD_NUMBER: _ClassVar[int]
     WAITS_FIELD_NUMBER: _ClassVar[int]
     WRITTEN_FIELD_NUMBER: _ClassVar[int]
+    last_record: int
     next_page_token: str
     relayed: _containers.ScalarMap[str, int]
     request_id: str
     steps: _containers.RepeatedCompositeFieldContainer[CallStep]
     waits: _containers.RepeatedCompositeFieldContainer[EndedWait]
     written: _containers.RepeatedCompositeFieldContainer[WrittenOutput]
-    def __init__(self, request_id: _Optional[str] = ..., steps: _Optional[_Iterable[_Union[CallStep, _Mapping]]] = ..., waits: _Optional[_Iterable[_Union[EndedWait, _Mapping]]] = ..., written: _Optional[_Iterable[_Union[WrittenOutput, _Mapping]]] = ..., relayed: _Optional[_Mapping[str, int]] = ..., next_page_token: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., steps: _Optional[_Iterable[_Union[CallStep, _Mapping]]] = ..., waits: _Optional[_Iterable[_Union[EndedWait, _Mapping]]] = ..., written: _Optional[_Iterable[_Union[WrittenOutput, _Mapping]]] = ..., relayed: _Optional[_Mapping[str, int]] = ..., next_page_token: _Optional[str] = ..., last_record: _Optional[int] = ...) -> None: ...
 
 class CallStateOperation(_message.Message):
-    __slots__ = ["after", "file", "key", "offset", "op", "request_id", "sliced", "task_id", "turn", "value"]
+    __slots__ = ["after", "file", "key", "known_sha256", "offset", "op", "request_id", "sliced", "task_id", "turn", "value"]
     class OpType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     AFTER_FIELD_NUMBER: _ClassVar[int]
     FILE_FIELD_NUMBER: _ClassVar[int]
     KEY_FIELD_NUMBER: _ClassVar[int]
+    KNOWN_SHA256_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
     OP_FIELD_NUMBER: _ClassVar[int]
     OP_TYPE_DELETE: CallStateOperation.OpType
@@ -59,6 +62,7 @@ class CallStateOperation(_message.Message):
     after: str
     file: _file_pb2.FileRef
     key: str
+    known_sha256: bytes
     offset: int
     op: CallStateOperation.OpType
     request_id: str
@@ -66,10 +70,10 @@ class CallStateOperation(_message.Message):
     task_id: str
     turn: int
     value: bytes
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., op: _Optional[_Union[CallStateOperation.OpType, str]] = ..., key: _Optional[str] = ..., value: _Optional[bytes] = ..., after: _Optional[str] = ..., file: _Optional[_Union[_file_pb2.FileRef, _Mapping]] = ..., sliced: bool = ..., offset: _Optional[int] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., op: _Optional[_Union[CallStateOperation.OpType, str]] = ..., key: _Optional[str] = ..., value: _Optional[bytes] = ..., after: _Optional[str] = ..., file: _Optional[_Union[_file_pb2.FileRef, _Mapping]] = ..., sliced: bool = ..., offset: _Optional[int] = ..., known_sha256: _Optional[bytes] = ...) -> None: ...
 
 class CallStateResponse(_message.Message):
-    __slots__ = ["entries", "more", "request_id"]
+    __slots__ = ["entries", "known", "more", "request_id"]
     class Entry(_message.Message):
         __slots__ = ["key", "sha256", "size", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -82,26 +86,32 @@ class CallStateResponse(_message.Message):
         value: bytes
         def __init__(self, key: _Optional[str] = ..., value: _Optional[bytes] = ..., size: _Optional[int] = ..., sha256: _Optional[bytes] = ...) -> None: ...
     ENTRIES_FIELD_NUMBER: _ClassVar[int]
+    KNOWN_FIELD_NUMBER: _ClassVar[int]
     MORE_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     entries: _containers.RepeatedCompositeFieldContainer[CallStateResponse.Entry]
+    known: bool
     more: bool
     request_id: str
-    def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ..., known: bool = ...) -> None: ...
 
 class CallStep(_message.Message):
-    __slots__ = ["data", "failed", "files", "media_type", "name"]
+    __slots__ = ["data", "duration_ms", "failed", "files", "media_type", "name", "tries"]
     DATA_FIELD_NUMBER: _ClassVar[int]
+    DURATION_MS_FIELD_NUMBER: _ClassVar[int]
     FAILED_FIELD_NUMBER: _ClassVar[int]
     FILES_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
     NAME_FIELD_NUMBER: _ClassVar[int]
+    TRIES_FIELD_NUMBER: _ClassVar[int]
     data: bytes
+    duration_ms: int
     failed: bool
     files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
     media_type: str
     name: str
-    def __init__(self, name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., failed: bool = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
+    tries: int
+    def __init__(self, name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., failed: bool = ..., duration_ms: _Optional[int] = ..., tries: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
 
 class ConversationInfo(_message.Message):
     __slots__ = ["context_id", "last_used_ms", "question", "target", "title", "workspace"]

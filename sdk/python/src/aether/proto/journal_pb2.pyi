@@ -9,7 +9,7 @@ from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Map
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class JournalChange(_message.Message):
-    __slots__ = ["record", "showing", "state", "steps"]
+    __slots__ = ["events", "record", "showing", "state", "steps"]
     class StateChange(_message.Message):
         __slots__ = ["delete", "key", "value"]
         DELETE_FIELD_NUMBER: _ClassVar[int]
@@ -19,15 +19,17 @@ class JournalChange(_message.Message):
         key: str
         value: bytes
         def __init__(self, key: _Optional[str] = ..., value: _Optional[bytes] = ..., delete: bool = ...) -> None: ...
+    EVENTS_FIELD_NUMBER: _ClassVar[int]
     RECORD_FIELD_NUMBER: _ClassVar[int]
     SHOWING_FIELD_NUMBER: _ClassVar[int]
     STATE_FIELD_NUMBER: _ClassVar[int]
     STEPS_FIELD_NUMBER: _ClassVar[int]
+    events: _containers.RepeatedCompositeFieldContainer[_task_pb2.StoredEvent]
     record: JournalRecord
     showing: str
     state: _containers.RepeatedCompositeFieldContainer[JournalChange.StateChange]
     steps: _containers.RepeatedCompositeFieldContainer[_application_pb2.CallStep]
-    def __init__(self, record: _Optional[_Union[JournalRecord, _Mapping]] = ..., steps: _Optional[_Iterable[_Union[_application_pb2.CallStep, _Mapping]]] = ..., state: _Optional[_Iterable[_Union[JournalChange.StateChange, _Mapping]]] = ..., showing: _Optional[str] = ...) -> None: ...
+    def __init__(self, record: _Optional[_Union[JournalRecord, _Mapping]] = ..., steps: _Optional[_Iterable[_Union[_application_pb2.CallStep, _Mapping]]] = ..., state: _Optional[_Iterable[_Union[JournalChange.StateChange, _Mapping]]] = ..., showing: _Optional[str] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ...) -> None: ...
 
 class JournalEntry(_message.Message):
     __slots__ = ["at_ms", "attempt", "cause", "duration_ms", "id", "kind", "label", "output", "position", "prompt", "result", "wait_ms"]
@@ -44,6 +46,7 @@ class JournalEntry(_message.Message):
     KIND_END: JournalEntry.Kind
     KIND_FIELD_NUMBER: _ClassVar[int]
     KIND_PART: JournalEntry.Kind
+    KIND_REOPEN: JournalEntry.Kind
     KIND_RESULT: JournalEntry.Kind
     KIND_RETRY: JournalEntry.Kind
     KIND_SHOW: JournalEntry.Kind
@@ -213,9 +216,10 @@ class RepairOutput(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., restore: _Optional[_Union[OutputSource, _Mapping]] = ..., offset: _Optional[int] = ...) -> None: ...
 
 class WriteJournal(_message.Message):
-    __slots__ = ["change", "digest", "more", "offset", "part", "request_id", "seq", "task_id", "turn"]
+    __slots__ = ["change", "digest", "end", "more", "offset", "part", "request_id", "seq", "task_id", "turn"]
     CHANGE_FIELD_NUMBER: _ClassVar[int]
     DIGEST_FIELD_NUMBER: _ClassVar[int]
+    END_FIELD_NUMBER: _ClassVar[int]
     MORE_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
     PART_FIELD_NUMBER: _ClassVar[int]
@@ -225,6 +229,7 @@ class WriteJournal(_message.Message):
     TURN_FIELD_NUMBER: _ClassVar[int]
     change: bytes
     digest: bytes
+    end: _task_pb2.TaskOperation
     more: bool
     offset: int
     part: int
@@ -232,4 +237,4 @@ class WriteJournal(_message.Message):
     seq: int
     task_id: str
     turn: int
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., seq: _Optional[int] = ..., digest: _Optional[bytes] = ..., change: _Optional[bytes] = ..., part: _Optional[int] = ..., more: bool = ..., offset: _Optional[int] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., seq: _Optional[int] = ..., digest: _Optional[bytes] = ..., change: _Optional[bytes] = ..., part: _Optional[int] = ..., more: bool = ..., offset: _Optional[int] = ..., end: _Optional[_Union[_task_pb2.TaskOperation, _Mapping]] = ...) -> None: ...

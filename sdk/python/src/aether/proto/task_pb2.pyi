@@ -48,7 +48,7 @@ WHEN_BUSY_REJECT: WhenBusy
 WHEN_BUSY_UNSPECIFIED: WhenBusy
 
 class CallAssignment(_message.Message):
-    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "key_owner", "media_type", "now_ms", "parent_id", "parent_status", "replay", "resumable", "traceparent", "user"]
+    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "key_owner", "key_seed", "media_type", "now_ms", "parent_id", "parent_status", "replay", "resumable", "traceparent", "user"]
     BORROWED_FIELD_NUMBER: _ClassVar[int]
     CALLER_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -58,6 +58,7 @@ class CallAssignment(_message.Message):
     FILES_FIELD_NUMBER: _ClassVar[int]
     INPUT_FIELD_NUMBER: _ClassVar[int]
     KEY_OWNER_FIELD_NUMBER: _ClassVar[int]
+    KEY_SEED_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
     NOW_MS_FIELD_NUMBER: _ClassVar[int]
     PARENT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -75,6 +76,7 @@ class CallAssignment(_message.Message):
     files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
     input: StoredEvent
     key_owner: str
+    key_seed: str
     media_type: str
     now_ms: int
     parent_id: str
@@ -83,7 +85,7 @@ class CallAssignment(_message.Message):
     resumable: bool
     traceparent: str
     user: str
-    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ..., now_ms: _Optional[int] = ..., parent_status: _Optional[_Union[TaskStatus, str]] = ...) -> None: ...
+    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ..., now_ms: _Optional[int] = ..., parent_status: _Optional[_Union[TaskStatus, str]] = ..., key_seed: _Optional[str] = ...) -> None: ...
 
 class CallParent(_message.Message):
     __slots__ = ["after_end", "link", "ordinal", "task_id", "turn"]
@@ -221,6 +223,14 @@ class CreateTaskResponse(_message.Message):
     task_id: str
     task_token: str
     def __init__(self, success: bool = ..., task_id: _Optional[str] = ..., status: _Optional[str] = ..., error_code: _Optional[str] = ..., error_message: _Optional[str] = ..., request_id: _Optional[str] = ..., assigned_to: _Optional[str] = ..., task_token: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., subscribed: bool = ...) -> None: ...
+
+class HandlerFailure(_message.Message):
+    __slots__ = ["chosen", "traceback"]
+    CHOSEN_FIELD_NUMBER: _ClassVar[int]
+    TRACEBACK_FIELD_NUMBER: _ClassVar[int]
+    chosen: bool
+    traceback: str
+    def __init__(self, traceback: _Optional[str] = ..., chosen: bool = ...) -> None: ...
 
 class HibernationDescriptor(_message.Message):
     __slots__ = ["checkpoint_key", "escalation_policy", "resume_session_id", "wake_event_types"]
@@ -600,12 +610,13 @@ class TaskInfo(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ...) -> None: ...
 
 class TaskOperation(_message.Message):
-    __slots__ = ["attempt", "end_user", "events", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "question_token", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
+    __slots__ = ["attempt", "end_user", "events", "failure", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "question_token", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
     class OpType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
     END_USER_FIELD_NUMBER: _ClassVar[int]
     EVENTS_FIELD_NUMBER: _ClassVar[int]
+    FAILURE_FIELD_NUMBER: _ClassVar[int]
     FINAL_FIELD_NUMBER: _ClassVar[int]
     INTERJECT_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
@@ -632,6 +643,7 @@ class TaskOperation(_message.Message):
     attempt: int
     end_user: str
     events: _containers.RepeatedCompositeFieldContainer[StoredEvent]
+    failure: HandlerFailure
     final: bool
     interject: bool
     offset: int
@@ -646,7 +658,7 @@ class TaskOperation(_message.Message):
     task_id: str
     turn: int
     wait_spec: WaitSpec
-    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., retry_after_ms: _Optional[int] = ..., omit_task: bool = ..., question: _Optional[int] = ..., question_token: _Optional[str] = ..., end_user: _Optional[str] = ...) -> None: ...
+    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., retry_after_ms: _Optional[int] = ..., omit_task: bool = ..., question: _Optional[int] = ..., question_token: _Optional[str] = ..., end_user: _Optional[str] = ..., failure: _Optional[_Union[HandlerFailure, _Mapping]] = ...) -> None: ...
 
 class TaskOperationResponse(_message.Message):
     __slots__ = ["error", "message", "request_id", "success", "task"]

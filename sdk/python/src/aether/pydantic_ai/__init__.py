@@ -5,26 +5,30 @@ replica continues a call without repeating a finished one.
 """
 
 import functools
+import json
 from collections.abc import Callable, Mapping
 from types import UnionType
 from typing import Any, Union, Unpack, get_args, get_origin
 
 try:
-    from pydantic_ai import Agent, AgentRunResult, BinaryContent, ModelResponse, Tool
-    from pydantic_ai.conversation import Conversation
+    from pydantic_ai import Agent, AgentRunResult, BinaryContent, Tool
+    from pydantic_ai.capabilities import ReinjectSystemPrompt
     from pydantic_ai.durable_exec import replay_scope
     from pydantic_ai.exceptions import ToolFailed
     from pydantic_ai.models import Model
-    from pydantic_ai.usage import RunUsage, UsageLimits
+    from pydantic_ai.usage import UsageLimits
 except ModuleNotFoundError as error:
     error.add_note("Install the SDK with its extra: aether-gateway[pydantic-ai]")
     raise
 
 from .._adapter.answer import settle
 from .._adapter.delegate import Delegate
+from .._adapter.deps import DepsGuard
+from .._adapter.memory import Memory
 from .._adapter.questions import Questions
-from .._adapter.records import Notes, Records
+from .._adapter.records import Records
 from .._adapter.request import read_request
+from .._adapter.segments import Cache
 from .._adapter.serving import (
     AdapterOptions,
     as_output,
@@ -37,16 +41,18 @@ from .._connection.card import Card
 from .._worker.call import Call
 from ..errors import CallFailed, InvalidArgument
 from ._approvals import Approvals
-from ._durability import Durability, Journal, running
+from ._bookmark import bookmark, skip_to
+from ._durability import NAME, Durability, Journal, running
+from ._history import History
 from ._models import with_fallbacks
 from ._previews import Previews
 from ._reporter import Reporter
-from ._store import Store
+from ._rounds import Rounds
 
 __all__ = ["Options", "run", "serve", "tool"]
 
-_NAME = "agent"
-"""Begins the names of the steps. The agent's own name may change between deploys."""
+_ANSWER = "answer"
+"""The record of a run that has ended, with the rest of its answer as JSON or bytes."""
 
 
 class Options(AdapterOptions, total=False):
@@ -72,7 +78,7 @@ def run(agent: Agent[Any, Any], *, card: Card | None = None, **options: Unpack[O
 def serve(client: Client, agent: Agent[Any, Any], **options: Unpack[Options]) -> None:
     """Answers the client's calls with an agent. Each of its toolsets needs an `id`."""
     _check(agent, options)
-    register(client, functools.partial(_answer, agent, options), options, Options)
+    register(client, functools.partial(_answer, agent, options, Cache()), options, Options)
 
 
 def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> Tool[Any]:
@@ -102,50 +108,52 @@ def _check(agent: Agent[Any, Any], options: Options) -> None:
 
 
 def _engine(agent: Agent[Any, Any], options: Options) -> Durability:
-    return Durability(name=_NAME, models=with_fallbacks(agent, options.get("models", {})))
+    return Durability(name=NAME, models=with_fallbacks(agent, options.get("models", {})))
 
 
-async def _answer(agent: Agent[Any, Any], options: Options, call: Call) -> object:
+async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: Call) -> object:
+    records = await Records(call, "pydantic_ai/", cache).load()
+    if (ended := records.get(_ANSWER)) is not None:
+        skip_to(call, ended["bookmark"])
+        return ended["bytes"] if "bytes" in ended else json.loads(ended["json"])
+    history = await History.open(Memory(records))
+    prompt = await resolve(options.get("input", _prompt), call)
+    deps = await resolve(options.get("deps"), call)
+    guard = DepsGuard(records, deps, "deps")
+    guard.require_changes()
     speaks, streams = "output" not in options and _speaks(agent), options.get("stream", True)
     previews = Previews(call, text=speaks and streams, reasoning=streams)
-    journal = Journal(call, previews)
+    journal = Journal(history, previews, guard)
     running.set(journal)
-    records = await Records(call, "pydantic_ai/").load()
-    approvals = Approvals(journal, Questions(call, options), Notes(records, call.id))
-    store = Store(records, call.id)
-    conversation = await store.load(store.conversation_id) or Conversation(
-        conversation_id=store.conversation_id
-    )
-    conversation.usage = RunUsage()  # The limits would otherwise end a long conversation for good.
+    approvals = Approvals(journal, Questions(records, options, history.flush), records)
+    capabilities = [Reporter(journal, previews), approvals, _engine(agent, options)]
+    if history.lacks_start:
+        capabilities.append(ReinjectSystemPrompt())
+    rounds, limits = Rounds(history, journal, previews), options.get("usage_limits")
     with replay_scope():
-        result = await agent.run(
-            await resolve(options.get("input", _prompt), call),
-            conversation=conversation,
-            run_id=call.id,
-            deps=await resolve(options.get("deps"), call),
-            usage_limits=options.get("usage_limits"),
-            capabilities=[Reporter(journal, previews), approvals, _engine(agent, options)],
-            infer_name=False,
+        result = await rounds.run(
+            agent, prompt, deps=deps, usage_limits=limits, capabilities=capabilities
         )
-    await store.save(result)
     output = (
         await resolve(options["output"], result.output) if "output" in options else result.output
     )
-    texts = _remarks(result) if speaks else []
+    texts = _remarks(result, rounds.remarks) if speaks else []
     answer = as_output(output)
     if isinstance(answer, str):
         texts.append(answer)
         answer = None
     await settle(call, previews.shown, texts)
+    rest = {"bytes": answer} if isinstance(answer, bytes) else {"json": json.dumps(answer)}
+    records.put(_ANSWER, {"bookmark": bookmark(call), **rest})
+    rounds.forget()
+    await history.finish(result.all_messages())
     return answer
 
 
-def _remarks(result: AgentRunResult[Any]) -> list[str]:
+def _remarks(result: AgentRunResult[Any], of_rounds: list[str]) -> list[str]:
     """Returns the texts beside tool calls. Any other text is the output, or was rejected."""
-    responses = [m for m in result.new_messages() if isinstance(m, ModelResponse)]
-    if isinstance(result.output, str):
-        responses = responses[:-1]
-    return [response.text or "" for response in responses if response.tool_calls]
+    last_is_output = isinstance(result.output, str) and result.response.tool_calls
+    return of_rounds[:-1] if last_is_output else list(of_rounds)
 
 
 def _speaks(agent: Agent[Any, Any]) -> bool:

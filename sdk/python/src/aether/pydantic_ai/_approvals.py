@@ -1,5 +1,6 @@
 """Turns an agent's deferred tool calls into questions."""
 
+import json
 from typing import Any, Literal
 
 from pydantic import BaseModel
@@ -17,7 +18,7 @@ from pydantic_ai.capabilities import AbstractCapability
 from pydantic_ai.messages import ToolCallPart
 
 from .._adapter.questions import APPROVE, DENY, Approval, Questions, decision_of, value_of
-from .._adapter.records import Notes
+from .._adapter.records import Records
 from .._adapter.serving import jsonable
 from .._calls.question import Reply
 from ._durability import Journal
@@ -44,10 +45,10 @@ class Approvals(AbstractCapability[Any]):
     tool would then run.
     """
 
-    def __init__(self, journal: Journal, questions: Questions, notes: Notes) -> None:
+    def __init__(self, journal: Journal, questions: Questions, records: Records) -> None:
         self._journal = journal
         self._questions = questions
-        self._notes = notes
+        self._records = records
 
     async def before_tool_execute(
         self,
@@ -57,9 +58,9 @@ class Approvals(AbstractCapability[Any]):
         tool_def: ToolDefinition,
         args: dict[str, Any],
     ) -> dict[str, Any]:
-        if not ctx.tool_call_approved and self._notes.get(_key("approval", ctx, call)):
+        if not ctx.tool_call_approved and self._records.get(_key("approval", ctx, call)):
             raise ApprovalRequired
-        if self._notes.get(_key("result", ctx, call)):
+        if self._records.get(_key("result", ctx, call)):
             raise CallDeferred
         return args
 
@@ -68,33 +69,35 @@ class Approvals(AbstractCapability[Any]):
     ) -> DeferredToolResults:
         results, occasion = DeferredToolResults(), str(ctx.run_step)
         decisions = {} if self._journal.old_round else _DECISIONS
+        self._questions.open_tools.withhold(occasion, [p.tool_call_id for p in requests.approvals])
         for part in requests.approvals:
-            details = await self._remember(_key("approval", ctx, part), part, requests)
+            details = self._remember(_key("approval", ctx, part), part, requests)
             approval = Approval(_fields(part), details=details, decisions=decisions)
             decision = await self._questions.approve(occasion, approval, _read_decision)
             results.approvals[part.tool_call_id] = decision
         for part in requests.calls:
-            details = await self._remember(_key("result", ctx, part), part, requests)
+            details = self._remember(_key("result", ctx, part), part, requests)
             text = f"What is the result of the tool {part.tool_name}?"
             data = {**details, "tool_call": _fields(part)}
             reply = await self._questions.ask(occasion, text, data)
             results.calls[part.tool_call_id] = value_of(reply)
+        await self._questions.flush()
         return results
 
-    async def _remember(
+    def _remember(
         self, key: str, part: ToolCallPart, requests: DeferredToolRequests
     ) -> dict[str, Any]:
         """Notes that a tool call has a question. Returns the details that it first had."""
         counts = self._journal.counts[part.tool_call_id]
-        note = self._notes.get(key)
+        note = self._records.get(key)
         if note is None:
             metadata = None if self._journal.old_round else requests.metadata.get(part.tool_call_id)
-            note = {"metadata": jsonable(metadata), "steps": dict(counts)}
-            await self._notes.set(key, note)
+            note = {"metadata": json.dumps(jsonable(metadata)), "steps": dict(counts)}
+            self._records.put(key, note)
         # A replay skips the step in which the tool itself has asked for the approval.
-        for prefix, count in note["steps"].items():
-            counts[prefix] = max(counts[prefix], count)
-        return {"metadata": note["metadata"]} if note["metadata"] else {}
+        self._journal.skip_steps(part.tool_call_id, note["steps"])
+        metadata = json.loads(note["metadata"])
+        return {"metadata": metadata} if metadata else {}
 
 
 def _key(kind: str, ctx: RunContext[Any], part: ToolCallPart) -> str:

@@ -1,12 +1,13 @@
 """Runs Pydantic AI's model requests and tools as the steps of a call."""
 
 import collections
+import contextlib
 import contextvars
 import re
 from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
 
-from pydantic_ai import RunContext
+from pydantic_ai import AgentRun, RunContext, ToolReturnPart
 from pydantic_ai.durable_exec import (
     JSON_CODEC,
     BaseDurabilityCapability,
@@ -20,13 +21,18 @@ from pydantic_ai.durable_exec import (
 )
 from pydantic_ai.exceptions import ModelAPIError, ModelHTTPError, UserError
 
+from .._adapter.deps import DepsGuard
 from .._adapter.records import digest
 from .._journal.scope import current_step
-from .._worker.call import Call
 from ..errors import StepFailed
+from ._history import History
 from ._previews import Previews
 from ._usage import Delegates
 
+NAME = "agent"
+"""Is part of the names of the steps. The agent's own name may change between deploys."""
+
+_ROUND = "round "
 _NOTE = "aether"
 """The adapter's own member in the result of a step. Pydantic AI ignores it."""
 
@@ -34,21 +40,30 @@ _NOTE = "aether"
 class Journal:
     """Names the steps of one turn."""
 
-    def __init__(self, call: Call, previews: Previews | None = None) -> None:
-        self.call = call
+    def __init__(self, history: History, previews: Previews, deps: DepsGuard) -> None:
+        self.call = call = history.records.call
+        self.history = history
+        self.run: AgentRun[Any, Any] | None = None
+        self.old_call = any(
+            name.startswith(f"{NAME}__") for name in call._require_replay("an agent").log.steps
+        )
+        """Release 0.3.0 began the call, so the names of its steps have no rounds."""
         self.counts = collections.defaultdict[str | None, collections.Counter[str]](
             collections.Counter
         )
         """The number of steps with each prefix, by tool call id."""
         self.old_round = False
         """Release 0.3.0 has stored the last response, so its questions and steps keep that form."""
-        self._previews = previews or Previews(call, text=False, reasoning=False)
+        self._previews = previews
+        self._deps = deps
         self._delegates = Delegates(call)
 
     async def model_step(
-        self, name: str, tool_call_id: str | None, body: Callable[[], Awaitable[Any]]
+        self, name: str, ctx: RunContext[Any] | None, body: Callable[[], Awaitable[Any]]
     ) -> object:
-        step = self._next_name(name, tool_call_id)
+        step = self._next_name(name, ctx)
+        if self.run:
+            await self.history.add_request(self.run.all_messages())
 
         async def request() -> object:
             self._previews.begin(step)
@@ -71,27 +86,69 @@ class Journal:
         async def use_tool() -> object:
             nonlocal executed
             executed = True
+            before = self._deps.snapshot()
             with self._delegates.watching(ctx.usage):
                 result = await body()
                 used = await self._delegates.report(ctx.usage)
+            self._deps.note_changes(f"the tool {ctx.tool_name}", before)
+            if part := _as_part(ctx, result):
+                self.history.add_result(part)
             return result | {_NOTE: {"usage": used}} if used else result
 
-        result = await self._run(self._next_name(name, ctx.tool_call_id), use_tool)
+        # Pydantic AI's name has the toolset, which a deploy may change.
+        step = self._next_name(name if self.old_call else f"tool {ctx.tool_name}", ctx)
+        result = await self._run_with_records(step, use_tool)
         if _NOTE in result and not executed:
             self._delegates.restore(ctx.usage, result[_NOTE]["usage"])
         return result
 
-    async def step(
-        self, name: str, tool_call_id: str | None, body: Callable[[], Awaitable[object]]
-    ) -> object:
-        return await self._run(self._next_name(name, tool_call_id), body)
+    async def result_step(self, part: Any, report: Callable[[], Awaitable[None]]) -> None:
+        """Stores a tool's result in its last form, which hooks may have changed."""
+        self.history.add_result(part)
+        step = self._count(f"result of {part.tool_name}", part.tool_call_id, self._round())
+        await self._run_with_records(step, report)
 
-    def _next_name(self, name: str, tool_call_id: str | None) -> str:
+    async def step(
+        self, name: str, ctx: RunContext[Any] | None, body: Callable[[], Awaitable[object]]
+    ) -> object:
+        return await self._run(self._next_name(name, ctx), body)
+
+    def steps_of_round(self) -> dict[str, int]:
+        """Counts the steps of the current round that belong to no tool call."""
+        label = f"{_ROUND}{self._round()} "
+        return {name: count for name, count in self.counts[None].items() if name.startswith(label)}
+
+    def skip_steps(self, tool_call_id: str | None, counts: dict[str, int]) -> None:
+        self.counts[tool_call_id] |= collections.Counter(counts)
+
+    def _round(self) -> int:
+        return self.run.ctx.state.run_step if self.run else 0
+
+    def _next_name(self, name: str, ctx: RunContext[Any] | None) -> str:
+        if ctx is None:
+            return self._count(name, None, self._round())
+        return self._count(name, ctx.tool_call_id, ctx.run_step)
+
+    def _count(self, name: str, tool_call_id: str | None, round_number: int) -> str:
         """Concurrent tool calls start in any order, so each counts its own steps."""
         prefix = f"{name.encode()[-160:].decode(errors='ignore')} {digest(name, tool_call_id)[:16]}"
+        if not self.old_call:
+            prefix = f"{_ROUND}{round_number} {prefix}"
         counts = self.counts[tool_call_id]
         counts[prefix] += 1
         return f"{prefix} {counts[prefix]}"
+
+    async def _run_with_records(self, step: str, body: Callable[[], Awaitable[object]]) -> Any:
+        """Stores the changes of the records in the write that has the step's result."""
+        async with contextlib.AsyncExitStack() as stack:
+
+            async def perform() -> object:
+                result = await body()
+                for change in await stack.enter_async_context(self.history.records.writing(step)):
+                    await self.call.state._change(change)
+                return result
+
+            return await self._run(step, perform)
 
     async def _run(self, step: str, body: Callable[[], Awaitable[object]]) -> Any:
         executed = False
@@ -127,12 +184,11 @@ class _Backend(JournalCallableOperationBackend[None]):
         if journal is None:
             return await body()
         ctx = next((part for part in cache_key if isinstance(part, RunContext)), None)
-        tool_call_id = ctx.tool_call_id if ctx else None
         if isinstance(operation_id, ModelRequestId):
-            return await journal.model_step(name, tool_call_id, body)
+            return await journal.model_step(name, ctx, body)
         if ctx and isinstance(operation_id, ToolsetCallToolId):
             return await journal.tool_step(name, ctx, body)
-        return await journal.step(name, tool_call_id, body)
+        return await journal.step(name, ctx, body)
 
 
 class Durability(BaseDurabilityCapability[Any]):
@@ -157,6 +213,19 @@ class Durability(BaseDurabilityCapability[Any]):
 def _journal() -> Journal | None:
     journal = running.get()
     return None if journal is None or current_step(journal.call._hold) else journal
+
+
+def _as_part(ctx: RunContext[Any], encoded: dict[str, Any]) -> ToolReturnPart | None:
+    """Returns what a tool has returned, or None if it has failed or deferred its call."""
+    if "result" not in encoded:
+        return None
+    content = encoded["result"]
+    match encoded:
+        case {"kind": "tool_return", "result": {"kind": "tool-return"}}:
+            content = content["return_value"]
+        case {"kind": "tool_return_with_raw_content"}:
+            content = content["return_value"]
+    return ToolReturnPart(str(ctx.tool_name), content, str(ctx.tool_call_id))
 
 
 def _rebuild(failure: StepFailed) -> Exception:

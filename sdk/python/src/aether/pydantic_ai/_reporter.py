@@ -55,12 +55,12 @@ class Reporter(AbstractCapability[Any]):
 
     async def on_event(self, ctx: RunContext[Any], *, event: messages.AgentStreamEvent) -> None:
         if isinstance(event, messages.FunctionToolResultEvent):
-            part = event.part
+            part = self._journal.history.pinned(event.part)
             if ctx.run_step > _PROMPT_ROUNDS and not self._journal.old_round:
+                self._journal.history.add_result(part)
                 self._results.append(part)
                 return
-            name = f"result of {part.tool_name}"
-            await self._journal.step(name, part.tool_call_id, lambda: self._write_result(part))
+            await self._journal.result_step(part, lambda: self._write_result(part))
 
     async def _write_result(self, part: messages.BaseToolReturnPart) -> None:
         if part.outcome == "success":

@@ -31,7 +31,7 @@ _POLL = 0.01
 
 
 class RunsDiffer(AssertionError):
-    """A replay of the handler did something else than an earlier run."""
+    """A replay of the handler did something else than an earlier run, or could do so."""
 
 
 class Script(TypedDict, total=False):
@@ -147,6 +147,8 @@ class _Play:
         return outcome
 
     def _check(self) -> None:
+        if self._rehearsal.warnings:
+            raise RunsDiffer(f"the handler {self._rehearsal.warnings[0]}")
         if self._rehearsal.differences:
             how = self._rehearsal.differences[0]
             raise RunsDiffer(f"in a replay, the handler {how}; move what varies into a step")

@@ -5,8 +5,8 @@
 // The order in which a resumable handler did and saw things: the extension urn:aether:journal. A
 // client declares it together with urn:aether:apps. docs/reference/journal.md is the specification.
 //
-// The order adds to the steps, waits and output of application.proto. So a worker without the
-// extension can continue any call, which has no order from then on.
+// The order adds to the steps, waits and output of application.proto. A call that a worker with
+// ServeCalls.journal has begun goes only to such workers.
 //
 // The sender of each request must hold the turn. The errors are those of AppendTaskEvents.
 
@@ -14,7 +14,7 @@ import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2"
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
 import type { CallStep, WrittenOutput } from "./application_pb.js";
 import { file_aether_v1_application } from "./application_pb.js";
-import type { StoredEvent } from "./task_pb.js";
+import type { StoredEvent, TaskOperation } from "./task_pb.js";
 import { file_aether_v1_task } from "./task_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 
@@ -22,7 +22,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/journal.proto.
  */
 export const file_aether_v1_journal: GenFile = /*@__PURE__*/
-  fileDesc("ChdhZXRoZXIvdjEvam91cm5hbC5wcm90bxIJYWV0aGVyLnYxIskDCgxKb3VybmFsRW50cnkSKgoEa2luZBgBIAEoDjIcLmFldGhlci52MS5Kb3VybmFsRW50cnkuS2luZBIKCgJpZBgCIAEoCRIPCgd3YWl0X21zGAMgASgDEg0KBWF0X21zGAQgASgDEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBWNhdXNlGAYgASgHEhAKCHBvc2l0aW9uGAcgASgNEiUKBm91dHB1dBgIIAEoCzIVLmFldGhlci52MS5PdXRwdXRNYXJrEg0KBWxhYmVsGAkgASgJEigKBnJlc3VsdBgKIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVzdWx0Eg8KB2F0dGVtcHQYCyABKAUSDgoGcHJvbXB0GAwgASgIIqkBCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIOCgpLSU5EX0JFR0lOEAESDAoIS0lORF9FTkQQAhIQCgxLSU5EX0FCQU5ET04QAxIOCgpLSU5EX1dSSVRFEAQSDQoJS0lORF9TSE9XEAUSDwoLS0lORF9SRVNVTFQQBhIMCghLSU5EX0NVVBAHEg4KCktJTkRfUkVUUlkQCBINCglLSU5EX1BBUlQQCSK0AQoNSm91cm5hbFJlc3VsdBIMCgRkYXRhGAEgASgMEg4KBmZhaWxlZBgCIAEoCBImCgVlcnJvchgDIAEoCzIXLmFldGhlci52MS5Kb3VybmFsRXJyb3ISDQoFYXRfbXMYBCABKAMSDQoFd3JvdGUYBSABKAgSDAoEc2l6ZRgGIAEoBBIRCglmaXJzdF9zZXEYByABKAQSEAoIbGFzdF9zZXEYCCABKAQSDAoEbGFzdBgJIAEoCCK/AQoMSm91cm5hbEVycm9yEgwKBGNvZGUYASABKAkSDwoHbWVzc2FnZRgCIAEoCRIRCglyZXRyeWFibGUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMSNQoHZGV0YWlscxgFIAMoCzIkLmFldGhlci52MS5Kb3VybmFsRXJyb3IuRGV0YWlsc0VudHJ5Gi4KDERldGFpbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIjoKCk91dHB1dE1hcmsSDAoEc2l6ZRgBIAEoBBIOCgZkaWdlc3QYAiABKAwSDgoGcGllY2VzGAMgASgHIjkKDUpvdXJuYWxSZWNvcmQSKAoHZW50cmllcxgBIAMoCzIXLmFldGhlci52MS5Kb3VybmFsRW50cnki3gEKDUpvdXJuYWxDaGFuZ2USKAoGcmVjb3JkGAEgASgLMhguYWV0aGVyLnYxLkpvdXJuYWxSZWNvcmQSIgoFc3RlcHMYAiADKAsyEy5hZXRoZXIudjEuQ2FsbFN0ZXASMwoFc3RhdGUYAyADKAsyJC5hZXRoZXIudjEuSm91cm5hbENoYW5nZS5TdGF0ZUNoYW5nZRIPCgdzaG93aW5nGAQgASgJGjkKC1N0YXRlQ2hhbmdlEgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDBIOCgZkZWxldGUYAyABKAgimgEKDFdyaXRlSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBILCgNzZXEYBCABKAQSDgoGZGlnZXN0GAUgASgMEg4KBmNoYW5nZRgGIAEoDBIMCgRwYXJ0GAcgASgNEgwKBG1vcmUYCCABKAgSDgoGb2Zmc2V0GAkgASgEImMKC09wZW5Kb3VybmFsEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEhEKCWFmdGVyX3NlcRgEIAEoBBIOCgZkaWdlc3QYBSABKAwihgIKC0pvdXJuYWxQYWdlEhIKCnJlcXVlc3RfaWQYASABKAkSEQoJYWZ0ZXJfc2VxGAIgASgEEikKB3JlY29yZHMYAyADKAsyGC5hZXRoZXIudjEuSm91cm5hbFJlY29yZBIOCgZkaWdlc3QYBCABKAwSDAoEbW9yZRgFIAEoCBIRCgl1bm9yZGVyZWQYBiABKAgSJwoHY2xvc2luZxgHIAEoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIhCgNvd24YCCADKAsyFC5hZXRoZXIudjEuT3duT3V0cHV0EigKB3NvdXJjZXMYCSADKAsyFy5hZXRoZXIudjEuT3V0cHV0U291cmNlImEKCU93bk91dHB1dBIpCgd3cml0dGVuGAEgASgLMhguYWV0aGVyLnYxLldyaXR0ZW5PdXRwdXQSEwoLdGV4dF9zaGEyNTYYAiABKAwSFAoMcGFydHNfc2hhMjU2GAMgASgMIlUKDE91dHB1dFNvdXJjZRIMCgRzdGVwGAEgASgJEhAKCGNoaWxkX2lkGAIgASgJEhEKCWNoaWxkX3NlcRgDIAEoBBISCgpvd25fYmVmb3JlGAQgASgEIk0KCVJlYWRTdGVwcxISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBINCgVuYW1lcxgEIAMoCSJ7CgxSZXBhaXJPdXRwdXQSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSKAoHcmVzdG9yZRgEIAEoCzIXLmFldGhlci52MS5PdXRwdXRTb3VyY2USDgoGb2Zmc2V0GAUgASgEQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM", [file_aether_v1_application, file_aether_v1_task]);
+  fileDesc("ChdhZXRoZXIvdjEvam91cm5hbC5wcm90bxIJYWV0aGVyLnYxItoDCgxKb3VybmFsRW50cnkSKgoEa2luZBgBIAEoDjIcLmFldGhlci52MS5Kb3VybmFsRW50cnkuS2luZBIKCgJpZBgCIAEoCRIPCgd3YWl0X21zGAMgASgDEg0KBWF0X21zGAQgASgDEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBWNhdXNlGAYgASgHEhAKCHBvc2l0aW9uGAcgASgNEiUKBm91dHB1dBgIIAEoCzIVLmFldGhlci52MS5PdXRwdXRNYXJrEg0KBWxhYmVsGAkgASgJEigKBnJlc3VsdBgKIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVzdWx0Eg8KB2F0dGVtcHQYCyABKAUSDgoGcHJvbXB0GAwgASgIIroBCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIOCgpLSU5EX0JFR0lOEAESDAoIS0lORF9FTkQQAhIQCgxLSU5EX0FCQU5ET04QAxIOCgpLSU5EX1dSSVRFEAQSDQoJS0lORF9TSE9XEAUSDwoLS0lORF9SRVNVTFQQBhIMCghLSU5EX0NVVBAHEg4KCktJTkRfUkVUUlkQCBINCglLSU5EX1BBUlQQCRIPCgtLSU5EX1JFT1BFThAKIrQBCg1Kb3VybmFsUmVzdWx0EgwKBGRhdGEYASABKAwSDgoGZmFpbGVkGAIgASgIEiYKBWVycm9yGAMgASgLMhcuYWV0aGVyLnYxLkpvdXJuYWxFcnJvchINCgVhdF9tcxgEIAEoAxINCgV3cm90ZRgFIAEoCBIMCgRzaXplGAYgASgEEhEKCWZpcnN0X3NlcRgHIAEoBBIQCghsYXN0X3NlcRgIIAEoBBIMCgRsYXN0GAkgASgIIr8BCgxKb3VybmFsRXJyb3ISDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEhEKCXJldHJ5YWJsZRgDIAEoCBIWCg5yZXRyeV9hZnRlcl9tcxgEIAEoAxI1CgdkZXRhaWxzGAUgAygLMiQuYWV0aGVyLnYxLkpvdXJuYWxFcnJvci5EZXRhaWxzRW50cnkaLgoMRGV0YWlsc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiOgoKT3V0cHV0TWFyaxIMCgRzaXplGAEgASgEEg4KBmRpZ2VzdBgCIAEoDBIOCgZwaWVjZXMYAyABKAciOQoNSm91cm5hbFJlY29yZBIoCgdlbnRyaWVzGAEgAygLMhcuYWV0aGVyLnYxLkpvdXJuYWxFbnRyeSKGAgoNSm91cm5hbENoYW5nZRIoCgZyZWNvcmQYASABKAsyGC5hZXRoZXIudjEuSm91cm5hbFJlY29yZBIiCgVzdGVwcxgCIAMoCzITLmFldGhlci52MS5DYWxsU3RlcBIzCgVzdGF0ZRgDIAMoCzIkLmFldGhlci52MS5Kb3VybmFsQ2hhbmdlLlN0YXRlQ2hhbmdlEg8KB3Nob3dpbmcYBCABKAkSJgoGZXZlbnRzGAUgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50GjkKC1N0YXRlQ2hhbmdlEgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDBIOCgZkZWxldGUYAyABKAgiwQEKDFdyaXRlSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBILCgNzZXEYBCABKAQSDgoGZGlnZXN0GAUgASgMEg4KBmNoYW5nZRgGIAEoDBIMCgRwYXJ0GAcgASgNEgwKBG1vcmUYCCABKAgSDgoGb2Zmc2V0GAkgASgEEiUKA2VuZBgKIAEoCzIYLmFldGhlci52MS5UYXNrT3BlcmF0aW9uImMKC09wZW5Kb3VybmFsEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEhEKCWFmdGVyX3NlcRgEIAEoBBIOCgZkaWdlc3QYBSABKAwihgIKC0pvdXJuYWxQYWdlEhIKCnJlcXVlc3RfaWQYASABKAkSEQoJYWZ0ZXJfc2VxGAIgASgEEikKB3JlY29yZHMYAyADKAsyGC5hZXRoZXIudjEuSm91cm5hbFJlY29yZBIOCgZkaWdlc3QYBCABKAwSDAoEbW9yZRgFIAEoCBIRCgl1bm9yZGVyZWQYBiABKAgSJwoHY2xvc2luZxgHIAEoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIhCgNvd24YCCADKAsyFC5hZXRoZXIudjEuT3duT3V0cHV0EigKB3NvdXJjZXMYCSADKAsyFy5hZXRoZXIudjEuT3V0cHV0U291cmNlImEKCU93bk91dHB1dBIpCgd3cml0dGVuGAEgASgLMhguYWV0aGVyLnYxLldyaXR0ZW5PdXRwdXQSEwoLdGV4dF9zaGEyNTYYAiABKAwSFAoMcGFydHNfc2hhMjU2GAMgASgMIlUKDE91dHB1dFNvdXJjZRIMCgRzdGVwGAEgASgJEhAKCGNoaWxkX2lkGAIgASgJEhEKCWNoaWxkX3NlcRgDIAEoBBISCgpvd25fYmVmb3JlGAQgASgEIk0KCVJlYWRTdGVwcxISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBINCgVuYW1lcxgEIAMoCSJ7CgxSZXBhaXJPdXRwdXQSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSKAoHcmVzdG9yZRgEIAEoCzIXLmFldGhlci52MS5PdXRwdXRTb3VyY2USDgoGb2Zmc2V0GAUgASgEQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM", [file_aether_v1_application, file_aether_v1_task]);
 
 /**
  * JournalEntry is one fact about the runs of a handler.
@@ -50,7 +50,7 @@ export type JournalEntry = Message<"aether.v1.JournalEntry"> & {
   waitMs: bigint;
 
   /**
-   * By the gateway's clock. Of a timer's BEGIN, a SHOW, a CUT and a RETRY.
+   * By the gateway's clock. Of a timer's BEGIN, a SHOW, a CUT and a RETRY; optional in others.
    *
    * @generated from field: int64 at_ms = 4;
    */
@@ -86,7 +86,7 @@ export type JournalEntry = Message<"aether.v1.JournalEntry"> & {
 
   /**
    * Of a question's BEGIN: a digest of its key or its data, if it has one. Of a SHOW: its
-   * WaitSpec.showing.
+   * WaitSpec.showing. Of a CUT: what the handler did, such as "returns early", for the operator.
    *
    * @generated from field: string label = 9;
    */
@@ -105,7 +105,7 @@ export type JournalEntry = Message<"aether.v1.JournalEntry"> & {
   attempt: number;
 
   /**
-   * Of a BEGIN: the handler had not been quiet since its last outcome.
+   * Of a BEGIN or an ABANDON: the handler had not been quiet since its last outcome.
    *
    * @generated from field: bool prompt = 12;
    */
@@ -193,6 +193,13 @@ export enum JournalEntry_Kind {
    * @generated from enum value: KIND_PART = 9;
    */
   PART = 9,
+
+  /**
+   * The next RETRY voids this operation's failure, although other operations have begun since.
+   *
+   * @generated from enum value: KIND_REOPEN = 10;
+   */
+  REOPEN = 10,
 }
 
 /**
@@ -381,7 +388,7 @@ export type JournalChange = Message<"aether.v1.JournalChange"> & {
   record?: JournalRecord | undefined;
 
   /**
-   * Each replaces a failure of its name. The worker has stored or voided their output before.
+   * Each replaces a failure of its name. Their output is in events, or was stored or voided before.
    *
    * @generated from field: repeated aether.v1.CallStep steps = 2;
    */
@@ -398,6 +405,13 @@ export type JournalChange = Message<"aether.v1.JournalChange"> & {
    * @generated from field: string showing = 4;
    */
   showing: string;
+
+  /**
+   * Output that follows WriteJournal.offset. The rules and errors are those of AppendTaskEvents.
+   *
+   * @generated from field: repeated aether.v1.StoredEvent events = 5;
+   */
+  events: StoredEvent[];
 };
 
 /**
@@ -499,6 +513,15 @@ export type WriteJournal = Message<"aether.v1.WriteJournal"> & {
    * @generated from field: uint64 offset = 9;
    */
   offset: bigint;
+
+  /**
+   * A COMPLETE, FAIL, WAIT_FOR or REJECT of the same task and turn, with an operation_id. The gateway
+   * stores the change and applies the operation, or does neither. The change is then one part with only
+   * record and showing; the last output is in the operation's events.
+   *
+   * @generated from field: aether.v1.TaskOperation end = 10;
+   */
+  end?: TaskOperation | undefined;
 };
 
 /**
@@ -588,7 +611,7 @@ export type JournalPage = Message<"aether.v1.JournalPage"> & {
   more: boolean;
 
   /**
-   * A worker has stored a step or a wait outside the order. The worker uses ReadJournal instead.
+   * The call has the old form, or a step or a wait outside the order. The worker uses ReadJournal instead.
    *
    * @generated from field: bool unordered = 6;
    */

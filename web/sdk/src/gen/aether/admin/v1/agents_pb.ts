@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/agents.proto.
  */
 export const file_aether_admin_v1_agents: GenFile = /*@__PURE__*/
-  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvYWdlbnRzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEivgEKBUFnZW50Eg8KB2FkZHJlc3MYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEhYKDmltcGxlbWVudGF0aW9uGAMgASgJEiIKBGNhcmQYBCABKAsyFC5hZXRoZXIudjEuQWdlbnRDYXJkEgsKA3VybBgFIAEoCRIQCghvcGVyYXRvchgGIAEoCBISCgp1cGRhdGVkX2J5GAcgASgJEhIKCnVwZGF0ZWRfYXQYCCABKAMSDgoGcHVibGljGAkgASgIIk0KEUxpc3RBZ2VudHNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSJVChJMaXN0QWdlbnRzUmVzcG9uc2USJgoGYWdlbnRzGAEgAygLMhYuYWV0aGVyLmFkbWluLnYxLkFnZW50EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJfCg5QdXRDYXJkUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSIgoEY2FyZBgDIAEoCzIULmFldGhlci52MS5BZ2VudENhcmQiOAoPUHV0Q2FyZFJlc3BvbnNlEiUKBWFnZW50GAEgASgLMhYuYWV0aGVyLmFkbWluLnYxLkFnZW50IlEKEVJlbW92ZUNhcmRSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIRCglzcGVjaWZpZXIYAyABKAkiFAoSUmVtb3ZlQ2FyZFJlc3BvbnNlQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw", [file_aether_v1_card]);
+  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvYWdlbnRzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEivgEKBUFnZW50Eg8KB2FkZHJlc3MYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEhYKDmltcGxlbWVudGF0aW9uGAMgASgJEiIKBGNhcmQYBCABKAsyFC5hZXRoZXIudjEuQWdlbnRDYXJkEgsKA3VybBgFIAEoCRIQCghvcGVyYXRvchgGIAEoCBISCgp1cGRhdGVkX2J5GAcgASgJEhIKCnVwZGF0ZWRfYXQYCCABKAMSDgoGcHVibGljGAkgASgIIk0KEUxpc3RBZ2VudHNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSJVChJMaXN0QWdlbnRzUmVzcG9uc2USJgoGYWdlbnRzGAEgAygLMhYuYWV0aGVyLmFkbWluLnYxLkFnZW50EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJfCg5QdXRDYXJkUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSIgoEY2FyZBgDIAEoCzIULmFldGhlci52MS5BZ2VudENhcmQiOAoPUHV0Q2FyZFJlc3BvbnNlEiUKBWFnZW50GAEgASgLMhYuYWV0aGVyLmFkbWluLnYxLkFnZW50IlEKEVJlbW92ZUNhcmRSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIRCglzcGVjaWZpZXIYAyABKAkiFAoSUmVtb3ZlQ2FyZFJlc3BvbnNlIpUBCgxBZ2VudENvbnRyb2wSDwoHYWRkcmVzcxgBIAEoCRIOCgZwYXVzZWQYAiABKAgSFAoMcGF1c2VfcmVhc29uGAMgASgJEg8KB3J1bm5pbmcYBCABKAUSEgoKcGVyX2NhbGxlchgFIAEoBRISCgp1cGRhdGVkX2J5GAYgASgJEhUKDXVwZGF0ZWRfYXRfbXMYByABKAMipgEKE0NvbnRyb2xBZ2VudFJlcXVlc3QSDwoHYWRkcmVzcxgBIAEoCRITCgZwYXVzZWQYAiABKAhIAIgBARIUCgxwYXVzZV9yZWFzb24YAyABKAkSFAoHcnVubmluZxgEIAEoBUgBiAEBEhcKCnBlcl9jYWxsZXIYBSABKAVIAogBAUIJCgdfcGF1c2VkQgoKCF9ydW5uaW5nQg0KC19wZXJfY2FsbGVyIlcKFENvbnRyb2xBZ2VudFJlc3BvbnNlEi4KB2NvbnRyb2wYASABKAsyHS5hZXRoZXIuYWRtaW4udjEuQWdlbnRDb250cm9sEg8KB3Vua25vd24YAiABKAgiLQoYTGlzdEFnZW50Q29udHJvbHNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCSJMChlMaXN0QWdlbnRDb250cm9sc1Jlc3BvbnNlEi8KCGNvbnRyb2xzGAEgAygLMh0uYWV0aGVyLmFkbWluLnYxLkFnZW50Q29udHJvbEI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM", [file_aether_v1_card]);
 
 /**
  * Agent is a stored card.
@@ -243,4 +243,166 @@ export type RemoveCardResponse = Message<"aether.admin.v1.RemoveCardResponse"> &
  */
 export const RemoveCardResponseSchema: GenMessage<RemoveCardResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_agents, 6);
+
+/**
+ * AgentControl is an operator's pause and limits for the calls to an address.
+ *
+ * @generated from message aether.admin.v1.AgentControl
+ */
+export type AgentControl = Message<"aether.admin.v1.AgentControl"> & {
+  /**
+   * An agent, a unique task or a pool. The control of a pool also covers the calls to each of its agents.
+   *
+   * @generated from field: string address = 1;
+   */
+  address: string;
+
+  /**
+   * @generated from field: bool paused = 2;
+   */
+  paused: boolean;
+
+  /**
+   * Callers read it in the queue reason.
+   *
+   * @generated from field: string pause_reason = 3;
+   */
+  pauseReason: string;
+
+  /**
+   * The most calls that run at once, in all and for each root caller; 0 means no limit.
+   *
+   * @generated from field: int32 running = 4;
+   */
+  running: number;
+
+  /**
+   * @generated from field: int32 per_caller = 5;
+   */
+  perCaller: number;
+
+  /**
+   * @generated from field: string updated_by = 6;
+   */
+  updatedBy: string;
+
+  /**
+   * @generated from field: int64 updated_at_ms = 7;
+   */
+  updatedAtMs: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.AgentControl.
+ * Use `create(AgentControlSchema)` to create a new message.
+ */
+export const AgentControlSchema: GenMessage<AgentControl> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_agents, 7);
+
+/**
+ * ControlAgentRequest changes the fields that are set; see AgentControl.
+ *
+ * @generated from message aether.admin.v1.ControlAgentRequest
+ */
+export type ControlAgentRequest = Message<"aether.admin.v1.ControlAgentRequest"> & {
+  /**
+   * @generated from field: string address = 1;
+   */
+  address: string;
+
+  /**
+   * @generated from field: optional bool paused = 2;
+   */
+  paused?: boolean | undefined;
+
+  /**
+   * With paused; at most 256 bytes.
+   *
+   * @generated from field: string pause_reason = 3;
+   */
+  pauseReason: string;
+
+  /**
+   * @generated from field: optional int32 running = 4;
+   */
+  running?: number | undefined;
+
+  /**
+   * @generated from field: optional int32 per_caller = 5;
+   */
+  perCaller?: number | undefined;
+};
+
+/**
+ * Describes the message aether.admin.v1.ControlAgentRequest.
+ * Use `create(ControlAgentRequestSchema)` to create a new message.
+ */
+export const ControlAgentRequestSchema: GenMessage<ControlAgentRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_agents, 8);
+
+/**
+ * ControlAgentResponse is the control after the change.
+ *
+ * @generated from message aether.admin.v1.ControlAgentResponse
+ */
+export type ControlAgentResponse = Message<"aether.admin.v1.ControlAgentResponse"> & {
+  /**
+   * @generated from field: aether.admin.v1.AgentControl control = 1;
+   */
+  control?: AgentControl | undefined;
+
+  /**
+   * No worker with this address has connected, so the address may be misspelt.
+   *
+   * @generated from field: bool unknown = 2;
+   */
+  unknown: boolean;
+};
+
+/**
+ * Describes the message aether.admin.v1.ControlAgentResponse.
+ * Use `create(ControlAgentResponseSchema)` to create a new message.
+ */
+export const ControlAgentResponseSchema: GenMessage<ControlAgentResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_agents, 9);
+
+/**
+ * ListAgentControlsRequest asks for all controls.
+ *
+ * @generated from message aether.admin.v1.ListAgentControlsRequest
+ */
+export type ListAgentControlsRequest = Message<"aether.admin.v1.ListAgentControlsRequest"> & {
+  /**
+   * Empty means all workspaces.
+   *
+   * @generated from field: string workspace = 1;
+   */
+  workspace: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.ListAgentControlsRequest.
+ * Use `create(ListAgentControlsRequestSchema)` to create a new message.
+ */
+export const ListAgentControlsRequestSchema: GenMessage<ListAgentControlsRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_agents, 10);
+
+/**
+ * ListAgentControlsResponse has the controls, by workspace and implementation.
+ *
+ * @generated from message aether.admin.v1.ListAgentControlsResponse
+ */
+export type ListAgentControlsResponse = Message<"aether.admin.v1.ListAgentControlsResponse"> & {
+  /**
+   * @generated from field: repeated aether.admin.v1.AgentControl controls = 1;
+   */
+  controls: AgentControl[];
+};
+
+/**
+ * Describes the message aether.admin.v1.ListAgentControlsResponse.
+ * Use `create(ListAgentControlsResponseSchema)` to create a new message.
+ */
+export const ListAgentControlsResponseSchema: GenMessage<ListAgentControlsResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_agents, 11);
 

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/calls.proto.
  */
 export const file_aether_admin_v1_calls: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSL1AQoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJIuYECgRDYWxsEg8KB2NhbGxfaWQYASABKAkSDgoGc3RhdHVzGAIgASgJEhEKCXdvcmtzcGFjZRgDIAEoCRIOCgZ0YXJnZXQYBCABKAkSDgoGY2FsbGVyGAUgASgJEg4KBndvcmtlchgGIAEoCRISCgpjb250ZXh0X2lkGAcgASgJEhEKCXBhcmVudF9pZBgIIAEoCRIMCgRsaW5rGAkgASgJEg8KB2F0dGVtcHQYCiABKAUSFAoMbWF4X2F0dGVtcHRzGAsgASgFEhIKCmNyZWF0ZWRfYXQYDCABKAMSDgoGcmVhc29uGA0gASgJEhIKCnN0ZXBfY291bnQYDiABKAUSFQoNY3JlYXRlZF9hdF9tcxgPIAEoAxIVCg1zdGFydGVkX2F0X21zGBAgASgDEhMKC2VuZGVkX2F0X21zGBEgASgDEhYKDmRlYWRsaW5lX2F0X21zGBIgASgDEhEKCWR1ZV9hdF9tcxgTIAEoAxIaChJkaXNjb25uZWN0ZWRfYXRfbXMYFCABKAMSDwoHcm9vdF9pZBgVIAEoCRINCgV0aXRsZRgWIAEoCRIUCgxpbnB1dF90b2tlbnMYFyABKAMSFQoNb3V0cHV0X3Rva2VucxgYIAEoAxIrCgZsYXVuY2gYGSABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaBIwChFxdWV1ZWRfZGVzY2VuZGFudBgaIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEjAKEWZhaWxlZF9kZXNjZW5kYW50GBsgASgLMhUuYWV0aGVyLmFkbWluLnYxLkNhbGwiPQoKTGFzdExhdW5jaBIPCgd0YXNrX2lkGAEgASgJEg4KBnN0YXR1cxgCIAEoCRIOCgZyZWFzb24YAyABKAkiRgoIQ2FsbEZpbGUSDAoEbmFtZRgBIAEoCRISCgptZWRpYV90eXBlGAIgASgJEgwKBHNpemUYAyABKAQSCgoCaWQYBCABKAkiNwoTTGlua0NhbGxGaWxlUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEg8KB2ZpbGVfaWQYAiABKAkiJAoUTGlua0NhbGxGaWxlUmVzcG9uc2USDAoEcGF0aBgBIAEoCSJ3ChBMaXN0Q2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJEg8KB2RldGFpbHMYBCABKAgidgoRTGlzdENhbGxzUmVzcG9uc2USJAoFY2FsbHMYASADKAsyFS5hZXRoZXIuYWRtaW4udjEuQ2FsbBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSDQoFdG90YWwYAyABKAMSEwoLdG90YWxfZXhhY3QYBCABKAgiZQoSQ2FuY2VsQ2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEg4KBnJlYXNvbhgCIAEoCRISCgpwYWdlX3Rva2VuGAMgASgJIkEKE0NhbmNlbENhbGxzUmVzcG9uc2USEQoJY2FuY2VsbGVkGAEgASgDEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJkChRMaXN0Q2FsbFN0ZXBzUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEhQKDGluY2x1ZGVfZGF0YRgCIAEoCBIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSJaChVMaXN0Q2FsbFN0ZXBzUmVzcG9uc2USKAoFc3RlcHMYASADKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbFN0ZXASFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIpQBCghDYWxsU3RlcBIMCgRuYW1lGAEgASgJEg8KB2F0dGVtcHQYAiABKAUSDgoGZmFpbGVkGAMgASgIEhIKCm1lZGlhX3R5cGUYBCABKAkSDAoEZGF0YRgFIAEoDBINCgVhdF9tcxgGIAEoAxIoCgVmaWxlcxgHIAMoCzIZLmFldGhlci5hZG1pbi52MS5DYWxsRmlsZSJoCgpDYWxsQ291bnRzEg8KB3J1bm5pbmcYASABKAMSDgoGcXVldWVkGAIgASgDEg8KB3dhaXRpbmcYAyABKAMSDgoGZmFpbGVkGAQgASgDEhgKEG9sZGVzdF9xdWV1ZWRfbXMYBSABKAMiTwoTTGlzdFJlcGxpY2FzUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkidwoUTGlzdFJlcGxpY2FzUmVzcG9uc2USMgoPaW1wbGVtZW50YXRpb25zGAEgAygLMhkuYWV0aGVyLmFkbWluLnYxLlJlcGxpY2FzEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRISCgppbmNvbXBsZXRlGAMgASgIIsMBCghSZXBsaWNhcxIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSEgoKcmVnaXN0ZXJlZBgDIAEoCBIQCghyZXBsaWNhcxgEIAEoAxINCgVzbG90cxgFIAEoAxIqCgVjYWxscxgGIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsQ291bnRzEisKBmxhdW5jaBgHIAEoCzIbLmFldGhlci5hZG1pbi52MS5MYXN0TGF1bmNoQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw");
+  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSL1AQoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJIuYECgRDYWxsEg8KB2NhbGxfaWQYASABKAkSDgoGc3RhdHVzGAIgASgJEhEKCXdvcmtzcGFjZRgDIAEoCRIOCgZ0YXJnZXQYBCABKAkSDgoGY2FsbGVyGAUgASgJEg4KBndvcmtlchgGIAEoCRISCgpjb250ZXh0X2lkGAcgASgJEhEKCXBhcmVudF9pZBgIIAEoCRIMCgRsaW5rGAkgASgJEg8KB2F0dGVtcHQYCiABKAUSFAoMbWF4X2F0dGVtcHRzGAsgASgFEhIKCmNyZWF0ZWRfYXQYDCABKAMSDgoGcmVhc29uGA0gASgJEhIKCnN0ZXBfY291bnQYDiABKAUSFQoNY3JlYXRlZF9hdF9tcxgPIAEoAxIVCg1zdGFydGVkX2F0X21zGBAgASgDEhMKC2VuZGVkX2F0X21zGBEgASgDEhYKDmRlYWRsaW5lX2F0X21zGBIgASgDEhEKCWR1ZV9hdF9tcxgTIAEoAxIaChJkaXNjb25uZWN0ZWRfYXRfbXMYFCABKAMSDwoHcm9vdF9pZBgVIAEoCRINCgV0aXRsZRgWIAEoCRIUCgxpbnB1dF90b2tlbnMYFyABKAMSFQoNb3V0cHV0X3Rva2VucxgYIAEoAxIrCgZsYXVuY2gYGSABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaBIwChFxdWV1ZWRfZGVzY2VuZGFudBgaIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEjAKEWZhaWxlZF9kZXNjZW5kYW50GBsgASgLMhUuYWV0aGVyLmFkbWluLnYxLkNhbGwiPQoKTGFzdExhdW5jaBIPCgd0YXNrX2lkGAEgASgJEg4KBnN0YXR1cxgCIAEoCRIOCgZyZWFzb24YAyABKAkiRgoIQ2FsbEZpbGUSDAoEbmFtZRgBIAEoCRISCgptZWRpYV90eXBlGAIgASgJEgwKBHNpemUYAyABKAQSCgoCaWQYBCABKAkiNwoTTGlua0NhbGxGaWxlUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEg8KB2ZpbGVfaWQYAiABKAkiJAoUTGlua0NhbGxGaWxlUmVzcG9uc2USDAoEcGF0aBgBIAEoCSJ3ChBMaXN0Q2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJEg8KB2RldGFpbHMYBCABKAgidgoRTGlzdENhbGxzUmVzcG9uc2USJAoFY2FsbHMYASADKAsyFS5hZXRoZXIuYWRtaW4udjEuQ2FsbBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSDQoFdG90YWwYAyABKAMSEwoLdG90YWxfZXhhY3QYBCABKAgiZQoSQ2FuY2VsQ2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEg4KBnJlYXNvbhgCIAEoCRISCgpwYWdlX3Rva2VuGAMgASgJIkEKE0NhbmNlbENhbGxzUmVzcG9uc2USEQoJY2FuY2VsbGVkGAEgASgDEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJkChRMaXN0Q2FsbFN0ZXBzUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEhQKDGluY2x1ZGVfZGF0YRgCIAEoCBIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSKQAQoVTGlzdENhbGxTdGVwc1Jlc3BvbnNlEigKBXN0ZXBzGAEgAygLMhkuYWV0aGVyLmFkbWluLnYxLkNhbGxTdGVwEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRI0CgtkaXZlcmdlbmNlcxgDIAMoCzIfLmFldGhlci5hZG1pbi52MS5DYWxsRGl2ZXJnZW5jZSJHCg5DYWxsRGl2ZXJnZW5jZRINCgVhdF9tcxgBIAEoAxIRCglvcGVyYXRpb24YAiABKAkSEwoLZGVzY3JpcHRpb24YAyABKAkiuAEKCENhbGxTdGVwEgwKBG5hbWUYASABKAkSDwoHYXR0ZW1wdBgCIAEoBRIOCgZmYWlsZWQYAyABKAgSEgoKbWVkaWFfdHlwZRgEIAEoCRIMCgRkYXRhGAUgASgMEg0KBWF0X21zGAYgASgDEigKBWZpbGVzGAcgAygLMhkuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWxlEhMKC2R1cmF0aW9uX21zGAggASgDEg0KBXRyaWVzGAkgASgFIioKF0xpc3RDYWxsRmFpbHVyZXNSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkiSgoYTGlzdENhbGxGYWlsdXJlc1Jlc3BvbnNlEi4KCGZhaWx1cmVzGAEgAygLMhwuYWV0aGVyLmFkbWluLnYxLkNhbGxGYWlsdXJlIk8KC0NhbGxGYWlsdXJlEg8KB2F0dGVtcHQYASABKAUSDQoFYXRfbXMYAiABKAMSDQoFY2F1c2UYAyABKAkSEQoJdHJhY2ViYWNrGAQgASgJIt4BChFSZXRyeUNhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIXCg9mYWlsZWRfc2luY2VfbXMYAiABKAMSFwoPZmFpbGVkX3VudGlsX21zGAMgASgDEhYKDmVycm9yX2NvbnRhaW5zGAQgASgJEg4KBnJlYXNvbhgFIAEoCRIdChVpbmNsdWRlX25vbl9yZXN1bWFibGUYBiABKAgSDwoHZHJ5X3J1bhgHIAEoCBISCgpwYWdlX3Rva2VuGAggASgJIloKElJldHJ5Q2FsbHNSZXNwb25zZRIrCgVjYWxscxgBIAMoCzIcLmFldGhlci5hZG1pbi52MS5SZXRyaWVkQ2FsbBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiPwoLUmV0cmllZENhbGwSDwoHY2FsbF9pZBgBIAEoCRIOCgZ0YXJnZXQYAiABKAkSDwoHc2tpcHBlZBgDIAEoCSJoCgpDYWxsQ291bnRzEg8KB3J1bm5pbmcYASABKAMSDgoGcXVldWVkGAIgASgDEg8KB3dhaXRpbmcYAyABKAMSDgoGZmFpbGVkGAQgASgDEhgKEG9sZGVzdF9xdWV1ZWRfbXMYBSABKAMiTwoTTGlzdFJlcGxpY2FzUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkidwoUTGlzdFJlcGxpY2FzUmVzcG9uc2USMgoPaW1wbGVtZW50YXRpb25zGAEgAygLMhkuYWV0aGVyLmFkbWluLnYxLlJlcGxpY2FzEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRISCgppbmNvbXBsZXRlGAMgASgIIsMBCghSZXBsaWNhcxIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSEgoKcmVnaXN0ZXJlZBgDIAEoCBIQCghyZXBsaWNhcxgEIAEoAxINCgVzbG90cxgFIAEoAxIqCgVjYWxscxgGIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsQ291bnRzEisKBmxhdW5jaBgHIAEoCzIbLmFldGhlci5hZG1pbi52MS5MYXN0TGF1bmNoQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw");
 
 /**
  * CallFilter selects calls; empty fields match all.
@@ -583,6 +583,13 @@ export type ListCallStepsResponse = Message<"aether.admin.v1.ListCallStepsRespon
    * @generated from field: string next_page_token = 2;
    */
   nextPageToken: string;
+
+  /**
+   * On the first page: the last 20, oldest first.
+   *
+   * @generated from field: repeated aether.admin.v1.CallDivergence divergences = 3;
+   */
+  divergences: CallDivergence[];
 };
 
 /**
@@ -591,6 +598,39 @@ export type ListCallStepsResponse = Message<"aether.admin.v1.ListCallStepsRespon
  */
 export const ListCallStepsResponseSchema: GenMessage<ListCallStepsResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_calls, 11);
+
+/**
+ * CallDivergence is a run of a handler that differed from its call's journal.
+ *
+ * @generated from message aether.admin.v1.CallDivergence
+ */
+export type CallDivergence = Message<"aether.admin.v1.CallDivergence"> & {
+  /**
+   * @generated from field: int64 at_ms = 1;
+   */
+  atMs: bigint;
+
+  /**
+   * The operation that the journal had next, or empty.
+   *
+   * @generated from field: string operation = 2;
+   */
+  operation: string;
+
+  /**
+   * What the handler did, in its worker's words.
+   *
+   * @generated from field: string description = 3;
+   */
+  description: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.CallDivergence.
+ * Use `create(CallDivergenceSchema)` to create a new message.
+ */
+export const CallDivergenceSchema: GenMessage<CallDivergence> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 12);
 
 /**
  * CallStep is a stored step; see aether.v1.CallStep.
@@ -636,6 +676,18 @@ export type CallStep = Message<"aether.admin.v1.CallStep"> & {
    * @generated from field: repeated aether.admin.v1.CallFile files = 7;
    */
   files: CallFile[];
+
+  /**
+   * Both are 0 if its worker did not report them.
+   *
+   * @generated from field: int64 duration_ms = 8;
+   */
+  durationMs: bigint;
+
+  /**
+   * @generated from field: int32 tries = 9;
+   */
+  tries: number;
 };
 
 /**
@@ -643,7 +695,200 @@ export type CallStep = Message<"aether.admin.v1.CallStep"> & {
  * Use `create(CallStepSchema)` to create a new message.
  */
 export const CallStepSchema: GenMessage<CallStep> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 12);
+  messageDesc(file_aether_admin_v1_calls, 13);
+
+/**
+ * ListCallFailuresRequest names a call.
+ *
+ * @generated from message aether.admin.v1.ListCallFailuresRequest
+ */
+export type ListCallFailuresRequest = Message<"aether.admin.v1.ListCallFailuresRequest"> & {
+  /**
+   * @generated from field: string call_id = 1;
+   */
+  callId: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.ListCallFailuresRequest.
+ * Use `create(ListCallFailuresRequestSchema)` to create a new message.
+ */
+export const ListCallFailuresRequestSchema: GenMessage<ListCallFailuresRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 14);
+
+/**
+ * ListCallFailuresResponse has the last 20 failures, newest first.
+ *
+ * @generated from message aether.admin.v1.ListCallFailuresResponse
+ */
+export type ListCallFailuresResponse = Message<"aether.admin.v1.ListCallFailuresResponse"> & {
+  /**
+   * @generated from field: repeated aether.admin.v1.CallFailure failures = 1;
+   */
+  failures: CallFailure[];
+};
+
+/**
+ * Describes the message aether.admin.v1.ListCallFailuresResponse.
+ * Use `create(ListCallFailuresResponseSchema)` to create a new message.
+ */
+export const ListCallFailuresResponseSchema: GenMessage<ListCallFailuresResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 15);
+
+/**
+ * CallFailure is the error with which a handler ended an attempt.
+ *
+ * @generated from message aether.admin.v1.CallFailure
+ */
+export type CallFailure = Message<"aether.admin.v1.CallFailure"> & {
+  /**
+   * @generated from field: int32 attempt = 1;
+   */
+  attempt: number;
+
+  /**
+   * @generated from field: int64 at_ms = 2;
+   */
+  atMs: bigint;
+
+  /**
+   * The worker's reason, also if tasks.hide_errors has kept it from the caller.
+   *
+   * @generated from field: string cause = 3;
+   */
+  cause: string;
+
+  /**
+   * @generated from field: string traceback = 4;
+   */
+  traceback: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.CallFailure.
+ * Use `create(CallFailureSchema)` to create a new message.
+ */
+export const CallFailureSchema: GenMessage<CallFailure> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 16);
+
+/**
+ * RetryCallsRequest retries a page of the failed root calls that match a filter.
+ *
+ * @generated from message aether.admin.v1.RetryCallsRequest
+ */
+export type RetryCallsRequest = Message<"aether.admin.v1.RetryCallsRequest"> & {
+  /**
+   * @generated from field: aether.admin.v1.CallFilter filter = 1;
+   */
+  filter?: CallFilter | undefined;
+
+  /**
+   * Only the calls that failed after and before these times.
+   *
+   * @generated from field: int64 failed_since_ms = 2;
+   */
+  failedSinceMs: bigint;
+
+  /**
+   * @generated from field: int64 failed_until_ms = 3;
+   */
+  failedUntilMs: bigint;
+
+  /**
+   * Only the calls whose cause contains this text.
+   *
+   * @generated from field: string error_contains = 4;
+   */
+  errorContains: string;
+
+  /**
+   * The callers receive it.
+   *
+   * @generated from field: string reason = 5;
+   */
+  reason: string;
+
+  /**
+   * Also retry the calls that are not resumable, whose handlers repeat all their work.
+   *
+   * @generated from field: bool include_non_resumable = 6;
+   */
+  includeNonResumable: boolean;
+
+  /**
+   * Change nothing.
+   *
+   * @generated from field: bool dry_run = 7;
+   */
+  dryRun: boolean;
+
+  /**
+   * @generated from field: string page_token = 8;
+   */
+  pageToken: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.RetryCallsRequest.
+ * Use `create(RetryCallsRequestSchema)` to create a new message.
+ */
+export const RetryCallsRequestSchema: GenMessage<RetryCallsRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 17);
+
+/**
+ * RetryCallsResponse lists the matching calls of a page.
+ *
+ * @generated from message aether.admin.v1.RetryCallsResponse
+ */
+export type RetryCallsResponse = Message<"aether.admin.v1.RetryCallsResponse"> & {
+  /**
+   * @generated from field: repeated aether.admin.v1.RetriedCall calls = 1;
+   */
+  calls: RetriedCall[];
+
+  /**
+   * @generated from field: string next_page_token = 2;
+   */
+  nextPageToken: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.RetryCallsResponse.
+ * Use `create(RetryCallsResponseSchema)` to create a new message.
+ */
+export const RetryCallsResponseSchema: GenMessage<RetryCallsResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 18);
+
+/**
+ * RetriedCall is the result for one call.
+ *
+ * @generated from message aether.admin.v1.RetriedCall
+ */
+export type RetriedCall = Message<"aether.admin.v1.RetriedCall"> & {
+  /**
+   * @generated from field: string call_id = 1;
+   */
+  callId: string;
+
+  /**
+   * @generated from field: string target = 2;
+   */
+  target: string;
+
+  /**
+   * Why the call was not retried, or empty.
+   *
+   * @generated from field: string skipped = 3;
+   */
+  skipped: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.RetriedCall.
+ * Use `create(RetriedCallSchema)` to create a new message.
+ */
+export const RetriedCallSchema: GenMessage<RetriedCall> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 19);
 
 /**
  * CallCounts counts calls by their state.
@@ -690,7 +935,7 @@ export type CallCounts = Message<"aether.admin.v1.CallCounts"> & {
  * Use `create(CallCountsSchema)` to create a new message.
  */
 export const CallCountsSchema: GenMessage<CallCounts> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 13);
+  messageDesc(file_aether_admin_v1_calls, 20);
 
 /**
  * ListReplicasRequest asks for a page of implementations.
@@ -723,7 +968,7 @@ export type ListReplicasRequest = Message<"aether.admin.v1.ListReplicasRequest">
  * Use `create(ListReplicasRequestSchema)` to create a new message.
  */
 export const ListReplicasRequestSchema: GenMessage<ListReplicasRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 14);
+  messageDesc(file_aether_admin_v1_calls, 21);
 
 /**
  * ListReplicasResponse is a page of implementations, by workspace and name.
@@ -754,7 +999,7 @@ export type ListReplicasResponse = Message<"aether.admin.v1.ListReplicasResponse
  * Use `create(ListReplicasResponseSchema)` to create a new message.
  */
 export const ListReplicasResponseSchema: GenMessage<ListReplicasResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 15);
+  messageDesc(file_aether_admin_v1_calls, 22);
 
 /**
  * Replicas describes the workers of an implementation in a workspace.
@@ -811,5 +1056,5 @@ export type Replicas = Message<"aether.admin.v1.Replicas"> & {
  * Use `create(ReplicasSchema)` to create a new message.
  */
 export const ReplicasSchema: GenMessage<Replicas> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 16);
+  messageDesc(file_aether_admin_v1_calls, 23);
 

@@ -1,0 +1,50 @@
+"""The LangGraph agent of the chat cells: one tool call, and then a streamed answer."""
+
+import uuid
+from collections.abc import AsyncIterator
+from typing import Any
+
+import conversations
+from langchain_core.language_models import BaseChatModel
+from langchain_core.messages import AIMessageChunk, BaseMessage
+from langchain_core.outputs import ChatGenerationChunk, ChatResult
+from langchain_core.tools import tool
+from langgraph.graph import MessagesState, StateGraph
+from langgraph.prebuilt import ToolNode, tools_condition
+
+
+class InstantModel(BaseChatModel):
+    @property
+    def _llm_type(self) -> str:
+        return "instant"
+
+    def _generate(self, messages: list[BaseMessage], *_: Any, **__: Any) -> ChatResult:
+        raise RuntimeError("every system must stream the model's answer")
+
+    async def _astream(
+        self, messages: list[BaseMessage], *_: Any, **__: Any
+    ) -> AsyncIterator[ChatGenerationChunk]:
+        if messages[-1].type == "human":
+            request = {"name": "look_up", "args": "{}", "id": uuid.uuid4().hex, "index": 0}
+            yield ChatGenerationChunk(message=AIMessageChunk("", tool_call_chunks=[request]))
+            return
+        turn = sum(message.type == "tool" for message in messages)
+        for token in conversations.chat_tokens(turn):
+            yield ChatGenerationChunk(message=AIMessageChunk(token))
+
+
+@tool
+async def look_up() -> str:
+    """Returns 1 kB that no other turn has."""
+    return "".join(uuid.uuid4().hex for _ in range(32))
+
+
+def graph() -> StateGraph[MessagesState]:
+    instant = InstantModel()
+
+    async def model(state: MessagesState) -> dict[str, list[BaseMessage]]:
+        return {"messages": [await instant.ainvoke(state["messages"])]}
+
+    builder = StateGraph(MessagesState).add_node(model).add_node("tools", ToolNode([look_up]))
+    builder.set_entry_point("model").add_conditional_edges("model", tools_condition)
+    return builder.add_edge("tools", "model")

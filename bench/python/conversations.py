@@ -1,0 +1,64 @@
+"""The workloads of calls in conversations. Each checks every answer."""
+
+import functools
+import statistics
+import time
+import uuid
+from collections.abc import Callable
+from typing import Protocol
+
+import workloads
+
+CHILDREN = 100
+TURNS = 5
+TURNS_AT_ONCE = 16
+CHAT_CELLS = ("turn", "turns")
+
+
+class Caller(Protocol):
+    async def converse(self, conversation: str, request: str) -> str:
+        """Returns the whole answer of a call in a conversation."""
+
+
+def chat_tokens(turn: int) -> list[str]:
+    """Returns the answer of a turn, counted from 1. Only an agent with its history can give it."""
+    return [f"{turn}.{index} " for index in range(20)]
+
+
+async def _measure(
+    caller: Caller, count: int, *, at_once: int, expected: Callable[[int], str] = str
+) -> workloads.Result:
+    """Returns the median time of a call if they run one at a time, and otherwise the total time."""
+    latencies: list[int] = []
+
+    async def converse(turns: int) -> None:
+        conversation = uuid.uuid4().hex
+        for turn in range(1, turns + 1):
+            sent = time.monotonic_ns()
+            answer = await caller.converse(conversation, str(turn))
+            latencies.append(time.monotonic_ns() - sent)
+            if answer != expected(turn):
+                raise ValueError(f"the answer of turn {turn} is {answer!r}")
+
+    await workloads.each(at_once, at_once, lambda _: converse(TURNS))
+    latencies.clear()
+    print("begin", flush=True)
+    began = time.monotonic_ns()
+    lengths = [min(TURNS, count - first) for first in range(0, count, TURNS)]
+    await workloads.each(len(lengths), at_once, lambda index: converse(lengths[index]))
+    took = statistics.median_low(latencies) if at_once == 1 else time.monotonic_ns() - began
+    return {"nanoseconds": took, "count": len(latencies)}
+
+
+def _chat_answer(turn: int) -> str:
+    return "".join(chat_tokens(turn))
+
+
+CELLS = {
+    "default-calls": functools.partial(_measure, at_once=workloads.CALLS_AT_ONCE),
+    "default-latency": functools.partial(_measure, at_once=1),
+    "default-steps": functools.partial(_measure, at_once=workloads.CALLS_AT_ONCE),
+    "children": functools.partial(_measure, at_once=1, expected=lambda turn: str(turn) * CHILDREN),
+    "turn": functools.partial(_measure, at_once=1, expected=_chat_answer),
+    "turns": functools.partial(_measure, at_once=TURNS_AT_ONCE, expected=_chat_answer),
+}

@@ -1,0 +1,125 @@
+package journal
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+)
+
+// advanceLive does the next thing in a run that has caught up. It reports whether it has handed out an outcome.
+func (r *Run) advanceLive() bool {
+	r.fireTimer()
+	next, result := r.nextOutcome()
+	if next != nil && !r.waitForReaction() {
+		r.hand(next, result)
+		return true
+	}
+	r.startOperations()
+	if next == nil {
+		r.considerRelease()
+	}
+	return false
+}
+
+func (r *Run) findLoose(op *Operation) {
+	op.loose, op.looseRank = nil, r.order.looseIndex(op.ID)
+	if op.looseRank >= 0 {
+		op.loose = r.order.loose[op.looseRank]
+	}
+}
+
+func (r *Run) resultOf(op *Operation) *Result { return cmp.Or(r.order.results[op.ID], op.result) }
+
+// nextOutcome selects an abandon, or else a loose outcome, or else the oldest result.
+func (r *Run) nextOutcome() (*Operation, *Result) {
+	var loose, oldest *Operation
+	inserting, behind := false, false
+	for _, op := range r.open {
+		inserting = inserting || op.New && op.Type == Step && (op.phase != idle || r.admitsWork())
+		switch result := r.resultOf(op); {
+		case op.phase == loading:
+			behind = r.ordered
+		case op.phase == performing:
+			behind = behind || op.Behind
+		case op.loose.GetKind() == kindEnd:
+			if loose == nil || op.looseRank < loose.looseRank {
+				loose = op
+			}
+		case r.isAbandoned(op):
+			return op, nil
+		case op.loose != nil:
+		case result == nil:
+			behind = behind || op.Behind
+		case oldest == nil || result.GetAtMs() < r.resultOf(oldest).GetAtMs():
+			oldest = op
+		}
+	}
+	switch {
+	case behind:
+	case loose != nil && !inserting:
+		return loose, r.resultOf(loose)
+	case oldest != nil:
+		return oldest, r.resultOf(oldest)
+	}
+	return nil, nil
+}
+
+// isAbandoned reports whether the handler no longer waits for an operation. It still learns of a side effect.
+func (r *Run) isAbandoned(op *Operation) bool {
+	if r.resultOf(op) == nil {
+		return op.phase == performed || op.isCancelled()
+	}
+	return op.isCancelled() && (op.loose != nil || !op.Type.hasEffect())
+}
+
+func (r *Run) startOperations() {
+	// A time limit that has passed may cancel the work, as soon as the handler learns of it.
+	expired := slices.ContainsFunc(r.open, func(op *Operation) bool {
+		return op.Type == Timeout && op.loose == nil && r.dueMS(op) <= r.nowMS()
+	})
+	admits := r.admitsWork() && !expired
+	for _, op := range r.open {
+		if op.phase != idle || op.Perform == nil || op.loose != nil || op.isCancelled() || r.resultOf(op) != nil {
+			continue
+		}
+		if op.Type.keepsWorker() {
+			if !admits {
+				continue
+			}
+			r.working.Add(1)
+		}
+		op.phase = performing
+		op.start <- r.ordered && op.Type.hasEffect() && !r.isImplied(op)
+	}
+}
+
+// isImplied reports whether any later run begins an operation too, even without the unstored entries.
+// A lone operation after a stored success is implied, so a sequential step costs one write.
+func (r *Run) isImplied(op *Operation) bool {
+	entries := r.order.entries
+	last := len(entries) - 1
+	if len(r.open) > 1 || entries[last] != op.begin || op.branch != r.branches.root {
+		return false
+	}
+	makesFinal := slices.ContainsFunc(tail(entries[:last]), r.order.isFailure)
+	return !makesFinal && r.log.lacksOnly(op.begin)
+}
+
+func (r *Run) isWorking() bool {
+	return slices.ContainsFunc(r.open, func(op *Operation) bool { return op.phase == performing && op.Type.keepsWorker() && !op.resting })
+}
+
+// checkStalled reports whether the handler waits for what an earlier run gave up. That run may have acted
+// on it, so the call fails unless the handler gives it up in time too.
+func (r *Run) checkStalled() bool {
+	i := slices.IndexFunc(r.open, func(op *Operation) bool { return op.loose.GetKind() == kindAbandon })
+	if i < 0 {
+		return false
+	}
+	op := r.open[i]
+	waiting := r.waitUntil(r.activeAt.Add(milliseconds(op.loose.GetWaitMs()) + margin))
+	if !waiting {
+		r.fail(Diverged(fmt.Sprintf("an earlier run gave up %q, but the handler now waits for it", op.ID)))
+	}
+	return true
+}

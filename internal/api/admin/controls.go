@@ -1,0 +1,113 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// maxLimit bounds a limit of running calls, because each assignment under it reads that many rows.
+const maxLimit = 10_000
+
+func controlMessage(c *store.AgentControl) *adminv1.AgentControl {
+	return &adminv1.AgentControl{
+		Address: cmp.Or(c.Target, "tb::"+c.Workspace+"::"+c.Implementation), Paused: c.Paused, PauseReason: c.PauseReason,
+		Running: c.Running, PerCaller: c.PerCaller, UpdatedBy: c.UpdatedBy, UpdatedAtMs: c.UpdatedMS,
+	}
+}
+
+// controlledQueue validates a request. The result has the pool also if it has a target.
+func controlledQueue(r *adminv1.ControlAgentRequest) (q store.CallQueue, err error) {
+	to, err := address.Parse(r.GetAddress())
+	switch prefix := to.Prefix(); {
+	case err != nil:
+		return q, status.Errorf(codes.InvalidArgument, "the address: %v", err)
+	case min(r.GetRunning(), r.GetPerCaller()) < 0 || max(r.GetRunning(), r.GetPerCaller()) > maxLimit:
+		return q, status.Errorf(codes.InvalidArgument, "a limit must be 1 to %d, or 0 for none", maxLimit)
+	case len(r.GetPauseReason()) > machine.MaxText:
+		return q, status.Errorf(codes.InvalidArgument, "the reason has %d bytes; the limit is %d", len(r.GetPauseReason()), machine.MaxText)
+	case prefix == address.PrefixAgent, prefix == address.PrefixUniqueTask:
+		q.Target = to.String()
+	case prefix != address.PrefixTaskBroadcast:
+		return q, status.Error(codes.InvalidArgument, "the address must be a pool (tb), an agent (ag) or a unique task (tu)")
+	}
+	q.Pool = store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}
+	return q, checkVisible("the reason", r.GetPauseReason())
+}
+
+// ControlAgent implements the service.
+func (s *Service) ControlAgent(ctx context.Context, r *adminv1.ControlAgentRequest) (*adminv1.ControlAgentResponse, error) {
+	response, err := s.controlAgent(ctx, r)
+	action := "agent limit"
+	if r.GetPaused() {
+		action = "agent pause"
+	} else if r.Paused != nil {
+		action = "agent resume"
+	}
+	now := response.GetControl()
+	s.recordActionDetail(ctx, audit.Operate, action, r.GetAddress(), fmt.Sprintf("running %d, per caller %d", now.GetRunning(), now.GetPerCaller()), err)
+	return response, err
+}
+
+func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentRequest) (*adminv1.ControlAgentResponse, error) {
+	t, err := s.tasks()
+	if err != nil {
+		return nil, err
+	}
+	q, err := controlledQueue(r)
+	if err != nil {
+		return nil, err
+	}
+	known, err := s.o.Store.KnownWorker(ctx, dispatch.IdentitiesOf(q))
+	if err != nil {
+		return nil, s.storeError("look up the agent", err)
+	}
+	control, err := t.Controls().Change(ctx, q.Pool, q.Target, func(c *store.AgentControl) {
+		c.UpdatedBy = operatorOf(ctx).Name
+		if r.Paused != nil {
+			c.Paused, c.PauseReason = r.GetPaused(), r.GetPauseReason()
+		}
+		if r.Running != nil {
+			c.Running = r.GetRunning()
+		}
+		if r.PerCaller != nil {
+			c.PerCaller = r.GetPerCaller()
+		}
+	})
+	if errors.Is(err, store.ErrFull) {
+		return nil, status.Errorf(codes.ResourceExhausted, "at most %d addresses can be paused or limited", store.MaxAgentControls)
+	}
+	if err != nil {
+		return nil, s.storeError("store the control", err)
+	}
+	return &adminv1.ControlAgentResponse{Control: controlMessage(&control), Unknown: !known}, nil
+}
+
+// ListAgentControls implements the service.
+func (s *Service) ListAgentControls(ctx context.Context, r *adminv1.ListAgentControlsRequest) (*adminv1.ListAgentControlsResponse, error) {
+	if _, err := s.tasks(); err != nil {
+		return nil, err
+	}
+	all, err := s.o.Store.AgentControls(ctx)
+	if err != nil {
+		return nil, s.storeError("read the controls", err)
+	}
+	response := &adminv1.ListAgentControlsResponse{}
+	for i := range all {
+		if r.GetWorkspace() == "" || all[i].Workspace == r.GetWorkspace() {
+			response.Controls = append(response.Controls, controlMessage(&all[i]))
+		}
+	}
+	return response, nil
+}

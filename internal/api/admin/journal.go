@@ -1,0 +1,33 @@
+package admin
+
+import (
+	"context"
+	"strings"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/task/journal"
+)
+
+// divergences returns the last runs of a call's handler that differed from its journal.
+func (s *Service) divergences(ctx context.Context, id string) (list []*adminv1.CallDivergence, err error) {
+	cuts, err := journal.Divergences(ctx, s.o.Store, id)
+	if err != nil {
+		return nil, s.storeError("read the call's journal", err)
+	}
+	for _, cut := range cuts {
+		list = append(list, &adminv1.CallDivergence{AtMs: cut.GetAtMs(), Operation: cut.GetId(), Description: cut.GetLabel()})
+	}
+	return list, nil
+}
+
+// writeJournal exports the entries of a call's journal. They have copies of replies, state and children's answers.
+func (x *export) writeJournal(ctx context.Context, id string) error {
+	return journal.EachEntry(ctx, x.o.Store, id, func(e *aetherv1.JournalEntry) {
+		r := record{"kind": "journal", "entry": strings.ToLower(strings.TrimPrefix(e.GetKind().String(), "KIND_")), "name": e.GetId(), "label": e.GetLabel()}
+		if failure := e.GetResult().GetError(); failure != nil {
+			r["error"] = failure
+		}
+		x.line(r.with(e.GetResult().GetData()))
+	})
+}

@@ -1,0 +1,75 @@
+package httpapi
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"sync"
+	"time"
+)
+
+// EventStreamType is the media type of server-sent events.
+const EventStreamType = "text/event-stream"
+
+// EventStream writes server-sent events, and a comment every [KeepAlive]. A write that fails ends the
+// request's context, so its methods return no errors.
+type EventStream struct {
+	mu sync.Mutex
+	w  http.ResponseWriter
+
+	closed    chan struct{}
+	keepAlive sync.WaitGroup
+}
+
+// NewEventStream begins a response. The handler must close the stream before it returns.
+func NewEventStream(w http.ResponseWriter) *EventStream {
+	setContentType(w.Header(), EventStreamType+"; charset=utf-8")
+	w.Header().Set("X-Accel-Buffering", "no") // nginx would hold the events back
+	s := &EventStream{w: w, closed: make(chan struct{})}
+	s.flush()
+	s.keepAlive.Go(func() {
+		tick := time.NewTicker(KeepAlive)
+		defer tick.Stop()
+		for {
+			select {
+			case <-s.closed:
+				return
+			case <-tick.C:
+				s.SendLine(": keep-alive")
+			}
+		}
+	})
+	return s
+}
+
+// Send writes an event whose data is JSON. The name and the id may be empty.
+func (s *EventStream) Send(name, id string, data any) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if name != "" {
+		fmt.Fprintf(s.w, "event: %s\n", name)
+	}
+	_, _ = io.WriteString(s.w, "data: ")
+	_ = encodeJSON(s.w, data)
+	if id != "" { // it follows the data, so that a reader who has the id of a cut event also has its data
+		fmt.Fprintf(s.w, "id: %s\n", id)
+	}
+	fmt.Fprintln(s.w)
+	s.flush()
+}
+
+// SendLine writes an event that consists of one line.
+func (s *EventStream) SendLine(line string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	fmt.Fprintf(s.w, "%s\n\n", line)
+	s.flush()
+}
+
+func (s *EventStream) flush() { _ = http.NewResponseController(s.w).Flush() }
+
+// Close ends the comments.
+func (s *EventStream) Close() {
+	close(s.closed)
+	s.keepAlive.Wait()
+}

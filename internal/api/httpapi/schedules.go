@@ -1,0 +1,78 @@
+package httpapi
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Readmit implements [schedule.Options.Admit], with the checks of a request.
+func (s *Services) Readmit(x *schedule.Schedule) (*task.Caller, *wireerr.Error) {
+	credential, err := auth.FromRecord(x.Credential)
+	if err != nil {
+		return nil, wireerr.From(err)
+	}
+	c := &Caller{s: s, workspace: x.Workspace, credential: credential}
+	err = c.bindIdentity()
+	if errors.Is(err, auth.ErrKeysUnavailable) {
+		return nil, wireerr.New(wireerr.Unavailable, "the credential cannot be checked now")
+	}
+	if err != nil {
+		return nil, wireerr.New(wireerr.PermissionDenied, "%v", err)
+	}
+	return c.asTaskCaller(x.EndUser), c.check()
+}
+
+// PutSchedule creates or replaces one of the caller's schedules. It sets the definition's Call and Credential.
+func (c *Caller) PutSchedule(ctx context.Context, d schedule.Definition, call Request) (stored *schedule.Schedule, err error) {
+	if c.credential.Type == auth.TypeAnonymous {
+		return nil, wireerr.New(wireerr.PermissionDenied, "a schedule needs a credential, so that an operator can revoke it")
+	}
+	if len(call.Data) > schedule.MaxRequest { // it would become a file
+		return nil, schedule.TooLarge()
+	}
+	d.Credential, err = c.credential.Record(c.workspace)
+	if err != nil {
+		return nil, err
+	}
+	err = c.withRequest(ctx, call, func(ctx context.Context, create *aetherv1.CreateTaskRequest) (err error) {
+		d.Call = create
+		stored, err = c.s.Schedules.Put(ctx, c.task, d)
+		return scheduleError(err)
+	})
+	return stored, err
+}
+
+// Schedules returns a page of the caller's schedules, or the one with a name. The token is the last id of the previous page.
+func (c *Caller) Schedules(ctx context.Context, name string, p Page) ([]*schedule.Schedule, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	if err := c.charge.hold(int64(p.Limit) * decodedCopies * schedule.MaxRequest); err != nil {
+		return nil, err
+	}
+	own := c.s.Schedules.Own(c.task, c.workspace, name)
+	own.AfterID = p.Token
+	found, err := c.s.Schedules.List(ctx, own, int(p.Limit))
+	return found, scheduleError(err)
+}
+
+// DeleteSchedule removes the caller's schedule with a name, if it exists. The name must not be empty.
+func (c *Caller) DeleteSchedule(ctx context.Context, name string) error {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	return scheduleError(c.s.Schedules.Delete(ctx, c.task, c.workspace, name))
+}
+
+// scheduleError converts an error of the store into one for the client. It keeps nil.
+func scheduleError(err error) error {
+	if _, forClient := errors.AsType[*wireerr.Error](err); forClient || err == nil {
+		return err
+	}
+	return wireerr.New(wireerr.Unavailable, "schedules are temporarily unavailable; retry").After(time.Second).Because(err)
+}

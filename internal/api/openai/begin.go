@@ -1,0 +1,156 @@
+package openai
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// digestKey is the metadata key of the digest of a call's request.
+	digestKey = "aether.request_digest"
+	// retryWindow is how long after a call's end a retry without a key still gets that call.
+	retryWindow = time.Minute
+)
+
+// completion is the part of a call that one response shows.
+type completion struct {
+	format
+	caller *httpapi.Caller
+	callID string
+	// after is the seq of the question to which the request replies, or 0. The client has the output before it.
+	after uint64
+	// caused reports that this request has started or resumed the call.
+	caused bool
+	// repeatable reports that the same request would get the same call.
+	repeatable bool
+	// refusal says why the question has not taken the reply, or is empty.
+	refusal string
+}
+
+// begin replies to a question, finds the call that a request repeats, or starts one.
+func begin(r *http.Request) (*completion, error) {
+	ctx, caller := r.Context(), httpapi.CallerOf(r.Context())
+	q, err := parseRequest(r, caller)
+	if err != nil {
+		return nil, err
+	}
+	c := &completion{format: q.format, caller: caller}
+	asking, err := c.markedCall(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	if asking != nil {
+		return c, c.reply(ctx, q, asking)
+	}
+	retried, err := c.retriedCall(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	if retried != nil {
+		c.callID = retried.Task.ID
+		return c, nil
+	}
+	return c, c.start(ctx, q)
+}
+
+// markedCall returns the call of a request's marker, or nil. A marker means nothing to another owner or
+// model, or in a copy of its conversation.
+func (c *completion) markedCall(ctx context.Context, q *request) (*httpapi.Call, error) {
+	if q.marker == nil {
+		return nil, nil
+	}
+	call, err := c.caller.Read(ctx, q.marker.callID)
+	if httpapi.IsNotFound(err) {
+		return nil, nil
+	}
+	if err != nil || !c.caller.Owns(call) || call.Target != q.to || call.Task.ContextID != q.contextID {
+		return nil, err
+	}
+	return call, nil
+}
+
+// reply gives the last message to the marker's question, if that is still open.
+func (c *completion) reply(ctx context.Context, q *request, asking *httpapi.Call) error {
+	in := q.marker.reply
+	in.Data, in.Files = []byte(asChoice(q.text, asking.Question().GetQuestion().GetChoices())), q.files
+	c.callID, c.after, c.repeatable = asking.Task.ID, in.Question, true
+	err := c.caller.Reply(ctx, c.callID, in)
+	switch rejected := wireerr.From(err); {
+	case err == nil:
+		c.caused = true
+	case httpapi.IsClosed(err):
+	case rejected.Retryable:
+		return err
+	default:
+		c.refusal = rejected.Message // after an error, the next message would follow no marker
+	}
+	return nil
+}
+
+// asChoice returns the choice that a person has typed, in any case and with any space around it. Otherwise it returns the text.
+func asChoice(text string, choices []string) string {
+	matching := slices.DeleteFunc(slices.Clone(choices), func(choice string) bool { return !strings.EqualFold(choice, strings.TrimSpace(text)) })
+	if len(matching) == 1 && !slices.Contains(choices, text) {
+		return matching[0]
+	}
+	return text
+}
+
+// retriedCall returns the call of an earlier try of a request without a key, or nil. Several people behind one
+// owner could send the same body, so it needs a single person.
+func (c *completion) retriedCall(ctx context.Context, q *request) (*httpapi.Call, error) {
+	if q.key != "" || !q.isRetry || !c.caller.IsPerson() {
+		return nil, nil
+	}
+	newest, err := c.caller.Find(ctx, task.CallQuery{ContextID: q.contextID})
+	if newest == nil || newest.Metadata[digestKey] != q.digest || newest.Task.ContextID != q.contextID {
+		return nil, err
+	}
+	if newest.Task.State.Over() && c.caller.Now().Sub(newest.Task.EndedAt) > retryWindow {
+		return nil, nil
+	}
+	return newest, nil
+}
+
+// start makes a call. With a known key, it gets the earlier one.
+func (c *completion) start(ctx context.Context, q *request) (err error) {
+	var repeated *httpapi.Call
+	if q.key != "" {
+		repeated, err = c.caller.Find(ctx, task.CallQuery{Key: q.key})
+		if err != nil {
+			return err
+		}
+	}
+	if repeated == nil && c.caller.UnknownTarget(ctx, q.to) { // the client could not show why its call waits
+		return wireerr.New(wireerr.NotFound, "%s is not registered and has never connected; GET /models lists the agents", q.to).WithField("model")
+	}
+	replaces, err := c.earlierAnswer(ctx, q)
+	if err != nil {
+		return err
+	}
+	c.caused, c.repeatable = repeated == nil, q.key != ""
+	c.callID, err = c.caller.Create(ctx, httpapi.Request{
+		To: q.to, ContextID: q.contextID, Key: q.key, Label: q.label, Replaces: replaces,
+		Data: []byte(q.text), Files: q.files, History: q.history, Metadata: map[string]string{digestKey: q.digest},
+	})
+	return httpapi.InField(err, "messages", wireerr.InvalidArgument, wireerr.PayloadTooLarge, wireerr.NotImplemented)
+}
+
+// earlierAnswer returns the id of the call that has answered the same message of a conversation, or "".
+func (c *completion) earlierAnswer(ctx context.Context, q *request) (string, error) {
+	if q.label == "" || q.contextID == "" {
+		return "", nil
+	}
+	earlier, err := c.caller.Find(ctx, task.CallQuery{ContextID: q.contextID, Label: q.label})
+	if earlier == nil {
+		return "", err
+	}
+	return earlier.Task.ID, nil
+}

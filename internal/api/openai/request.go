@@ -1,0 +1,164 @@
+package openai
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// The headers of a request and of its response.
+const (
+	conversationHeader = "Aether-Conversation"
+	keyHeader          = "Idempotency-Key"
+	messageHeader      = "Aether-Message-Id"
+	answerHeader       = "Aether-Answer-Id"
+	sideHeader         = "Aether-Side-Request"
+	callHeader         = "Aether-Call-Id"
+	// OpenAI's SDKs send retryCountHeader, and obey shouldRetryHeader.
+	retryCountHeader  = "X-Stainless-Retry-Count"
+	shouldRetryHeader = "X-Should-Retry"
+)
+
+// requestBody has the members that concern an agent. The others configure a model, and have no effect.
+type requestBody struct {
+	Model    string `json:"model"`
+	Messages []struct {
+		Role    string          `json:"role"`
+		Content json.RawMessage `json:"content"`
+	} `json:"messages"`
+	N             *int `json:"n"`
+	Stream        bool `json:"stream"`
+	StreamOptions struct {
+		IncludeUsage bool `json:"include_usage"`
+	} `json:"stream_options"`
+}
+
+// format is what a request says about its response.
+type format struct {
+	model                string
+	stream, includeUsage bool
+}
+
+// request is a valid request for a completion.
+type request struct {
+	format
+	to address.Address
+	// text and files are the last message, and history has those before it.
+	text    string
+	files   []httpapi.File
+	history []conversation.Exchange
+	// marker ends the message before the last one. It may be nil.
+	marker *marker
+
+	contextID string
+	// key is the call's idempotency key, and label identifies the message that it answers. Both may be empty.
+	key, label string
+	// digest identifies the body. isRetry reports that the client has sent it before.
+	digest  string
+	isRetry bool
+}
+
+func parseRequest(r *http.Request, caller *httpapi.Caller) (*request, error) {
+	var body requestBody
+	encoded, err := httpapi.ReadJSON(r, &body)
+	switch {
+	case err != nil:
+		return nil, err
+	case r.Header.Get(sideHeader) != "":
+		return nil, wireerr.InvalidField(sideHeader, "an agent does not write titles, tags or follow-ups; choose another model for these tasks")
+	case body.N != nil && *body.N != 1:
+		return nil, wireerr.InvalidField("n", "an agent gives one answer")
+	case len(body.Messages) == 0 || body.Messages[len(body.Messages)-1].Role != "user":
+		return nil, wireerr.InvalidField("messages", "the last message must have the role user")
+	}
+	q := &request{
+		format: format{model: body.Model, stream: body.Stream, includeUsage: body.StreamOptions.IncludeUsage},
+		digest: fmt.Sprintf("%x", sha256.Sum256(encoded)),
+	}
+	q.to, err = caller.Target("model", body.Model)
+	if err != nil {
+		return nil, err
+	}
+	return q, cmp.Or(q.readHeaders(r.Header), q.readMessages(&body))
+}
+
+func (q *request) readHeaders(h http.Header) error {
+	for _, name := range []string{conversationHeader, keyHeader, messageHeader, answerHeader} {
+		if err := httpapi.CheckName(name, h.Get(name)); err != nil {
+			return err
+		}
+	}
+	retries, _ := strconv.Atoi(h.Get(retryCountHeader)) // other clients omit it
+	q.contextID, q.key, q.isRetry = h.Get(conversationHeader), h.Get(keyHeader), retries > 0
+	if id := h.Get(messageHeader); id != "" {
+		// A chat product can send one message to several models.
+		q.label = httpapi.Digest(q.to.String(), q.contextID, id)
+		q.key = cmp.Or(q.key, "openai:"+httpapi.Digest(q.label, h.Get(answerHeader)))
+	}
+	return nil
+}
+
+func (q *request) readMessages(body *requestBody) error {
+	for i, m := range body.Messages {
+		field := fmt.Sprintf("messages[%d]", i)
+		parts, err := partsOf(field+".content", m.Content)
+		if err != nil {
+			return err
+		}
+		if i == len(body.Messages)-1 {
+			return q.readLast(field+".content", parts)
+		}
+		text := earlierText(parts)
+		switch m.Role {
+		case "assistant":
+			q.marker = markerAtEnd(text)
+			q.addAnswer(withoutMarkers(withoutWithdrawn(text)))
+		case "user", "system", "developer": // all are the caller's words
+			q.marker = nil
+			q.history = append(q.history, conversation.Exchange{Request: withoutMarkers(text)})
+		case "tool", "function":
+			q.marker = nil
+		default:
+			return wireerr.InvalidField(field+".role", "%.32q is unknown", m.Role)
+		}
+	}
+	return nil
+}
+
+func (q *request) addAnswer(text string) {
+	if last := len(q.history) - 1; last >= 0 && q.history[last].Answer == "" {
+		q.history[last].Answer = text
+	} else if text != "" {
+		q.history = append(q.history, conversation.Exchange{Answer: text})
+	}
+}
+
+func (q *request) readLast(field string, parts []contentPart) error {
+	if len(parts) == 0 {
+		return wireerr.InvalidField(field, "it is required")
+	}
+	var texts []string
+	for i := range parts {
+		p := &parts[i]
+		if p.Type == "text" {
+			texts = append(texts, p.Text)
+			continue
+		}
+		attached, err := p.attachment(fmt.Sprintf("%s[%d]", field, i))
+		if err != nil {
+			return err
+		}
+		q.files = append(q.files, attached)
+	}
+	q.text = withoutMarkers(strings.Join(texts, "\n"))
+	return nil
+}

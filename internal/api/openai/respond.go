@@ -1,0 +1,189 @@
+package openai
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"strconv"
+	"strings"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// response is a whole completion, or one chunk of a stream.
+type response struct {
+	ID      string   `json:"id"`
+	Object  string   `json:"object"`
+	Created int64    `json:"created"`
+	Model   string   `json:"model"`
+	Choices []choice `json:"choices"`
+	Usage   *usage   `json:"usage,omitempty"`
+}
+
+type choice struct {
+	Index        int      `json:"index"`
+	Message      *message `json:"message,omitempty"`
+	Delta        *delta   `json:"delta,omitempty"`
+	FinishReason *string  `json:"finish_reason"`
+}
+
+type message struct {
+	Role      string `json:"role"`
+	Content   string `json:"content"`
+	Reasoning string `json:"reasoning_content,omitempty"`
+}
+
+type usage struct {
+	PromptTokens     int64 `json:"prompt_tokens"`
+	CompletionTokens int64 `json:"completion_tokens"`
+	TotalTokens      int64 `json:"total_tokens"`
+}
+
+func usageOf(u transcript.Usage) *usage {
+	return &usage{PromptTokens: u.InputTokens, CompletionTokens: u.OutputTokens, TotalTokens: u.InputTokens + u.OutputTokens}
+}
+
+// complete answers a request for a completion. It returns an error only if it has not responded.
+func complete(w http.ResponseWriter, r *http.Request) error {
+	c, err := begin(r)
+	if err != nil {
+		return err
+	}
+	c.caller.Release()
+	w.Header().Set(callHeader, c.callID)
+	if c.stream {
+		c.respondInChunks(r.Context(), w)
+	} else {
+		c.respondWhole(r.Context(), w)
+	}
+	return nil
+}
+
+// emptyResponse has an id that differs for each completion of a call, because clients store messages by it.
+func (c *completion) emptyResponse(object string) response {
+	return response{ID: fmt.Sprintf("chatcmpl-%s-%d", c.callID, c.after), Object: object, Created: c.caller.Now().Unix(), Model: c.model}
+}
+
+// respondWhole reports each error as 424. Clients repeat a request after a 5xx, which could run the agent again.
+func (c *completion) respondWhole(ctx context.Context, w http.ResponseWriter) {
+	call, status, err := c.awaitSettled(ctx)
+	if err != nil {
+		cause := wireerr.From(err)
+		w.Header().Set(shouldRetryHeader, strconv.FormatBool(cause.Retryable && c.repeatable))
+		httpapi.SetRetryAfter(w.Header(), cause.RetryAfter)
+		httpapi.WriteJSON(w, http.StatusFailedDependency, failureOf(cause))
+		return
+	}
+	var content, reasoning strings.Builder
+	a := &answer{completion: c, send: func(d delta) {
+		content.WriteString(d.Content)
+		reasoning.WriteString(d.Reasoning)
+	}}
+	a.addCall(call)
+	failed := a.finish(status)
+	if failed != nil {
+		httpapi.WriteJSON(w, http.StatusFailedDependency, failed)
+		return
+	}
+	whole := c.emptyResponse("chat.completion")
+	whole.Choices = []choice{{Message: &message{Role: "assistant", Content: content.String(), Reasoning: reasoning.String()}, FinishReason: new("stop")}}
+	whole.Usage = usageOf(a.usage)
+	httpapi.WriteJSON(w, http.StatusOK, whole)
+}
+
+// awaitSettled returns the call when it has ended or asks, with the status event that says so.
+func (c *completion) awaitSettled(ctx context.Context) (*httpapi.Call, *aetherv1.StoredEvent, error) {
+	const noLimit = 0
+	for {
+		call, err := c.caller.Wait(ctx, c.callID, noLimit)
+		if err != nil {
+			return nil, nil, err
+		}
+		if call.Settled() {
+			return call, cmp.Or(call.Question(), &aetherv1.StoredEvent{Status: task.Status(call.Task.State), Data: []byte(call.Task.Reason)}), nil
+		}
+		c.caller.Release() // another client has replied before the read
+	}
+}
+
+// respondInChunks never ends quietly, because clients would take half an answer for a whole one.
+func (c *completion) respondInChunks(ctx context.Context, w http.ResponseWriter) {
+	stream := httpapi.NewEventStream(w)
+	defer stream.Close()
+	chunk := c.emptyResponse("chat.completion.chunk")
+	sendChunk := func(choices []choice) {
+		chunk.Choices = choices
+		stream.Send("", "", chunk)
+	}
+	a := &answer{completion: c, send: func(d delta) {
+		if d != (delta{}) {
+			sendChunk([]choice{{Delta: &d}})
+		}
+	}}
+	a.send(delta{Role: "assistant"})
+	status, err := c.follow(ctx, a)
+	if err != nil {
+		stream.Send("", "", failureOf(wireerr.From(err)))
+		c.stopAfterHangUp(ctx)
+		return
+	}
+	failed := a.finish(status)
+	if failed != nil {
+		stream.Send("", "", failed)
+		return
+	}
+	sendChunk([]choice{{Delta: &delta{}, FinishReason: new("stop")}})
+	if c.includeUsage {
+		chunk.Usage = usageOf(a.usage)
+		sendChunk([]choice{})
+	}
+	stream.SendLine("data: [DONE]")
+}
+
+// keptCopies is how often an answer holds the output that it has passed on, with its room for growth.
+const keptCopies = 2
+
+// follow gives the call's output to an answer, and returns the status with which the call has ended or asks.
+func (c *completion) follow(ctx context.Context, a *answer) (status *aetherv1.StoredEvent, err error) {
+	from := &aetherv1.LivePosition{Seq: c.after}
+	if !c.caused { // the stored events may include withdrawn text, which the folded ones lack
+		call, err := c.caller.Read(ctx, c.callID)
+		if err != nil {
+			return nil, err
+		}
+		a.addCall(call)
+		from.Seq = call.LastSeq
+	}
+	var sinceReset, charged int64
+	for update, err := range c.caller.Stream(ctx, c.callID, from) {
+		if update.Event.GetKind() == aetherv1.StoredEvent_KIND_RESET {
+			sinceReset = 0
+		}
+		sinceReset += keptCopies * int64(len(update.Event.GetData()))
+		if err == nil && sinceReset > charged {
+			err, charged = httpapi.Hold(ctx, sinceReset-charged), sinceReset
+		}
+		if err != nil {
+			return nil, err
+		}
+		a.add(update.Event, update.Links)
+		status = update.Event
+	}
+	return status, nil
+}
+
+// stopAfterHangUp cancels the call if its client has closed the stream, which is the protocol's only Stop.
+func (c *completion) stopAfterHangUp(ctx context.Context) {
+	if !c.caused || ctx.Err() == nil || c.caller.Dismissed() {
+		return
+	}
+	call, err := c.caller.Outline(ctx, c.callID)
+	if err == nil && !call.Settled() {
+		_ = c.caller.Cancel(ctx, c.callID) // nobody is left to get an error
+	}
+}

@@ -1,0 +1,89 @@
+// Package openai lets clients of OpenAI's Chat Completions API call the gateway's agents. A model is an
+// agent, and a completion is a view of a call up to its end or its next question.
+//
+// It keeps no state, so any gateway can answer any request. Package httpapi authenticates the caller.
+package openai
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Pattern matches the paths that [New] serves, as a pattern of [http.ServeMux].
+const Pattern = "/v1/ws/{workspace}/openai/"
+
+// New returns the handler of [Pattern]. It is safe for concurrent use.
+func New(f *httpapi.Frontend) http.Handler {
+	mux := http.NewServeMux()
+	mux.HandleFunc(Pattern+"{route...}", func(w http.ResponseWriter, r *http.Request) {
+		route := httpapi.Route{Workspace: r.PathValue("workspace"), LinksOnly: true, Decoded: transcript.Cost, Reject: reject}
+		f.ServeJSON(w, r, route, dispatch)
+	})
+	return mux
+}
+
+func dispatch(w http.ResponseWriter, r *http.Request) error {
+	switch r.Method + " " + r.PathValue("route") {
+	case "GET models":
+		return listModels(w, r)
+	case "POST chat/completions":
+		return complete(w, r)
+	}
+	return wireerr.New(wireerr.NotFound, "the gateway serves only GET /models and POST /chat/completions; set the client to use Chat Completions")
+}
+
+type model struct {
+	ID      string `json:"id"`
+	Object  string `json:"object"`
+	Created int64  `json:"created"`
+	OwnedBy string `json:"owned_by"`
+}
+
+func listModels(w http.ResponseWriter, r *http.Request) error {
+	caller := httpapi.CallerOf(r.Context())
+	agents, err := caller.Agents(r.Context())
+	if err != nil {
+		return err
+	}
+	models := []model{}
+	for _, agent := range agents {
+		m := model{ID: agent.Address, Object: "model", OwnedBy: caller.Workspace()}
+		if to, err := address.Parse(agent.Address); err == nil && to.Prefix() == address.PrefixTaskBroadcast {
+			m.ID = to.Implementation()
+		}
+		models = append(models, m)
+	}
+	slices.SortFunc(models, func(a, b model) int { return cmp.Compare(a.ID, b.ID) })
+	httpapi.WriteJSON(w, http.StatusOK, map[string]any{"object": "list", "data": models})
+	return nil
+}
+
+// failure is the body of a response with an error, and the last event of a stream that has failed.
+type failure struct {
+	Error errorDetail `json:"error"`
+}
+
+type errorDetail struct {
+	Message string `json:"message"`
+	Type    string `json:"type"`
+	Code    string `json:"code"`
+	Param   string `json:"param,omitempty"`
+}
+
+func failureOf(e *wireerr.Error) failure {
+	kind := "invalid_request_error"
+	if entry, _ := wireerr.Lookup(e.Code); entry.Fault == wireerr.Server {
+		kind = "server_error"
+	}
+	return failure{errorDetail{Message: e.Message, Type: kind, Code: string(e.Code), Param: e.Field()}}
+}
+
+func reject(w http.ResponseWriter, _ *http.Request, x *httpapi.Rejection) {
+	httpapi.WriteJSON(w, x.Status, failureOf(x.Err))
+}

@@ -1,0 +1,158 @@
+package rest
+
+import (
+	"net/http"
+	"strings"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// shownTimes is how many of its next times a schedule shows.
+const shownTimes = 3
+
+// ScheduleDefinition is what a caller says about a schedule.
+type ScheduleDefinition struct {
+	Cron     string      `json:"cron,omitempty" maxLength:"256" doc:"Minute, hour, day, month and weekday. Set one of cron, every and at."`
+	Timezone string      `json:"timezone,omitempty" maxLength:"64" doc:"The zone of cron, such as Europe/Berlin; default UTC."`
+	Every    int64       `json:"every,omitempty" minimum:"60" maximum:"31536000" doc:"An interval in seconds."`
+	At       string      `json:"at,omitempty" format:"date-time" doc:"The time of a single call."`
+	Call     callRequest `json:"call" doc:"It cannot have replaces."`
+	Paused   bool        `json:"paused" required:"false"`
+}
+
+type scheduleInfo struct {
+	Name string `json:"name"`
+	ScheduleDefinition
+	PausedReason string         `json:"paused_reason,omitempty"`
+	Next         []time.Time    `json:"next" doc:"Up to three of its next times."`
+	LastCallID   string         `json:"last_call_id,omitempty"`
+	Skipped      *schedule.Skip `json:"skipped,omitempty" doc:"The newest time without a call, unless a call has followed."`
+	ExpiresAt    time.Time      `json:"expires_at,omitzero" required:"false" doc:"When the gateway deletes the schedule."`
+}
+
+type scheduleList struct {
+	Schedules []scheduleInfo `json:"schedules"`
+	Paged
+}
+
+func (r *request) putSchedule() error {
+	body, err := decode[ScheduleDefinition](r)
+	if err != nil {
+		return err
+	}
+	timing := schedule.Timing{Cron: body.Cron, Timezone: body.Timezone, Every: body.Every}
+	if body.At != "" {
+		at, err := time.Parse(time.RFC3339, body.At)
+		if err != nil || at.UTC().Year() > 9999 {
+			return wireerr.InvalidField("at", "it must be a time such as 2030-01-31T09:00:00Z")
+		}
+		timing.AtMS = max(at.UnixMilli(), 1)
+	}
+	if body.Call.Replaces != "" {
+		return wireerr.InvalidField("call.replaces", "a schedule cannot replace a call")
+	}
+	each, err := r.requestOf(&body.Call)
+	if invalid := wireerr.From(err); invalid != nil {
+		if invalid.Field() != "" {
+			return invalid.WithField("call." + invalid.Field())
+		}
+		return err
+	}
+	stored, err := r.caller.PutSchedule(r.Context(), schedule.Definition{Name: r.text(scheduleParam), Timing: timing, Paused: body.Paused}, each)
+	if err != nil {
+		return httpapi.InField(err, "call", wireerr.InvalidArgument, wireerr.NotImplemented)
+	}
+	return r.respondWithSchedule(stored)
+}
+
+func (r *request) getSchedule() error {
+	found, err := r.caller.Schedules(r.Context(), r.text(scheduleParam), httpapi.Page{Limit: 1})
+	if err != nil {
+		return err
+	}
+	if len(found) == 0 {
+		return wireerr.New(wireerr.NotFound, "there is no such schedule")
+	}
+	return r.respondWithSchedule(found[0])
+}
+
+func (r *request) respondWithSchedule(x *schedule.Schedule) error {
+	info, err := scheduleInfoOf(x)
+	if err == nil {
+		httpapi.WriteJSON(r.w, http.StatusOK, info)
+	}
+	return err
+}
+
+func (r *request) listSchedules() error {
+	page := r.page()
+	if err := httpapi.CheckName(tokenParam.name, page.Token); err != nil {
+		return err
+	}
+	const anyName = ""
+	found, err := r.caller.Schedules(r.Context(), anyName, httpapi.Page{Limit: page.Limit + 1, Token: page.Token})
+	if err != nil {
+		return err
+	}
+	list := scheduleList{Schedules: []scheduleInfo{}}
+	if len(found) > int(page.Limit) {
+		found, list.NextPageToken = found[:page.Limit], found[page.Limit-1].ID
+	}
+	for _, x := range found {
+		info, err := scheduleInfoOf(x)
+		if err != nil {
+			return err
+		}
+		list.Schedules = append(list.Schedules, info)
+	}
+	httpapi.WriteJSON(r.w, http.StatusOK, list)
+	return nil
+}
+
+func (r *request) deleteSchedule() error {
+	err := r.caller.DeleteSchedule(r.Context(), r.text(scheduleParam))
+	if err == nil {
+		r.w.WriteHeader(http.StatusNoContent)
+	}
+	return err
+}
+
+func scheduleInfoOf(x *schedule.Schedule) (scheduleInfo, error) {
+	stored, err := x.Call()
+	defined := ScheduleDefinition{Cron: x.Timing.Cron, Timezone: x.Timing.Timezone, Every: x.Timing.Every, Call: callRequestOf(x.To, stored), Paused: x.Paused != ""}
+	if x.Timing.AtMS != 0 {
+		defined.At = time.UnixMilli(x.Timing.AtMS).UTC().Format(time.RFC3339Nano)
+	}
+	return scheduleInfo{
+		Name: x.Name, ScheduleDefinition: defined, PausedReason: x.Paused, Next: x.Upcoming(shownTimes), LastCallID: x.LastCall, Skipped: x.Skipped, ExpiresAt: x.Expires,
+	}, err
+}
+
+// callRequestOf returns a body that gives the same call again.
+func callRequestOf(to string, stored *aetherv1.CreateTaskRequest) callRequest {
+	options := stored.GetCall()
+	body := callRequest{
+		To: to, ContextID: stored.GetContextId(), Metadata: stored.GetMetadata(),
+		Attempts: stored.GetRetryPolicy().GetMaxAttempts(), Deadline: float64(options.GetDeadlineMs()) / 1000,
+	}
+	delete(body.Metadata, schedule.NameKey)
+	if options.GetMediaType() == jsonType {
+		body.Data = stored.GetPayload()
+	} else {
+		body.MediaType, body.Text = options.GetMediaType(), new(string(stored.GetPayload()))
+	}
+	if options.GetWhenBusy() != aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED {
+		body.WhenBusy = strings.ToLower(strings.TrimPrefix(options.GetWhenBusy().String(), "WHEN_BUSY_"))
+	}
+	if stored.GetPriority() != aetherv1.TaskPriority_TASK_PRIORITY_UNSPECIFIED {
+		body.Priority = strings.ToLower(strings.TrimPrefix(stored.GetPriority().String(), "TASK_PRIORITY_"))
+	}
+	for _, ref := range options.GetFiles() {
+		body.Files = append(body.Files, attachment{URI: httpapi.FileURI + ref.GetId()})
+	}
+	return body
+}

@@ -1,0 +1,64 @@
+package rest_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/api/httpapi/httpapitest"
+	"github.com/aether-gateway/gateway/internal/api/rest"
+	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+)
+
+func TestSchedulesBelongToTheirOwner(t *testing.T) {
+	t.Parallel()
+	s := httpapitest.Start(t, rest.New, gatewaytest.WithFiles(t))
+	service := s.As(s.ServiceToken("*"))
+	ann := service.With("Aether-End-User", "ann")
+	body := `{"every":3600,"call":` + say("hi", `"context_id":"c","deadline":1.5,"when_busy":"queue","files":[{"base64":"AP8="}]`) + "}"
+	created := ann.Do("PUT", "schedules/a", body).Want(200, "next.#=3", "call.text=hi", "call.deadline=1.5", "call.when_busy=queue", "call.metadata=")
+	sameFile := say("hi", `"files":[{"uri":"`+created.At("call.files.0.uri")+`"}]`)
+	ann.Do("PUT", "schedules/b", `{"cron":"0 8 * * *","paused":true,"call":`+sameFile+"}").Want(200, "paused=true", "next.#=0")
+	for _, other := range []httpapitest.Client{service, service.With("Aether-End-User", "bob"), s.User("ann")} {
+		other.Get("schedules/a").Want(404)
+		other.Get("schedules").Want(200, "schedules.#=0")
+		other.Do("PUT", "schedules/a", `{"every":60,"call":`+sameFile+"}").Want(403, "error.field=call.files[0].uri")
+		other.Do("PUT", "schedules/a", body).Want(200)
+		other.Do("DELETE", "schedules/a", "").Want(204)
+		other.Get("schedules/a").Want(404)
+		other.Do("DELETE", "conversations/c", "").Want(204)
+	}
+	first := ann.Get("schedules?limit=1").Want(200, "schedules.#=1", "schedules.0.next.0="+created.At("next.0"))
+	ann.Get("schedules?page_token="+first.At("next_page_token")).Want(200, "schedules.0.name=b", "next_page_token=")
+	ann.Do("DELETE", "conversations/c", "").Want(204)
+	ann.Get("schedules").Want(200, "schedules.#=1", "schedules.0.name=b")
+}
+
+func TestABadScheduleNamesItsField(t *testing.T) {
+	t.Parallel()
+	ann := httpapitest.Start(t, rest.New).User("ann")
+	for timing, field := range map[string]string{
+		`"paused":true`:                         "cron",
+		`"cron":"* * * * *","every":60`:         "cron",
+		`"cron":"0 0 30 2 *"`:                   "cron",
+		`"cron":"61 * * * *"`:                   "cron",
+		`"cron":"@every 1s"`:                    "cron",
+		`"cron":"* * * * *","timezone":"Local"`: "timezone",
+		`"cron":"* * * * *","timezone":"Mars"`:  "timezone",
+		`"every":60,"timezone":"UTC"`:           "timezone",
+		`"every":59`:                            "every",
+		`"at":"tomorrow"`:                       "at",
+		`"at":"1970-01-01T00:00:00Z"`:           "at",
+		`"at":"2999-01-01T00:00:00Z"`:           "at",
+	} {
+		ann.Do("PUT", "schedules/a", "{"+timing+`,"call":`+say("hi")+"}").Want(400, "error.field="+field)
+	}
+	for field, call := range map[string]string{
+		"call":          say(strings.Repeat("x", 16<<10)),
+		"call.to":       `{"to":"us::bob::1","text":"hi"}`,
+		"call.key":      say("hi", `"key":"k"`),
+		"call.replaces": say("hi", `"context_id":"c","replaces":"x"`),
+	} {
+		ann.Do("PUT", "schedules/a", `{"every":60,"call":`+call+"}").Want(400, "error.field="+field)
+	}
+	ann.Get("schedules").Want(200, "schedules.#=0")
+}

@@ -1,0 +1,54 @@
+package auth
+
+import (
+	"encoding/json"
+	"time"
+)
+
+// record is the stored form of a credential. It has no secret, and cannot be presented.
+type record struct {
+	Type        Type      `json:"type"`
+	KeyID       string    `json:"key_id,omitempty"`
+	Fingerprint string    `json:"fingerprint,omitempty"`
+	ID          string    `json:"id,omitempty"`
+	Subject     string    `json:"subject,omitempty"`
+	Kind        string    `json:"kind"`
+	Workspaces  []string  `json:"workspaces,omitempty"`
+	Impl        string    `json:"impl,omitempty"`
+	Spec        string    `json:"spec,omitempty"`
+	User        string    `json:"user,omitempty"`
+	IssuedAt    time.Time `json:"issued_at,omitzero"`
+	ExpiresAt   time.Time `json:"expires_at,omitzero"`
+}
+
+// Record returns what a later check of the credential's access to one workspace needs, for work that outlives a
+// token. It keeps only the expiry of an API key.
+func (c *Credential) Record(workspace string) (json.RawMessage, error) {
+	r := record{
+		Type: c.Type, KeyID: c.KeyID, Fingerprint: c.Fingerprint, ID: c.ID, Subject: c.Subject,
+		Kind: c.Kind, Impl: c.Impl, Spec: c.Spec, User: c.User, IssuedAt: c.IssuedAt,
+	}
+	if c.scope.Covers(workspace) {
+		r.Workspaces = []string{workspace}
+	}
+	if c.Type == TypeAPIKey {
+		r.ExpiresAt = c.ExpiresAt
+	}
+	return json.Marshal(r)
+}
+
+// FromRecord returns the credential of a [Credential.Record]. It verifies nothing, so the record must come
+// from the gateway's own store. The result is never withdrawn, because providers rotate their keys.
+func FromRecord(encoded json.RawMessage) (*Credential, error) {
+	var r record
+	if err := json.Unmarshal(encoded, &r); err != nil {
+		return nil, err
+	}
+	claims := Claims{
+		ID: r.ID, Subject: r.Subject, Kind: r.Kind, Workspaces: r.Workspaces, Impl: r.Impl, Spec: r.Spec, User: r.User,
+		IssuedAt: r.IssuedAt, ExpiresAt: r.ExpiresAt,
+	}
+	c := claims.credential(r.Type)
+	c.KeyID, c.Fingerprint = r.KeyID, r.Fingerprint
+	return c, nil
+}

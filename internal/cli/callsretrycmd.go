@@ -1,0 +1,153 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+type callsErrorsCmd struct {
+	Call string `arg:"" help:"The id of the call."`
+	outputFlag
+	adminFlags
+}
+
+// Run prints the failures of a call, newest first.
+func (c *callsErrorsCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		list, err := once(ctx, o, o.ListCallFailures, &adminv1.ListCallFailuresRequest{CallId: c.Call})
+		switch {
+		case err != nil:
+			return err
+		case c.Output == "json":
+			return table(p, c.Output, list.GetFailures(), nil, nil)
+		case len(list.GetFailures()) == 0:
+			fmt.Fprintf(p.stderr, "the call has no traceback; `%s tasks show` has the reasons of its attempts\n", p.name())
+		}
+		for _, f := range list.GetFailures() {
+			text := strings.TrimSpace(withoutControls(f.GetCause() + "\n" + f.GetTraceback()))
+			fmt.Fprintf(p.stdout, "attempt %d failed at %s: %s\n\n", f.GetAttempt(), clock(f.GetAtMs()), text)
+		}
+		return nil
+	})
+}
+
+type callsRetryCmd struct {
+	Call *string `arg:"" optional:"" help:"The id of the call (default: all failed root calls that match)."`
+	callFilterFlags
+	Since               *string `placeholder:"WHEN" help:"Only calls that failed after this time: a duration before now, such as 90m, or a time such as 2026-01-31T14:00:00Z."`
+	Until               *string `placeholder:"WHEN" help:"Only calls that failed before this time."`
+	Error               *string `placeholder:"TEXT" help:"Only calls whose cause contains this text."`
+	IncludeNonResumable bool    `help:"Also retry calls that are not resumable. Their handlers repeat all their side effects."`
+	DryRun              bool    `help:"List what would be retried and skipped, and change nothing."`
+	Yes                 bool    `help:"Confirm the retry of all calls that match. Without it, the command only counts them."`
+	Reason              string  `default:"retried by an operator" placeholder:"WHY" help:"The reason, which the callers receive. To select calls by why they failed, use --error."`
+	outputFlag
+	adminFlags
+}
+
+func (c *callsRetryCmd) request() (*adminv1.RetryCallsRequest, error) {
+	f, err := c.filter(c.Call)
+	since, sinceErr := timeFlag("--since", c.Since)
+	until, untilErr := timeFlag("--until", c.Until)
+	r := &adminv1.RetryCallsRequest{
+		Filter: f, FailedSinceMs: since, FailedUntilMs: until, Reason: c.Reason, IncludeNonResumable: c.IncludeNonResumable,
+		DryRun: c.DryRun || c.Call == nil && !c.Yes,
+	}
+	if c.Error != nil {
+		if *c.Error == "" {
+			return nil, usagef("--error is empty")
+		}
+		r.ErrorContains = *c.Error
+	}
+	return r, cmp.Or(err, sinceErr, untilErr)
+}
+
+// timeFlag converts a time or a duration before now to Unix milliseconds, and nil to 0.
+func timeFlag(name string, text *string) (int64, error) {
+	if text == nil {
+		return 0, nil
+	}
+	if at, err := time.Parse(time.RFC3339, *text); err == nil {
+		return max(at.UnixMilli(), 1), nil
+	}
+	ms, err := sinceFlag(*text)
+	if err != nil || ms == 0 {
+		return 0, usagef("%s: %q is neither a duration such as 90m nor a time such as 2026-01-31T14:00:00Z", name, *text)
+	}
+	return ms, nil
+}
+
+// Run retries calls, and prints the result for each.
+func (c *callsRetryCmd) Run(p *program) error {
+	r, err := c.request()
+	if err != nil {
+		return err
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		calls, retried, err := retryCalls(ctx, o, r)
+		switch skipped := int64(len(calls)) - retried; {
+		case err != nil && retried > 0 && !r.GetDryRun():
+			return fmt.Errorf("retried at least %d; repeat the command for the other calls: %w", retried, err)
+		case err != nil:
+			return err
+		case c.Call != nil && len(calls) == 0:
+			return whyNoMatch(ctx, o, *c.Call)
+		case c.Call != nil && skipped > 0:
+			return fmt.Errorf("the call is not retried: %s", calls[0].GetSkipped())
+		case r.GetDryRun() && !c.DryRun:
+			return usagef("this would retry %s and skip %d; add --yes to confirm, or --dry-run for a list", countOfCalls(retried), skipped)
+		}
+		return c.print(p, calls, retried)
+	})
+}
+
+func retryCalls(ctx context.Context, o *operator, r *adminv1.RetryCallsRequest) (calls []*adminv1.RetriedCall, retried int64, err error) {
+	for {
+		page, err := once(ctx, o, o.RetryCalls, r)
+		for _, call := range page.GetCalls() {
+			calls = append(calls, call)
+			if call.GetSkipped() == "" {
+				retried++
+			}
+		}
+		r.PageToken = page.GetNextPageToken()
+		if r.GetPageToken() == "" {
+			return calls, retried, err
+		}
+	}
+}
+
+// whyNoMatch returns the error for a call that the retry did not select.
+func whyNoMatch(ctx context.Context, o *operator, id string) error {
+	switch call, err := findCall(ctx, o, id); {
+	case err != nil:
+		return err
+	case call.GetParentId() != "":
+		return fmt.Errorf("the call has a parent; retry its root %s", call.GetRootId())
+	case call.GetStatus() != "failed":
+		return fmt.Errorf("the call is %s, not failed", call.GetStatus())
+	}
+	return fmt.Errorf("the call %s does not match --since, --until or --error", id)
+}
+
+func (c *callsRetryCmd) print(p *program, calls []*adminv1.RetriedCall, retried int64) error {
+	done, omitted := "retried", "skipped"
+	if c.DryRun {
+		done, omitted = "would retry", "would skip"
+	}
+	err := table(p, c.Output, calls, []string{"CALL", "TO", "RESULT"}, func(call *adminv1.RetriedCall) []string {
+		if call.GetSkipped() != "" {
+			return []string{call.GetCallId(), call.GetTarget(), omitted + ": " + call.GetSkipped()}
+		}
+		return []string{call.GetCallId(), call.GetTarget(), done}
+	})
+	if err == nil && c.Output != "json" {
+		_, err = fmt.Fprintf(p.stdout, "%s %s, %s %d\n", done, countOfCalls(retried), omitted, int64(len(calls))-retried)
+	}
+	return err
+}

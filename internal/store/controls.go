@@ -1,0 +1,75 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"slices"
+)
+
+// MaxAgentControls bounds the controls of all workspaces, because each gateway keeps them in memory.
+const MaxAgentControls = 4096
+
+// ErrHeldBack rejects the assignment of a call whose agent is paused or at a limit.
+var ErrHeldBack = errors.New("store: the call's agent is paused or at its limit")
+
+// AgentControl is an operator's pause and limits for calls.
+type AgentControl struct {
+	Pool
+	// Target is an identity. If it is empty, the control covers the calls to the pool and to each of its agents.
+	Target      string
+	Paused      bool
+	PauseReason string
+	// Running limits the calls that have a worker, and PerCaller those of each root caller; 0 is no limit.
+	Running, PerCaller int32
+	UpdatedBy          string
+	UpdatedMS          int64
+}
+
+// RunningCall is a call that has a worker.
+type RunningCall struct{ ID, RootID, RootCaller, Target string }
+
+// Pool returns the workspace and the implementation of a task's workers, also for a targeted task.
+func (t *Task) Pool() Pool { return Pool{t.Workspace, t.Implementation} }
+
+// Covers reports whether the control applies to the calls of its implementation with this [Task.Target].
+func (c *AgentControl) Covers(target string) bool { return c.Target == "" || c.Target == target }
+
+// Blockers returns the calls that fill a limit for a root caller, or nil if that caller has room. The
+// exempt calls do not count.
+func (c *AgentControl) Blockers(rootCaller string, running []RunningCall, exempt []string) []RunningCall {
+	var all, own []RunningCall
+	for _, call := range running {
+		if c.Covers(call.Target) && !slices.Contains(exempt, call.ID) {
+			all = append(all, call)
+			if call.RootCaller == rootCaller {
+				own = append(own, call)
+			}
+		}
+	}
+	switch {
+	case c.PerCaller > 0 && len(own) >= int(c.PerCaller):
+		return own
+	case c.Running > 0 && len(all) >= int(c.Running):
+		return all
+	}
+	return nil
+}
+
+// Admission makes the assignment of a call depend on the controls of its agent. The store checks and
+// stores such assignments one at a time, so that a limit holds across gateways.
+type Admission struct {
+	// Exempt are the ids of running calls that do not count, because they wait for this one.
+	Exempt []string
+}
+
+// AgentControls stores the controls. A change signals [SubjectControls].
+type AgentControls interface {
+	// AgentControls returns all controls, by workspace, implementation and target.
+	AgentControls(ctx context.Context) ([]AgentControl, error)
+	// ChangeAgentControl passes the stored control, or an empty one, to change, and stores the result. It deletes
+	// a control that neither pauses nor limits. It returns [ErrFull] beyond [MaxAgentControls].
+	ChangeAgentControl(ctx context.Context, pool Pool, target string, change func(*AgentControl)) (AgentControl, error)
+	// RunningCalls returns the calls to a pool and to its agents that have a worker. Its cost grows with the
+	// running tasks of all pools.
+	RunningCalls(ctx context.Context, pool Pool) ([]RunningCall, error)
+}

@@ -1,0 +1,69 @@
+package storetest
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+var controlTests = []test{{"ConcurrentAdmissions", concurrentAdmissions}, {"CallFailures", callFailures}}
+
+// queuedWrite creates a call, and returns a write of its stored form.
+func (b *fixture) queuedWrite(n int) *store.TaskWrite {
+	b.t.Helper()
+	w := &store.TaskWrite{Task: queuedCall(n, fmt.Sprint(n), "ann"), Create: true}
+	if err := store.SaveAlone(b.t.Context(), b.s, w); err != nil {
+		b.t.Fatal(err)
+	}
+	return &store.TaskWrite{Task: w.Task}
+}
+
+func concurrentAdmissions(t *testing.T, b *fixture) {
+	const limit = 2
+	if _, err := b.s.ChangeAgentControl(t.Context(), workerPool.Pool, "", func(c *store.AgentControl) { c.Running = limit }); err != nil {
+		t.Fatal(err)
+	}
+	var assignments []func()
+	for n := range 12 {
+		w := b.queuedWrite(n)
+		w.Task.State, w.Admission = store.TaskAssigned, &store.Admission{}
+		assignments = append(assignments, func() {
+			if err := store.SaveAlone(t.Context(), b.s, w); w.Done == errors.Is(err, store.ErrHeldBack) {
+				t.Errorf("done is %v after %v", w.Done, err)
+			}
+		})
+	}
+	together(assignments...)
+	if running, err := b.s.RunningCalls(t.Context(), workerPool.Pool); len(running) != limit {
+		t.Errorf("%d calls run: %v", len(running), err)
+	}
+	_, err := b.s.ChangeAgentControl(t.Context(), workerPool.Pool, "", func(c *store.AgentControl) { c.Running -= limit })
+	if left, _ := b.s.AgentControls(t.Context()); err != nil || len(left) > 0 {
+		t.Errorf("a control without an effect remains: %v, %v", left, err)
+	}
+}
+
+func callFailures(t *testing.T, b *fixture) {
+	w := b.queuedWrite(1)
+	stale := &store.TaskWrite{Task: w.Task, Failure: &store.CallFailure{Attempt: 3, Cause: "stale"}}
+	before, _ := b.s.UsageOf(t.Context(), "w")
+	want := []store.CallFailure{{Attempt: 2, AtMS: 2, Cause: "second"}, {Attempt: 1, AtMS: 1, Cause: "first", Traceback: "line 7"}}
+	for i := range want {
+		w.Failure = &want[i]
+		if err := errors.Join(store.SaveAlone(t.Context(), b.s, w), store.SaveAlone(t.Context(), b.s, stale)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, err := b.s.CallFailures(t.Context(), "1", 10); !slices.Equal(got, want) {
+		t.Errorf("the failures are %v: %v", got, err)
+	}
+	if got, err := b.s.LastCauses(t.Context(), []string{"1", "none"}); len(got) != 1 || got["1"] != "second" {
+		t.Errorf("the causes are %v: %v", got, err)
+	}
+	if after, err := b.s.UsageOf(t.Context(), "w"); after.Total()-before.Total() != want[0].Size()+want[1].Size() {
+		t.Errorf("the usage went from %v to %v: %v", before, after, err)
+	}
+}

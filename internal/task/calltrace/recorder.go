@@ -1,0 +1,149 @@
+// Package calltrace turns the stored changes of calls into spans. The gateway that stores a change exports its
+// span, so a replay repeats none, and the SDKs need no tracer. All ids are hashes of what is stored, so the
+// gateways need not talk to each other. No span has a request, an answer or the text of an error.
+package calltrace
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"time"
+
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/propagation"
+	"go.opentelemetry.io/otel/trace"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/chore"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
+)
+
+// Recorder makes the spans of calls. Its methods are safe for concurrent use, do not block, and do nothing if it is nil.
+type Recorder struct {
+	tracer   *tracing.Tracer
+	events   store.TaskEvents
+	endLater func(*store.Task)
+}
+
+// New returns nil if the tracer is nil.
+func New(tracer *tracing.Tracer, events store.TaskEvents, chores *chore.Queue) *Recorder {
+	if tracer == nil {
+		return nil
+	}
+	r := &Recorder{tracer: tracer, events: events}
+	r.endLater = chore.Define(chores, r.exportCall)
+	return r
+}
+
+// parentOf returns the parent of a call's span, and whether the call is traced.
+func (r *Recorder) parentOf(t *store.Task) (parent trace.SpanContext, traced bool) {
+	if r == nil || !t.IsCall() {
+		return parent, false
+	}
+	switch text := machine.SpecOf(t).Traceparent; {
+	case text != "":
+		parent = trace.SpanContextFromContext(propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{"traceparent": text}))
+	case t.Link != "": // a traced parent would have passed its context on
+		return parent, false
+	default:
+		sum := sha256.Sum256([]byte(t.ID))
+		parent = parent.WithTraceID(trace.TraceID(sum[:16]))
+	}
+	return parent, r.tracer.Samples(parent)
+}
+
+// spanID returns the id of a span of a call. kind and number tell the call's spans apart.
+func spanID(t *store.Task, kind string, number int64) trace.SpanID {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s %d %s", t.ID, number, kind))
+	return trace.SpanID(sum[:8])
+}
+
+func callSpan(t *store.Task) trace.SpanID { return spanID(t, "call", 0) }
+func turnSpan(t *store.Task) trace.SpanID { return spanID(t, "turn", t.Turn) }
+
+// within returns the context of a sampled span in the trace of another.
+func within(other trace.SpanContext, id trace.SpanID) trace.SpanContext {
+	return other.WithSpanID(id).WithTraceFlags(trace.FlagsSampled).WithRemote(false)
+}
+
+// Traceparent returns the W3C context of a call's current turn, or "" if the call is not traced.
+func (r *Recorder) Traceparent(t *store.Task) string {
+	parent, traced := r.parentOf(t)
+	if !traced {
+		return ""
+	}
+	return fmt.Sprintf("00-%s-%s-01", parent.TraceID(), turnSpan(t))
+}
+
+// phaseNames has the name of the span for the time that a call spends in a state.
+var phaseNames = map[store.TaskState]string{
+	store.TaskQueued:            "queue",
+	store.TaskRunning:           "turn",
+	store.TaskWaitingInput:      "wait for input",
+	store.TaskWaitingAuthority:  "wait for authority",
+	store.TaskWaitingDependency: "wait for calls",
+	store.TaskHibernated:        "sleep",
+}
+
+// Write exports the spans that a stored write of a task ends.
+func (r *Recorder) Write(before *store.Task, w *store.TaskWrite) {
+	after := &w.Task
+	if w.Step != nil {
+		r.Step(before, w.Step)
+	}
+	if before.State == after.State && before.Attempt == after.Attempt {
+		return
+	}
+	parent, traced := r.parentOf(after)
+	if !traced {
+		return
+	}
+	if name := phaseNames[before.State]; name != "" {
+		span := &tracing.Recorded{
+			Name: name, Parent: within(parent, callSpan(before)), ID: spanID(before, "phase", before.Rev), Start: before.ChangedAt, End: after.ChangedAt,
+			Attributes: commonAttributes(before),
+		}
+		if before.State == store.TaskRunning {
+			span.ID, span.Failure = turnSpan(before), turnFailure(before, after)
+			span.Attributes = append(span.Attributes, attribute.Int64("aether.call.turn", before.Turn), attribute.String("aether.worker", before.AssignedTo))
+		}
+		r.tracer.Export(span)
+	}
+	if after.State.Over() {
+		r.endLater(new(*after))
+	}
+}
+
+func turnFailure(before, after *store.Task) string {
+	switch {
+	case after.Replay.Losses > before.Replay.Losses:
+		return "worker_lost"
+	case after.State == store.TaskFailed, after.Attempt > before.Attempt:
+		return "failed"
+	}
+	return ""
+}
+
+// Step exports the span of a step that has just been stored.
+func (r *Recorder) Step(t *store.Task, step *store.CallStep) {
+	parent, traced := r.parentOf(t)
+	if !traced {
+		return
+	}
+	span := &tracing.Recorded{
+		Name: "step " + step.Name, Parent: within(parent, turnSpan(t)), ID: spanID(t, "step "+step.Name, 0),
+		Start: time.UnixMilli(step.SavedMS - step.DurationMS), End: time.UnixMilli(step.SavedMS),
+		Attributes: append(commonAttributes(t), attribute.Int("aether.step.tries", int(max(step.Tries, 1)))),
+	}
+	if step.Failed { // a step succeeds once, but can fail many times
+		span.ID, span.Failure = spanID(t, "step "+step.Name, step.SavedMS), "failed"
+	}
+	r.tracer.Export(span)
+}
+
+func commonAttributes(t *store.Task) []attribute.KeyValue {
+	return []attribute.KeyValue{
+		attribute.String("aether.call.id", t.ID), attribute.Int("aether.call.attempt", int(t.Attempt)), attribute.String("gen_ai.agent.name", t.Implementation),
+	}
+}

@@ -1,0 +1,188 @@
+// Package control holds the operators' pauses and limits of agents, and decides which queued calls they let run.
+// It assigns no call: package dispatch asks it.
+//
+// Each gateway keeps all controls in memory, so a call without one costs no statement. For any other call the
+// store counts the running calls in the transaction of the assignment, which makes a limit exact across gateways.
+//
+// A parent that waits for a child must not keep that child from running. So a call's own ancestors do not count
+// against it (room.go), and neither do the calls that wait for it in a cycle (deadlock.go).
+package control
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/cache"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// kindReload is the RPC that makes a gateway read the controls.
+const kindReload = "task.controls"
+
+// Peers makes RPCs to all gateways.
+type Peers interface {
+	Handle(kind string, f rpc.Handler)
+	CallAll(ctx context.Context, kind string, request []byte) (responses []rpc.Response, certain bool)
+}
+
+// Options configure [Controls]. All but Feed are required.
+type Options struct {
+	Store store.Tasks
+	// Feed signals changes. Without it, a gateway learns only those that are made while it runs.
+	Feed   store.Feed
+	Peers  Peers
+	Logger *slog.Logger
+	Now    func() time.Time
+}
+
+// Controls is one gateway's copy of the controls. It is safe for concurrent use.
+type Controls struct {
+	o        Options
+	cache    *cache.Cache // nil without a feed
+	onChange func(store.Pool)
+	loading  chan struct{} // a lock that orders the reads, so that an older one does not replace a newer one
+	byPool   atomic.Pointer[map[store.Pool][]store.AgentControl]
+}
+
+// New returns controls that are empty until [Controls.Open].
+func New(o Options) *Controls {
+	c := &Controls{o: o, loading: make(chan struct{}, 1)}
+	c.byPool.Store(&map[store.Pool][]store.AgentControl{})
+	return c
+}
+
+// Open begins to follow the store. onChange gets each pool whose earlier controls have changed, and must not block.
+func (c *Controls) Open(onChange func(store.Pool)) {
+	c.onChange = onChange
+	c.o.Peers.Handle(kindReload, func(ctx context.Context, _ []byte) []byte {
+		_ = c.reload(ctx) // the feed repeats it
+		return nil
+	})
+	if c.o.Feed != nil {
+		c.cache = cache.Start(cache.Options{
+			Name: "agent controls", Feed: c.o.Feed, Subjects: []store.Subject{store.SubjectControls}, Refresh: c.reload, Logger: c.o.Logger,
+		})
+	}
+}
+
+// Known is closed when the controls have been read. It needs [Options.Feed].
+func (c *Controls) Known() <-chan struct{} { return c.cache.Known() }
+
+func (c *Controls) unknown() bool {
+	if c.cache == nil {
+		return false
+	}
+	select {
+	case <-c.Known():
+		return false
+	default:
+		return true
+	}
+}
+
+// Close stops following the store.
+func (c *Controls) Close() {
+	if c.cache != nil {
+		c.cache.Close()
+	}
+}
+
+func (c *Controls) reload(ctx context.Context) error {
+	select {
+	case c.loading <- struct{}{}:
+		defer func() { <-c.loading }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	all, err := c.o.Store.AgentControls(ctx)
+	if err != nil {
+		return err
+	}
+	byPool := map[store.Pool][]store.AgentControl{}
+	for _, control := range all {
+		byPool[control.Pool] = append(byPool[control.Pool], control)
+	}
+	for pool, before := range *c.byPool.Swap(&byPool) {
+		if !slices.Equal(before, byPool[pool]) {
+			c.onChange(pool)
+		}
+	}
+	return nil
+}
+
+// Change is [store.AgentControls.ChangeAgentControl]. When it returns, each gateway that responds obeys the result.
+func (c *Controls) Change(ctx context.Context, pool store.Pool, target string, change func(*store.AgentControl)) (store.AgentControl, error) {
+	control, err := c.o.Store.ChangeAgentControl(ctx, pool, target, change)
+	if err == nil {
+		c.o.Peers.CallAll(ctx, kindReload, nil) // also this gateway
+	}
+	return control, err
+}
+
+// of returns the controls of a queue, with that of the whole pool first.
+func (c *Controls) of(q store.CallQueue) (controls []store.AgentControl) {
+	byPool := *c.byPool.Load()
+	if len(byPool) == 0 {
+		return nil
+	}
+	pool := q.Pool
+	if q.Target != "" {
+		to, _ := address.Parse(q.Target) // an invalid target has no controls
+		pool = store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}
+	}
+	for _, control := range byPool[pool] {
+		if control.Covers(q.Target) {
+			controls = append(controls, control)
+		}
+	}
+	return controls
+}
+
+// Restricts reports whether a queue is paused or limited, or may be.
+func (c *Controls) Restricts(q store.CallQueue) bool { return len(c.of(q)) > 0 || c.unknown() }
+
+// Paused reports whether a queue is paused.
+func (c *Controls) Paused(q store.CallQueue) bool { return slices.ContainsFunc(c.of(q), isPaused) }
+
+func isPaused(c store.AgentControl) bool { return c.Paused }
+
+// PausedPools returns the pools that are paused with all their agents.
+func (c *Controls) PausedPools() (pools []store.Pool) {
+	for pool := range *c.byPool.Load() {
+		if c.Paused(store.CallQueue{Pool: pool}) {
+			pools = append(pools, pool)
+		}
+	}
+	return pools
+}
+
+// Reason returns the queue reason of a call that its controls hold back, or "" if it has none.
+func (c *Controls) Reason(t *store.Task) string {
+	var limits []string
+	for _, control := range c.of(t.Queue()) {
+		switch {
+		case control.Paused && control.PauseReason != "":
+			return machine.QueueAddress(t) + " is paused: " + control.PauseReason
+		case control.Paused:
+			return machine.QueueAddress(t) + " is paused"
+		}
+		if control.Running > 0 {
+			limits = append(limits, fmt.Sprintf("%d in all", control.Running))
+		}
+		if control.PerCaller > 0 {
+			limits = append(limits, fmt.Sprintf("%d per caller", control.PerCaller))
+		}
+	}
+	if len(limits) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s is at its limit of running calls (%s)", machine.QueueAddress(t), strings.Join(limits, ", "))
+}

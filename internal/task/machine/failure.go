@@ -1,0 +1,44 @@
+package machine
+
+import (
+	"strings"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// A handler's error has two readers. The caller reads the call's reason, and operators read a
+// [store.CallFailure]. A hidden cause never becomes the reason, so no interface can show it by mistake.
+
+// HiddenReason returns the text that replaces the cause of a call's failure.
+func HiddenReason(id string) string { return "the agent could not complete the call " + id }
+
+// recordFailure keeps the error of a FAIL for operators, and returns the reason for the caller.
+func (c *Change) recordFailure(r *aetherv1.TaskOperation, cause string) (reason string) {
+	t, failure := &c.Task, r.GetFailure()
+	if !t.IsCall() {
+		return cause
+	}
+	chosen := failure.GetChosen() || failure == nil && r.GetFinal() // an earlier SDK sets final for Drop
+	hides := c.m.HideErrors && !chosen && servesPerson(t)
+	if hides || failure.GetTraceback() != "" {
+		c.Failure = &store.CallFailure{
+			Attempt: t.Attempt, AtMS: c.now.UnixMilli(), Cause: cause, Traceback: diagnostic.CleanEnds(failure.GetTraceback(), diagnostic.MaxReason),
+		}
+	}
+	if hides {
+		return HiddenReason(t.ID)
+	}
+	return cause
+}
+
+// servesPerson reports whether a call works for a user or an end user. That includes the calls below theirs,
+// because a parent commonly passes a child's error to a model, or shows it as the result of a tool.
+func servesPerson(t *store.Task) bool {
+	return t.Grant.SubjectType == "user" || isPerson(t.Owner) || isPerson(t.RootCaller)
+}
+
+func isPerson(owner string) bool {
+	return strings.HasPrefix(owner, "us::") || strings.Contains(owner, store.EndUserMark)
+}

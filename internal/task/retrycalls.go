@@ -1,0 +1,124 @@
+package task
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/pagetoken"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// retryPage is the number of failed calls that one request examines, and retriesAtOnce the number that it
+	// retries concurrently. Each retry reads its call's output.
+	retryPage     = 100
+	retriesAtOnce = 4
+)
+
+// BulkRetry selects failed root calls for a new attempt.
+type BulkRetry struct {
+	Filter store.TaskFilter
+	// Until omits the calls that failed later, unless it is zero. Cause omits those whose cause lacks this text.
+	Until time.Time
+	Cause string
+	// Reason is for the callers.
+	Reason string
+	// NonResumable also retries the calls whose handlers would repeat their work.
+	NonResumable bool
+	DryRun       bool
+}
+
+// Retried is the result of a [BulkRetry] for one call.
+type Retried struct {
+	ID, Target string
+	// Skipped says why the call was not retried, or is empty.
+	Skipped string
+}
+
+// RetryCalls retries a page of calls, newest first, for an operator. next is the token of the next page; empty
+// after the last one.
+func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (results []Retried, next string, rejected *wireerr.Error) {
+	f := r.Filter
+	f.Calls, f.Roots, f.States, f.ByID = true, true, []store.TaskState{store.TaskFailed}, false
+	key := pagetoken.KeyOf(&f)
+	after, rejected := pagetoken.Decode(token, key)
+	if rejected != nil {
+		return nil, "", rejected
+	}
+	calls, err := s.o.Store.Tasks(ctx, f, after, retryPage)
+	if err == nil {
+		err = s.revealCauses(ctx, calls)
+	}
+	if err != nil {
+		return nil, "", s.filterError(err)
+	}
+	if len(calls) == retryPage {
+		next = pagetoken.Encode(pageAfter(calls), key)
+	}
+	calls = slices.DeleteFunc(calls, func(t store.Task) bool {
+		return !strings.Contains(t.Reason, r.Cause) || !r.Until.IsZero() && t.EndedAt.After(r.Until)
+	})
+	results = make([]Retried, len(calls))
+	var group errgroup.Group
+	group.SetLimit(retriesAtOnce)
+	for i := range calls {
+		results[i] = Retried{ID: calls[i].ID, Target: machine.QueueAddress(&calls[i])}
+		group.Go(func() error {
+			switch rejected := s.rejection(s.retryCall(ctx, &calls[i], &r)); {
+			case rejected == nil:
+			case serverFault(rejected):
+				return rejected
+			default:
+				results[i].Skipped = rejected.Message
+			}
+			return nil
+		})
+	}
+	return results, next, s.rejection(group.Wait())
+}
+
+// retryCall retries the attempt that a list has shown. A dry run makes the same decision, and stores nothing.
+func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetry) error {
+	u := update{input: func(t *store.Task) (machine.Input, error) {
+		if t.Attempt != listed.Attempt {
+			return nil, notRetried("somebody else has retried it")
+		}
+		return machine.Command{Event: machine.Retry, Reason: r.Reason}, s.checkSafeRetry(ctx, t, r.NonResumable)
+	}}
+	if r.DryRun {
+		_, _, err := s.decide(ctx, listed, u)
+		return err
+	}
+	_, err := s.update(ctx, listed.ID, u)
+	return err
+}
+
+// checkSafeRetry rejects a retry that would repeat finished work, or take a conversation back.
+func (s *Service) checkSafeRetry(ctx context.Context, t *store.Task, nonResumable bool) error {
+	if t.Type == machine.TypeA2A {
+		return notRetried("it came by A2A, so a retry would be a new call without its steps")
+	}
+	if t.InConversation() {
+		newest, err := s.o.Store.Tasks(ctx, store.TaskFilter{
+			Workspaces: []string{t.Workspace}, ConversationOwner: t.ConversationOwner, ContextID: t.ContextID, Calls: true, NotReplaced: true,
+		}, store.TaskPage{}, 1)
+		if err != nil {
+			return err
+		}
+		if len(newest) == 0 || newest[0].ID != t.ID {
+			return notRetried("its conversation has a later turn")
+		}
+	}
+	if t.Turn > 0 && !t.Replay.Required && !nonResumable {
+		return notRetried("it is not resumable, so its handler would repeat its work; see --include-non-resumable")
+	}
+	return nil
+}
+
+func notRetried(why string) error { return wireerr.New(wireerr.InvalidArgument, "%s", why) }

@@ -1,0 +1,136 @@
+package schedule
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	pollEvery = 5 * time.Second
+	// batchSize bounds the schedules that a gateway reads and fires at once. Further ones wait in the store.
+	batchSize    = 16
+	batchTimeout = 30 * time.Second
+	// retryAfter is the delay after a call that a limit or an outage has prevented.
+	retryAfter = 15 * time.Second
+)
+
+// Jobs returns the periodic work.
+func (s *Service) Jobs() []maintenance.Job {
+	return []maintenance.Job{{Name: "fire schedules", Every: pollEvery, Elected: true, Run: s.fireDue}}
+}
+
+func (s *Service) fireDue(ctx context.Context) (err error) {
+	for more := true; more && err == nil && s.o.Ready(); {
+		more, err = s.fireBatch(ctx)
+	}
+	return err
+}
+
+func (s *Service) fireBatch(ctx context.Context) (more bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, batchTimeout)
+	defer cancel()
+	now := s.now()
+	due, err := s.List(ctx, store.ScheduleFilter{DueByMS: now.UnixMilli()}, batchSize)
+	if err != nil {
+		return false, err
+	}
+	failures := make([]error, len(due))
+	var visits sync.WaitGroup
+	for i, x := range due {
+		visits.Go(func() { failures[i] = s.visit(ctx, x, now) })
+	}
+	visits.Wait()
+	return len(due) == batchSize, cmp.Or(failures...)
+}
+
+// visit deletes, checks or fires a schedule that is due, and stores the result.
+func (s *Service) visit(ctx context.Context, seen *Schedule, now time.Time) error {
+	if seen.expiredAt(now) {
+		_, err := s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{ID: seen.ID, Version: seen.Version})
+		return err
+	}
+	var callID string
+	caller, rejected := s.o.Admit(seen)
+	if rejected == nil && !seen.Next.After(now) {
+		callID, rejected = s.fire(ctx, seen, caller)
+	}
+	stored, err := s.change(ctx, store.ScheduleFilter{ID: seen.ID}, func(x *Schedule) error {
+		switch {
+		case x.Revision == seen.Revision:
+			x.record(callID, rejected, now)
+		case x.ID != "" && callID > x.LastCall: // the owner has changed it meanwhile, and the next time must still wait for this call
+			x.LastCall = callID
+		default:
+			return errUnchanged
+		}
+		return nil
+	})
+	if errors.Is(err, errUnchanged) {
+		return nil
+	}
+	if err == nil && rejected != nil && stored.Paused != "" {
+		s.o.Audit.Record(audit.Event{
+			Kind: audit.Refusal, Actor: seen.Owner, Action: "fire schedule", Target: seen.Name, Outcome: audit.Refused, Reason: string(rejected.Code), Detail: rejected.Message,
+		})
+	}
+	return err
+}
+
+// fire returns the call for a schedule's next time. It makes that call unless an earlier try has.
+func (s *Service) fire(ctx context.Context, x *Schedule, caller *task.Caller) (callID string, rejected *wireerr.Error) {
+	key := fmt.Sprintf("schedule:%s:%d", x.ID, x.Next.UnixMilli())
+	earlier, rejected := s.o.Tasks.FindCall(ctx, caller, x.Workspace, task.CallQuery{Key: key})
+	if rejected != nil {
+		return "", rejected
+	}
+	if earlier != nil {
+		return earlier.Task.ID, nil
+	}
+	last, found, err := s.o.Store.Task(ctx, x.LastCall)
+	if err != nil {
+		return "", wireerr.New(wireerr.Unavailable, "its last call cannot be read").Because(err)
+	}
+	if found && !last.State.Over() {
+		return "", wireerr.New(wireerr.ConversationBusy, "its last call has not ended")
+	}
+	request, err := x.Call()
+	if err != nil {
+		return "", wireerr.From(err)
+	}
+	request.IdempotencyKey = key
+	defer s.o.Tasks.Forget(caller.Session)
+	created, rejected := s.o.Tasks.CreateFor(ctx, caller, request)
+	return created.GetTaskId(), rejected
+}
+
+// record applies the result of a visit. Without a call or an error, the visit has only checked the credential.
+func (x *Schedule) record(callID string, rejected *wireerr.Error, now time.Time) {
+	earliest := now
+	switch {
+	case callID != "":
+		x.LastCall, x.Skipped = callID, nil
+		x.advance(now)
+	case rejected == nil:
+	case rejected.Code == wireerr.ConversationBusy && x.Timing.AtMS == 0:
+		x.Skipped = &Skip{At: x.Next, Reason: rejected.Message}
+		x.advance(now)
+	case rejected.Retryable, rejected.Code == wireerr.QuotaExceeded, rejected.Code == wireerr.ConversationBusy:
+		earliest = now.Add(retryAfter)
+		if !x.Next.After(now) {
+			x.Skipped = &Skip{At: x.Next, Reason: rejected.Message + "; the gateway tries again"}
+		}
+	default:
+		x.Paused = rejected.Message
+	}
+	x.plan(earliest)
+}

@@ -1,0 +1,123 @@
+package schedule
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"time"
+
+	"github.com/google/uuid"
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Definition is what a caller says about a schedule.
+type Definition struct {
+	Name   string
+	Timing Timing
+	Paused bool
+	// Call has a workspace and metadata, and no idempotency key.
+	Call       *aetherv1.CreateTaskRequest
+	Credential json.RawMessage
+}
+
+// Put creates or replaces a caller's schedule. The caller must be allowed to make its call now.
+func (s *Service) Put(ctx context.Context, c *task.Caller, d Definition) (*Schedule, error) {
+	d.Call.Metadata[NameKey] = d.Name
+	drafted, rejected := s.o.Tasks.DraftCall(ctx, c, d.Call)
+	if rejected != nil {
+		return nil, rejected
+	}
+	request, err := proto.Marshal(d.Call)
+	if err != nil || len(request) > MaxRequest {
+		return nil, TooLarge()
+	}
+	version := uuid.NewString()
+	err = s.o.Files.Attach(ctx, version, store.FileOfCall, machine.FilesOf(drafted))
+	if err != nil {
+		return nil, err
+	}
+	own, isPerson := s.Own(c, drafted.Workspace, d.Name), c.Principal.Kind == acl.User || c.EndUser != ""
+	var replaced string
+	stored, err := s.change(ctx, own, func(x *Schedule) error {
+		replaced = x.Version
+		x.Version, x.ContextID, x.Request, x.To = version, drafted.ContextID, request, machine.QueueAddress(drafted)
+		x.Credential, x.EndUser = d.Credential, c.EndUser
+		err := x.setTimes(d, isPerson, s.now())
+		if err != nil || x.ID != "" {
+			return err
+		}
+		x.ID, x.Workspace, x.Owner, x.Name = uuid.Must(uuid.NewV7()).String(), own.Workspace, own.Owner, own.Name
+		return s.checkRoom(ctx, x, isPerson)
+	})
+	if _, isRejected := errors.AsType[*wireerr.Error](err); isRejected { // after a failure of the store, the write may still succeed
+		s.o.Files.Detach(ctx, version)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if replaced != "" && replaced != version {
+		s.o.Files.Detach(ctx, replaced)
+	}
+	s.o.Audit.Record(audit.Event{Kind: audit.Task, Actor: c.Identity, Action: "put schedule", Target: d.Name, Outcome: audit.OK, Detail: stored.ID})
+	return stored, nil
+}
+
+// TooLarge is the error for a call beyond [MaxRequest].
+func TooLarge() error {
+	return wireerr.InvalidField("call", "it exceeds %d bytes; attach large content as a file", MaxRequest)
+}
+
+// setTimes applies a definition. An unchanged timing keeps its next time, so that a program which defines its
+// schedules at each start neither delays nor repeats a call.
+func (x *Schedule) setTimes(d Definition, isPerson bool, now time.Time) (err error) {
+	switch {
+	case x.ID == "" || x.Timing != d.Timing:
+		x.Timing = d.Timing
+		x.Next, err = d.Timing.first(now)
+		if err != nil {
+			return err
+		}
+	case x.Paused != "" && d.Timing.AtMS == 0 && x.Next.Before(now):
+		x.advance(now)
+	}
+	switch {
+	case x.Next.IsZero():
+	case isPerson:
+		x.Expires = now.Add(personalLifetime)
+	default:
+		x.Expires = time.Time{}
+	}
+	if d.Timing.AtMS != 0 && x.expiredAt(x.Next) {
+		return wireerr.InvalidField("at", "the schedule of a user or an end user expires after %d days", personalLifetime/(24*time.Hour))
+	}
+	x.Paused = ""
+	if d.Paused {
+		x.Paused = "its owner has paused it"
+	}
+	x.plan(now)
+	return nil
+}
+
+// checkRoom rejects a new schedule beyond the limits.
+func (s *Service) checkRoom(ctx context.Context, x *Schedule, isPerson bool) error {
+	check := func(f store.ScheduleFilter, limit int, holder string) error {
+		count, err := s.o.Store.CountSchedules(ctx, f)
+		if err == nil && count >= limit {
+			return wireerr.New(wireerr.QuotaExceeded, "%s can have %d schedules; delete one first", holder, limit)
+		}
+		return err
+	}
+	err := check(store.ScheduleFilter{Workspace: x.Workspace}, maxPerWorkspace, "a workspace")
+	if err == nil && isPerson {
+		err = check(store.ScheduleFilter{Workspace: x.Workspace, Owner: x.Owner}, maxPerPerson, "a user or an end user")
+	}
+	return err
+}

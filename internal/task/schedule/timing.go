@@ -1,0 +1,111 @@
+package schedule
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+	_ "time/tzdata" // the image has no zones
+
+	cron "github.com/netresearch/go-cron"
+
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// The bounds of [Timing.Every], in seconds. The lower one is also the step of a cron expression.
+const minEvery, maxEvery = 60, 365 * 24 * 3600
+
+// cronParser reads the five fields of a crontab.
+var cronParser = cron.MustNewParser(cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow | cron.DowOrDom | cron.StepWildcard)
+
+// Timing says when a schedule fires. One of Cron, Every and AtMS is set.
+type Timing struct {
+	// Cron is in Timezone, by default in UTC.
+	Cron     string `json:"cron,omitempty"`
+	Timezone string `json:"timezone,omitempty"`
+	// Every is in seconds.
+	Every int64 `json:"every,omitempty"`
+	AtMS  int64 `json:"at_ms,omitempty"`
+}
+
+// String describes the timing to an operator.
+func (t Timing) String() string {
+	switch {
+	case t.Cron != "":
+		return t.Cron + " " + cmp.Or(t.Timezone, "UTC")
+	case t.Every != 0:
+		return fmt.Sprint("every ", time.Duration(t.Every)*time.Second)
+	}
+	return "at " + time.UnixMilli(t.AtMS).UTC().Format(time.RFC3339)
+}
+
+// first checks a timing, and returns its first time after now.
+func (t Timing) first(now time.Time) (time.Time, error) {
+	var err error
+	switch {
+	case t.Cron != "" && t.Every == 0 && t.AtMS == 0:
+		_, err = t.parseCron()
+	case t.Cron != "" || (t.Every == 0) == (t.AtMS == 0):
+		err = wireerr.InvalidField("cron", "set exactly one of cron, every and at")
+	case t.Timezone != "":
+		err = wireerr.InvalidField("timezone", "only cron takes it")
+	case t.Every != 0 && (t.Every < minEvery || t.Every > maxEvery):
+		err = wireerr.InvalidField("every", "it must be %d to %d seconds", minEvery, maxEvery)
+	case t.AtMS != 0 && t.AtMS <= now.UnixMilli():
+		err = wireerr.InvalidField("at", "it has passed")
+	}
+	if err != nil {
+		return time.Time{}, err
+	}
+	next := t.next(now, now)
+	if next.IsZero() {
+		return next, wireerr.InvalidField("cron", "it matches no day")
+	}
+	return next, nil
+}
+
+func (t Timing) parseCron() (*cron.SpecSchedule, error) {
+	zone, err := time.LoadLocation(t.Timezone)
+	if err != nil || zone == time.Local { // each gateway could have another local zone
+		return nil, wireerr.InvalidField("timezone", "%.64q is not a name such as Europe/Berlin", t.Timezone)
+	}
+	if len(strings.Fields(t.Cron)) != 5 || strings.ContainsAny(t.Cron, "=@") {
+		return nil, wireerr.InvalidField("cron", "it must have five fields: minute, hour, day, month and weekday")
+	}
+	parsed, err := cronParser.Parse(t.Cron)
+	spec, ok := parsed.(*cron.SpecSchedule)
+	if err != nil || !ok {
+		return nil, wireerr.InvalidField("cron", "%v", err)
+	}
+	spec.Location = zone
+	return spec, nil
+}
+
+// next returns the first time after now, or the zero time. An interval counts from previous, which is not after now.
+func (t Timing) next(previous, now time.Time) time.Time {
+	switch {
+	case t.Every != 0:
+		every := time.Duration(t.Every) * time.Second
+		return previous.Add(now.Sub(previous).Truncate(every) + every).UTC()
+	case t.AtMS > now.UnixMilli():
+		return time.UnixMilli(t.AtMS).UTC()
+	}
+	spec, err := t.parseCron()
+	if err != nil {
+		return time.Time{}
+	}
+	const allHours = 1<<24 - 1
+	next := spec.Next(now)
+	for !next.IsZero() && spec.Hour&allHours != allHours && repeatsWallClock(next.In(spec.Location)) {
+		next = spec.Next(next)
+	}
+	return next.UTC()
+}
+
+// repeatsWallClock reports whether the clocks show a time for the second time, after they were set back.
+func repeatsWallClock(t time.Time) bool {
+	changed, _ := t.ZoneBounds()
+	_, offsetBefore := changed.Add(-time.Second).Zone()
+	_, offset := t.Zone()
+	return t.Sub(changed) < time.Duration(offsetBefore-offset)*time.Second
+}

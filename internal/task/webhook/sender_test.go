@@ -1,0 +1,56 @@
+package webhook
+
+import (
+	"context"
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// oneDelivery is an outbox with at most one delivery.
+type oneDelivery struct {
+	store.Webhooks
+	store.WebhookDelivery
+}
+
+func (*oneDelivery) SetAnnouncer(store.Announcer) {}
+
+func (o *oneDelivery) WebhookBacklog(context.Context, string) (oldestMS, dueMS int64, err error) {
+	return o.DueMS, o.DueMS, nil
+}
+
+func (o *oneDelivery) ClaimWebhooks(context.Context, string, time.Time, time.Duration, int) ([]store.WebhookDelivery, error) {
+	o.Tries++
+	return []store.WebhookDelivery{o.WebhookDelivery}, nil
+}
+
+func (o *oneDelivery) SettleWebhooks(_ context.Context, settled []store.WebhookDelivery) error {
+	o.DueMS = settled[0].DueMS
+	return nil
+}
+
+func TestARedirectFailsAndADeliveryIsDroppedAfterThreeDays(t *testing.T) {
+	t.Parallel()
+	receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/moved" {
+			http.Redirect(w, r, "/moved", http.StatusTemporaryRedirect)
+		}
+	}))
+	defer receiver.Close()
+	start := time.UnixMilli(1)
+	now, outbox := start, &oneDelivery{WebhookDelivery: store.WebhookDelivery{ID: "a", DueMS: 1}}
+	s := New(Options{Store: outbox, Now: func() time.Time { return now }, Endpoints: []Endpoint{{URL: receiver.URL, Secret: "AAAA"}}})
+	defer s.Close()
+	for outbox.DueMS != 0 {
+		now = time.UnixMilli(outbox.DueMS)
+		if err := s.senders[0].sendDue(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if took := now.Sub(start).Round(time.Hour); took != 72*time.Hour || s.Failed.Load() != 14 || s.Dropped.Load() != 1 {
+		t.Errorf("%d tries failed in %s, and %d deliveries were dropped", s.Failed.Load(), took, s.Dropped.Load())
+	}
+}

@@ -1,0 +1,101 @@
+// Package webhook tells an operator's endpoints that a call has ended or asks, in the format of Standard Webhooks.
+//
+// The store keeps each delivery from the transaction of its transition until an endpoint accepts it. Every
+// gateway claims and sends deliveries, so each arrives at least once, in any order.
+package webhook
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"net"
+	"net/http"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+const (
+	pollEvery = time.Second
+	// maxBacklog bounds the deliveries of an endpoint. Every trimEvery, the oldest beyond it are dropped with a warning.
+	maxBacklog = 100_000
+	trimEvery  = 10 * time.Second
+	// retention removes the deliveries of an endpoint that is no longer configured.
+	retention = 7 * 24 * time.Hour
+)
+
+// Options configure a [Service]. Only Store is required.
+type Options struct {
+	// Endpoints have passed [Endpoint.Check].
+	Endpoints []Endpoint
+	// Transport replaces the network.
+	Transport http.RoundTripper
+	Store     store.Webhooks
+	Logger    *slog.Logger
+	Now       func() time.Time
+}
+
+// Service sends the webhooks of one gateway. It is safe for concurrent use.
+type Service struct {
+	o       Options
+	client  *http.Client
+	senders []*sender
+
+	// Delivered and Failed count tries. Dropped counts the deliveries that get no further one.
+	Delivered, Failed, Dropped atomic.Uint64
+}
+
+// New returns a service, and makes the store keep its deliveries. It must precede the gateway's first change of a task.
+func New(o Options) *Service {
+	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
+	if o.Now == nil {
+		o.Now = time.Now
+	}
+	if o.Transport == nil {
+		o.Transport = &http.Transport{
+			Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: tryTimeout}).DialContext, TLSHandshakeTimeout: tryTimeout,
+			MaxIdleConnsPerHost: maxInFlight, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: maxResponse,
+		}
+	}
+	noRedirects := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	s := &Service{o: o, client: &http.Client{Transport: o.Transport, CheckRedirect: noRedirects}}
+	for _, e := range o.Endpoints {
+		s.senders = append(s.senders, &sender{Endpoint: e, s: s})
+	}
+	if len(s.senders) > 0 {
+		o.Store.SetAnnouncer(s.announce)
+	}
+	return s
+}
+
+// Jobs returns the periodic work. Each endpoint has its own, so that a dead one delays no other.
+func (s *Service) Jobs() []maintenance.Job {
+	jobs := []maintenance.Job{{Name: "expire webhooks", Every: time.Hour, Elected: true, Run: s.expire}}
+	for _, to := range s.senders {
+		jobs = append(jobs,
+			maintenance.Job{Name: "send the webhooks of " + to.Name, Every: pollEvery, Jitter: pollEvery / 10, Run: to.sendDue},
+			maintenance.Job{Name: "trim the webhooks of " + to.Name, Every: trimEvery, Elected: true, Run: to.trim})
+	}
+	return jobs
+}
+
+func (s *Service) expire(ctx context.Context) error {
+	expired, err := s.o.Store.ExpireWebhooks(ctx, s.o.Now().Add(-retention))
+	s.Dropped.Add(uint64(expired))
+	return err
+}
+
+// OldestAge returns how long the oldest delivery of any endpoint has waited, or 0. It does not block.
+func (s *Service) OldestAge() (age time.Duration) {
+	for _, to := range s.senders {
+		if oldest := to.oldestMS.Load(); oldest != 0 {
+			age = max(age, s.o.Now().Sub(time.UnixMilli(oldest)))
+		}
+	}
+	return age
+}
+
+// Close closes the connections. The jobs must have ended.
+func (s *Service) Close() { s.client.CloseIdleConnections() }

@@ -1,0 +1,119 @@
+"""A list of messages that the calls of a conversation build together.
+
+A call stores its own messages, which are its turn, and its revision of the earlier ones. It never
+stores the whole list, so it cannot erase a turn that it has not seen.
+"""
+
+import collections
+import dataclasses
+from collections.abc import Callable, Sequence
+from typing import Any, TypedDict
+
+
+class Change(TypedDict):
+    """What one run of a call has done to a chat. A call's later turn replaces its earlier one."""
+
+    removed: list[str]
+    edited: dict[str, bytes]
+    added: dict[str, bytes]
+    moved: list[str]
+    """These keys go to the end of the earlier messages, in this order."""
+    turn: list[bytes]
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Format:
+    """How a framework's messages are stored and recognised."""
+
+    encode: Callable[[Any], bytes]
+    decode: Callable[[bytes], Any]
+    id_of: Callable[[Any], object] = lambda _: None
+
+
+def apply(messages: dict[str, bytes], call_id: str, change: Change) -> None:
+    for key in change["removed"]:
+        messages.pop(key, None)
+    messages.update({key: data for key, data in change["edited"].items() if key in messages})
+    messages.update(change["added"])
+    for key in change["moved"]:
+        if key in messages:
+            messages[key] = messages.pop(key)
+    messages.update({f"{call_id}:{index}": data for index, data in enumerate(change["turn"])})
+
+
+def author_of(key: str) -> str:
+    """Returns the call whose turn has a message."""
+    return key.partition(":")[0]
+
+
+class Chat:
+    """One run's view of a chat. `run` is unique, and `store` takes each new form of its change."""
+
+    def __init__(
+        self, stored: dict[str, bytes], form: Format, run: str, store: Callable[[Change], None]
+    ) -> None:
+        self._form = form
+        self._run = run
+        self._store = store
+        self._stored: dict[str, bytes] = {}
+        self._identities: dict[str, object] = {}
+        for key, data in stored.items():
+            # Another version of the framework may have encoded the message differently.
+            self._stored[key] = self._know(key, form.decode(data))
+        self._earlier = dict(self._stored)
+        self._own: dict[int, tuple[object, bytes]] = {}
+
+    def earlier(self) -> list[Any]:
+        """Returns the messages before this call's turn."""
+        return [self._form.decode(data) for data in self._earlier.values()]
+
+    def turn_of(self, call_id: str) -> list[Any]:
+        stored = self._stored.items()
+        return [self._form.decode(data) for key, data in stored if author_of(key) == call_id]
+
+    def extend(self, messages: Sequence[Any]) -> None:
+        """Adds to the earlier messages."""
+        for message in messages:
+            key = f"{self._run}:extra {len(self._earlier)}"
+            self._earlier[key] = self._know(key, message)
+
+    def revise(self, messages: Sequence[Any]) -> list[Any]:
+        """Takes the framework's whole list. Returns the messages after the last earlier one."""
+        unmatched = collections.defaultdict[object, list[str]](list)
+        for key, identity in reversed(self._identities.items()):
+            unmatched[identity].append(key)
+        encoded = [self._form.encode(message) for message in messages]
+        keys, end = [], 0
+        for index, (message, data) in enumerate(zip(messages, encoded, strict=True)):
+            equal = unmatched.get(self._form.id_of(message) or data)
+            if equal:
+                end = index + 1
+            keys.append(equal.pop() if equal else f"{self._run}:{index}")
+        self._earlier = dict(zip(keys[:end], encoded[:end], strict=True))
+        own = zip(messages[end:], encoded[end:], strict=True)
+        self._own = {id(message): (message, data) for message, data in own}
+        return list(messages[end:])
+
+    def encode(self, message: Any) -> bytes:
+        """A message that `revise` has returned keeps the form that it had then."""
+        known = self._own.get(id(message))
+        return known[1] if known else self._form.encode(message)
+
+    def set_turn(self, messages: Sequence[Any]) -> None:
+        """Sets what later calls see of this one, and stores it with the last revision."""
+        stored, earlier = self._stored, self._earlier
+        remaining = iter(stored)
+        change = Change(
+            removed=[key for key in stored if key not in earlier],
+            edited={key: data for key, data in earlier.items() if stored.get(key, data) != data},
+            added={key: data for key, data in earlier.items() if key not in stored},
+            # The first key that is out of order exhausts the iterator.
+            moved=[key for key in earlier if key not in remaining],
+            turn=[self.encode(message) for message in messages],
+        )
+        self._store(change)
+
+    def _know(self, key: str, message: Any) -> bytes:
+        data = self._form.encode(message)
+        self._identities[key] = self._form.id_of(message) or data
+        return data

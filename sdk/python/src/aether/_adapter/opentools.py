@@ -1,0 +1,39 @@
+"""What later calls learn about a tool call that has no result."""
+
+from collections.abc import Collection, Iterable
+
+from .records import Records
+
+NOT_RUN = "The tool was not run: it has no approval."
+UNKNOWN = "The tool was interrupted, with its outcome unknown. It may have taken effect."
+
+ALL = "*"
+"""Stands for the id of every open tool call."""
+
+_APPROVAL = "approval of "
+
+
+class OpenTools:
+    """Only a tool call whose approval is open or denied has certainly not run."""
+
+    def __init__(self, records: Records) -> None:
+        self._records = records
+
+    def withhold(self, occasion: str, tool_ids: Iterable[str]) -> None:
+        """Notes that tool calls wait for an approval, unless an earlier run has got it."""
+        for name in (f"{_APPROVAL}{tool_id}" for tool_id in tool_ids):
+            if self._records.get(name) != {"occasion": occasion, "given": True}:
+                self._records.put(name, {"occasion": occasion, "given": False})
+
+    def permit(self, occasion: str, tool_id: str) -> None:
+        """The caller must store this before the tool runs."""
+        self._records.put(f"{_APPROVAL}{tool_id}", {"occasion": occasion, "given": True})
+
+    def keep_only(self, tool_ids: Collection[str]) -> None:
+        """Forgets the tool calls that have a result. Some models use their ids again."""
+        names = self._records.names(_APPROVAL)
+        self._records.delete(n for n in names if n.removeprefix(_APPROVAL) not in (ALL, *tool_ids))
+
+    def result_of(self, tool_id: str) -> str:
+        approval = self._records.get(_APPROVAL + tool_id) or self._records.get(_APPROVAL + ALL)
+        return NOT_RUN if approval and not approval["given"] else UNKNOWN

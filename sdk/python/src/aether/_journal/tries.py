@@ -1,0 +1,276 @@
+"""One step: the tries of its function, and the storing and loading of its result."""
+
+import asyncio
+import dataclasses
+import inspect
+import math
+import random
+import time
+from collections.abc import Awaitable
+from typing import Any
+
+from .. import proto as pb
+from .._base import checks as check
+from .._base import threads
+from .._calls.files import content_limit
+from .._calls.taskinfo import MAX_ATTEMPTS
+from .._messages.failure import leaves
+from .._messages.message import Drop, RetryAfter
+from ..errors import Diverged, StepFailed
+from . import scope
+from .arguments import Arguments, members
+from .log import StateChange
+from .operation import Operation
+from .order import DROP, RESULT, RETRY_AFTER, UNSTORABLE, Entry
+from .run import Run
+from .scope import Step
+from .shared import CHANGED_ARGUMENT, Rehearsal
+from .state import Changes
+from .values import Codec
+
+_MAX_BACKOFF = 60
+_MAX_RETRY_AFTER = 3600
+_FAILED = StepFailed.codes[0]
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class StepOptions:
+    """A step's name with its options, for `Call.step`.
+
+    Attributes:
+        name: Unique in the call.
+        attempts: The tries before the handler sees a failure. They share one `step_key`, and none
+            starts before the last has returned.
+        timeout: The seconds after which a try fails with `TimeoutError`.
+        backoff: About the seconds before the second try. They double, up to a minute.
+        type: The type of the result. The default is the function's return annotation, for a
+            result that is neither JSON nor bytes.
+    """
+
+    name: str
+    _: dataclasses.KW_ONLY
+    attempts: int = 1
+    timeout: float | None = None
+    backoff: float = 0.5
+    type: Any = None
+
+    def __post_init__(self) -> None:
+        check.text("the step's name", self.name, check.MAX_NAME, required=True)
+        check.integer("attempts", self.attempts, 1, MAX_ATTEMPTS)
+        check.milliseconds("timeout", self.timeout)
+        check.number("backoff", self.backoff, _MAX_BACKOFF)
+
+
+class StepOperation(Operation):
+    has_effect = True
+
+    def __init__(
+        self, run: Run, changes: Changes, options: StepOptions, function: threads.Function
+    ) -> None:
+        super().__init__(run.numbers.take_next(f"step:{options.name}"))
+        self._run = run
+        self._changes = changes
+        self._options = options
+        self._function = function
+        self._codec = Codec(function.target, options.type)
+        self._value: Any = None
+        self._cause: Exception | None = None
+        self._in_thread = False
+        self._storing = False
+        self._arguments: Arguments | None = None
+        self._tries = 0
+        self._started = 0.0
+
+    def rehearse(self, rehearsal: Rehearsal) -> None:
+        """Compares the arguments with those of the run that has stored the result."""
+        run, values = self._run, self._function.arguments
+        place = run.hold.call_id, run.order.attempt, self.id
+        if self.id not in run.order.results:
+            self._arguments = rehearsal.arguments[place] = Arguments(values)
+        elif place in rehearsal.arguments:
+            how = rehearsal.arguments[place].difference(self._options.name, values)
+            if how:
+                rehearsal.differences.append(how)
+
+    def _check_arguments(self, before: list[int]) -> None:
+        run = self._run
+        if not run.ordered or run.order.entries[-1].id != self.id:
+            return  # Another branch may have changed them.
+        if self._arguments is not None:
+            self._arguments.note_end()
+        elif before != members(self._function.arguments):
+            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+
+    def take_value(self) -> Any:
+        value, self._value = self._value, None
+        return value
+
+    def exception(self, stored: pb.JournalError) -> BaseException:
+        if stored.code == RETRY_AFTER:
+            return self._cause or RetryAfter(stored.retry_after_ms / 1000, stored.message)
+        if stored.code == DROP:
+            return self._cause or Drop(stored.message)
+        if stored.code not in (_FAILED, UNSTORABLE):
+            self.data()
+        name, (kind, _, text) = self._options.name, stored.message.partition(": ")
+        failure = StepFailed(f"the step {name!r} failed: {stored.message}")
+        failure.step, failure.reason = name, stored.message
+        failure.type = kind if kind.isidentifier() else "Exception"
+        failure.__cause__ = self._cause or type(failure.type, (Exception,), {})(text)
+        return failure
+
+    def interrupt(self) -> bool:
+        if self._in_thread and self.task is not None:
+            self._run.work.unwanted.add(self.task)
+        return not self._in_thread and not self._storing and super().interrupt()
+
+    def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
+        return None if result.failed else self._restore(self._run.log.take_step(self._options.name))
+
+    async def restore_unordered(self, stored: pb.CallStep) -> None:
+        self.result = pb.JournalResult(failed=stored.failed)
+        if stored.failed:
+            self.result.error.code = _FAILED
+            self.result.error.message = stored.data.decode(errors="replace")
+        else:
+            await self._restore(stored)
+
+    async def _restore(self, stored: pb.CallStep | None) -> None:
+        stored = stored or await self._run.log.read_step(self._options.name)
+        await self._run.hold.files.fetch(stored)
+        assert self.result is not None
+        try:
+            self._value = self._codec.decode(stored.media_type, stored.data, self.result.data)
+        except Exception as error:
+            reason = f"the result of the step {stored.name!r} no longer fits its type: {error}"
+            raise Diverged(reason) from error
+
+    async def perform(self) -> pb.JournalResult:
+        options, self._started = self._options, time.monotonic()
+        while True:
+            tries = self._tries = self._tries + 1
+            await self._run.hold.confirm_if_stale()
+            step = Step(self._run.hold, options.name)
+            scope.current.set(step)
+            held = members(self._function.arguments)
+            try:
+                value = await self._invoke(step, last=tries == options.attempts)
+            except BaseException as error:
+                if self._run.hold.connection.is_interruption(error):
+                    raise
+                await self._discard(step)
+                # A function can turn its cancellation into another exception.
+                if self.cancelled or not isinstance(error, Exception):
+                    raise
+                stored = _classify(error)
+                hint = stored.retry_after_ms / 1000
+                if tries == options.attempts or stored.code == DROP or hint > _MAX_BACKOFF:
+                    return await self._store_failure(stored, error)
+            else:
+                self._check_arguments(held)
+                return await self._store_value(step, value)
+            self._storing = False
+            backoff = min(options.backoff * 2 ** (tries - 1), _MAX_BACKOFF)
+            delay = max(backoff * random.uniform(0.5, 1), hint)
+            await self._run.waits.back_off(delay)
+
+    async def _invoke(self, step: Step, *, last: bool) -> object:
+        try:
+            value: object = self._function.start()
+            if isinstance(value, asyncio.Future):
+                value = await self._join(value, last=last)
+            if inspect.isawaitable(value):  # Also from a lambda.
+                if self.cancelled:
+                    threads.discard(value)
+                    raise asyncio.CancelledError
+                async with asyncio.timeout(self._options.timeout):
+                    value = await value
+            step.source.require_whole_characters()
+            return value
+        finally:
+            self._storing, step.source.open = True, False
+
+    async def _join(self, thread: asyncio.Future[object], *, last: bool) -> object:
+        """Waits for a thread, which Python cannot stop. Only the last try leaves it behind."""
+        work = self._run.work
+        self._in_thread = True
+        try:
+            if last and self._options.timeout is not None:
+                thread.add_done_callback(lambda _: thread.cancelled() or thread.exception())
+                await asyncio.wait([thread], timeout=self._options.timeout)
+                if not thread.done():
+                    work.occupy(thread)
+                    work.unwanted.add(thread)
+                    raise TimeoutError
+            return await thread
+        finally:
+            self._in_thread = False
+            work.unwanted -= {self.task}
+
+    async def _discard(self, step: Step) -> None:
+        """Withdraws the output and the changes of the state that a try has made."""
+        self._changes.drop(step)
+        if self.task is not None:
+            self.task.uncancel()
+        if step.source.wrote and not self._run.hold.lost:
+            await self._run.hold.void(step=step.name)
+
+    async def _store_value(self, step: Step, value: object) -> pb.JournalResult:
+        hold = self._run.hold
+        try:
+            media_type, data = self._codec.encode(value, content_limit(hold.connection))
+            details = self._codec.details(media_type, value) if self._run.ordered else b""
+            self._value = self._codec.decode(media_type, data, details)
+            media_type, data, files = await hold.files.spill(media_type, data, "", hold.call_id)
+        except Exception as error:
+            await hold.check()  # The end of the turn may have interrupted the upload.
+            await self._discard(step)
+            stored = pb.JournalError(code=UNSTORABLE, message=check.describe(error))
+            return await self._store_failure(stored, error)
+        saved = pb.CallStep(name=step.name, media_type=media_type, data=data, files=files)
+        result = pb.JournalResult(wrote=step.source.wrote, size=len(data), data=details)
+        try:
+            return await self._store(result, saved, self._changes.commit(step))
+        finally:
+            self._changes.drop(step)
+
+    async def _store_failure(self, stored: pb.JournalError, cause: Exception) -> pb.JournalResult:
+        self._cause = cause
+        saved = pb.CallStep(name=self._options.name, data=stored.message.encode(), failed=True)
+        passes = stored.code in (RETRY_AFTER, DROP)
+        result = pb.JournalResult(failed=True, error=stored)
+        return await self._store(result, None if passes else saved, [])
+
+    async def _store(
+        self,
+        result: pb.JournalResult,
+        saved: pb.CallStep | None,
+        state: list[StateChange],
+    ) -> pb.JournalResult:
+        run = self._run
+        if saved is not None:
+            saved.tries = self._tries
+            saved.duration_ms = round((time.monotonic() - self._started) * 1000)
+        if run.ordered:
+            result.at_ms = run.now_ms()
+            run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state)
+            await run.log.flush(inline=len(run.open) == 1)  # Concurrent steps share a write.
+        elif saved is not None:
+            await run.log.save_unordered(saved, state, wrote=result.wrote)
+        return result
+
+
+def _classify(error: Exception) -> pb.JournalError:
+    """In a group, a `Drop` counts first, and then the longest `RetryAfter`."""
+    raised = leaves(error)
+    if drops := [leaf for leaf in raised if isinstance(leaf, Drop)]:
+        return pb.JournalError(code=DROP, message=check.diagnostic(drops[0]))
+    if retries := [leaf for leaf in raised if isinstance(leaf, RetryAfter)]:
+        longest = max(retries, key=lambda retry: retry.delay)
+        delay = min(longest.delay, _MAX_RETRY_AFTER) if longest.delay > 0 else 0
+        return pb.JournalError(
+            code=RETRY_AFTER,
+            message=check.diagnostic(longest),
+            retry_after_ms=math.ceil(delay * 1000),
+        )
+    return pb.JournalError(code=_FAILED, message=check.describe(error))

@@ -1,0 +1,226 @@
+"""Connects the checkpoints of one call with the memory of its conversation."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import ormsgpack
+from langchain_core.messages import AIMessage, BaseMessage, HumanMessage
+from langchain_core.runnables import RunnableConfig
+from langgraph.channels import BinaryOperatorAggregate, DeltaChannel
+from langgraph.checkpoint.base import (
+    Checkpoint,
+    CheckpointMetadata,
+    CheckpointTuple,
+    empty_checkpoint,
+)
+from langgraph.constants import START
+
+from .._adapter.chat import Chat
+from .._adapter.memory import Memory
+from .._adapter.opentools import OpenTools
+from .._adapter.records import digest
+from .._adapter.unstored import unstored_messages
+from ._messages import as_message, is_spoken
+from ._options import Graph
+from ._saver import CHECKPOINTS, DELTA_COUNTERS, WRITES, Saver, namespace_of
+from ._unfinished import Progress
+from ._values import id_of
+
+CALL = "aether_call"
+"""The metadata key of the call that wrote a checkpoint."""
+
+# The names of values in the memory.
+_CHANNEL, _STEP, _SUBGRAPHS = "channel ", "step", "subgraphs"
+
+_TRIGGERS = (START, "branch:", "__pregel_tasks")
+"""These channels select the next nodes, so no other call gets them."""
+_CHECKPOINT_FORMAT = 4
+
+
+def with_whole_values(graph: Graph) -> Graph:
+    """Makes delta channels put their values into checkpoints. Records store only changes anyway."""
+    channels = dict(graph.channels)
+    for name, channel in channels.items():
+        if isinstance(channel, DeltaChannel):
+            channels[name] = channel = channel.copy()
+            channel.snapshot_frequency = 1
+    return graph.copy({"channels": channels})
+
+
+class ThreadSaver(Saver):
+    """Keeps only the last checkpoints. That of the graph has only the call's own messages.
+
+    Reading it puts the messages of the other calls before them.
+    """
+
+    def __init__(self, memory: Memory, graph: Graph, thread: RunnableConfig) -> None:
+        super().__init__(memory.records, getattr(graph.checkpointer, "serde", None))
+        self.memory = memory
+        self._call_id = memory.records.call.id
+        self._channels = graph.channels
+        self.thread = thread
+        self._progress = Progress(self._call_id, OpenTools(memory.records))
+        self._state: dict[str, Any] = {}
+        self._turns: dict[str, list[Any]] = {}
+        self._remembered: dict[str, Any] = {}
+        """The encoded values that the memory has got from this call, or given to it."""
+
+    async def open(self, old_records: Mapping[str, bytes], steps: set[str]) -> None:
+        """Continues from the call's own checkpoint, or builds one from the memory."""
+        values = self.memory.values()
+        if old_records:
+            values |= await self._adopt(old_records, steps)
+        own = await self.aget_tuple(self.thread)
+        if own is None:
+            await self._begin(values)
+            return
+        self._remembered = self._plain_values(self._encode_state(own.checkpoint["channel_values"]))
+        listed = [saved async for saved in self.alist(self.thread)]
+        for saved in sorted(listed, key=lambda s: (namespace_of(s.config), s.checkpoint["id"])):
+            namespace = namespace_of(saved.config)
+            self._progress.add_checkpoint(namespace, saved.checkpoint["channel_values"])
+            self._progress.add_writes(namespace, [w[1:] for w in saved.pending_writes or ()])
+
+    def earlier_messages(self) -> list[Any]:
+        """Returns those of the other calls, in the chat that has the answer."""
+        if "messages" not in self._turns:
+            return []
+        messages: list[Any] = self._state["messages"]
+        return messages[: len(messages) - len(self._turns["messages"])]
+
+    def remember_progress(self) -> None:
+        for name, turn in self._progress.close(self._turns).items():
+            self._chat(name).set_turn(turn)
+
+    async def finish(self) -> None:
+        for name, turn in self._turns.items():
+            self._chat(name).set_turn(turn)
+        if subgraphs := self._subgraph_records(self.thread):
+            self.memory.set_value(_SUBGRAPHS, subgraphs)
+        await self.memory.finish()
+
+    def _put(
+        self, config: RunnableConfig, checkpoint: Checkpoint, metadata: CheckpointMetadata
+    ) -> RunnableConfig:
+        namespace = namespace_of(config)
+        if namespace:
+            self._progress.add_checkpoint(namespace, checkpoint["channel_values"])
+            return super()._put(config, checkpoint, metadata)
+        values = self._encode_state(checkpoint["channel_values"])
+        self._progress.add_checkpoint("", self._state)
+        current = self._plain_values(values) | {_STEP: metadata.get("step")}
+        for name in current.keys() | self._remembered.keys():
+            if current.get(name) != self._remembered.get(name):
+                self.memory.set_value(name, current.get(name))
+        self._remembered = current
+        complete: Any = {key: value for key, value in metadata.items() if key != DELTA_COUNTERS}
+        return self._put_encoded(config, checkpoint, complete, values)
+
+    def _put_writes(
+        self, config: RunnableConfig, writes: Sequence[tuple[str, Any]], task_id: str, path: str
+    ) -> None:
+        super()._put_writes(config, writes, task_id, path)
+        self._progress.add_writes(namespace_of(config), writes)
+
+    def _encode_state(self, values: Mapping[str, Any]) -> dict[str, Any]:
+        state = dict(values)
+        for name, channel in self._channels.items():
+            if isinstance(channel, DeltaChannel) and name in values:
+                state[name] = channel.from_checkpoint(values[name]).get()
+            elif isinstance(channel, DeltaChannel) and name in self._state:
+                state[name] = self._state[name]
+        self._state, self._turns, encoded = state, {}, {}
+        for name, value in state.items():
+            if self._is_chat(name, value):
+                chat = self._chat(name)
+                self._turns[name] = chat.revise(value)
+                encoded[name] = {"turn": [chat.encode(message) for message in self._turns[name]]}
+            else:
+                encoded[name] = self._values.encode(value)
+        return encoded
+
+    def _decode_channel(self, name: str, encoded: Any) -> Any:
+        if isinstance(encoded, dict) and "turn" in encoded:
+            return [*self._chat(name).earlier(), *map(self._values.decode, encoded["turn"])]
+        return super()._decode_channel(name, encoded)
+
+    def _plain_values(self, encoded: Mapping[str, Any]) -> dict[str, Any]:
+        names = (n for n in encoded if n not in self._turns and not n.startswith(_TRIGGERS))
+        return {_CHANNEL + name: encoded[name] for name in names}
+
+    def _is_chat(self, name: str, value: object) -> bool:
+        """Without a reducer, a run replaces the messages like any other value."""
+        reduces = isinstance(self._channels.get(name), BinaryOperatorAggregate | DeltaChannel)
+        if not reduces or not isinstance(value, list):
+            return False
+        known = name == "messages" or name in self.memory.chat_names()
+        return known or any(isinstance(item, BaseMessage) for item in value[:1])
+
+    def _chat(self, name: str) -> Chat:
+        return self.memory.chat(name, self._values.messages)
+
+    async def _begin(self, values: dict[str, Any]) -> None:
+        for name, record in values.get(_SUBGRAPHS, {}).items():
+            self._records.put(name, record)
+        if self._is_chat("messages", []):
+            await self._add_unstored(self._chat("messages"))
+        chats = {name: self._chat(name).earlier() for name in self.memory.chat_names()}
+        state = {name: messages for name, messages in chats.items() if messages}
+        self._remembered = {n: value for n, value in values.items() if n.startswith(_CHANNEL)}
+        for name, value in self._remembered.items():
+            state[name.removeprefix(_CHANNEL)] = self._values.decode(value)
+        if state:
+            checkpoint = empty_checkpoint()
+            checkpoint["v"], checkpoint["channel_values"] = _CHECKPOINT_FORMAT, state
+            checkpoint["channel_versions"] = dict.fromkeys(state, 1)
+            step = values.get(_STEP, -1)
+            self._put(self.thread, checkpoint, {"source": "loop", "step": step, "parents": {}})
+
+    async def _add_unstored(self, chat: Chat) -> None:
+        for index, message in enumerate(await unstored_messages(self.memory, chat, _said)):
+            kind = AIMessage if message.role == "agent" else HumanMessage
+            chat.extend([kind(message.text, id=digest(self._call_id, index))])
+
+    async def _adopt(self, old_records: Mapping[str, bytes], steps: set[str]) -> dict[str, Any]:
+        """Converts the checkpoints of release 0.3.0. Returns the values for a new call."""
+        for name, data in old_records.items():
+            if name.startswith((CHECKPOINTS, WRITES)):
+                record = ormsgpack.unpackb(data)
+                writer, step = record.get("condition") or ("", "")
+                if writer == self._call_id and step not in steps:  # A crash came before the step.
+                    record["writes"] = [write for write in record["writes"] if write[0] < 0]
+                self._records.put(name, record)
+        last = await self.aget_tuple(self.thread)
+        if last is None:
+            return {}
+        await self._replay_deltas(last)
+        state, is_own = last.checkpoint["channel_values"], last.metadata.get(CALL) == self._call_id
+        for name, value in state.items():
+            if self._is_chat(name, value):
+                end = _request_index(value, self._call_id) if is_own else len(value)
+                self.memory.adopt(name, self._values.messages, value[:end])
+                state[name] = self._chat(name).earlier() + value[end:]
+        self._keep_only(self._put(self.thread, last.checkpoint, last.metadata))
+        if not is_own:
+            self._delete_checkpoint(last.config)
+        return self._remembered
+
+    async def _replay_deltas(self, saved: CheckpointTuple) -> None:
+        state = saved.checkpoint["channel_values"]
+        deltas = {n: c for n, c in self._channels.items() if isinstance(c, DeltaChannel)}
+        absent = [name for name in deltas if name not in state]
+        histories = await self.aget_delta_channel_history(config=saved.config, channels=absent)
+        for name in deltas.keys() & saved.checkpoint["channel_versions"].keys():
+            history: Any = histories.get(name, {})
+            channel = deltas[name].from_checkpoint(state.get(name, history.get("seed")))
+            channel.replay_writes(history.get("writes", []))
+            state[name] = channel.get()
+
+
+def _said(item: object) -> str:
+    message = as_message(item)
+    return str(message.text) if message and is_spoken(message) else ""
+
+
+def _request_index(messages: list[Any], call_id: str) -> int:
+    return next((i for i, m in enumerate(messages) if id_of(m) == call_id), len(messages))

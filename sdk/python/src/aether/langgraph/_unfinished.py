@@ -1,0 +1,92 @@
+"""Builds the turn that later calls see if a graph stops where it is."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any
+
+from langchain_core.messages import AIMessage, ToolMessage
+
+from .._adapter.opentools import OpenTools
+from .._adapter.records import digest
+from ._messages import as_message, find_messages
+from ._values import id_of
+
+
+class Progress:
+    """What the running subgraphs and the finished tasks add to the graph's last checkpoint."""
+
+    def __init__(self, call_id: str, open_tools: OpenTools) -> None:
+        self._call_id = call_id
+        self._open_tools = open_tools
+        self._values: dict[str, Mapping[str, Any]] = {}
+        """Those of the last checkpoint, by namespace."""
+        self._writes: dict[str, list[tuple[str, Any]]] = {}
+
+    def add_checkpoint(self, namespace: str, values: Mapping[str, Any]) -> None:
+        for inner in [n for n in self._values if not namespace or n.startswith(namespace + "|")]:
+            del self._values[inner], self._writes[inner]
+        self._values[namespace], self._writes[namespace] = values, []
+
+    def add_writes(self, namespace: str, writes: Sequence[tuple[str, Any]]) -> None:
+        self._writes.get(namespace, []).extend(writes)
+
+    def close(self, turns: Mapping[str, list[Any]]) -> dict[str, list[Any]]:
+        """Extends the own messages of each chat, and gives each tool call a result."""
+        open_ids: set[str] = set()
+        closed = {name: self._close_chat(name, own, open_ids) for name, own in turns.items()}
+        self._open_tools.keep_only(open_ids)
+        return closed
+
+    def _close_chat(self, name: str, own: list[Any], open_ids: set[str]) -> list[Any]:
+        turn = list(own)
+        results: dict[str | None, object] = {}
+        known = set(map(id_of, self._values[""].get(name, ()))) - {None}
+        for namespace, values in sorted(self._values.items()):
+            if namespace:
+                inner = values.get(name)
+                inner = inner if isinstance(inner, list) else []
+                shared = [index for index, message in enumerate(inner) if id_of(message) in known]
+                if not shared:
+                    continue  # The subgraph has a chat of its own.
+                turn += inner[shared[-1] + 1 :]
+                known |= set(map(id_of, inner)) - {None}
+            for channel, value in self._writes[namespace]:
+                written = find_messages(value, "messages") if channel == name else ()
+                results |= {_answered_by(m): m for _, m in written if id_of(m) not in known}
+
+        def result_of(response: Any, use: Mapping[str, Any]) -> Any:
+            open_ids.add(use["id"])
+            return self._as_result(response, use, results.get(use["id"]))
+
+        return list(_with_results(turn, result_of))
+
+    def _as_result(self, response: Any, use: Mapping[str, Any], written: Any) -> Any:
+        text = self._open_tools.result_of(use["id"])
+        if isinstance(response, dict):
+            return written or {"role": "tool", "tool_call_id": use["id"], "content": text}
+        result = as_message(written) if written else None
+        result = result or ToolMessage(
+            text, tool_call_id=use["id"], name=use["name"], status="error"
+        )
+        own_id = result.id or digest(self._call_id, id_of(response), use["id"])
+        return result.model_copy(update={"id": own_id})
+
+
+def _with_results(turn: list[Any], result_of: Callable[[Any, Any], Any]) -> Iterator[Any]:
+    answered_at = {_answered_by(item): index for index, item in enumerate(turn)}
+    missing: list[Any] = []
+    for index, item in enumerate(turn):
+        message = as_message(item)
+        if not isinstance(message, ToolMessage):
+            yield from missing
+            missing = []
+        yield item
+        if isinstance(message, AIMessage):
+            uses: list[Any] = [*message.tool_calls, *message.invalid_tool_calls]
+            unanswered = (u for u in uses if u["id"] and answered_at.get(u["id"], -1) < index)
+            missing = [result_of(item, use) for use in unanswered]
+    yield from missing
+
+
+def _answered_by(item: Any) -> str | None:
+    message = as_message(item)
+    return message.tool_call_id if isinstance(message, ToolMessage) else None

@@ -1,0 +1,53 @@
+"""Encodes a graph's values so that equal messages have equal bytes, wherever they are."""
+
+from typing import Any
+
+from langgraph.checkpoint.serde.base import SerializerProtocol
+from langgraph.types import Send
+
+from .._adapter.chat import Format
+
+_MAX_DEPTH = 3
+_SCALARS = (int, float, bool, type(None))
+
+
+class Values:
+    """Takes lists, dicts and `Send`s apart, and gives all else to the graph's serializer."""
+
+    def __init__(self, serde: SerializerProtocol) -> None:
+        self.serde = serde
+        self.messages = Format(self.serialize, self.decode, id_of)
+
+    def encode(self, value: Any, depth: int = _MAX_DEPTH) -> Any:
+        if depth and type(value) is list and value and not isinstance(value[0], _SCALARS):
+            # A message may be a dict, and must stay whole.
+            return {"list": [self.encode(v, depth if type(v) is Send else 0) for v in value]}
+        if depth and type(value) is dict and any(type(v) in (list, dict) for v in value.values()):
+            pairs = value.items()
+            if all(type(key) is str for key in value):
+                return {"dict": [[self.serialize(k), self.encode(v, depth - 1)] for k, v in pairs]}
+        if depth and type(value) is Send and value.timeout is None:
+            return {"send": value.node, "argument": self.encode(value.arg, depth - 1)}
+        return self.serialize(value)
+
+    def decode(self, encoded: Any) -> Any:
+        match encoded:
+            case bytes():
+                kind, _, data = encoded.partition(b"\0")
+                return self.serde.loads_typed((kind.decode(), data))
+            case {"list": items}:
+                return [self.decode(item) for item in items]
+            case {"dict": pairs}:
+                return {self.decode(key): self.decode(value) for key, value in pairs}
+            case {"send": node, "argument": argument}:
+                return Send(node, self.decode(argument))
+        return self.serde.loads_typed(tuple(encoded))  # The form of release 0.3.0.
+
+    def serialize(self, value: Any) -> bytes:
+        kind, data = self.serde.dumps_typed(value)
+        return b"%s\0%s" % (kind.encode(), data)
+
+
+def id_of(message: Any) -> str | None:
+    found = message.get("id") if isinstance(message, dict) else getattr(message, "id", None)
+    return found if isinstance(found, str) else None

@@ -1,0 +1,164 @@
+"""An agent's messages in the memory of its conversation."""
+
+import dataclasses
+from collections.abc import Collection, Sequence
+from typing import Any
+
+from pydantic_ai.messages import (
+    ModelMessage,
+    ModelMessagesTypeAdapter,
+    ModelRequest,
+    ModelResponse,
+    SystemPromptPart,
+    TextPart,
+    ToolCallPart,
+    ToolReturnPart,
+    UserPromptPart,
+)
+
+from .._adapter.chat import Format
+from .._adapter.memory import Memory
+from .._adapter.opentools import OpenTools
+from .._adapter.unstored import unstored_messages
+from ._released import read_old_conversation
+
+_FORMAT = Format(
+    encode=lambda message: ModelMessagesTypeAdapter.dump_json([message]),
+    decode=lambda data: ModelMessagesTypeAdapter.validate_json(data)[0],
+)
+_MESSAGES, _RESULT, _CONVERSATION = "messages", "result of ", "conversation"
+
+
+class History:
+    """Keeps the call's turn as later calls must see it if the run stops where it is."""
+
+    def __init__(self, memory: Memory, conversation_id: str) -> None:
+        self.records = memory.records
+        self.conversation_id = conversation_id
+        self.lacks_start = False
+        """The caller has given the earlier messages, or the first call was erased."""
+        self._memory = memory
+        self._chat = memory.chat(_MESSAGES, _FORMAT)
+        self._open_tools = OpenTools(self.records)
+        self._own: list[ModelMessage] = []
+        self._pinned: dict[str, Any] = {}
+        self._requests: dict[int, tuple[int, ModelRequest]] = {}
+        """The position and the request from which each part was loaded, by the part's `id`."""
+
+    @classmethod
+    async def open(cls, memory: Memory) -> "History":
+        call_id, stored_id = memory.records.call.id, memory.value(_CONVERSATION)
+        old = await read_old_conversation(memory.records)
+        if old:
+            memory.adopt(_MESSAGES, _FORMAT, old.messages)
+        # Callers choose context ids, so only a call's id is safe as a key in other stores.
+        history = cls(memory, stored_id or (old.conversation_id if old else call_id))
+        if not stored_id:
+            memory.set_value(_CONVERSATION, history.conversation_id)
+        for message in await unstored_messages(memory, history._chat, _said):
+            if message.role == "agent":
+                history._chat.extend([ModelResponse([TextPart(message.text)])])
+            else:
+                history._chat.extend([ModelRequest([UserPromptPart(message.text)])])
+        history.lacks_start = not stored_id and not old and bool(history._chat.earlier())
+        return history
+
+    def earlier(self) -> list[ModelMessage]:
+        return self._loaded(self._chat.earlier())
+
+    def resume(self) -> list[ModelMessage]:
+        """Returns the messages of the other calls, and then those of the last stored round."""
+        earlier = self._chat.earlier()
+        own = [_FORMAT.decode(data) for data in self.records.get(_MESSAGES)]
+        if earlier and isinstance(own[0], ModelRequest) and not _system_parts(earlier[0]):
+            # The call began the conversation, and its turn now follows later ones.
+            prompts = _system_parts(own[0])
+            own[0].parts = [part for part in own[0].parts if part not in prompts]
+            earlier[:0] = [ModelRequest(prompts)] if prompts else []
+        self._revise([*earlier, *own])
+        return self._loaded([*earlier, *own])
+
+    async def add_request(self, messages: Sequence[ModelMessage]) -> None:
+        """Stores the prompt, once the agent's guards have let it pass to a model."""
+        if not self._own and not self.records.get(_MESSAGES):
+            self._own = self._unmerged(messages[-1:])[-1:]
+            await self.flush()
+
+    def add_round(self, messages: Sequence[ModelMessage]) -> None:
+        """Takes all messages, up to a response whose tools have not run."""
+        self._revise(messages)
+        self.records.delete(self.records.names(_RESULT))
+        self._open_tools.keep_only(())
+        self._pinned = {}
+
+    def pin_results_except(self, tools: Collection[str]) -> None:
+        """Keeps the results of the tools that a deploy has renamed or removed since they ran."""
+        names = self.records.names(_RESULT)
+        parts = [_FORMAT.decode(self.records.get(name)).parts[0] for name in names]
+        self._pinned = {part.tool_call_id: part for part in parts if part.tool_name not in tools}
+
+    def pinned(self, part: Any) -> Any:
+        """Returns the stored result in place of a complaint about an unknown tool."""
+        return self._pinned.get(getattr(part, "tool_call_id", ""), part)
+
+    def add_result(self, part: Any) -> None:
+        if self._own and isinstance(self._own[-1], ModelResponse):
+            part = dataclasses.replace(part, timestamp=self._own[-1].timestamp)
+            self.records.put(_RESULT + part.tool_call_id, _FORMAT.encode(ModelRequest([part])))
+            self._remember()
+
+    async def flush(self) -> None:
+        self._remember()
+        await self.records.flush()
+
+    async def finish(self, messages: Sequence[ModelMessage]) -> None:
+        self._chat.set_turn(self._chat.revise(self._unmerged(messages)))
+        self.records.delete([_MESSAGES, *self.records.names(_RESULT)])
+        await self._memory.finish()
+
+    def _loaded(self, messages: list[ModelMessage]) -> list[ModelMessage]:
+        for position, message in enumerate(messages):
+            if isinstance(message, ModelRequest):
+                source = dataclasses.replace(message, parts=list(message.parts))
+                self._requests |= {id(part): (position, source) for part in source.parts}
+        return messages
+
+    def _unmerged(self, messages: Sequence[ModelMessage]) -> list[ModelMessage]:
+        """Pydantic AI merges adjacent requests, although they belong to different calls."""
+        result: list[ModelMessage] = []
+        for message in messages:
+            sources = dict(self._requests[id(p)] for p in message.parts if id(p) in self._requests)
+            originals = [sources[position] for position in sorted(sources)]
+            parts = {id(part) for original in originals for part in original.parts}
+            is_merged = len(originals) > 1 and parts == set(map(id, message.parts))
+            result += originals if is_merged else [message]
+        return result
+
+    def _revise(self, messages: Sequence[ModelMessage]) -> None:
+        self._own = self._chat.revise(self._unmerged(messages))
+        self.records.put(_MESSAGES, [self._chat.encode(message) for message in self._own])
+
+    def _remember(self) -> None:
+        turn = list(self._own)
+        if turn and isinstance(response := turn[-1], ModelResponse):
+            turn.append(ModelRequest([self._result_of(response, u) for u in response.tool_calls]))
+        self._chat.set_turn(turn)
+
+    def _result_of(self, response: ModelResponse, use: ToolCallPart) -> Any:
+        if stored := self.records.get(_RESULT + use.tool_call_id):
+            return _FORMAT.decode(stored).parts[0]
+        return ToolReturnPart(
+            use.tool_name,
+            self._open_tools.result_of(use.tool_call_id),
+            use.tool_call_id,
+            timestamp=response.timestamp,
+            outcome="interrupted",
+        )
+
+
+def _system_parts(message: ModelMessage) -> list[SystemPromptPart]:
+    return [part for part in message.parts if isinstance(part, SystemPromptPart)]
+
+
+def _said(message: ModelMessage) -> str:
+    return (message.text or "") if isinstance(message, ModelResponse) else ""

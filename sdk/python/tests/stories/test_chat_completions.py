@@ -1,0 +1,86 @@
+"""OpenAI's stock SDK calls the adapters through the gateway's Chat Completions."""
+
+import types
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from openai import APIError, AsyncOpenAI, DefaultAsyncHttpxClient
+from scripted_model import use
+from stage import Stage
+from test_approvals import reviewed_agent, reviewed_graph
+
+import aether
+from proxy import Proxy
+from world import World
+
+
+def stock_client(world: World, addr: str = "") -> AsyncOpenAI:
+    return AsyncOpenAI(
+        base_url=f"http://{addr or world.gateway.http_addr}/v1/ws/{world.name}/openai",
+        api_key=world.user_options()["token"],
+        http_client=DefaultAsyncHttpxClient(trust_env=False),
+    )
+
+
+async def say(client: AsyncOpenAI, messages: list[Any], text: str, **options: Any) -> str:
+    messages.append({"role": "user", "content": text})
+    response = await client.chat.completions.create(messages=messages, **options)
+    if options.get("stream"):
+        answer = "".join([chunk.choices[0].delta.content or "" async for chunk in response])
+    else:
+        answer = response.choices[0].message.content
+    messages.append({"role": "assistant", "content": answer})
+    return answer
+
+
+@pytest.mark.parametrize("build", [reviewed_graph, reviewed_agent])
+@pytest.mark.parametrize("conversation", ["stored", ""])
+async def test_a_conversation_with_an_approval(
+    stage: Stage, build: Callable[[Stage], Any], conversation: str
+) -> None:
+    stage.model.play(["Hello.", use("pay", amount=500), "Done."])
+    options = {
+        "model": await stage.serve(build(stage)),
+        "extra_headers": {"Aether-Conversation": conversation},
+    }
+    messages: list[Any] = []
+    async with stock_client(stage.world) as client:
+        assert await say(client, messages, "Hi.", **options) == "Hello."
+        assert "500" in await say(client, messages, "Pay.", stream=True, **options)
+        assert stage.paid == []
+        assert await say(client, messages, "approve", stream=True, **options) == "Done."
+    assert stage.paid == [500]
+    assert stage.model.prompts()[-1] == [
+        ("user", "Hi."),
+        ("assistant", "Hello."),
+        ("user", "Pay."),
+        ("assistant", ""),
+        ("tool", "paid 500"),
+    ]
+
+
+async def test_a_cut_response_and_a_failure_run_the_agent_once(world: World) -> None:
+    proxy = await Proxy(types.SimpleNamespace(addr=world.gateway.http_addr)).start()
+    runs = []
+
+    async def handle(call: aether.Call) -> str:
+        runs.append(call.text)
+        if runs == ["cut"]:
+            proxy.cut()
+        if call.text == "fail":
+            await call.write("Half")
+            raise aether.Drop("out of ink")
+        return "Whole."
+
+    agent = await world.agent()
+    agent.serve(handle)
+    try:
+        async with stock_client(world, proxy.addr) as client:
+            assert await say(client, [], "cut", model=agent.address) == "Whole."
+            for stream in (False, True):
+                with pytest.raises(APIError, match="out of ink"):
+                    await say(client, [], "fail", model=agent.address, stream=stream)
+    finally:
+        await proxy.close()
+    assert runs == ["cut", "fail", "fail"]

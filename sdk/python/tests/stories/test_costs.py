@@ -1,0 +1,96 @@
+"""A turn costs what it adds: the stored and the transferred bytes are a multiple of the content."""
+
+import contextlib
+import os
+import random
+import sqlite3
+from typing import Any
+
+import pytest
+from deepagents import create_deep_agent
+from langchain.agents import create_agent
+from langchain_core.language_models import GenericFakeChatModel
+from langchain_core.messages import AIMessage
+from pydantic_ai import Agent, UsageLimits
+from pydantic_ai.models.function import DeltaToolCall, FunctionModel
+from stage import Stage
+
+from test_langgraph import chain
+
+BOUND = 5
+
+# The agent, its turns, the tool rounds in each, and the bytes of a tool's result.
+JOBS = [
+    ("create_agent", 20, 1, 13_000),
+    ("create_agent", 1, 30, 13_000),
+    ("deepagents", 2, 10, 75_000),
+    ("pydantic_ai", 20, 1, 13_000),
+]
+if os.environ.get("AETHER_TEST_LONG"):
+    JOBS += [
+        ("create_agent", 200, 1, 13_000),
+        ("create_agent", 1, 300, 13_000),
+        ("deepagents", 20, 10, 75_000),
+        ("pydantic_ai", 200, 1, 13_000),
+        ("pydantic_ai", 1, 30, 13_000),
+        ("pydantic_ai", 1, 300, 13_000),
+        ("subgraph", 20, 1, 13_000),
+        ("subgraph", 200, 1, 13_000),
+    ]
+
+
+class Model(GenericFakeChatModel):
+    def bind_tools(self, *_: object, **__: object) -> "Model":
+        return self
+
+
+def build(kind: str, turns: int, rounds: int, size: int) -> tuple[Any, dict[str, Any]]:
+    """Returns an agent and its options. A model behind HTTP would take most of the test's time."""
+    chance = random.Random(0)
+    ids = (f"{t}-{r}" if r < rounds else "" for t in range(turns) for r in range(rounds + 1))
+
+    async def fetch() -> str:
+        """Returns a new document."""
+        return chance.randbytes(size // 2).hex()
+
+    async def stream(*_: object) -> Any:
+        tool_id = next(ids)
+        yield {0: DeltaToolCall("fetch", "{}", tool_call_id=tool_id)} if tool_id else "Done."
+
+    def respond(tool_id: str) -> AIMessage:
+        use = {"id": tool_id, "name": "fetch", "args": {}}
+        return AIMessage("", tool_calls=[use]) if tool_id else AIMessage("Done.")
+
+    if kind == "pydantic_ai":
+        agent = Agent(FunctionModel(stream_function=stream), tools=[fetch])
+        return agent, {"usage_limits": UsageLimits(request_limit=None)}
+    window = {"max_input_tokens": 10**9}  # deepagents would otherwise ask for summaries.
+    model = Model(messages=map(respond, ids), disable_streaming=True, profile=window)
+    graph = (create_deep_agent if kind == "deepagents" else create_agent)(model, [fetch])
+    return chain(inner=graph).compile() if kind == "subgraph" else graph, {}
+
+
+def charged_bytes(stage: Stage) -> int:
+    """Returns what the calls count against the quota: requests, output, steps and state."""
+    [path] = (stage.world.gateway.directory / "data").glob("*.db")
+    with contextlib.closing(sqlite3.connect(f"file:{path}?mode=ro", uri=True)) as database:
+        database.create_function("octet_length", 1, len)  # SQLite has it since version 3.43.
+        query = "select sum(bytes) from call_usage where workspace = ?"
+        return database.execute(query, [stage.world.name]).fetchone()[0]
+
+
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize(("kind", "turns", "rounds", "size"), JOBS)
+async def test_bytes_grow_with_the_content(
+    stage: Stage, kind: str, turns: int, rounds: int, size: int
+) -> None:
+    proxy = await stage.world.proxy()
+    stage.connection = {"addr": proxy.addr}
+    agent, options = build(kind, turns, rounds, size)
+    address, user = await stage.serve(agent, **options), await stage.world.user()
+    for _ in range(turns):
+        assert await (await user.call(address, "Fetch.", context_id="chat")).text() == "Done."
+    content, stored = turns * rounds * size, charged_bytes(stage)
+    print(f"{kind} {turns}x{rounds}: {content=} {stored=} transferred={proxy.copied}")
+    assert content < stored < BOUND * content
+    assert content < proxy.copied < BOUND * content

@@ -1,0 +1,262 @@
+package handlers
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/test/sim/world"
+)
+
+var (
+	programs  = flag.Int("programs", testtier.Size(40, 2000), "the number of generated programs")
+	firstSeed = flag.Int("programs.seed", 0, "the seed of the first program")
+	shrink    = flag.Bool("programs.shrink", true, "reduce the first program that fails")
+)
+
+// Each program meets releases, crashes, graceful restarts and new attempts. Every fourth is also changed
+// between two runs, and must then keep only the rule about approvals and text.
+func TestGeneratedProgramsKeepTheContract(t *testing.T) {
+	const perGateway = 40
+	var failed []*trial
+	counts := map[string]int{}
+	for done := 0; done < *programs; done += perGateway {
+		var trials []*trial
+		for i := done; i < min(done+perGateway, *programs); i++ {
+			trials = append(trials, newTrial(*firstSeed+i))
+		}
+		failed = append(failed, runTrials(t, trials)...)
+		for _, tr := range trials {
+			for name, n := range tr.counts {
+				counts[name] += n
+			}
+		}
+	}
+	t.Logf("%d of %d programs break the contract; %v", len(failed), *programs, counts)
+	for _, tr := range failed {
+		t.Errorf("seed %d: %s\n%v", tr.seed, tr.violation, tr.original)
+	}
+	if len(failed) > 0 && *shrink {
+		tr := smallest(t, failed[0])
+		t.Errorf("seed %d, reduced: %s\n%v\nin the end: %v", tr.seed, tr.violation, tr.original, tr.program)
+	}
+}
+
+func smallest(t *testing.T, tr *trial) *trial {
+	var variants []*trial
+	for _, program := range tr.original.smaller() {
+		variant := newTrial(tr.seed)
+		variant.original = program
+		variants = append(variants, variant)
+	}
+	if failed := runTrials(t, variants); len(failed) > 0 {
+		return smallest(t, failed[0])
+	}
+	return tr
+}
+
+func runTrials(t *testing.T, trials []*trial) (failed []*trial) {
+	inScene(t, func(s *scene) {
+		s.serve("leaf", leaf, client.ServeConcurrency(1024))
+		var all sync.WaitGroup
+		for i, tr := range trials {
+			all.Go(func() { tr.run(s, fmt.Sprint("program", i)) })
+		}
+		all.Wait()
+	})
+	return slices.DeleteFunc(slices.Clone(trials), func(tr *trial) bool { return tr.violation == "" })
+}
+
+// trial is one call of a generated program, and what all its runs have done.
+type trial struct {
+	seed     int
+	original node
+
+	mu        sync.Mutex
+	generator generator
+	program   node
+	changed   bool
+	counts    map[string]int
+	decided   map[string]string // by site: what a run had seen before it had a side effect
+	keys      map[string]string
+	tries     map[string]int
+	succeeded map[string]*world.Host
+	replies   map[string]string // the site of each number
+	answered  map[string]string // the number of each site
+	completed *execution
+	violation string
+}
+
+func newTrial(seed int) *trial {
+	tr := &trial{
+		seed: seed, generator: generator{Rand: rand.New(rand.NewPCG(uint64(seed), 0))}, counts: map[string]int{}, decided: map[string]string{},
+		keys: map[string]string{}, tries: map[string]int{}, succeeded: map[string]*world.Host{}, replies: map[string]string{}, answered: map[string]string{},
+	}
+	tr.original = tr.generator.program()
+	return tr
+}
+
+func (tr *trial) locked(f func()) {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	f()
+}
+
+// breaks needs the lock.
+func (tr *trial) breaks(format string, args ...any) {
+	if tr.violation == "" {
+		tr.violation = fmt.Sprintf(format, args...)
+	}
+}
+
+func (tr *trial) run(s *scene, name string) {
+	tr.program = tr.original
+	ctx, stop := context.WithTimeout(s.ctx, 3*time.Minute)
+	var worker sync.WaitGroup
+	worker.Go(func() { tr.work(ctx, s, name) })
+	text, err := tr.converse(ctx, s, name)
+	tr.locked(func() { tr.checkEnd(text, err) })
+	stop()
+	worker.Wait()
+}
+
+// work serves the program in one process after another.
+func (tr *trial) work(ctx context.Context, s *scene, name string) {
+	random := rand.New(rand.NewPCG(uint64(tr.seed), 1))
+	for faults := random.IntN(4); ctx.Err() == nil; faults-- {
+		h := s.Host(name)
+		c := h.MustConnect(client.Options{Identity: agent(name)})
+		go func() { _ = c.Serve(h.Context(), tr.handler(h), client.ServeResumable()) }()
+		if faults == 0 {
+			<-ctx.Done()
+		}
+		life := time.Millisecond + time.Duration(random.Int64N(int64(20*time.Millisecond+pick(random, durations))))
+		switch isOpen := delay.Sleep(ctx, life); {
+		case !isOpen:
+			_ = c.Close(ctx)
+		case random.IntN(3) == 0:
+			_ = c.Close(ctx)
+			tr.locked(func() { tr.counts["restarts"]++ })
+		default:
+			h.Crash()
+			tr.locked(func() { tr.counts["crashes"]++ })
+		}
+		time.Sleep(50 * time.Millisecond)
+	}
+}
+
+// converse makes the call, and replies to its questions.
+func (tr *trial) converse(ctx context.Context, s *scene, name string) (string, error) {
+	random := rand.New(rand.NewPCG(uint64(tr.seed), 2))
+	user := s.Host("user").MustConnect(client.Options{Identity: client.User(name, "1")})
+	answer, err := user.Call(ctx, agent(name).String(), "", client.WithCallAttempts(4))
+	if err != nil {
+		return "", err
+	}
+	for number := 0; ; number++ {
+		text, err := answer.Text(ctx)
+		question := questionOf(err)
+		if question == nil {
+			return text, err
+		}
+		time.Sleep(pick(random, durations))
+		_ = question.Reply(ctx, fmt.Sprint(number, " ", text)) // the handler may have withdrawn it
+	}
+}
+
+func (tr *trial) handler(h *world.Host) client.CallHandler {
+	return func(ctx context.Context, call *client.Call) error {
+		var program node
+		tr.locked(func() {
+			tr.counts["runs"]++
+			tr.counts["new attempts"] = call.Attempt - 1
+			if tr.seed%4 == 3 && tr.counts["runs"] == 2+tr.seed%3 {
+				tr.program, tr.changed = tr.generator.mutate(tr.program), true
+				tr.counts["mutations"]++
+			}
+			program = tr.program
+		})
+		x := &execution{trial: tr, host: h, call: call, reached: map[string]bool{}}
+		err := x.perform(ctx, &branch{seen: map[string]string{}}, program)
+		if err == nil && tr.seed%5 == 0 && call.Attempt == 1 {
+			err = errFlaky
+		}
+		if err == nil && ctx.Err() == nil {
+			tr.locked(func() { tr.completed = x })
+		}
+		return client.RetryAfter(err, 10*time.Millisecond)
+	}
+}
+
+// see notes an outcome, which must be the one on which earlier runs have acted.
+func (x *execution) see(b *branch, site, value string) {
+	b.seen[site], b.last = value, value
+	x.locked(func() {
+		if earlier, ok := x.decided[site]; ok && earlier != value && !x.changed && x.host.Alive() {
+			x.breaks("%s is %s, but an earlier run has acted on %s", site, value, earlier)
+		}
+	})
+}
+
+func (x *execution) beginEffect(b *branch, site, key string) (tries int) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if host := x.succeeded[site]; host != nil && host.Alive() {
+		x.breaks("%s runs again without a crash", site)
+	}
+	if earlier, ok := x.keys[site]; ok && earlier != key {
+		x.breaks("%s has another key", site)
+	}
+	maps.Copy(x.decided, b.seen)
+	x.keys[site] = key
+	x.tries[site]++
+	return x.tries[site]
+}
+
+func (x *execution) checkReply(site, number, shown string) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if other, ok := x.replies[number]; ok && other != site || !slices.Contains(strings.Fields(shown), site) {
+		x.breaks("%s gets the reply to another question, after %q", site, shown)
+	}
+	if earlier, ok := x.answered[site]; ok && earlier != number && !x.changed {
+		x.breaks("%s was answered twice", site)
+	}
+	x.replies[number], x.answered[site] = site, number
+}
+
+func (tr *trial) checkEnd(text string, err error) {
+	switch {
+	case isFlaky(err):
+		tr.counts["failed by their own error"]++
+		return
+	case tr.changed && strings.Contains(fmt.Sprint(err), "CLIENT_DIVERGED"):
+		tr.counts["failed as diverged"]++
+		return
+	case err != nil:
+		tr.breaks("the call ends with %v", err)
+		return
+	}
+	x := tr.completed
+	words := slices.DeleteFunc(strings.Fields(text), func(word string) bool { return slices.Contains(x.partial, word) })
+	ordered := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !slices.Contains(x.ordered, word) })
+	slices.Sort(words)
+	if !slices.Equal(words, slices.Sorted(slices.Values(x.words))) || !slices.Equal(ordered, x.ordered) {
+		tr.breaks("the answer is %q, but the last run wrote %q", text, x.words)
+	}
+	for site := range tr.tries {
+		if !x.reached[site] && !tr.changed {
+			tr.breaks("%s has run, but the last run does not reach it", site)
+		}
+	}
+}

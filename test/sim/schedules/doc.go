@@ -1,0 +1,2 @@
+// Package schedules tests the firing of schedules in a whole deployment, in virtual time.
+package schedules

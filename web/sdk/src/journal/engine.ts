@@ -1,0 +1,384 @@
+import type { Clock } from "../clock.js";
+import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
+import { never } from "../lifetime.js";
+import type { Run } from "../run.js";
+import { diagnostic } from "../text.js";
+import { Changes } from "./changes.js";
+import { crc32 } from "./digests.js";
+import { Log } from "./log.js";
+import type { Reaction } from "./numbers.js";
+import { Numbers } from "./numbers.js";
+import { Operation } from "./operation.js";
+import type { Entry, Order, Result } from "./order.js";
+import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
+import { Replay } from "./replay.js";
+import { Transcript } from "./transcript.js";
+import { Waits } from "./waits.js";
+import { Work } from "./work.js";
+
+/** Runs a function once no promise callback is left, so the handler is quiet. In Node, nothing else comes between two that are queued together. */
+const whenQuiet: (run: () => void) => unknown = (globalThis as { setImmediate?: (run: () => void) => unknown }).setImmediate ?? setTimeout;
+
+/**
+ * Gives a resumable handler the outcomes of its operations, one at a time.
+ *
+ * During a replay, outcomes come from the stored order. Afterwards they come from `work`, and extend
+ * the order. A call without an order gets each outcome at once, and stores no entries.
+ */
+export class Engine {
+  ordered: boolean;
+  /** The source of the step keys; "" if an SDK or a gateway before 0.4.0 has begun the call. */
+  readonly seed: string;
+  /** The handler has returned or thrown. */
+  closed: boolean = false;
+  replay: Replay | undefined;
+  readonly clock: Clock;
+  readonly open = new Map<string, Operation>();
+  readonly reaction: Reaction = { cause: 0, prompt: false };
+  readonly numbers: Numbers = new Numbers(this.reaction);
+  readonly changes: Changes = new Changes();
+  readonly waits: Waits = new Waits(this);
+  readonly work: Work = new Work(this);
+  readonly log: Log;
+  readonly order: Order;
+  readonly transcript: Transcript;
+  /** The signals that a release does not lose: the handler's, and those of `call.timeout`. */
+  readonly durableSignals = new WeakSet<AbortSignal>();
+  readonly #listening = new WeakMap<AbortSignal, { operations: Set<Operation>; cancel: () => void }>();
+  readonly #clockOffset: number;
+  #startedAt: number | undefined;
+  #nudged: boolean = false;
+  #holds: number = 0;
+  #outcomes: number = 0;
+  #marked: bigint = 0n; // the size of the output at the last WRITE
+  #writeWaitMs: bigint = 0n;
+  #alarm: { due: number; clear: () => void } | undefined;
+
+  constructor(
+    readonly run: Run,
+    wantsOrder: boolean,
+  ) {
+    this.seed = run.assignment.call?.keySeed ?? "";
+    this.ordered = wantsOrder && this.seed !== "";
+    this.clock = run.host.rpc.clock;
+    this.#clockOffset = (Number(run.assignment.call?.nowMs) || Date.now()) - this.clock.now();
+    this.log = new Log(run, () => this.waits.drain());
+    this.order = this.log.order;
+    this.transcript = new Transcript(run.output, this);
+    this.durableSignals.add(run.life.signal);
+    run.output.filter = this.transcript;
+  }
+
+  /** The turn has ended under the handler. That abandons nothing. */
+  get over(): boolean {
+    return this.run.life.signal.aborted;
+  }
+
+  /** Outcomes take turns, and extend the order. */
+  get records(): boolean {
+    return this.ordered && !this.closed;
+  }
+
+  /** Returns the time by the gateway's clock. */
+  nowMs(): bigint {
+    return BigInt(Math.floor(this.#clockOffset + this.clock.now()));
+  }
+
+  /** Reads what the earlier turns have stored. */
+  async restore(): Promise<void> {
+    const page: JournalPage | undefined = this.ordered ? await this.log.open() : undefined;
+    if (!page) {
+      this.ordered = false;
+      for await (const unordered of this.log.openUnordered()) {
+        this.waits.restoreUnordered(unordered);
+        this.transcript.restoreUnordered(unordered);
+      }
+      return;
+    }
+    const { attempt } = this.run.assignment;
+    this.waits.restore(page);
+    this.transcript.restore(page);
+    if (attempt > this.order.attempt) this.log.append(newEntry({ kind: Kind.RETRY, attempt, atMs: this.nowMs() }));
+    this.numbers.restore(this.order);
+    this.replay = new Replay(this.order, this.transcript, this.clock);
+  }
+
+  /** Resolves when the handler may run its first line. */
+  start(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#react((): void => {
+        this.#startedAt = this.clock.now();
+        this.nudge();
+        resolve();
+      });
+    });
+  }
+
+  /**
+   * Begins an operation, and resolves with its result. `signal` and an enclosing `call.timeout` cancel it.
+   * A cancellation takes effect in its turn: if an earlier run has seen the result, the handler gets that.
+   */
+  execute(operation: Operation, signal?: AbortSignal): Promise<Result> {
+    if (this.closed || this.run.released) return never();
+    if (this.over) return Promise.reject(this.run.life.signal.reason);
+    operation.hasNativeSignal = signal !== undefined && !this.durableSignals.has(signal);
+    for (const source of [signal, this.run.place?.limit]) {
+      if (source) this.#cancelAt(source, operation);
+    }
+    void this.work.performWhenAdmitted(operation);
+    this.#begin(operation);
+    return operation.outcome.promise;
+  }
+
+  /** Executes a request to the gateway that is safe to repeat, and returns its data. */
+  async request(id: string, send: (signal: AbortSignal) => Promise<unknown>, signal: AbortSignal | undefined): Promise<Uint8Array> {
+    const perform = async (own: AbortSignal): Promise<Result> => {
+      const data: unknown = await send(own);
+      return newResult(data instanceof Uint8Array ? { data } : {});
+    };
+    const operation: Operation = new Operation(id, { hasEffect: typeOf(id) !== "get", perform });
+    const { data } = await this.execute(operation, signal);
+    operation.throwIfRejected();
+    return data.slice(); // the handler may change it before it is stored
+  }
+
+  /** Notes that the handler has stopped waiting. */
+  cancel(operation: Operation, reason: unknown): void {
+    if (operation.cancelled || this.over || !this.open.has(operation.id)) return;
+    operation.cancellation.abort(reason);
+    this.nudge();
+    if (!this.replay) this.work.cancel(operation);
+  }
+
+  /** Extends the order, after the output that the handler has written so far. */
+  record(entry: Entry): void {
+    if (!this.ordered) return;
+    if (this.transcript.size > this.#marked) {
+      this.#marked = this.transcript.size;
+      this.log.append(newEntry({ kind: Kind.WRITE, output: { size: this.#marked }, waitMs: this.#writeWaitMs }));
+      this.#writeWaitMs = 0n;
+    }
+    this.log.append(entry);
+  }
+
+  wrote(content: Uint8Array): void {
+    this.reaction.cause = crc32(content, this.reaction.cause);
+    this.#writeWaitMs = this.#waitMs() || this.#writeWaitMs;
+    if (this.replay) this.nudge();
+  }
+
+  /** Hands out nothing while a branch waits for the SDK's own I/O, so that no other branch overtakes it. */
+  hold(until: Promise<unknown>): void {
+    const done = (): void => {
+      this.#holds--;
+      this.nudge();
+    };
+    this.#holds++;
+    until.then(done, done);
+  }
+
+  /** Makes the engine do the next thing, once the handler is quiet. */
+  nudge(): void {
+    if (this.#nudged) return;
+    this.#nudged = true;
+    this.#react((): void => {
+      this.#nudged = false;
+      this.run.host.context.run({ run: this.run }, () => this.#advance());
+    });
+  }
+
+  wakeIn(ms: number): void {
+    const due: number = this.clock.now() + ms;
+    if (this.over || (this.#alarm && this.#alarm.due <= due)) return;
+    this.#clearAlarm();
+    this.#alarm = { due, clear: this.clock.after(ms, () => this.nudge()) };
+  }
+
+  /** Gives the handler an outcome. Without a result, the operation is abandoned. */
+  hand(operation: Operation, result: Result | undefined): void {
+    const { id } = operation;
+    if (this.replay) this.replay.step();
+    else if (this.records && !result) this.record(newEntry({ kind: Kind.ABANDON, id, waitMs: this.#elapsedMs() }));
+    else if (this.records) this.record(newEntry({ kind: Kind.END, id, ...(!this.order.results.has(id) && { result }) }));
+    this.#forget(operation);
+    this.#outcomes++;
+    this.reaction.cause = crc32(id);
+    if (result) operation.outcome.resolve(result);
+    else operation.outcome.reject(operation.cancellation.signal.reason);
+    this.nudge();
+  }
+
+  /** Ends the operations after the turn's end. Those that are running follow when their work has ended. */
+  abort(): void {
+    this.#clearAlarm();
+    for (const operation of this.open.values()) if (!operation.running) this.interrupt(operation);
+  }
+
+  /** Rejects an operation of a turn that has ended. A question or a sleep never settles, because a `catch` would continue past it. */
+  interrupt(operation: Operation): void {
+    this.#forget(operation);
+    if (this.run.released || typeOf(operation.id) === "timeout") return;
+    if (["ask", "sleep", "wait"].includes(typeOf(operation.id))) this.run.giveUp();
+    else operation.outcome.reject(this.run.life.signal.reason);
+  }
+
+  /** Waits for the work that the handler has left, so that a new attempt repeats no step. */
+  async close({ completing }: { completing: boolean }): Promise<void> {
+    this.closed = true;
+    this.#clearAlarm();
+    await this.waits.releasing;
+    if (this.run.released) return;
+    if (!this.over) {
+      if (this.replay && !this.replay.expected({ quiet: true })) this.#goLive(this.replay);
+      // An error amid a replay must not cost the order.
+      else if (this.replay && completing) this.#diverge(this.replay, "returns early");
+      this.work.admit(completing || !this.waits.draining);
+      for (const operation of this.open.values()) if (operation.action.childId && operation.result && !this.replay) this.hand(operation, operation.result);
+    }
+    await this.work.idle();
+    if (this.over) return;
+    if (!this.replay || this.#outcomes > 0) this.transcript.settle();
+    if (!completing || this.transcript.diverged) await this.log.flush();
+  }
+
+  /** Runs a function when the handler is quiet. What the handler does until it is quiet again is prompt. */
+  #react(act: () => void): void {
+    whenQuiet((): void => {
+      this.reaction.prompt = true;
+      act();
+    });
+    whenQuiet((): void => {
+      this.reaction.prompt = false;
+    });
+  }
+
+  /** The operations share one listener, because Node warns of more than ten. */
+  #cancelAt(signal: AbortSignal, operation: Operation): void {
+    if (signal.aborted) {
+      operation.cancellation.abort(signal.reason);
+      return;
+    }
+    const listening = this.#listening.get(signal) ?? {
+      operations: new Set<Operation>(),
+      cancel: (): void => {
+        for (const waiting of listening.operations) this.cancel(waiting, signal.reason);
+      },
+    };
+    this.#listening.set(signal, listening);
+    listening.operations.add(operation);
+    signal.addEventListener("abort", listening.cancel);
+    operation.cleanUps.push((): void => {
+      listening.operations.delete(operation);
+      if (listening.operations.size === 0) signal.removeEventListener("abort", listening.cancel);
+    });
+  }
+
+  #forget(operation: Operation): void {
+    this.open.delete(operation.id);
+    this.work.remove(operation);
+    for (const cleanUp of operation.cleanUps) cleanUp();
+  }
+
+  #begin(operation: Operation): void {
+    const entry: Entry = Object.assign(operation.begin, this.reaction, { waitMs: this.#waitMs() });
+    operation.isNew = !this.order.begins.has(operation.id);
+    if (typeOf(operation.id) === "ask") {
+      entry.position = this.#outcomes;
+      entry.output = this.transcript.mark();
+      if (this.replay?.isMisplaced(entry)) this.#diverge(this.replay, "asks a question at another point");
+    }
+    this.open.set(operation.id, operation);
+    this.nudge();
+    if (this.replay) {
+      this.replay.early.set(operation.id, entry);
+    } else {
+      this.#recordBegin(entry);
+      this.work.add(operation);
+    }
+  }
+
+  #elapsedMs(): bigint {
+    return BigInt(Math.ceil(this.clock.now() - (this.#startedAt ?? 0)));
+  }
+
+  /** How long a replay must wait for what the handler does now. A branch that is not prompt may have waited since the start. */
+  #waitMs(): bigint {
+    return this.reaction.prompt ? 0n : this.#elapsedMs();
+  }
+
+  #clearAlarm(): void {
+    this.#alarm?.clear();
+    this.#alarm = undefined;
+  }
+
+  #advance(): void {
+    if (this.#startedAt === undefined || this.closed || this.over || this.#holds > 0 || this.waits.releasing !== undefined) return;
+    this.#clearAlarm();
+    if (!this.replay) this.#advanceLive();
+    else if (this.waits.draining) this.waits.consider();
+    else this.#advanceReplay(this.replay);
+  }
+
+  #advanceLive(): void {
+    this.waits.fireTimer();
+    const [abandoned, ended] = [this.work.nextAbandoned(), this.work.nextEnded()];
+    if (abandoned) this.hand(abandoned, undefined);
+    else if (ended) this.#handResult(ended);
+    else if (!this.#nudged) this.waits.consider(); // otherwise the handler has just got a timer without an order
+  }
+
+  #advanceReplay(replay: Replay): void {
+    const expected: Entry | undefined = replay.expected({ quiet: true });
+    const operation: Operation | undefined = this.open.get(expected?.id ?? "");
+    if (!expected) this.#goLive(replay);
+    else if (operation && expected.kind === Kind.END) this.#handResult(operation);
+    else if (operation?.cancelled && expected.kind === Kind.ABANDON) this.hand(operation, undefined);
+    // If nobody waits for the SDK, the handler may take its time.
+    else if (this.open.size > 0) this.#awaitEntry(replay, expected);
+  }
+
+  #awaitEntry(replay: Replay, expected: Entry): void {
+    const limitsMs: number[] = [...this.open.values()].map(({ id, begin }) => (typeOf(id) === "timeout" ? Number(begin.durationMs) : 0));
+    const patienceMs: number = replay.patienceMs(expected) + Math.min(...limitsMs);
+    if (patienceMs > 0 && !replay.contradicts(expected)) this.wakeIn(patienceMs);
+    else this.#diverge(replay, `does not repeat ${describe(expected)}`);
+  }
+
+  #handResult(operation: Operation): void {
+    let loading: Promise<void> | undefined;
+    if (!operation.result) {
+      operation.result = this.order.results.get(operation.id) ?? newResult();
+      loading = operation.result.error ? undefined : operation.action.load?.(operation.result);
+    }
+    if (loading === undefined) this.hand(operation, operation.result);
+    else this.hold(loading.catch((e: unknown): void => this.run.holder.reject(e)));
+  }
+
+  #recordBegin(entry: Entry): void {
+    const stored: Entry | undefined = isTimer(entry.id) ? this.order.begins.get(entry.id) : undefined;
+    if (stored) Object.assign(entry, { atMs: stored.atMs, durationMs: stored.durationMs });
+    this.record(entry);
+  }
+
+  #goLive({ early }: Replay): void {
+    this.replay = undefined;
+    this.#marked = this.order.entries.findLast(({ kind }) => kind === Kind.WRITE)?.output?.size ?? 0n;
+    for (const entry of early.values()) this.#recordBegin(entry);
+    if (this.waits.hasMissedTimer()) this.work.admit(false);
+    for (const operation of this.open.values()) this.work.add(operation);
+    this.nudge();
+  }
+
+  #diverge(replay: Replay, how: string): void {
+    console.warn(`aether: call ${this.run.fence.taskId} differs from its journal: the handler ${how}`);
+    const id: string = replay.expected({ quiet: false })?.id ?? "";
+    this.log.append(newEntry({ kind: Kind.CUT, id, label: diagnostic(how, 128), position: replay.position, atMs: this.nowMs() }));
+    this.transcript.diverged = true;
+    this.#goLive(replay);
+  }
+}
+
+function describe({ kind, id }: Entry): string {
+  if (kind === Kind.ABANDON) return `the cancellation of "${id}"`;
+  return kind === Kind.BEGIN ? `"${id}"` : "its output";
+}

@@ -1,0 +1,235 @@
+import { create } from "@bufbuild/protobuf";
+import { sleep } from "../clock.js";
+import { bytesOf, bytesType, jsonType, textOf } from "../content.js";
+import { AetherError, messageOf, reasonOf } from "../errors.js";
+import type { Deferred } from "../events.js";
+import { deferred } from "../events.js";
+import type { WireContent } from "../files.js";
+import type { CallStep } from "../gen/aether/v1/application_pb.js";
+import { CallStepSchema } from "../gen/aether/v1/application_pb.js";
+import type { JournalError } from "../gen/aether/v1/journal_pb.js";
+import type { Branch, Lifetime } from "../lifetime.js";
+import { invalid } from "../options.js";
+import type { Part } from "../output.js";
+import { drop, nextAttemptOf, retryAfter, steersAttempt } from "../retry.js";
+import type { Step } from "../steprun.js";
+import { StepRun } from "../steprun.js";
+import type { AnyStepOptions } from "../steps.js";
+import { diagnostic, maxDiagnostic } from "../text.js";
+import { releasedStepKey, stepKey } from "./digests.js";
+import type { Engine } from "./engine.js";
+import type { Attached } from "./log.js";
+import type { Action, Operation } from "./operation.js";
+import { diverged } from "./operation.js";
+import type { Result } from "./order.js";
+import { Kind, newEntry, newResult, stepCodes } from "./order.js";
+
+export const maxBackoffMs: number = 60_000;
+/** How long a function that ignores its time limit keeps the call on its worker. JavaScript cannot stop it. */
+const graceMs: number = 10_000;
+
+type Encoded = Omit<WireContent, "files">;
+
+/** Runs the function of a step, with its retries, and stores its result. */
+export class StepAction implements Action {
+  readonly hasEffect: boolean = true;
+  value: unknown;
+  /** What the function has thrown in this run. */
+  #thrown: { error: unknown } | undefined;
+  #tries: number = 0;
+  #startedAt: number = 0;
+
+  constructor(
+    private readonly engine: Engine,
+    private readonly options: AnyStepOptions,
+    private readonly work: (step: Step) => unknown,
+    private readonly patience: Lifetime,
+  ) {}
+
+  async load(): Promise<void> {
+    await this.#restore(await this.engine.log.takeStep(this.options.name));
+  }
+
+  async restoreUnordered(): Promise<Result> {
+    const stored: CallStep = await this.engine.log.takeStep(this.options.name);
+    if (stored.failed) return newResult({ failed: true, error: { code: stepCodes.failed, message: `Error: ${textOf("", stored.data)}` } });
+    await this.engine.work.during(this.#restore(stored));
+    return newResult();
+  }
+
+  /** Returns the error that the handler gets. In a replay, a stand-in replaces what the function has thrown. */
+  errorOf({ code, message, retryAfterMs }: JournalError): unknown {
+    if (code === stepCodes.retryAfter) return this.#thrown?.error ?? retryAfter(new Error(message), Number(retryAfterMs));
+    if (code === stepCodes.drop) return this.#thrown?.error ?? drop(new Error(message));
+    const { name } = this.options;
+    const [, type = "Error", reason = message] = /^([^\s:]+): (.*)$/s.exec(message) ?? [];
+    const cause: unknown = this.#thrown ? this.#thrown.error : Object.assign(new Error(reason), { name: type });
+    return new AetherError(stepCodes.failed, `the step "${name}" failed: ${reason}`, { details: { step: name, reason, type }, cause });
+  }
+
+  async perform(signal: AbortSignal, operation: Operation): Promise<Result> {
+    const { run, clock, seed } = this.engine;
+    const { name, attempts = 1, backoffMs = 500 } = this.options;
+    const key: string = seed ? stepKey(seed, name) : releasedStepKey(run.fence.taskId, name);
+    this.#startedAt = clock.now();
+    for (;;) {
+      await run.holder.confirm();
+      signal.throwIfAborted();
+      const isLast: boolean = ++this.#tries === attempts;
+      const scope: Branch = run.life.branch(signal);
+      const step: StepRun = new StepRun(run.output, name, key, scope.signal);
+      const tried = await this.#try(step, scope, operation, isLast).then((value) => ({ value }), (error: unknown) => ({ error }));
+      if ("value" in tried) return this.#storeValue(operation, step, tried.value);
+      scope.done();
+      await this.#discard(step);
+      signal.throwIfAborted();
+      const { dropped, delayMs } = nextAttemptOf(tried.error);
+      if (isLast || dropped || delayMs > maxBackoffMs) return this.#storeFailure(operation, codeOf(tried.error), tried.error);
+      const longestMs: number = Math.min(backoffMs * 2 ** (this.#tries - 1), maxBackoffMs);
+      await sleep(clock, Math.max((longestMs * (1 + clock.random())) / 2, delayMs), signal);
+    }
+  }
+
+  /** Waits for the function, unless the step must end without it. */
+  async #try(step: StepRun, scope: Branch, { cancellation }: Operation, isLast: boolean): Promise<unknown> {
+    const { clock, work } = this.engine;
+    const { timeoutMs } = this.options;
+    const leftBehind: Deferred<never> = deferred();
+    const waiting: Branch = this.patience.branch();
+    const grace = (): Promise<void> => sleep(clock, graceMs, waiting.signal);
+    const abandoned = (): void => void grace().then(() => leftBehind.reject(step.signal.reason));
+    const expire = (): void => {
+      scope.abort(new AetherError("CLIENT_TIMEOUT", `the try took more than ${timeoutMs} ms`));
+      if (!isLast) return;
+      leftBehind.reject(step.signal.reason);
+      void work.during(grace());
+    };
+    const clearTimer = timeoutMs === undefined ? undefined : clock.after(timeoutMs, expire);
+    cancellation.signal.addEventListener("abort", abandoned);
+    const running: Promise<unknown> = this.#invoke(step);
+    const result: Promise<unknown> = Promise.race([running, leftBehind.promise]);
+    void Promise.allSettled([running]).then((): void => {
+      clearTimer?.();
+      cancellation.signal.removeEventListener("abort", abandoned);
+      waiting.abort(null);
+      waiting.done();
+    });
+    return result;
+  }
+
+  async #invoke(step: StepRun): Promise<unknown> {
+    const { engine: { run }, work } = this;
+    run.runningSteps++;
+    try {
+      const value: unknown = await run.host.context.run({ run, step }, (): unknown => work(step));
+      if (step.refused) throw step.signal.reason;
+      if (run.output.incomplete(step.name)) throw invalid("the output ends inside a surrogate pair");
+      return value;
+    } finally {
+      step.ended = true;
+      run.runningSteps--;
+    }
+  }
+
+  /** Withdraws the output and the changes of the state that a try has made. */
+  async #discard(step: StepRun): Promise<void> {
+    const { changes, run, over } = this.engine;
+    changes.drop(step);
+    if (step.wrote && !over) await run.output.withdraw({ step: step.name });
+  }
+
+  async #storeValue(operation: Operation, step: StepRun, value: unknown): Promise<Result> {
+    const { run, changes, seed } = this.engine;
+    let content: WireContent;
+    try {
+      const encoded: Encoded = encode(value, run.host.rpc.maxContent);
+      this.value = await this.#decode(encoded);
+      content = await run.output.files.spill(encoded, { taskId: run.fence.taskId, signal: run.life.signal, patient: true });
+    } catch (error) {
+      run.life.signal.throwIfAborted();
+      await this.#discard(step);
+      return this.#storeFailure(operation, stepCodes.unstorable, error);
+    }
+    const result: Result = newResult({ size: BigInt(content.data.length) });
+    const store = async (events: Part[]): Promise<void> => {
+      result.wrote = run.output.writers.has(step.name);
+      await this.#store(operation, result, content, { events, state: changes.commit(step) });
+    };
+    try {
+      if (step.wrote && !seed) await run.output.flush();
+      await (step.wrote && seed ? run.output.flushWith(store) : store([]));
+      return result;
+    } catch (error) {
+      await this.#discard(step);
+      throw error;
+    } finally {
+      changes.drop(step);
+    }
+  }
+
+  #storeFailure(operation: Operation, code: string, error: unknown): Promise<Result> {
+    const { run, ordered } = this.engine;
+    const reason: string = diagnostic(reasonOf(error), Math.min(maxDiagnostic, run.host.rpc.maxPayload));
+    this.#thrown = { error };
+    if (code === stepCodes.retryAfter || code === stepCodes.drop) {
+      return this.#store(operation, newResult({ failed: true, error: { code, message: reason, retryAfterMs: BigInt(nextAttemptOf(error).delayMs) } }), undefined);
+    }
+    // Only the order stores the type, and each run must see the same.
+    const message: string = `${ordered ? typeName(error) : "Error"}: ${reason}`;
+    return this.#store(operation, newResult({ failed: true, error: { code, message } }), { mediaType: "", data: new TextEncoder().encode(reason), files: [] });
+  }
+
+  async #store({ id }: Operation, result: Result, content: WireContent | undefined, attached: Attached = {}): Promise<Result> {
+    const { log, ordered, seed, clock } = this.engine;
+    const durationMs: bigint = BigInt(Math.ceil(clock.now() - this.#startedAt));
+    const step: CallStep | undefined = content && create(CallStepSchema, { ...content, name: this.options.name, failed: result.failed, tries: this.#tries, durationMs });
+    result.atMs = this.engine.nowMs();
+    if (ordered || (seed && step)) {
+      log.append(newEntry({ kind: Kind.RESULT, id, result }), { ...attached, step });
+      await log.flush();
+    } else {
+      await log.saveSeparately({ ...attached, step });
+    }
+    return result;
+  }
+
+  async #restore(stored: CallStep): Promise<void> {
+    const content: Encoded = await this.engine.run.fetch(stored);
+    try {
+      this.value = await this.#decode(content);
+    } catch (e) {
+      const error: AetherError = diverged(`the result of the step "${stored.name}" no longer fits its type: ${messageOf(e)}`);
+      this.engine.run.holder.reject(error);
+      throw error;
+    }
+  }
+
+  /** Python's typed results have a media type that ends in +json. */
+  #decode({ mediaType, data }: Encoded): unknown {
+    const { parse } = this.options;
+    const stored: unknown = /[/+]json(;|$)/.test(mediaType) ? JSON.parse(textOf("", data)) : data;
+    return parse ? parse(stored as never) : stored;
+  }
+}
+
+function encode(value: unknown, limit: number): Encoded {
+  if (value instanceof Uint8Array) return { mediaType: bytesType, data: bytesOf("the result", value, limit) };
+  const json: string | undefined = JSON.stringify(value ?? null);
+  if (json === undefined) throw invalid("the result is neither a JSON value nor a Uint8Array");
+  return { mediaType: jsonType, data: bytesOf("the result", json, limit) };
+}
+
+function codeOf(error: unknown): string {
+  if (!steersAttempt(error)) return stepCodes.failed;
+  return nextAttemptOf(error).dropped ? stepCodes.drop : stepCodes.retryAfter;
+}
+
+/** Returns an error's own name, or else that of its class. */
+function typeName(error: unknown): string {
+  try {
+    const names: string[] = error instanceof Error ? [error.name, error.constructor.name] : [];
+    return names.find((name) => name !== "Error" && /^[\w$.]{1,128}$/.test(name)) ?? "Error";
+  } catch {
+    return "Error"; // a getter or a proxy of the program has thrown
+  }
+}

@@ -1,0 +1,217 @@
+// Releases the worker of a resumable call: for a question, a timer, a child or a shutdown.
+import { toBinary } from "@bufbuild/protobuf";
+import type { CallJournal, EndedWait } from "../gen/aether/v1/application_pb.js";
+import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
+import { StoredEvent_Kind as EventKind, TaskOperation_OpType as Op, StoredEventSchema, WaitReason } from "../gen/aether/v1/task_pb.js";
+import { lostTurn, turnEnded } from "../responses.js";
+import type { Operation as TaskOperation } from "../rpc.js";
+import type { Engine } from "./engine.js";
+import type { Operation } from "./operation.js";
+import { diverged, failure } from "./operation.js";
+import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
+
+export const maxWaitMs: number = 365 * 86_400_000;
+/** How long other branches may start new work while a question waits to be shown. */
+const patienceMs: number = 5000;
+const maxStrikes: number = 3;
+
+export type WaitSpec = Exclude<TaskOperation["waitSpec"], { $typeName: string } | undefined>;
+
+/** A question, or a sleep without an order. The gateway takes one at a time. */
+interface Wait {
+  id: string;
+  spec: WaitSpec;
+  text: string;
+  since: number;
+  reject(reason: unknown): void;
+}
+
+/** Returns the operation with which an ordered call sleeps. */
+export function hibernation(delayMs: bigint, key: string = "timer"): TaskOperation {
+  return { op: Op.WAIT_FOR, waitSpec: { reason: WaitReason.HIBERNATION, key, ordered: true, timeoutMs: delayMs || 1n } };
+}
+
+/**
+ * Ends the turn when the handler is quiet, all is stored, and no step runs. The handler is given up
+ * only after the gateway has accepted the release, so it can catch the rejection of a question.
+ */
+export class Waits {
+  readonly timers = new Set<Operation>();
+  /** The reads of children that may have ended while the call had no worker. */
+  readonly catchingUp = new Set<Operation>();
+  draining: boolean = false;
+  releasing: Promise<void> | undefined;
+  readonly #ended = new Map<string, EndedWait[]>(); // of a call without an order: by key, oldest first
+  readonly #pending = new Map<string, Wait>();
+  #yielding: boolean = false;
+  #deadlock: boolean = false;
+
+  constructor(private readonly engine: Engine) {}
+
+  /** Adds the reply that the call has got, or its question's expiry, to the journal. */
+  restore({ closing }: JournalPage): void {
+    const { showing } = this.engine.order;
+    if (!showing || !closing) return;
+    const outcome = closing.kind === EventKind.INPUT ? { data: toBinary(StoredEventSchema, closing) } : { failed: true };
+    this.engine.log.append(newEntry({ kind: Kind.RESULT, id: showing.id, result: { atMs: closing.atMs, ...outcome } }));
+  }
+
+  restoreUnordered({ waits }: CallJournal): void {
+    for (const wait of waits) this.#ended.set(wait.key, [...(this.#ended.get(wait.key) ?? []), wait]);
+  }
+
+  /** Removes and returns the oldest ended wait with a key, in a call without an order. */
+  takeEnded(key: string): EndedWait | undefined {
+    return this.#ended.get(key)?.shift();
+  }
+
+  /** Ends the turn for an operation. It throws the gateway's rejection, or the signal's reason. */
+  request({ id }: Operation, spec: WaitSpec, text: string, signal: AbortSignal): Promise<never> {
+    return new Promise<never>((_, reject) => {
+      signal.throwIfAborted();
+      signal.addEventListener("abort", () => reject(signal.reason));
+      this.#pending.set(id, { id, spec, text, since: this.engine.clock.now(), reject });
+      this.engine.nudge();
+    }).finally(() => this.#pending.delete(id));
+  }
+
+  /** Returns the call to its queue, as soon as no step runs. */
+  drain(): void {
+    this.draining = true;
+    this.engine.work.admit(false);
+    this.engine.nudge();
+  }
+
+  /** Releases the worker if the handler waits for its children. That would lose a native timeout, so a handler with one leaves only in a deadlock. */
+  yieldSlot(deadlock: boolean): void {
+    this.#deadlock = deadlock || (this.#yielding && this.#deadlock);
+    this.#yielding = true;
+    this.engine.nudge();
+  }
+
+  /** Ends the first timer if it is due, and otherwise sets the alarm for it. */
+  fireTimer(): void {
+    const [engine, timer] = [this.engine, this.#firstTimer()];
+    if (!timer) return;
+    const due: bigint = this.#due(timer);
+    // Even the shortest sleep releases the worker.
+    const releases: boolean = timer.isNew && typeOf(timer.id) === "sleep" && timer.begin.durationMs > 0n && this.#onlySleeps();
+    if (due > engine.nowMs()) engine.wakeIn(Number(due - engine.nowMs()));
+    else if (!releases && (timer.isNew || this.catchingUp.size === 0)) engine.work.end(timer, newResult({ atMs: due, failed: typeOf(timer.id) === "timeout" }));
+  }
+
+  /** Whether a timer of an earlier run is due, and the handler has not got it. Work that it would have prevented must not start. */
+  hasMissedTimer(): boolean {
+    return [...this.engine.open.values()].some((operation) => isTimer(operation.id) && !operation.isNew && this.#due(operation) <= this.engine.nowMs());
+  }
+
+  /** Starts a release if the handler can only wait. */
+  consider(): void {
+    const { work, open, ordered, clock } = this.engine;
+    const wait: Wait | undefined = this.#nextWait();
+    const overdue: boolean = wait !== undefined && (!ordered || clock.now() > wait.since + patienceMs);
+    work.admit(!this.draining && !overdue && !(this.catchingUp.size > 0 && this.hasMissedTimer()));
+    if (work.busy) return;
+    if (work.stalled.size > 0 && !this.draining) {
+      work.checkStalled();
+      return;
+    }
+    // The gateway repeats its request for the slot while other calls wait.
+    this.#yielding &&= this.#children().length > 0 && (this.#deadlock || ![...open.values()].some((o) => o.action.childId && o.hasNativeSignal));
+    if (!this.draining && !wait && !this.#yielding && !this.#onlySleeps()) return;
+    work.admit(false);
+    this.releasing = this.#release(this.draining ? undefined : wait).finally((): void => {
+      this.releasing = undefined;
+      this.engine.nudge();
+    });
+  }
+
+  #due(timer: Operation): bigint {
+    const { atMs, durationMs } = this.engine.order.begins.get(timer.id) ?? timer.begin;
+    return atMs + durationMs;
+  }
+
+  #firstTimer(): Operation | undefined {
+    let first: Operation | undefined;
+    for (const timer of this.timers) if (!first || this.#due(timer) < this.#due(first)) first = timer;
+    return first;
+  }
+
+  #sleeps(): Operation[] {
+    return [...this.timers].filter((timer) => typeOf(timer.id) === "sleep");
+  }
+
+  #onlySleeps(): boolean {
+    return !this.engine.work.busy && this.timers.size === this.engine.open.size && this.#sleeps().length > 0;
+  }
+
+  /** Returns the children that the handler is reading, except those that ask. */
+  #children(): string[] {
+    const children = new Set([...this.engine.open.values()].flatMap(({ action }) => action.childId ?? []));
+    for (const { spec } of this.#pending.values()) children.delete(spec.childId ?? "");
+    return [...children];
+  }
+
+  #nextWait(): Wait | undefined {
+    const [oldest] = this.#pending.values();
+    return this.#pending.get(this.engine.order.showing?.id ?? "") ?? oldest;
+  }
+
+  async #release(wait: Wait | undefined): Promise<void> {
+    const { engine, draining } = this;
+    const waiting: Operation[] = [...engine.open.values()];
+    if (!draining) engine.transcript.settle();
+    if (wait && engine.ordered && !wait.spec.childId) this.#show(wait);
+    const pause = engine.run.output.pause();
+    try {
+      await pause.flushed;
+      await engine.log.flush();
+      const moved: boolean = engine.open.size !== waiting.length || waiting.some((o) => o.cancelled || o.result);
+      if (engine.closed || engine.over || (!draining && (moved || this.draining))) return;
+      engine.log.remember();
+      await engine.run.release(draining ? { op: Op.REJECT } : this.#propose(wait));
+    } catch (e) {
+      if (!engine.over) this.#rejected(wait, e);
+    } finally {
+      if (!engine.run.released) pause.resume();
+    }
+  }
+
+  #show({ id, text }: Wait): void {
+    const { engine } = this;
+    const { order, run } = engine;
+    if (order.showing?.id === id) return;
+    if (order.strikes >= maxStrikes) {
+      run.holder.reject(diverged(`the handler differs in each run before the question "${text.slice(0, 256)}"; move what varies into a step, or give the question a key`));
+      return;
+    }
+    const label: string = `${run.fence.turn}.${order.entries.length}.${engine.nowMs()}`;
+    engine.record(newEntry({ kind: Kind.SHOW, id, label, output: engine.transcript.mark(), atMs: engine.nowMs() }));
+  }
+
+  #propose(wait: Wait | undefined): TaskOperation {
+    const { ordered, order, run } = this.engine;
+    const [timer, children] = [this.#firstTimer(), this.#children()];
+    const delayMs: bigint = timer && ordered ? BigInt(Math.min(Math.max(Number(this.#due(timer) - this.engine.nowMs()), 1), maxWaitMs)) : 0n;
+    // With this key, a worker without the order knows that the sleep is over.
+    if (!wait && timer && children.length === 0) return hibernation(delayMs, `${typeOf(timer.id)}:${timer.begin.durationMs || 1n}`);
+    const showing: string = wait && order.showing?.id === wait.id ? order.showing.label : "";
+    // The parents above a call cannot pass a reply down to it while it is awake.
+    const childWakes: boolean = children.length > 0 && (!wait || (showing !== "" && !run.assignment.call?.parentId));
+    const waitSpec: WaitSpec = { reason: WaitReason.DEPENDENCY, ...wait?.spec, ordered, wakeAfterMs: delayMs, showing, ...(childWakes && { dependsOn: children, wakeOnAny: true }) };
+    return { op: Op.WAIT_FOR, reason: wait?.text ?? "", waitSpec };
+  }
+
+  #rejected(wait: Wait | undefined, error: unknown): void {
+    if (lostTurn(error)) {
+      this.engine.run.holder.reject(turnEnded());
+    } else if (wait) {
+      wait.reject(error);
+    } else if (this.draining || this.#yielding) {
+      this.draining = false;
+      this.#yielding = false;
+    } else {
+      for (const sleep of this.#sleeps()) this.engine.work.end(sleep, failure(error));
+    }
+  }
+}

@@ -1,0 +1,196 @@
+import { AetherError, is } from "../errors.js";
+import type { Deferred } from "../events.js";
+import { deferred } from "../events.js";
+import type { Engine } from "./engine.js";
+import type { Operation } from "./operation.js";
+import { diverged, failure } from "./operation.js";
+import type { Entry, Result } from "./order.js";
+import { isTimer, Kind, newResult, typeOf } from "./order.js";
+import { marginMs } from "./replay.js";
+
+/** After a divergence, the results of inserted steps go before the outcomes of earlier runs. */
+const ranks = { inserted: 0, loose: 1, new: 2 } as const;
+
+/** An operation whose result the handler has not got. */
+interface Ended {
+  operation: Operation;
+  rank: number;
+  key: number;
+}
+
+/** Performs the operations of a run that has caught up, and selects the next outcome. */
+export class Work {
+  /** What an earlier run has abandoned, with the time by which this one must do so. */
+  readonly stalled = new Map<Operation, number>();
+  readonly #busy = new Set<object>();
+  #idle: Deferred<void> | undefined;
+  #admitting: boolean = true;
+  readonly #held = new Set<Operation>();
+  readonly #inserted = new Set<Operation>();
+  readonly #abandoned = new Set<Operation>();
+  #ended: Ended[] = [];
+  #looseRanks: Map<string, number> | undefined;
+
+  constructor(private readonly engine: Engine) {}
+
+  /** Some work keeps the call on its worker. */
+  get busy(): boolean {
+    return this.#busy.size > 0;
+  }
+
+  add(operation: Operation): void {
+    const { order, waits, clock } = this.engine;
+    const { id } = operation;
+    const loose: Entry | undefined = order.loose.get(id);
+    const stored: Result | undefined = order.results.get(id);
+    if (loose?.kind === Kind.END) {
+      this.#looseRanks ??= new Map([...order.loose.keys()].map((other, index) => [other, index]));
+      this.#push({ operation, rank: ranks.loose, key: this.#looseRanks.get(id) ?? 0 });
+    } else if (operation.cancelled) {
+      this.cancel(operation);
+    } else if (loose) {
+      this.stalled.set(operation, clock.now() + Number(loose.waitMs) + marginMs);
+    } else if (stored) {
+      this.#push({ operation, rank: ranks.new, key: Number(stored.atMs) });
+    } else if (isTimer(id)) {
+      waits.timers.add(operation);
+    } else {
+      if (order.loose.size > 0 && operation.isNew && typeOf(id) === "step") this.#inserted.add(operation);
+      if (this.#admitting || operation.action.passive) this.#start(operation);
+      else this.#held.add(operation);
+    }
+  }
+
+  cancel(operation: Operation): void {
+    const { engine } = this;
+    if (engine.order.loose.get(operation.id)?.kind === Kind.END) return; // an earlier run has seen its end
+    this.remove(operation);
+    if (engine.records) this.#abandoned.add(operation);
+    else engine.hand(operation, undefined);
+  }
+
+  remove(operation: Operation): void {
+    for (const waiting of [this.#inserted, this.#held, this.#abandoned, this.stalled, this.engine.waits.timers]) waiting.delete(operation);
+    this.#ended = this.#ended.filter((ended) => ended.operation !== operation);
+  }
+
+  /** Lets new work start, or holds it back while the call prepares to release its worker. */
+  admit(admitting: boolean): void {
+    this.#admitting = admitting;
+    if (!admitting) return;
+    for (const operation of this.#held) this.#start(operation);
+    this.#held.clear();
+  }
+
+  /** Keeps the call on its worker until `vacate`. */
+  occupy(work: object): void {
+    this.#busy.add(work);
+  }
+
+  vacate(work: object): void {
+    this.#busy.delete(work);
+    this.engine.nudge();
+    if (this.busy) return;
+    this.#idle?.resolve();
+    this.#idle = undefined;
+  }
+
+  /** Keeps the call on its worker until a promise settles. */
+  during<T>(work: Promise<T>): Promise<T> {
+    this.occupy(work);
+    return work.finally(() => this.vacate(work));
+  }
+
+  async idle(): Promise<void> {
+    if (!this.busy) return;
+    this.#idle ??= deferred();
+    await this.#idle.promise;
+  }
+
+  /** Performs an operation once it is admitted. The caller's asynchronous context, such as a trace, stays that of the work. */
+  async performWhenAdmitted(operation: Operation): Promise<void> {
+    await operation.admission.promise;
+    const { action, cancellation } = operation;
+    const branch = this.engine.run.life.branch(cancellation.signal);
+    let result: Result;
+    try {
+      if (action.hasEffect && !this.#isImplied(operation)) await this.engine.log.flush();
+      branch.signal.throwIfAborted();
+      result = (await action.perform?.(branch.signal, operation)) ?? newResult();
+    } catch (e) {
+      if (is(e, AetherError) && e.code === "ERR_TURN_ENDED") this.engine.run.holder.reject(e);
+      operation.error = e;
+      result = failure(e);
+    }
+    branch.done();
+    operation.running = false;
+    this.end(operation, result);
+    this.vacate(operation);
+  }
+
+  end(operation: Operation, result: Result): void {
+    const { engine } = this;
+    if (!engine.open.has(operation.id)) return;
+    if (engine.over) {
+      engine.interrupt(operation);
+      return;
+    }
+    if (operation.cancelled) return;
+    operation.result = result;
+    engine.waits.timers.delete(operation);
+    if (!engine.records) {
+      engine.hand(operation, result);
+    } else if (this.#inserted.has(operation) && this.#ended.some(({ rank }) => rank === ranks.loose)) {
+      this.#push({ operation, rank: ranks.inserted, key: 0 });
+    } else {
+      this.#inserted.delete(operation);
+      this.#push({ operation, rank: ranks.new, key: Number(result.atMs || engine.nowMs()) });
+    }
+  }
+
+  nextAbandoned(): Operation | undefined {
+    const [first] = this.#abandoned;
+    return first;
+  }
+
+  /** Returns the operation whose result is next. It stays so until it is handed out. */
+  nextEnded(): Operation | undefined {
+    const [first] = this.#ended;
+    return first?.rank === ranks.loose && this.#inserted.size > 0 ? undefined : first?.operation;
+  }
+
+  /** Fails a call whose new code would use what its old code has given up. */
+  checkStalled(): void {
+    const { engine } = this;
+    for (const [{ id }, due] of this.stalled) {
+      const patienceMs: number = due - engine.clock.now();
+      if (patienceMs > 0) engine.wakeIn(patienceMs);
+      else engine.run.holder.reject(diverged(`an earlier run gave up "${id}", but the handler now waits for it`));
+    }
+  }
+
+  #push(ended: Ended): void {
+    const before: number = this.#ended.findLastIndex(({ rank, key }) => rank < ended.rank || (rank === ended.rank && key <= ended.key));
+    this.#ended.splice(before + 1, 0, ended);
+    this.engine.nudge();
+  }
+
+  #start(operation: Operation): void {
+    operation.running = true;
+    if (!operation.action.passive) this.occupy(operation);
+    operation.admission.resolve();
+  }
+
+  /**
+   * Whether any later run begins the operation too, even without the unstored entries.
+   * A lone operation after a stored success is implied, so a sequential step costs one write.
+   */
+  #isImplied(operation: Operation): boolean {
+    const { open, order, log } = this.engine;
+    if (open.size > 1 || order.entries.at(-1) !== operation.begin) return false;
+    // Only its stored begin makes a failure final.
+    if (order.tail(order.entries.length - 1).some((entry) => order.isFailure(entry))) return false;
+    const earlier: Entry[] = log.unstored.map((item) => item.entry).filter(({ kind }) => kind !== Kind.WRITE).slice(0, -1);
+    return earlier.length <= 1 && earlier.every(({ kind, id }) => kind === Kind.END && typeOf(id) === "step");
+  }
+}

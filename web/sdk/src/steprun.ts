@@ -1,0 +1,62 @@
+import { ActivityWriter } from "./activity.js";
+import type { Deferred } from "./events.js";
+import { deferred } from "./events.js";
+import type { Attachment, FileOptions } from "./files.js";
+import { invalid } from "./options.js";
+import type { Output } from "./output.js";
+
+/** A running step, as its function sees it. */
+export interface Step extends ActivityWriter {
+  /** An idempotency key for other systems. It is the same in every run of this step, also in a new attempt. */
+  readonly key: string;
+  /** Aborts with the handler's signal, and at a time limit. Writes then fail. A release does not abort it while the step runs. */
+  readonly signal: AbortSignal;
+  /** As `call.write`. The output is valid only if the step's result is stored. */
+  write(text: string, options?: { name?: string }): Promise<void>;
+  /** As `call.writeFile`. */
+  writeFile(file: Attachment, options?: FileOptions): Promise<void>;
+  /** As `call.writeData`. */
+  writeData(mediaType: string, data: Uint8Array | string, options?: { name?: string }): Promise<void>;
+}
+
+/** One try of a step's function. */
+export class StepRun extends ActivityWriter implements Step {
+  /** The function has returned or thrown. */
+  ended: boolean = false;
+  wrote: boolean = false;
+  /** It has written after its signal aborted, so its output or its state is incomplete. */
+  refused: boolean = false;
+  readonly #output: Output;
+
+  constructor(
+    output: Output,
+    readonly name: string,
+    readonly key: string,
+    readonly signal: AbortSignal,
+  ) {
+    super();
+    this.#output = output;
+  }
+
+  readonly write = (text: string, options: { name?: string } = {}): Promise<void> => this.#write(() => this.#output.text(options.name ?? "", text, this.name));
+
+  readonly writeData = (mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> =>
+    this.#write(() => this.#output.data(options.name ?? "", mediaType, data, this.name));
+
+  readonly writeFile = (file: Attachment, options: FileOptions = {}): Promise<void> => this.#write(() => this.#output.file(file, options, this.name));
+
+  /** Rejects a write. A program need not await one, so the rejection may go unheard. */
+  refuse(): Promise<void> {
+    const refusal: Deferred<void> = deferred();
+    this.refused = true;
+    refusal.reject(this.signal.reason);
+    return refusal.promise;
+  }
+
+  #write(write: () => Promise<void>): Promise<void> {
+    if (this.ended) throw invalid(`the step "${this.name}" has ended, and cannot write`);
+    if (this.signal.aborted) return this.refuse();
+    this.wrote = true;
+    return write();
+  }
+}

@@ -1,0 +1,233 @@
+// Generated handlers keep the journal's contract through releases, crashes and new attempts.
+// AETHER_TEST_PROGRAMS sets the programs per family, and AETHER_TEST_FIRST_SEED the first of them.
+// AETHER_TEST_SHRINK=1 prints a smaller form of the first program that fails.
+import assert from "node:assert/strict";
+import { after, before, describe, mock, test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
+import type { AetherError, Answer, Call, Session } from "../src/index.js";
+import { InputRequired, retryAfter } from "../src/index.js";
+import type { Block, Family, Outside } from "./programs.js";
+import { blocksOf, families, generate, Interpreter, isFailure, mutate } from "./programs.js";
+import type { Random } from "./random.js";
+import { pick, seeded } from "./random.js";
+import { Log, Site } from "./sessions.js";
+
+const count: number = Number(process.env["AETHER_TEST_PROGRAMS"] ?? (process.env["AETHER_TEST_LONG"] ? 50 : 3));
+const firstSeed: number = Number(process.env["AETHER_TEST_FIRST_SEED"] ?? 1);
+/** A fifth loss without a new step would fail the call. */
+const maxFaults: number = 4;
+
+const placeOf = (label: string): string => label.split(" ")[0] ?? "";
+const hasRepeats = (items: string[]): boolean => new Set(items).size < items.length;
+
+interface Effect {
+  label: string;
+  run: Interpreter;
+  succeeded: boolean;
+}
+
+let trials: number = 0;
+
+/** One call of a program, with its user, its children and its faults. */
+class Trial implements Outside {
+  readonly name: string = `p${++trials}`;
+  readonly childAddress: string = `tb::demo::${this.name}-child`;
+  readonly #random: Random;
+  readonly #deploy: { program: Block; afterRuns: number } | undefined;
+  readonly #faultPoints: number[];
+  #points: number = 0;
+  readonly #faults = new Log<"crash" | "drain" | "end">();
+  readonly #runs: Interpreter[] = [];
+  readonly #effects: Effect[] = [];
+  readonly #children = new Map<string, string>();
+  readonly #replies: string[] = [];
+
+  constructor(
+    private readonly site: Site,
+    family: Family,
+    seed: number,
+    private readonly program: Block,
+  ) {
+    this.#random = seeded(seed + 100_000);
+    if (family === "mutated") this.#deploy = { program: mutate(this.#random, program), afterRuns: 1 + this.#random(4) };
+    this.#faultPoints = Array.from({ length: maxFaults }, () => this.#random(30));
+  }
+
+  get #last(): Interpreter {
+    return this.#runs.at(-1) as Interpreter;
+  }
+
+  async pause(): Promise<void> {
+    const point: number = this.#points++;
+    if (this.#faultPoints.includes(point)) this.#faults.add(pick(this.#random, ["crash", "crash", "drain"] as const));
+    await delay(pick(this.#random, [0, 0, 5, 5, 20, 50]));
+  }
+
+  async effect(run: Interpreter, label: string, signal: AbortSignal | undefined): Promise<string> {
+    const effect: Effect = { label, run, succeeded: false };
+    this.#effects.push(effect);
+    const result: string = await this.#result(label);
+    signal?.throwIfAborted();
+    effect.succeeded = true;
+    return result;
+  }
+
+  /** Returns the rule that the call has broken, or "". */
+  async run(user: Session): Promise<string> {
+    const leaf: Session = await this.site.replica(`${this.name}-child`);
+    await leaf.serve(async (call) => {
+      const label: string = call.metadata["label"] ?? "";
+      this.#children.set(call.id, label);
+      await call.write(await this.#result(label));
+    });
+    const serving: Promise<void> = this.#serve();
+    const answer: Answer = await user.call(`tb::demo::${this.name}`, "");
+    const error: string = await this.#converse(answer, AbortSignal.timeout(120_000));
+    this.#faults.add("end");
+    await Promise.all([serving, leaf.close({ timeoutMs: 0 })]);
+    if (error && error !== "planned") return this.#deploy && error.includes("CLIENT_DIVERGED") ? this.#checkReplies() : `error: ${error}`;
+    return this.#checkReplies() || this.#checkSteps() || this.#checkLastRun() || this.#checkOutput(await user.attach(answer.id));
+  }
+
+  async #result(label: string): Promise<string> {
+    await this.pause();
+    if (this.#random(10) === 0) throw new Error(label);
+    return `${label}=${this.#random(1000)}`;
+  }
+
+  async #handle(call: Call): Promise<void> {
+    this.#runs.push(new Interpreter(call, this));
+    const program: Block = this.#deploy && this.#runs.length > this.#deploy.afterRuns ? this.#deploy.program : this.program;
+    await this.#last.block(program).catch((e: unknown) => Promise.reject(isFailure(e) ? retryAfter(new Error("planned", { cause: e }), 1) : e));
+  }
+
+  /** A worker that closes at once stores nothing more, like one that crashes, but spares the test the gateway's grace period. */
+  async #serve(): Promise<void> {
+    for (let replicas: number = 1; ; replicas++) {
+      const replica: Session = await this.site.replica(this.name);
+      await replica.serve((call) => this.#handle(call), { resumable: true, attempts: 3 });
+      const fault = (await this.#faults.first(replicas)).at(-1);
+      await delay(pick(this.#random, [0, 2, 10, 30]));
+      await replica.close({ timeoutMs: fault === "drain" ? 60_000 : 0 });
+      if (fault === "crash") this.#last.crashed = true;
+      if (fault === "end") return;
+    }
+  }
+
+  /** Replies with the label of each question. Returns the call's error, if it has one. */
+  async #converse(answer: Answer, signal: AbortSignal): Promise<string> {
+    for (;;) {
+      const runs: number = this.#runs.length;
+      const stop: Error | undefined = await answer.text({ signal }).then(() => undefined, (e: Error) => e);
+      if (!(stop instanceof InputRequired)) return stop?.message ?? "";
+      if (runs !== this.#runs.length) continue; // only otherwise has the last run asked it for certain
+      const asking: string[] = [...this.#last.asking].filter(([, text]) => text === stop.text).map(([label]) => label);
+      const reply: string = this.#deploy ? asking.join("|") : (asking[0] ?? "");
+      await this.pause();
+      await answer.reply(`${reply}=${this.#replies.length}`).then(
+        () => this.#replies.push(reply),
+        (e: AetherError) => assert.match(e.code, /ERR_INVALID_ARGUMENT|ERR_STALE_QUESTION/),
+      );
+    }
+  }
+
+  #checkReplies(): string {
+    const receivers = new Map<string, string>();
+    for (const [label, reply] of this.#runs.flatMap((run) => [...run.results])) {
+      if (!label.startsWith("?")) continue;
+      const place: string = placeOf(label);
+      if (!reply.split("|").map(placeOf).includes(place) || (receivers.get(reply) ?? place) !== place) return `wrong reply: ${label} got ${reply}`;
+      receivers.set(reply, place);
+    }
+    return !this.#deploy && hasRepeats(this.#replies) ? `asked twice: ${this.#replies}` : "";
+  }
+
+  #checkSteps(): string {
+    const latest = new Map<string, Effect>();
+    for (const effect of this.#effects) {
+      const earlier: Effect | undefined = latest.get(placeOf(effect.label));
+      latest.set(placeOf(effect.label), effect);
+      if (!earlier) continue;
+      const lost: boolean = earlier.run.crashed && !earlier.run.results.has(earlier.label);
+      const retried: boolean = !earlier.succeeded && earlier.run.call.attempt < effect.run.call.attempt;
+      if (!lost && !retried) return `repeated step: ${effect.label}`;
+    }
+    return "";
+  }
+
+  /** The last run went from the first line to the end. It alone must explain all effects. */
+  #checkLastRun(): string {
+    if (this.#deploy) return "";
+    const children: string[] = [...this.#children.values()];
+    if (hasRepeats(children.map(placeOf))) return `repeated child: ${children}`;
+    const stray: string[] = [...children, ...this.#replies, ...this.#effects.map((effect) => effect.label)].filter((label) => !this.#last.begun.has(label));
+    if (stray.length > 0) return `stray effect: ${stray}`;
+    const wrong = [...this.#last.results].filter(([label, result]) => !result.startsWith(label));
+    return wrong.length > 0 ? `wrong result: ${wrong}` : "";
+  }
+
+  async #checkOutput(answer: Answer): Promise<string> {
+    let [text, ofSteps] = ["", ""];
+    try {
+      for await (const event of answer) {
+        if (event.kind === "reset") [text, ofSteps] = ["", ""];
+        if (event.name === "steps") ofSteps += Buffer.from(event.data).toString();
+        text += event.text;
+      }
+    } catch (e) {
+      if (!isFailure(e)) throw e;
+    }
+    if (text !== this.#last.text) return `wrong text: "${text}", not "${this.#last.text}"`;
+    const shown: string[] = ofSteps.split(";").slice(0, -1);
+    const succeeded = (labels: Iterable<string>): string[] => [...labels].map(placeOf).filter((place) => this.#effects.some((e) => e.succeeded && placeOf(e.label) === place));
+    const [least, most] = [succeeded(this.#last.results.keys()), succeeded(this.#last.begun)];
+    const fits: boolean = !hasRepeats(shown) && least.every((place) => shown.includes(place)) && shown.every((place) => most.includes(place));
+    return fits ? "" : `wrong output of steps: ${shown.sort()}, not ${least.sort()}`;
+  }
+}
+
+/** Drops nodes, or replaces them with their blocks, while the program still fails. */
+async function shrink(program: Block, fails: () => Promise<boolean>): Promise<void> {
+  for (const block of blocksOf(program)) {
+    for (let at: number = block.length - 1; at >= 0 && blocksOf(program).includes(block); at--) {
+      const whole: Block = [...block];
+      for (const smaller of [[], ...((whole[at] ?? []).slice(3) as Block[])]) {
+        block.splice(at, 1, ...smaller);
+        const stillFails: boolean = await fails();
+        if (stillFails) break;
+        block.splice(0, block.length, ...whole);
+      }
+    }
+  }
+}
+
+describe("interruptions change nothing in a generated handler", { concurrency: 3, timeout: 300_000 + 30_000 * count }, () => {
+  let site: Site;
+  before(async () => {
+    mock.method(console, "warn", (): void => undefined); // mutated programs diverge
+    site = await Site.start();
+  });
+  after(() => site.close());
+
+  for (const family of Object.keys(families) as Family[]) {
+    test(family, async (t) => {
+      const seeds = Array.from({ length: count }, (_, i) => firstSeed + i).values();
+      const broken: string[] = [];
+      const work = async (name: string): Promise<void> => {
+        const user: Session = await site.user(`${family}-${name}`);
+        for (const seed of seeds) {
+          const program: Block = generate(seeded(seed), family);
+          const trial = (): Promise<string> => new Trial(site, family, seed, program).run(user);
+          const verdict: string = await trial();
+          if (verdict) broken.push(`seed ${seed}: ${verdict}`);
+          if (!verdict || broken.length > 1 || !process.env["AETHER_TEST_SHRINK"]) continue;
+          await shrink(program, async () => (await Promise.all([1, 2, 3, 4].map(trial))).some(Boolean));
+          t.diagnostic(JSON.stringify(program));
+        }
+      };
+      await Promise.all(["a", "b", "c"].map(work));
+      t.diagnostic(`${family}: ${broken.length} of ${count} programs fail`);
+      assert.equal(broken.length, 0, broken.join("\n"));
+    });
+  }
+});
