@@ -1,10 +1,11 @@
 """Follows a page of the manual as its reader would, and checks the output that the page shows.
 
 - A code block whose paragraph says "save ... as `NAME`" becomes that file.
-- A `sh` block that uses `bin/gateway`, `.venv/bin/python` or `kill` runs in the first terminal.
+- A `sh` block with `bin/gateway`, `.venv/bin/python`, `node` or `kill` runs in the first terminal.
 - The `$` lines of a `console` block run in the second, and must print the other lines.
   There, `…` stands for any text within a line, and a UUID for the real one, also in later commands.
 - The default HTTP address stands for that of the gateway that an earlier page has started.
+- The port 8000 stands for a free one, on which the page may start a server.
 """
 
 import contextlib
@@ -16,9 +17,9 @@ from pathlib import Path
 from shell import Terminal, free_address, lines, terminal
 
 UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-RUNNABLE = re.compile(r"bin/gateway|\.venv/bin/python|\bkill\b")
+RUNNABLE = re.compile(r"bin/gateway|\.venv/bin/python|\b(node|kill)\b")
 # The test's environment has the packages.
-INSTALLATION = re.compile(r"^.*pip install.*\n", re.M)
+INSTALLATION = re.compile(r"^.*(pip install|npm ci).*\n", re.M)
 # Whether `gateway call` prints this line depends on how fast the agent starts.
 QUEUED = "gateway: the call is queued;"
 DEFAULT_HTTP = "127.0.0.1:8080"
@@ -35,7 +36,7 @@ def parse(page: str) -> list[Block]:
     blocks = []
     for prose, language, code in re.findall(r"(.*?)^```(\w*)\n(.*?)^```$", page, re.S | re.M):
         paragraph = prose.strip().rpartition("\n\n")[2]
-        saved = re.search(r"\b[Ss]ave\b.*?\sas\s`(\w+\.\w+)`", paragraph, re.S)
+        saved = re.search(r"\b[Ss]ave\b.*?\sas\s`(\w+\.[\w.]+)`", paragraph, re.S)
         blocks.append(Block(language, code, saved[1] if saved else None))
     return blocks
 
@@ -49,6 +50,7 @@ class Reader:
         self.second = second
         self._real_ids: dict[str, str] = {}
         self._http = DEFAULT_HTTP
+        self._own_port = free_address().rpartition(":")[2]
 
     def save_files(self, page: str) -> None:
         for block in parse(page):
@@ -57,6 +59,7 @@ class Reader:
 
     async def follow(self, page: str) -> None:
         page = page.replace(DEFAULT_HTTP, self._http)
+        page = re.sub(r"\b8000\b", self._own_port, page)
         self.save_files(page)
         for block in parse(page):
             if block.language == "sh" and RUNNABLE.search(block.code):

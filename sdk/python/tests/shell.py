@@ -4,8 +4,10 @@ import asyncio
 import contextlib
 import os
 import re
+import shutil
 import signal
 import socket
+import subprocess
 import sys
 from collections.abc import AsyncIterator
 from pathlib import Path
@@ -24,6 +26,24 @@ def install(program: str, directory: Path) -> None:
     python.parent.mkdir(parents=True)
     python.write_text(f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
     python.chmod(0o700)
+
+
+def install_node_modules(directory: Path) -> None:
+    """Gives a directory what `npm ci` gives the checkout.
+
+    It compiles its own TypeScript SDK, because other tests rewrite web/sdk/dist meanwhile.
+    """
+    subprocess.run([ROOT / "scripts/npm.sh"], check=True)
+    modules = directory / "node_modules"
+    sdk = modules / "@aether-gateway/sdk"
+    sdk.mkdir(parents=True)
+    for package in (ROOT / "node_modules").iterdir():
+        if package.name != sdk.parent.name:
+            (modules / package.name).symlink_to(package)
+    shutil.copy(ROOT / "web/sdk/package.json", sdk)
+    sources = (ROOT / "web/sdk/src").rglob("*.ts")
+    options = ["--target=es2022", "--log-level=error", f"--outdir={sdk}/dist/src"]
+    subprocess.run([modules / ".bin/esbuild", *options, *sources], check=True)
 
 
 def free_address() -> str:
