@@ -1369,6 +1369,8 @@ func (x *ConversationOperation) GetTitle() string {
 // must hold the turn; the errors are those of AppendTaskEvents, and ERR_CALL_LIMIT. A call starts from
 // the state of the last completed call, and sees its own writes in all its turns. A call without a
 // context_id starts with an empty state.
+//
+// A worker may send a GET or a LIST right behind its CLAIM. The gateway then runs it after the CLAIM.
 type CallStateOperation struct {
 	state     protoimpl.MessageState    `protogen:"open.v1"`
 	RequestId string                    `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -1509,9 +1511,12 @@ type CallStateResponse struct {
 	// A LIST has further entries.
 	More bool `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`
 	// The request's known_sha256 is right.
-	Known         bool `protobuf:"varint,210,opt,name=known,proto3" json:"known,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Known bool `protobuf:"varint,210,opt,name=known,proto3" json:"known,omitempty"`
+	// Of a LIST with ServeCalls.keep_state: the conversation's previous call to this target was cancelled
+	// or has failed. The caller may then have seen something that is not in the state.
+	FollowsStopped bool `protobuf:"varint,211,opt,name=follows_stopped,json=followsStopped,proto3" json:"follows_stopped,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *CallStateResponse) Reset() {
@@ -1568,6 +1573,13 @@ func (x *CallStateResponse) GetMore() bool {
 func (x *CallStateResponse) GetKnown() bool {
 	if x != nil {
 		return x.Known
+	}
+	return false
+}
+
+func (x *CallStateResponse) GetFollowsStopped() bool {
+	if x != nil {
+		return x.FollowsStopped
 	}
 	return false
 }
@@ -1781,13 +1793,14 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\vOP_TYPE_GET\x10\x01\x12\x0f\n" +
 	"\vOP_TYPE_PUT\x10\x02\x12\x12\n" +
 	"\x0eOP_TYPE_DELETE\x10\x03\x12\x10\n" +
-	"\fOP_TYPE_LIST\x10\x04\"\xfa\x01\n" +
+	"\fOP_TYPE_LIST\x10\x04\"\xa4\x02\n" +
 	"\x11CallStateResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12<\n" +
 	"\aentries\x18\x02 \x03(\v2\".aether.v1.CallStateResponse.EntryR\aentries\x12\x12\n" +
 	"\x04more\x18\x03 \x01(\bR\x04more\x12\x15\n" +
-	"\x05known\x18\xd2\x01 \x01(\bR\x05known\x1a]\n" +
+	"\x05known\x18\xd2\x01 \x01(\bR\x05known\x12(\n" +
+	"\x0ffollows_stopped\x18\xd3\x01 \x01(\bR\x0efollowsStopped\x1a]\n" +
 	"\x05Entry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value\x12\x13\n" +

@@ -73,7 +73,7 @@ class CallStateOperation(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., op: _Optional[_Union[CallStateOperation.OpType, str]] = ..., key: _Optional[str] = ..., value: _Optional[bytes] = ..., after: _Optional[str] = ..., file: _Optional[_Union[_file_pb2.FileRef, _Mapping]] = ..., sliced: bool = ..., offset: _Optional[int] = ..., known_sha256: _Optional[bytes] = ...) -> None: ...
 
 class CallStateResponse(_message.Message):
-    __slots__ = ["entries", "known", "more", "request_id"]
+    __slots__ = ["entries", "follows_stopped", "known", "more", "request_id"]
     class Entry(_message.Message):
         __slots__ = ["key", "sha256", "size", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -86,14 +86,16 @@ class CallStateResponse(_message.Message):
         value: bytes
         def __init__(self, key: _Optional[str] = ..., value: _Optional[bytes] = ..., size: _Optional[int] = ..., sha256: _Optional[bytes] = ...) -> None: ...
     ENTRIES_FIELD_NUMBER: _ClassVar[int]
+    FOLLOWS_STOPPED_FIELD_NUMBER: _ClassVar[int]
     KNOWN_FIELD_NUMBER: _ClassVar[int]
     MORE_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     entries: _containers.RepeatedCompositeFieldContainer[CallStateResponse.Entry]
+    follows_stopped: bool
     known: bool
     more: bool
     request_id: str
-    def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ..., known: bool = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ..., known: bool = ..., follows_stopped: bool = ...) -> None: ...
 
 class CallStep(_message.Message):
     __slots__ = ["data", "duration_ms", "failed", "files", "media_type", "name", "tries"]
