@@ -209,7 +209,10 @@ type ServeCalls struct {
 	// also at a question, a failure or a cancellation, and each turn sees what counts by then. A new
 	// root call cancels such a call if its sender could have answered the open question. A worker
 	// without journal that reads such state in a resumable call gets ERR_TURN_ENDED.
-	KeepState     bool `protobuf:"varint,211,opt,name=keep_state,json=keepState,proto3" json:"keep_state,omitempty"`
+	KeepState bool `protobuf:"varint,211,opt,name=keep_state,json=keepState,proto3" json:"keep_state,omitempty"`
+	// With resumable and journal: the handler reads the messages of SendToCall. The gateway stores this
+	// for the worker's address and pool, like when_busy.
+	Messages      bool `protobuf:"varint,230,opt,name=messages,proto3" json:"messages,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -296,6 +299,13 @@ func (x *ServeCalls) GetJournal() bool {
 func (x *ServeCalls) GetKeepState() bool {
 	if x != nil {
 		return x.KeepState
+	}
+	return false
+}
+
+func (x *ServeCalls) GetMessages() bool {
+	if x != nil {
+		return x.Messages
 	}
 	return false
 }
@@ -1196,7 +1206,7 @@ var File_aether_v1_call_proto protoreflect.FileDescriptor
 
 const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/live.proto\x1a\x14aether/v1/task.proto\"\x9b\x02\n" +
+	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/live.proto\x1a\x14aether/v1/task.proto\"\xb8\x02\n" +
 	"\n" +
 	"ServeCalls\x12\x1d\n" +
 	"\n" +
@@ -1208,7 +1218,8 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\twhen_busy\x18\x8d\x01 \x01(\x0e2\x13.aether.v1.WhenBusyR\bwhenBusy\x12\x19\n" +
 	"\ajournal\x18\xd2\x01 \x01(\bR\ajournal\x12\x1e\n" +
 	"\n" +
-	"keep_state\x18\xd3\x01 \x01(\bR\tkeepState\"3\n" +
+	"keep_state\x18\xd3\x01 \x01(\bR\tkeepState\x12\x1b\n" +
+	"\bmessages\x18\xe6\x01 \x01(\bR\bmessages\"3\n" +
 	"\x12ServeCallsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\"8\n" +

@@ -206,6 +206,9 @@ type UpstreamMessage struct {
 	//	*UpstreamMessage_WriteJournal
 	//	*UpstreamMessage_ReadSteps
 	//	*UpstreamMessage_RepairOutput
+	//	*UpstreamMessage_OpenCallback
+	//	*UpstreamMessage_ReadInput
+	//	*UpstreamMessage_SendToCall
 	//	*UpstreamMessage_LiveOutput
 	//	*UpstreamMessage_LauncherReport
 	//	*UpstreamMessage_FileRequest
@@ -733,6 +736,33 @@ func (x *UpstreamMessage) GetRepairOutput() *RepairOutput {
 	return nil
 }
 
+func (x *UpstreamMessage) GetOpenCallback() *OpenCallback {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_OpenCallback); ok {
+			return x.OpenCallback
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetReadInput() *ReadInput {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ReadInput); ok {
+			return x.ReadInput
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetSendToCall() *SendToCall {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_SendToCall); ok {
+			return x.SendToCall
+		}
+	}
+	return nil
+}
+
 func (x *UpstreamMessage) GetLiveOutput() *LiveOutput {
 	if x != nil {
 		if x, ok := x.Payload.(*UpstreamMessage_LiveOutput); ok {
@@ -1003,6 +1033,18 @@ type UpstreamMessage_RepairOutput struct {
 	RepairOutput *RepairOutput `protobuf:"bytes,213,opt,name=repair_output,json=repairOutput,proto3,oneof"`
 }
 
+type UpstreamMessage_OpenCallback struct {
+	OpenCallback *OpenCallback `protobuf:"bytes,230,opt,name=open_callback,json=openCallback,proto3,oneof"`
+}
+
+type UpstreamMessage_ReadInput struct {
+	ReadInput *ReadInput `protobuf:"bytes,231,opt,name=read_input,json=readInput,proto3,oneof"`
+}
+
+type UpstreamMessage_SendToCall struct {
+	SendToCall *SendToCall `protobuf:"bytes,232,opt,name=send_to_call,json=sendToCall,proto3,oneof"`
+}
+
 type UpstreamMessage_LiveOutput struct {
 	// Extension urn:aether:live.
 	LiveOutput *LiveOutput `protobuf:"bytes,170,opt,name=live_output,json=liveOutput,proto3,oneof"`
@@ -1129,6 +1171,12 @@ func (*UpstreamMessage_ReadSteps) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_RepairOutput) isUpstreamMessage_Payload() {}
 
+func (*UpstreamMessage_OpenCallback) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_ReadInput) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_SendToCall) isUpstreamMessage_Payload() {}
+
 func (*UpstreamMessage_LiveOutput) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_LauncherReport) isUpstreamMessage_Payload() {}
@@ -1204,6 +1252,8 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_ConversationList
 	//	*DownstreamMessage_CallState
 	//	*DownstreamMessage_JournalPage
+	//	*DownstreamMessage_CallbackAddress
+	//	*DownstreamMessage_InputPage
 	//	*DownstreamMessage_ReaderJoined
 	//	*DownstreamMessage_LauncherStatus
 	//	*DownstreamMessage_File
@@ -1793,6 +1843,24 @@ func (x *DownstreamMessage) GetJournalPage() *JournalPage {
 	return nil
 }
 
+func (x *DownstreamMessage) GetCallbackAddress() *CallbackAddress {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_CallbackAddress); ok {
+			return x.CallbackAddress
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetInputPage() *InputPage {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_InputPage); ok {
+			return x.InputPage
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetReaderJoined() *ReaderJoined {
 	if x != nil {
 		if x, ok := x.Payload.(*DownstreamMessage_ReaderJoined); ok {
@@ -2095,6 +2163,14 @@ type DownstreamMessage_JournalPage struct {
 	JournalPage *JournalPage `protobuf:"bytes,210,opt,name=journal_page,json=journalPage,proto3,oneof"`
 }
 
+type DownstreamMessage_CallbackAddress struct {
+	CallbackAddress *CallbackAddress `protobuf:"bytes,230,opt,name=callback_address,json=callbackAddress,proto3,oneof"`
+}
+
+type DownstreamMessage_InputPage struct {
+	InputPage *InputPage `protobuf:"bytes,231,opt,name=input_page,json=inputPage,proto3,oneof"`
+}
+
 type DownstreamMessage_ReaderJoined struct {
 	// Extension urn:aether:live.
 	ReaderJoined *ReaderJoined `protobuf:"bytes,170,opt,name=reader_joined,json=readerJoined,proto3,oneof"`
@@ -2234,6 +2310,10 @@ func (*DownstreamMessage_ConversationList) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_CallState) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_JournalPage) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_CallbackAddress) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_InputPage) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_ReaderJoined) isDownstreamMessage_Payload() {}
 
@@ -2926,7 +3006,7 @@ var File_aether_v1_gateway_proto protoreflect.FileDescriptor
 
 const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x17aether/v1/journal.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xeb\x1e\n" +
+	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x15aether/v1/input.proto\x1a\x17aether/v1/journal.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xa0 \n" +
 	"\x0fUpstreamMessage\x12/\n" +
 	"\x04init\x18\x01 \x01(\v2\x19.aether.v1.InitConnectionH\x00R\x04init\x12,\n" +
 	"\x04send\x18\x02 \x01(\v2\x16.aether.v1.SendMessageH\x00R\x04send\x12G\n" +
@@ -2993,7 +3073,12 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\rwrite_journal\x18\xd3\x01 \x01(\v2\x17.aether.v1.WriteJournalH\x00R\fwriteJournal\x126\n" +
 	"\n" +
 	"read_steps\x18\xd4\x01 \x01(\v2\x14.aether.v1.ReadStepsH\x00R\treadSteps\x12?\n" +
-	"\rrepair_output\x18\xd5\x01 \x01(\v2\x17.aether.v1.RepairOutputH\x00R\frepairOutput\x129\n" +
+	"\rrepair_output\x18\xd5\x01 \x01(\v2\x17.aether.v1.RepairOutputH\x00R\frepairOutput\x12?\n" +
+	"\ropen_callback\x18\xe6\x01 \x01(\v2\x17.aether.v1.OpenCallbackH\x00R\fopenCallback\x126\n" +
+	"\n" +
+	"read_input\x18\xe7\x01 \x01(\v2\x14.aether.v1.ReadInputH\x00R\treadInput\x12:\n" +
+	"\fsend_to_call\x18\xe8\x01 \x01(\v2\x15.aether.v1.SendToCallH\x00R\n" +
+	"sendToCall\x129\n" +
 	"\vlive_output\x18\xaa\x01 \x01(\v2\x15.aether.v1.LiveOutputH\x00R\n" +
 	"liveOutput\x12E\n" +
 	"\x0flauncher_report\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherReportH\x00R\x0elauncherReport\x12<\n" +
@@ -3001,7 +3086,7 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\x81#\n" +
+	"\apayload\"\x83$\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -3075,7 +3160,10 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x11conversation_list\x18\x9a\x01 \x01(\v2\x1b.aether.v1.ConversationListH\x00R\x10conversationList\x12>\n" +
 	"\n" +
 	"call_state\x18\x9c\x01 \x01(\v2\x1c.aether.v1.CallStateResponseH\x00R\tcallState\x12<\n" +
-	"\fjournal_page\x18\xd2\x01 \x01(\v2\x16.aether.v1.JournalPageH\x00R\vjournalPage\x12?\n" +
+	"\fjournal_page\x18\xd2\x01 \x01(\v2\x16.aether.v1.JournalPageH\x00R\vjournalPage\x12H\n" +
+	"\x10callback_address\x18\xe6\x01 \x01(\v2\x1a.aether.v1.CallbackAddressH\x00R\x0fcallbackAddress\x126\n" +
+	"\n" +
+	"input_page\x18\xe7\x01 \x01(\v2\x14.aether.v1.InputPageH\x00R\tinputPage\x12?\n" +
 	"\rreader_joined\x18\xaa\x01 \x01(\v2\x17.aether.v1.ReaderJoinedH\x00R\freaderJoined\x12E\n" +
 	"\x0flauncher_status\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherStatusH\x00R\x0elauncherStatus\x12.\n" +
 	"\x04file\x18\xa1\x01 \x01(\v2\x17.aether.v1.FileResponseH\x00R\x04file\x12L\n" +
@@ -3240,63 +3328,68 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*WriteJournal)(nil),                      // 58: aether.v1.WriteJournal
 	(*ReadSteps)(nil),                         // 59: aether.v1.ReadSteps
 	(*RepairOutput)(nil),                      // 60: aether.v1.RepairOutput
-	(*LiveOutput)(nil),                        // 61: aether.v1.LiveOutput
-	(*LauncherReport)(nil),                    // 62: aether.v1.LauncherReport
-	(*FileRequest)(nil),                       // 63: aether.v1.FileRequest
-	(*IncomingMessage)(nil),                   // 64: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 65: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 66: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 67: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 68: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 69: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 70: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 71: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 72: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 73: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 74: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 75: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 76: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 77: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 78: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 79: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 80: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 81: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 82: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 83: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 84: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 85: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 86: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 87: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 88: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 89: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 90: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 91: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 92: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 93: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 94: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 95: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 96: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 97: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 98: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 99: aether.v1.DeadLetterNotice
-	(*RunningTasks)(nil),                      // 100: aether.v1.RunningTasks
-	(*ServeCallsResponse)(nil),                // 101: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 102: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 103: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 104: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 105: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 106: aether.v1.TurnEnded
-	(*CallJournal)(nil),                       // 107: aether.v1.CallJournal
-	(*CallDone)(nil),                          // 108: aether.v1.CallDone
-	(*ReleaseCall)(nil),                       // 109: aether.v1.ReleaseCall
-	(*QuestionList)(nil),                      // 110: aether.v1.QuestionList
-	(*ConversationList)(nil),                  // 111: aether.v1.ConversationList
-	(*CallStateResponse)(nil),                 // 112: aether.v1.CallStateResponse
-	(*JournalPage)(nil),                       // 113: aether.v1.JournalPage
-	(*ReaderJoined)(nil),                      // 114: aether.v1.ReaderJoined
-	(*LauncherStatus)(nil),                    // 115: aether.v1.LauncherStatus
-	(*FileResponse)(nil),                      // 116: aether.v1.FileResponse
-	(*AuthorizationContext)(nil),              // 117: aether.v1.AuthorizationContext
+	(*OpenCallback)(nil),                      // 61: aether.v1.OpenCallback
+	(*ReadInput)(nil),                         // 62: aether.v1.ReadInput
+	(*SendToCall)(nil),                        // 63: aether.v1.SendToCall
+	(*LiveOutput)(nil),                        // 64: aether.v1.LiveOutput
+	(*LauncherReport)(nil),                    // 65: aether.v1.LauncherReport
+	(*FileRequest)(nil),                       // 66: aether.v1.FileRequest
+	(*IncomingMessage)(nil),                   // 67: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 68: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 69: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 70: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 71: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 72: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 73: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 74: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 75: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 76: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 77: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 78: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 79: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 80: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 81: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 82: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 83: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 84: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 85: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 86: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 87: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 88: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 89: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 90: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 91: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 92: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 93: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 94: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 95: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 96: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 97: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 98: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 99: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 100: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 101: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 102: aether.v1.DeadLetterNotice
+	(*RunningTasks)(nil),                      // 103: aether.v1.RunningTasks
+	(*ServeCallsResponse)(nil),                // 104: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 105: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 106: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 107: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 108: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 109: aether.v1.TurnEnded
+	(*CallJournal)(nil),                       // 110: aether.v1.CallJournal
+	(*CallDone)(nil),                          // 111: aether.v1.CallDone
+	(*ReleaseCall)(nil),                       // 112: aether.v1.ReleaseCall
+	(*QuestionList)(nil),                      // 113: aether.v1.QuestionList
+	(*ConversationList)(nil),                  // 114: aether.v1.ConversationList
+	(*CallStateResponse)(nil),                 // 115: aether.v1.CallStateResponse
+	(*JournalPage)(nil),                       // 116: aether.v1.JournalPage
+	(*CallbackAddress)(nil),                   // 117: aether.v1.CallbackAddress
+	(*InputPage)(nil),                         // 118: aether.v1.InputPage
+	(*ReaderJoined)(nil),                      // 119: aether.v1.ReaderJoined
+	(*LauncherStatus)(nil),                    // 120: aether.v1.LauncherStatus
+	(*FileResponse)(nil),                      // 121: aether.v1.FileResponse
+	(*AuthorizationContext)(nil),              // 122: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -3352,89 +3445,94 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	58,  // 50: aether.v1.UpstreamMessage.write_journal:type_name -> aether.v1.WriteJournal
 	59,  // 51: aether.v1.UpstreamMessage.read_steps:type_name -> aether.v1.ReadSteps
 	60,  // 52: aether.v1.UpstreamMessage.repair_output:type_name -> aether.v1.RepairOutput
-	61,  // 53: aether.v1.UpstreamMessage.live_output:type_name -> aether.v1.LiveOutput
-	62,  // 54: aether.v1.UpstreamMessage.launcher_report:type_name -> aether.v1.LauncherReport
-	63,  // 55: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
-	8,   // 56: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	2,   // 57: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	64,  // 58: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	65,  // 59: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	66,  // 60: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	67,  // 61: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	68,  // 62: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	69,  // 63: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	70,  // 64: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	71,  // 65: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	72,  // 66: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	73,  // 67: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	74,  // 68: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	75,  // 69: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	76,  // 70: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	77,  // 71: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	78,  // 72: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	79,  // 73: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	30,  // 74: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	29,  // 75: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	80,  // 76: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	81,  // 77: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	82,  // 78: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	83,  // 79: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	6,   // 80: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	5,   // 81: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	12,  // 82: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	11,  // 83: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	10,  // 84: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	4,   // 85: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	84,  // 86: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	85,  // 87: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	86,  // 88: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	87,  // 89: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	88,  // 90: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	89,  // 91: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	90,  // 92: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	91,  // 93: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	92,  // 94: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	93,  // 95: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	94,  // 96: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	42,  // 97: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	95,  // 98: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	96,  // 99: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	97,  // 100: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	98,  // 101: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	99,  // 102: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	64,  // 103: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	100, // 104: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
-	101, // 105: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	102, // 106: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	103, // 107: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	104, // 108: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	105, // 109: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	106, // 110: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	107, // 111: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
-	108, // 112: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
-	109, // 113: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
-	110, // 114: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
-	111, // 115: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
-	112, // 116: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
-	113, // 117: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
-	114, // 118: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
-	115, // 119: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
-	116, // 120: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
-	8,   // 121: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	3,   // 122: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	13,  // 123: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	117, // 124: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	14,  // 125: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	7,   // 126: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
-	0,   // 127: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 128: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
-	2,   // 129: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	3,   // 130: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	130, // [130:131] is the sub-list for method output_type
-	129, // [129:130] is the sub-list for method input_type
-	129, // [129:129] is the sub-list for extension type_name
-	129, // [129:129] is the sub-list for extension extendee
-	0,   // [0:129] is the sub-list for field type_name
+	61,  // 53: aether.v1.UpstreamMessage.open_callback:type_name -> aether.v1.OpenCallback
+	62,  // 54: aether.v1.UpstreamMessage.read_input:type_name -> aether.v1.ReadInput
+	63,  // 55: aether.v1.UpstreamMessage.send_to_call:type_name -> aether.v1.SendToCall
+	64,  // 56: aether.v1.UpstreamMessage.live_output:type_name -> aether.v1.LiveOutput
+	65,  // 57: aether.v1.UpstreamMessage.launcher_report:type_name -> aether.v1.LauncherReport
+	66,  // 58: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
+	8,   // 59: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	2,   // 60: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	67,  // 61: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	68,  // 62: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	69,  // 63: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	70,  // 64: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	71,  // 65: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	72,  // 66: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	73,  // 67: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	74,  // 68: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	75,  // 69: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	76,  // 70: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	77,  // 71: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	78,  // 72: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	79,  // 73: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	80,  // 74: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	81,  // 75: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	82,  // 76: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	30,  // 77: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	29,  // 78: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	83,  // 79: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	84,  // 80: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	85,  // 81: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	86,  // 82: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	6,   // 83: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	5,   // 84: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	12,  // 85: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	11,  // 86: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	10,  // 87: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	4,   // 88: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	87,  // 89: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	88,  // 90: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	89,  // 91: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	90,  // 92: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	91,  // 93: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	92,  // 94: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	93,  // 95: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	94,  // 96: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	95,  // 97: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	96,  // 98: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	97,  // 99: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	42,  // 100: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	98,  // 101: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	99,  // 102: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	100, // 103: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	101, // 104: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	102, // 105: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	67,  // 106: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	103, // 107: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
+	104, // 108: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	105, // 109: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	106, // 110: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	107, // 111: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	108, // 112: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	109, // 113: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	110, // 114: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
+	111, // 115: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
+	112, // 116: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
+	113, // 117: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
+	114, // 118: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
+	115, // 119: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
+	116, // 120: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
+	117, // 121: aether.v1.DownstreamMessage.callback_address:type_name -> aether.v1.CallbackAddress
+	118, // 122: aether.v1.DownstreamMessage.input_page:type_name -> aether.v1.InputPage
+	119, // 123: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
+	120, // 124: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
+	121, // 125: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
+	8,   // 126: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 127: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 128: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	122, // 129: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 130: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 131: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 132: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 133: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 134: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 135: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	135, // [135:136] is the sub-list for method output_type
+	134, // [134:135] is the sub-list for method input_type
+	134, // [134:134] is the sub-list for extension type_name
+	134, // [134:134] is the sub-list for extension extendee
+	0,   // [0:134] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -3448,6 +3546,7 @@ func file_aether_v1_gateway_proto_init() {
 	file_aether_v1_call_proto_init()
 	file_aether_v1_connection_proto_init()
 	file_aether_v1_file_proto_init()
+	file_aether_v1_input_proto_init()
 	file_aether_v1_journal_proto_init()
 	file_aether_v1_kv_proto_init()
 	file_aether_v1_launcher_proto_init()
@@ -3509,6 +3608,9 @@ func file_aether_v1_gateway_proto_init() {
 		(*UpstreamMessage_WriteJournal)(nil),
 		(*UpstreamMessage_ReadSteps)(nil),
 		(*UpstreamMessage_RepairOutput)(nil),
+		(*UpstreamMessage_OpenCallback)(nil),
+		(*UpstreamMessage_ReadInput)(nil),
+		(*UpstreamMessage_SendToCall)(nil),
 		(*UpstreamMessage_LiveOutput)(nil),
 		(*UpstreamMessage_LauncherReport)(nil),
 		(*UpstreamMessage_FileRequest)(nil),
@@ -3575,6 +3677,8 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_ConversationList)(nil),
 		(*DownstreamMessage_CallState)(nil),
 		(*DownstreamMessage_JournalPage)(nil),
+		(*DownstreamMessage_CallbackAddress)(nil),
+		(*DownstreamMessage_InputPage)(nil),
 		(*DownstreamMessage_ReaderJoined)(nil),
 		(*DownstreamMessage_LauncherStatus)(nil),
 		(*DownstreamMessage_File)(nil),

@@ -1494,7 +1494,13 @@ type StoredEvent struct {
 	// Of an INPUT event that selects a choice: the comment that came with it. It changes no action.
 	Note string `protobuf:"bytes,190,opt,name=note,proto3" json:"note,omitempty"`
 	// Of an INPUT event: the JSON reply, if it was one of Question.decisions.
-	Decision      string `protobuf:"bytes,191,opt,name=decision,proto3" json:"decision,omitempty"`
+	Decision string `protobuf:"bytes,191,opt,name=decision,proto3" json:"decision,omitempty"`
+	// Of an INPUT event: it is a further message of the caller, and no reply. Only a ConversationEntry has
+	// the messages of SendToCall, each with the seq of the event before it.
+	Interjected bool `protobuf:"varint,230,opt,name=interjected,proto3" json:"interjected,omitempty"`
+	// With interjected: no handler has read the message. A sender sets it, with TaskOperation.interject,
+	// if it knows that the worker does not subscribe to its own call.
+	Unread        bool `protobuf:"varint,231,opt,name=unread,proto3" json:"unread,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1667,6 +1673,20 @@ func (x *StoredEvent) GetDecision() string {
 		return x.Decision
 	}
 	return ""
+}
+
+func (x *StoredEvent) GetInterjected() bool {
+	if x != nil {
+		return x.Interjected
+	}
+	return false
+}
+
+func (x *StoredEvent) GetUnread() bool {
+	if x != nil {
+		return x.Unread
+	}
+	return false
 }
 
 // CreateTaskResponse answers a CreateTaskRequest.
@@ -3307,7 +3327,10 @@ type WaitSpec struct {
 	WakeAfterMs int64 `protobuf:"varint,211,opt,name=wake_after_ms,json=wakeAfterMs,proto3" json:"wake_after_ms,omitempty"`
 	// With ordered and INPUT: identifies the question across waits; at most 128 bytes. It takes a
 	// reply under any of its ids, and also between the waits while JournalChange.showing names it.
-	Showing       string `protobuf:"bytes,212,opt,name=showing,proto3" json:"showing,omitempty"`
+	Showing string `protobuf:"bytes,212,opt,name=showing,proto3" json:"showing,omitempty"`
+	// With ordered: the call wakes when one of these callbacks has more bodies than its number; at most
+	// 1,000 names. See input.proto.
+	Callbacks     map[string]uint32 `protobuf:"bytes,230,rep,name=callbacks,proto3" json:"callbacks,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3452,6 +3475,13 @@ func (x *WaitSpec) GetShowing() string {
 		return x.Showing
 	}
 	return ""
+}
+
+func (x *WaitSpec) GetCallbacks() map[string]uint32 {
+	if x != nil {
+		return x.Callbacks
+	}
+	return nil
 }
 
 // HibernationDescriptor is what a task needs to wake up again.
@@ -4450,7 +4480,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\x12\x16\n" +
 	"\x06now_ms\x18\xd2\x01 \x01(\x03R\x05nowMs\x12;\n" +
 	"\rparent_status\x18\xd3\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\fparentStatus\x12\x1a\n" +
-	"\bkey_seed\x18\xd4\x01 \x01(\tR\akeySeed\"\xe6\x05\n" +
+	"\bkey_seed\x18\xd4\x01 \x01(\tR\akeySeed\"\xa2\x06\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4474,7 +4504,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x124\n" +
 	"\bposition\x18\xaa\x01 \x01(\v2\x17.aether.v1.LivePositionR\bposition\x12\x13\n" +
 	"\x04note\x18\xbe\x01 \x01(\tR\x04note\x12\x1b\n" +
-	"\bdecision\x18\xbf\x01 \x01(\tR\bdecision\"k\n" +
+	"\bdecision\x18\xbf\x01 \x01(\tR\bdecision\x12!\n" +
+	"\vinterjected\x18\xe6\x01 \x01(\bR\vinterjected\x12\x17\n" +
+	"\x06unread\x18\xe7\x01 \x01(\bR\x06unread\"k\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vKIND_STATUS\x10\x01\x12\r\n" +
@@ -4693,7 +4725,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xda\x05\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xdb\x06\n" +
 	"\bWaitSpec\x12-\n" +
 	"\x06reason\x18\x01 \x01(\x0e2\x15.aether.v1.WaitReasonR\x06reason\x12-\n" +
 	"\x12expected_principal\x18\x02 \x01(\tR\x11expectedPrincipal\x12D\n" +
@@ -4713,10 +4745,14 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x0echild_question\x18\x8f\x01 \x01(\x04R\rchildQuestion\x12\x19\n" +
 	"\aordered\x18\xd2\x01 \x01(\bR\aordered\x12#\n" +
 	"\rwake_after_ms\x18\xd3\x01 \x01(\x03R\vwakeAfterMs\x12\x19\n" +
-	"\ashowing\x18\xd4\x01 \x01(\tR\ashowing\x1a=\n" +
+	"\ashowing\x18\xd4\x01 \x01(\tR\ashowing\x12A\n" +
+	"\tcallbacks\x18\xe6\x01 \x03(\v2\".aether.v1.WaitSpec.CallbacksEntryR\tcallbacks\x1a=\n" +
 	"\x0fInputMatchEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xc1\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
+	"\x0eCallbacksEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x01\"\xc1\x01\n" +
 	"\x15HibernationDescriptor\x12%\n" +
 	"\x0echeckpoint_key\x18\x01 \x01(\tR\rcheckpointKey\x12*\n" +
 	"\x11resume_session_id\x18\x02 \x01(\tR\x0fresumeSessionId\x12(\n" +
@@ -4857,7 +4893,7 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 12)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 40)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 41)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -4909,19 +4945,20 @@ var file_aether_v1_task_proto_goTypes = []any{
 	nil,                                       // 47: aether.v1.TaskAssignment.LaunchParamsEntry
 	nil,                                       // 48: aether.v1.TaskInfo.MetadataEntry
 	nil,                                       // 49: aether.v1.WaitSpec.InputMatchEntry
-	nil,                                       // 50: aether.v1.TaskProgressEvent.MetadataEntry
-	nil,                                       // 51: aether.v1.RunningTasks.TurnsEntry
-	(*AuthorizationContext)(nil),              // 52: aether.v1.AuthorizationContext
-	(*FileRef)(nil),                           // 53: aether.v1.FileRef
-	(*LivePosition)(nil),                      // 54: aether.v1.LivePosition
-	(*PrincipalRef)(nil),                      // 55: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 56: aether.v1.AuthorityRequestEvent
+	nil,                                       // 50: aether.v1.WaitSpec.CallbacksEntry
+	nil,                                       // 51: aether.v1.TaskProgressEvent.MetadataEntry
+	nil,                                       // 52: aether.v1.RunningTasks.TurnsEntry
+	(*AuthorizationContext)(nil),              // 53: aether.v1.AuthorizationContext
+	(*FileRef)(nil),                           // 54: aether.v1.FileRef
+	(*LivePosition)(nil),                      // 55: aether.v1.LivePosition
+	(*PrincipalRef)(nil),                      // 56: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 57: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
 	43, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
 	44, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	52, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	53, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
 	19, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
@@ -4929,18 +4966,18 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	13, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
 	14, // 9: aether.v1.CallRequest.parent:type_name -> aether.v1.CallParent
 	6,  // 10: aether.v1.CallRequest.when_busy:type_name -> aether.v1.WhenBusy
-	53, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
+	54, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
 	42, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
 	7,  // 13: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
 	45, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
 	17, // 15: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
-	53, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
+	54, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
 	3,  // 17: aether.v1.CallAssignment.parent_status:type_name -> aether.v1.TaskStatus
 	8,  // 18: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
 	3,  // 19: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
 	15, // 20: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
-	53, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
-	54, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
+	54, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
+	55, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
 	4,  // 23: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
 	3,  // 24: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
 	46, // 25: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
@@ -4955,7 +4992,7 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	1,  // 34: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
 	1,  // 35: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
 	3,  // 36: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	55, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	56, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
 	2,  // 38: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
 	2,  // 39: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
 	28, // 40: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
@@ -4975,23 +5012,24 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	49, // 54: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
 	30, // 55: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
 	15, // 56: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
-	30, // 57: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 58: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	35, // 59: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	36, // 60: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	37, // 61: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	38, // 62: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 63: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 64: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	50, // 65: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 66: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	56, // 67: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	51, // 68: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	69, // [69:69] is the sub-list for method output_type
-	69, // [69:69] is the sub-list for method input_type
-	69, // [69:69] is the sub-list for extension type_name
-	69, // [69:69] is the sub-list for extension extendee
-	0,  // [0:69] is the sub-list for field type_name
+	50, // 57: aether.v1.WaitSpec.callbacks:type_name -> aether.v1.WaitSpec.CallbacksEntry
+	30, // 58: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 59: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	35, // 60: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	36, // 61: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	37, // 62: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	38, // 63: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 64: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 65: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	51, // 66: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 67: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	57, // 68: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	52, // 69: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	70, // [70:70] is the sub-list for method output_type
+	70, // [70:70] is the sub-list for method input_type
+	70, // [70:70] is the sub-list for extension type_name
+	70, // [70:70] is the sub-list for extension extendee
+	0,  // [0:70] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -5014,7 +5052,7 @@ func file_aether_v1_task_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
 			NumEnums:      12,
-			NumMessages:   40,
+			NumMessages:   41,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

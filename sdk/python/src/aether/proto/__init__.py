@@ -11,6 +11,7 @@ from .card_pb2 import *
 from .connection_pb2 import *
 from .file_pb2 import *
 from .gateway_pb2 import *
+from .input_pb2 import *
 from .journal_pb2 import *
 from .kv_pb2 import *
 from .live_pb2 import *

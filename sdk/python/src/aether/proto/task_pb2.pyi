@@ -299,7 +299,7 @@ class RunningTasks(_message.Message):
     def __init__(self, turns: _Optional[_Mapping[str, int]] = ...) -> None: ...
 
 class StoredEvent(_message.Message):
-    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "decision", "files", "kind", "media_type", "name", "note", "origin_seq", "paused", "position", "question", "question_token", "seq", "status", "step"]
+    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "decision", "files", "interjected", "kind", "media_type", "name", "note", "origin_seq", "paused", "position", "question", "question_token", "seq", "status", "step", "unread"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
@@ -310,6 +310,7 @@ class StoredEvent(_message.Message):
     DATA_FIELD_NUMBER: _ClassVar[int]
     DECISION_FIELD_NUMBER: _ClassVar[int]
     FILES_FIELD_NUMBER: _ClassVar[int]
+    INTERJECTED_FIELD_NUMBER: _ClassVar[int]
     KIND_DATA: StoredEvent.Kind
     KIND_FIELD_NUMBER: _ClassVar[int]
     KIND_INPUT: StoredEvent.Kind
@@ -328,6 +329,7 @@ class StoredEvent(_message.Message):
     SEQ_FIELD_NUMBER: _ClassVar[int]
     STATUS_FIELD_NUMBER: _ClassVar[int]
     STEP_FIELD_NUMBER: _ClassVar[int]
+    UNREAD_FIELD_NUMBER: _ClassVar[int]
     at_ms: int
     attempt: int
     by: str
@@ -336,6 +338,7 @@ class StoredEvent(_message.Message):
     data: bytes
     decision: str
     files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
+    interjected: bool
     kind: StoredEvent.Kind
     media_type: str
     name: str
@@ -348,7 +351,8 @@ class StoredEvent(_message.Message):
     seq: int
     status: TaskStatus
     step: str
-    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., question_token: _Optional[str] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., note: _Optional[str] = ..., decision: _Optional[str] = ...) -> None: ...
+    unread: bool
+    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., question_token: _Optional[str] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., note: _Optional[str] = ..., decision: _Optional[str] = ..., interjected: bool = ..., unread: bool = ...) -> None: ...
 
 class TaskAssignment(_message.Message):
     __slots__ = ["assigned_at", "assigned_to", "attempt", "call", "checkpoint_key", "inherited", "launch_params", "metadata", "payload", "profile", "resume_session_id", "specifier", "status", "target_implementation", "task_class", "task_id", "task_type", "turn", "workspace"]
@@ -773,7 +777,14 @@ class TaskSubscriptionOperationResponse(_message.Message):
     def __init__(self, success: bool = ..., error: _Optional[str] = ..., client_request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., subscription_id: _Optional[str] = ...) -> None: ...
 
 class WaitSpec(_message.Message):
-    __slots__ = ["authority_request_id", "child_id", "child_question", "depends_on", "expected_principal", "hibernation", "input_match", "key", "ordered", "question", "reason", "scheduled_wake_unix_ms", "showing", "timeout_ms", "wake_after_ms", "wake_on_any"]
+    __slots__ = ["authority_request_id", "callbacks", "child_id", "child_question", "depends_on", "expected_principal", "hibernation", "input_match", "key", "ordered", "question", "reason", "scheduled_wake_unix_ms", "showing", "timeout_ms", "wake_after_ms", "wake_on_any"]
+    class CallbacksEntry(_message.Message):
+        __slots__ = ["key", "value"]
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: int
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[int] = ...) -> None: ...
     class InputMatchEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -782,6 +793,7 @@ class WaitSpec(_message.Message):
         value: str
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     AUTHORITY_REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    CALLBACKS_FIELD_NUMBER: _ClassVar[int]
     CHILD_ID_FIELD_NUMBER: _ClassVar[int]
     CHILD_QUESTION_FIELD_NUMBER: _ClassVar[int]
     DEPENDS_ON_FIELD_NUMBER: _ClassVar[int]
@@ -798,6 +810,7 @@ class WaitSpec(_message.Message):
     WAKE_AFTER_MS_FIELD_NUMBER: _ClassVar[int]
     WAKE_ON_ANY_FIELD_NUMBER: _ClassVar[int]
     authority_request_id: str
+    callbacks: _containers.ScalarMap[str, int]
     child_id: str
     child_question: int
     depends_on: _containers.RepeatedScalarFieldContainer[str]
@@ -813,7 +826,7 @@ class WaitSpec(_message.Message):
     timeout_ms: int
     wake_after_ms: int
     wake_on_any: bool
-    def __init__(self, reason: _Optional[_Union[WaitReason, str]] = ..., expected_principal: _Optional[str] = ..., input_match: _Optional[_Mapping[str, str]] = ..., authority_request_id: _Optional[str] = ..., depends_on: _Optional[_Iterable[str]] = ..., wake_on_any: bool = ..., timeout_ms: _Optional[int] = ..., scheduled_wake_unix_ms: _Optional[int] = ..., hibernation: _Optional[_Union[HibernationDescriptor, _Mapping]] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., key: _Optional[str] = ..., child_id: _Optional[str] = ..., child_question: _Optional[int] = ..., ordered: bool = ..., wake_after_ms: _Optional[int] = ..., showing: _Optional[str] = ...) -> None: ...
+    def __init__(self, reason: _Optional[_Union[WaitReason, str]] = ..., expected_principal: _Optional[str] = ..., input_match: _Optional[_Mapping[str, str]] = ..., authority_request_id: _Optional[str] = ..., depends_on: _Optional[_Iterable[str]] = ..., wake_on_any: bool = ..., timeout_ms: _Optional[int] = ..., scheduled_wake_unix_ms: _Optional[int] = ..., hibernation: _Optional[_Union[HibernationDescriptor, _Mapping]] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., key: _Optional[str] = ..., child_id: _Optional[str] = ..., child_question: _Optional[int] = ..., ordered: bool = ..., wake_after_ms: _Optional[int] = ..., showing: _Optional[str] = ..., callbacks: _Optional[_Mapping[str, int]] = ...) -> None: ...
 
 class WorkflowOperation(_message.Message):
     __slots__ = ["request_id"]
