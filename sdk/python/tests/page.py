@@ -4,6 +4,7 @@
 - A `sh` block with `bin/gateway`, `.venv/bin/python`, `node` or `kill` runs in the first terminal.
 - The `$` lines of a `console` block run in the second, and must print the other lines.
   There, `…` stands for any text within a line, and a UUID for the real one, also in later commands.
+  The columns of a table may have other widths.
 - The default HTTP address stands for that of the gateway that an earlier page has started.
 - The port 8000 stands for a free one, on which the page may start a server.
 """
@@ -73,6 +74,8 @@ class Reader:
         if "gateway dev" in script:
             ready = await self.first.match(r"ready grpc=\S+ http=(\S+)\s")
             self._http = ready[1]
+        if "gateway join" in script:
+            await self.first.wait("joined as")
 
     async def check(self, session: str) -> None:
         for exchange in re.split(r"^\$ ", session, flags=re.M)[1:]:
@@ -83,6 +86,7 @@ class Reader:
             for example, real in zip(UUID.findall(shown), UUID.findall(printed), strict=False):
                 self._real_ids.setdefault(example, real)
             pattern = re.escape(self._with_real_ids(shown).rstrip()).replace("…", ".*")
+            pattern = re.sub(r"(\\ ){2,}", "  +", pattern)
             assert re.fullmatch(pattern, printed), f"$ {exchange}but it printed:\n{printed}"
 
     def _with_real_ids(self, text: str) -> str:
