@@ -55,7 +55,12 @@ func (s *frameHandler) callOp(r callRequest) {
 		}
 	case *aetherv1.CallStateOperation:
 		if r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_GET || r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_LIST {
-			err = s.enqueue(size, do)
+			s.claims.after(r.GetTaskId(), size, func() {
+				rejected := s.enqueue(size, do)
+				if rejected != nil {
+					s.reject(id, rejected)
+				}
+			})
 		} else {
 			err = s.concurrently(size, true, do)
 		}

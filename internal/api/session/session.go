@@ -64,6 +64,7 @@ type Session struct {
 	downlink           Downlink // st, if uploads is set
 
 	concurrent concurrent // requests of the extension urn:aether:calls
+	claims     claims
 	extensions []*aetherv1.NegotiatedExtension
 	publicURL  string // set if the client announced a card
 	instance   string // InitConnection.client_instance; may be empty

@@ -161,7 +161,13 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 		return
 	}
 	c := s.taskCaller(m)
+	done := func() {}
+	if op, _ := m.(*aetherv1.TaskOperation); op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM {
+		s.claims.begin(op.GetTaskId())
+		done = func() { s.claims.end(op.GetTaskId()) }
+	}
 	do := func(ctx context.Context) {
+		defer done()
 		answer := s.doTask(ctx, c, m)
 		if answer != nil && !s.hasEnded() {
 			s.urgent(frame(answer))
@@ -175,6 +181,7 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 	}
 	if err != nil {
 		s.reject(requestID, err)
+		done()
 	}
 }
 
