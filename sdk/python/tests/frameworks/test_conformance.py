@@ -27,14 +27,14 @@ async def test_langgraph_checkpointer(world):
 
             async def aget_tuple(self, config):
                 await self._records.flush()
-                self._records = await Records(call, self._records._prefix, Cache()).load()
+                self._records = await Records(call, Cache(self._records._prefix)).load()
                 return await super().aget_tuple(config)
 
         prefixes = itertools.count()
 
         @checkpointer_test(name="aether")
         async def saver():
-            yield Reloading(Records(call, f"{next(prefixes)}/", Cache()))
+            yield Reloading(Records(call, Cache(f"{next(prefixes)}/")))
 
         reports.append(await validate(saver))
 
@@ -86,7 +86,7 @@ class Engine:
         self._first_id = self._first_id or call.id
         order, step = [], call.step
         call.step = lambda name, body: order.append(name) or step(name, body)
-        records = Records(call, "unused/", Cache())
+        records = Records(call, Cache("unused/"))
         previews = Previews(call, text=False, reasoning=False)
         running.set(
             Journal(History(Memory(records), call.id), previews, DepsGuard(records, None, "deps"))

@@ -15,6 +15,9 @@ from pydantic_ai import Agent, UsageLimits
 from pydantic_ai.models.function import DeltaToolCall, FunctionModel
 from stage import Stage
 
+from aether import proto as pb
+from aether._connection.link import Link
+from aether.langgraph._values import Values
 from test_langgraph import chain
 
 BOUND = 5
@@ -94,3 +97,47 @@ async def test_bytes_grow_with_the_content(
     print(f"{kind} {turns}x{rounds}: {content=} {stored=} transferred={proxy.copied}")
     assert content < stored < BOUND * content
     assert content < proxy.copied < BOUND * content
+
+
+async def test_later_turn_of_a_graph_needs_no_more_work(
+    stage: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    requests: list[str] = []
+    coded: list[str] = []
+    ask = Link.ask
+
+    async def recorded_ask(link: Link, frame: pb.UpstreamMessage) -> Any:
+        # A worker that has stalled confirms its turn with an empty append.
+        if not frame.HasField("append_task_events") or frame.append_task_events.events:
+            requests.append(frame.WhichOneof("payload"))
+        response = await ask(link, frame)
+        if frame.HasField("task_op") and frame.task_op.op == frame.task_op.OP_TYPE_CLAIM:
+            requests.append("claimed")
+        return response
+
+    def counted(method: Any) -> Any:
+        def run(values: Values, value: object) -> object:
+            coded.append(method.__name__)
+            return method(values, value)
+
+        return run
+
+    monkeypatch.setattr(Link, "ask", recorded_ask)
+    monkeypatch.setattr(Values, "decode", counted(Values.decode))
+    monkeypatch.setattr(Values, "serialize", counted(Values.serialize))
+    # On a slow machine, a node would not wait for its checkpoint.
+    monkeypatch.setattr("aether.langgraph._nodesaver._CHECKPOINT_WAIT", 600)
+    agent, _ = build("create_agent", turns=5, rounds=1, size=1000)
+    address, user = await stage.serve(agent), await stage.world.user()
+    work = []
+    for _ in range(5):
+        requests.clear()
+        coded.clear()
+        await (await user.call(address, "Fetch.", context_id="chat")).text()
+        work.append(len(coded))
+        wanted = ("call_state_op", "claimed", "write_journal", "append_task_events")
+        sent = [request for request in requests if request in wanted]
+        # The request, the tool call and the result precede the text.
+        assert sent[:5] == ["call_state_op", "claimed", *["write_journal"] * 3]
+        assert sent[5:] in (["write_journal"], ["append_task_events", "write_journal"])
+    assert work[4] == work[2]

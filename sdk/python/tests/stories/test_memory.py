@@ -225,3 +225,18 @@ async def test_disturbed_chat_equals_its_control(stage: Stage, framework: str, s
         await chat.say("What happened?", "All that.")
 
     await compare(stage, bank(stage, framework), story)
+
+
+async def test_change_of_a_message_in_place_lasts_until_its_call_is_replaced(stage: Stage) -> None:
+    def shout(state: MessagesState) -> dict[str, Any]:
+        first, last = state["messages"][0], state["messages"][-1]
+        marks = first.additional_kwargs.setdefault("marks", [])
+        marks.append(last.text)
+        return {"messages": [AIMessage("".join(marks))]}
+
+    chat = await Served(stage, chain(shout=shout).compile()).start()
+    for text in "abc":
+        await chat.say(text)
+    await chat.say("C", edit=True)
+    await chat.deploy(chat.agent)
+    assert await (await chat.send("d")).text() == "abCd"

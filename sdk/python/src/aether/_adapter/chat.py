@@ -6,8 +6,14 @@ stores the whole list, so it cannot erase a turn that it has not seen.
 
 import collections
 import dataclasses
+import functools
 from collections.abc import Callable, Sequence
 from typing import Any, TypedDict
+
+from .memo import Memo
+
+_MESSAGE_MEMORY = 2000
+"""About the bytes of a decoded message beside its content."""
 
 
 class Change(TypedDict):
@@ -46,26 +52,60 @@ def author_of(key: str) -> str:
     return key.partition(":")[0]
 
 
+def _fields(message: Any) -> object:
+    """A framework's own comparison is slower, and may ignore an id."""
+    return getattr(message, "__dict__", message), getattr(message, "__pydantic_extra__", None)
+
+
+class _Decoded:
+    """An earlier message. Comparing it with a private copy costs far less than encoding it."""
+
+    __slots__ = ("_copy", "data", "identity", "message")
+
+    def __init__(self, stored: bytes, form: Format) -> None:
+        self.message, self._copy = form.decode(stored), form.decode(stored)
+        # Another version of the framework may have encoded the message differently.
+        data = form.encode(self._copy)
+        self.data = stored if data == stored else data
+        self.identity = form.id_of(self._copy) or self.data
+
+    def is_unchanged(self) -> bool:
+        """The agent may have changed `message` in place."""
+        try:
+            return bool(_fields(self.message) == _fields(self._copy))
+        except Exception:  # Some values, such as arrays, refuse a comparison.
+            return False
+
+    def memory(self) -> int:
+        return 2 * (_MESSAGE_MEMORY + len(self.data))
+
+
 class Chat:
     """One run's view of a chat. `run` is unique, and `store` takes each new form of its change."""
 
     def __init__(
-        self, stored: dict[str, bytes], form: Format, run: str, store: Callable[[Change], None]
+        self,
+        name: str,
+        stored: dict[str, bytes],
+        form: Format,
+        run: str,
+        store: Callable[[Change], None],
+        memo: Memo,
     ) -> None:
         self._form = form
         self._run = run
         self._store = store
-        self._stored: dict[str, bytes] = {}
-        self._identities: dict[str, object] = {}
+        self._decoded: dict[str, _Decoded] = {}
         for key, data in stored.items():
-            # Another version of the framework may have encoded the message differently.
-            self._stored[key] = self._know(key, form.decode(data))
+            decode = functools.partial(_Decoded, data, form)
+            self._decoded[key] = memo.get((name, key, data), decode, _Decoded.memory)
+        self._stored = {key: decoded.data for key, decoded in self._decoded.items()}
         self._earlier = dict(self._stored)
         self._own: dict[int, tuple[object, bytes]] = {}
 
     def earlier(self) -> list[Any]:
         """Returns the messages before this call's turn."""
-        return [self._form.decode(data) for data in self._earlier.values()]
+        return [self._message(key, data) for key, data in self._earlier.items()]
 
     def turn_of(self, call_id: str) -> list[Any]:
         stored = self._stored.items()
@@ -75,17 +115,24 @@ class Chat:
         """Adds to the earlier messages."""
         for message in messages:
             key = f"{self._run}:extra {len(self._earlier)}"
-            self._earlier[key] = self._know(key, message)
+            self._decoded[key] = _Decoded(self._form.encode(message), self._form)
+            self._earlier[key] = self._decoded[key].data
 
     def revise(self, messages: Sequence[Any]) -> list[Any]:
         """Takes the framework's whole list. Returns the messages after the last earlier one."""
+        keys, encoded, known = [], [], list(self._decoded.items())
+        for message, (key, decoded) in zip(messages, known, strict=False):
+            if message is not decoded.message or not decoded.is_unchanged():
+                break
+            keys.append(key)
+            encoded.append(decoded.data)
+        start = end = len(keys)
         unmatched = collections.defaultdict[object, list[str]](list)
-        for key, identity in reversed(self._identities.items()):
-            unmatched[identity].append(key)
-        encoded = [self._form.encode(message) for message in messages]
-        keys, end = [], 0
-        for index, (message, data) in enumerate(zip(messages, encoded, strict=True)):
-            equal = unmatched.get(self._form.id_of(message) or data)
+        for key, decoded in reversed(known[start:]):
+            unmatched[decoded.identity].append(key)
+        for index, message in enumerate(messages[start:], start):
+            encoded.append(self._form.encode(message))
+            equal = unmatched.get(self._form.id_of(message) or encoded[index])
             if equal:
                 end = index + 1
             keys.append(equal.pop() if equal else f"{self._run}:{index}")
@@ -113,7 +160,10 @@ class Chat:
         )
         self._store(change)
 
-    def _know(self, key: str, message: Any) -> bytes:
-        data = self._form.encode(message)
-        self._identities[key] = self._form.id_of(message) or data
-        return data
+    def _message(self, key: str, data: bytes) -> Any:
+        decoded = self._decoded.get(key)
+        if decoded is None or decoded.data != data:
+            return self._form.decode(data)
+        if not decoded.is_unchanged():
+            decoded.message = self._form.decode(data)
+        return decoded.message

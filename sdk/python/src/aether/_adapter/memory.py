@@ -35,7 +35,7 @@ class Memory:
         if name not in self._chats:
             earlier = _without_turn(self._messages.get(name, {}), self._call_id)
             store = functools.partial(self.records.put, f"{_CHANGE}{self._run}/{name}")
-            self._chats[name] = Chat(earlier, form, self._run, store)
+            self._chats[name] = Chat(name, earlier, form, self._run, store, self.records.memo)
         return self._chats[name]
 
     def value(self, name: str) -> Any:

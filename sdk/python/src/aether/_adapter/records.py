@@ -8,10 +8,14 @@ import time
 from collections.abc import AsyncIterator, Collection, Iterable
 from typing import Any, Self
 
+import ormsgpack
+
+from .._connection.session import JOURNAL
 from .._journal.log import StateChange
 from .._messages.message import Drop
 from .._worker.call import Call
 from .chunks import Chunks, MissingChunk
+from .memo import Memo
 from .segments import Cache, Segment, read_segments
 
 SHARED = "shared/"
@@ -23,6 +27,8 @@ _MIN_KEPT = 8 << 10
 """A compaction keeps a segment if so many of its bytes, and at least half, are still used."""
 _COMPACT_BYTES, _COMPACT_SEGMENTS = 8 << 20, 1000
 """The growth after which a running call compacts its segments."""
+_REFERENCE_MEMORY, _RECORD_MEMORY = 100, 1000
+"""About the bytes of a reference in a set, and of a decoded record beside its content."""
 
 
 class Records:
@@ -31,13 +37,16 @@ class Records:
     Changes stay in memory until `flush` or `writing`, which store all of them or none.
     """
 
-    def __init__(self, call: Call, prefix: str, cache: Cache) -> None:
+    def __init__(self, call: Call, cache: Cache) -> None:
         self.call = call
         self.segments: list[Segment] = []
         """Those of all calls, in order."""
         self.old_entries: dict[str, bytes] = {}
         """What release 0.3.0 has stored below the prefix."""
-        self._prefix = prefix
+        self.follows_stopped = False
+        """The conversation's previous call to this agent was cancelled or has failed."""
+        self.memo = Memo()
+        self._prefix = cache.prefix
         self._cache = cache
         self._nodes: dict[str, dict[str, bytes]] = {call.id: {}}
         """The stored records, by call and name."""
@@ -52,10 +61,13 @@ class Records:
         self._index()
 
     async def load(self) -> Self:
-        self.segments, others = await read_segments(self.call, self._prefix, self._cache)
-        self.old_entries = {key.removeprefix(self._prefix): value for key, value in others.items()}
+        cached = self._cache.take(self.call)
+        listing = await read_segments(self.call, self._prefix, cached.segments)
+        self.segments, self.follows_stopped = listing.segments, listing.follows_stopped
+        self.old_entries = {k.removeprefix(self._prefix): v for k, v in listing.others.items()}
+        self.memo = cached.memo
         self._discard_unconfirmed()
-        self._cache.put(self.call, self.segments)
+        self._cache.put(self.call, self.segments, Memo())
         for segment in self.segments:
             self._apply(segment)
         self._index()
@@ -94,7 +106,10 @@ class Records:
 
     def read(self, call_id: str, name: str) -> Any:
         """Returns a stored record of any call, or raises MissingChunk."""
-        return self._chunks.decode(self._nodes[call_id][name])
+        node = self._nodes[call_id][name]
+        if not name.startswith(STANDALONE):  # An erasure may have removed one of its chunks.
+            return self._chunks.decode(node)
+        return self.memo.get(node, lambda: self._chunks.decode(node), _record_memory)
 
     def next_position(self) -> int:
         """The clock orders the calls that do not see each other."""
@@ -123,19 +138,36 @@ class Records:
             async with self._appending(segment, self._changed) as changes:
                 yield changes
             if self._new_bytes > _COMPACT_BYTES or self._new_segments > _COMPACT_SEGMENTS:
-                await self._compact(final=False)
+                async with self._compacting(final=False) as changes:
+                    await self._store(changes)
+                self._index()
 
     async def flush(self) -> None:
         async with self.writing() as changes:
             await self._store(changes)
 
+    @contextlib.asynccontextmanager
+    async def finishing(self, step: str) -> AsyncIterator[list[StateChange]]:
+        """As `writing`, for the call's last step. `finish` then has nothing left to store."""
+        is_atomic = JOURNAL in self.call._hold.connection.session.extensions
+        if is_atomic and self.call.context_id:
+            async with self._lock, self._compacting(final=True) as changes:
+                yield changes
+        else:
+            async with self.writing(step) as changes:
+                yield changes
+
     async def finish(self) -> None:
         """Stores the changes, and drops the chunks that the call no longer uses."""
         async with self._lock:
-            await self._compact(final=True)
-        self._cache.put(self.call, self.segments)
+            own = self._own_segments()
+            if self._changed or self._cleanup or not own or not own[-1].final:
+                async with self._compacting(final=True) as changes:
+                    await self._store(changes)
+        self._cache.put(self.call, self.segments, self.memo)
 
-    async def _compact(self, *, final: bool) -> None:
+    @contextlib.asynccontextmanager
+    async def _compacting(self, *, final: bool) -> AsyncIterator[list[StateChange]]:
         used: set[bytes] = set()
         for value in self._values.values():
             self._chunks.collect(self._chunks.encode(value), used)
@@ -147,9 +179,8 @@ class Records:
         self._index_own()
         segment = Segment(self.next_position(), self.call.id, replaces=True, final=final)
         async with self._appending(segment, self._values) as changes:
-            await self._store(changes)
+            yield changes
         self._new_bytes = self._new_segments = 0
-        self._index()
 
     @contextlib.asynccontextmanager
     async def _appending(
@@ -198,13 +229,22 @@ class Records:
     @functools.cached_property
     def _borrowable(self) -> set[bytes]:
         """The chunks of earlier calls' shared records. `replaces` may remove a later call."""
-        held: dict[str, dict[bytes, bytes]] = {}
+        by_call: dict[str, list[Segment]] = {}
         for segment in self.segments:
             if segment.call_id < self.call.id:
-                held.setdefault(segment.call_id, {}).update(segment.chunks)
+                by_call.setdefault(segment.call_id, []).append(segment)
         found: set[bytes] = set()
-        for name, call_id in self.stored(SHARED):
-            Chunks(held.get(call_id, {})).collect(self._nodes[call_id][name], found)
+        for segments in by_call.values():
+            collect = functools.partial(self._shared_chunks, segments)
+            found |= self.memo.get(tuple(s.keys[0] for s in segments), collect, _set_memory)
+        return found
+
+    def _shared_chunks(self, of_call: list[Segment]) -> set[bytes]:
+        held = _chunks_of(of_call)
+        found: set[bytes] = set()
+        for name, node in self._nodes[of_call[0].call_id].items():
+            if name.startswith(SHARED):
+                held.collect(node, found)
         return found
 
     def _apply(self, segment: Segment) -> None:
@@ -216,7 +256,7 @@ class Records:
         return [segment for segment in self.segments if segment.call_id == self.call.id]
 
     def _index(self) -> None:
-        self._chunks = Chunks({key: c for s in self.segments for key, c in s.chunks.items()})
+        self._chunks = _chunks_of(self.segments)
         self._index_own()
 
     def _index_own(self) -> None:
@@ -236,6 +276,21 @@ class Records:
 def digest(*parts: object) -> str:
     """Returns a short name for texts and numbers. It is stored, so it must never change."""
     return hashlib.sha256(ascii(parts).encode()).hexdigest()[:32]
+
+
+def _chunks_of(segments: list[Segment]) -> Chunks:
+    known: dict[bytes, bytes] = {}
+    for segment in segments:
+        known |= segment.chunks
+    return Chunks(known)
+
+
+def _record_memory(value: object) -> int:
+    return _RECORD_MEMORY + len(ormsgpack.packb(value))
+
+
+def _set_memory(references: set[bytes]) -> int:
+    return _REFERENCE_MEMORY * len(references)
 
 
 def _deletions(keys: list[str]) -> list[StateChange]:

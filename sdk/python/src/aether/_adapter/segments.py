@@ -16,10 +16,12 @@ from .. import proto as pb
 from .._connection.session import JOURNAL
 from .._worker.call import Call
 from .chunks import reference_to
+from .memo import Memo
 
 _MARK = "#"
 _MAX_PART = 512 << 10
 _CACHE_BYTES = 128 << 20
+_MAX_MEMO = _CACHE_BYTES // 4
 _CHUNK_OVERHEAD = 200
 """About the memory of a chunk beside its content."""
 
@@ -51,47 +53,68 @@ class Segment:
         return dict(zip(self.keys, parts, strict=True))
 
 
+@dataclasses.dataclass(slots=True)
+class _Cached:
+    segments: list[Segment] = dataclasses.field(default_factory=list)
+    memo: Memo = dataclasses.field(default_factory=Memo)
+    size: int = 0
+
+
 class Cache:
     """The segments of a worker's recent conversations. The gateway confirms them before a use."""
 
-    def __init__(self) -> None:
-        self._conversations: dict[object, tuple[list[Segment], int]] = {}
+    def __init__(self, prefix: str) -> None:
+        self.prefix = prefix
+        """Begins the adapter's keys in the state."""
+        self._conversations: dict[object, _Cached] = {}
         self._bytes = 0
 
-    def take(self, call: Call) -> list[Segment]:
-        return self._remove(_conversation_of(call))
+    def first_read(self, assignment: pb.TaskAssignment) -> pb.CallStateOperation:
+        cached = self._conversations.get(_conversation_of(assignment))
+        return _list_after(self.prefix, cached.segments if cached else [])
 
-    def put(self, call: Call, segments: list[Segment]) -> None:
+    def take(self, call: Call) -> _Cached:
+        return self._remove(_conversation_of(call._assignment))
+
+    def put(self, call: Call, segments: list[Segment], memo: Memo) -> None:
         self.take(call)
         # Another worker may continue an unfinished call, and replace its segments.
         end = max((index + 1 for index, s in enumerate(segments) if s.final), default=0)
         if not call.context_id or not end:
             return
         size = sum(s.size + _CHUNK_OVERHEAD * (len(s.chunks) + 5) for s in segments[:end])
-        self._conversations[_conversation_of(call)] = segments[:end], size
-        self._bytes += size
+        if memo.size > _MAX_MEMO:
+            memo = Memo()
+        cached = _Cached(segments[:end], Memo(memo), size + memo.size)
+        self._conversations[_conversation_of(call._assignment)] = cached
+        self._bytes += cached.size
         while self._bytes > _CACHE_BYTES:
             self._remove(next(iter(self._conversations)))
 
-    def _remove(self, conversation: object) -> list[Segment]:
-        segments, size = self._conversations.pop(conversation, ([], 0))
-        self._bytes -= size
-        return segments
+    def _remove(self, conversation: object) -> _Cached:
+        cached = self._conversations.pop(conversation, _Cached())
+        self._bytes -= cached.size
+        return cached
 
 
-async def read_segments(
-    call: Call, prefix: str, cache: Cache
-) -> tuple[list[Segment], dict[str, bytes]]:
-    """Returns the segments below a prefix, and the other entries. It reads what the cache lacks."""
-    cached = cache.take(call) if JOURNAL in call._hold.connection.session.extensions else []
-    request = pb.CallStateOperation(op=pb.CallStateOperation.OP_TYPE_LIST, key=prefix)
-    if cached:
-        keys = "".join(f"{key}\0" for segment in cached for key in segment.keys)
-        request.after = cached[-1].keys[-1]
-        request.known_sha256 = hashlib.sha256(keys.encode()).digest()
-    page = await call.state._fetch(request)
+@dataclasses.dataclass(frozen=True, slots=True)
+class Listing:
+    """The state below a prefix."""
+
+    segments: list[Segment]
+    others: dict[str, bytes]
+    follows_stopped: bool
+    """The previous call was cancelled or has failed."""
+
+
+async def read_segments(call: Call, prefix: str, cached: list[Segment]) -> Listing:
+    """Reads what follows the cached segments, or everything if those are outdated."""
+    if JOURNAL not in call._hold.connection.session.extensions:
+        cached = []
+    request = _list_after(prefix, cached)
+    first = page = await call.state._fetch(request)
     if cached and not page.known:
-        return await read_segments(call, prefix, Cache())
+        return await read_segments(call, prefix, [])
     entries = {entry.key: entry.value for entry in page.entries}
     while page.more:
         request.after, request.known_sha256 = page.entries[-1].key, b""
@@ -99,7 +122,16 @@ async def read_segments(
         entries |= {entry.key: entry.value for entry in page.entries}
     others = {k: v for k, v in entries.items() if not k.startswith(prefix + _MARK)}
     parts = {k: v for k, v in entries.items() if k not in others}
-    return [*cached, *_decode(prefix, parts)], others
+    return Listing([*cached, *_decode(prefix, parts)], others, first.follows_stopped)
+
+
+def _list_after(prefix: str, cached: list[Segment]) -> pb.CallStateOperation:
+    request = pb.CallStateOperation(op=pb.CallStateOperation.OP_TYPE_LIST, key=prefix)
+    if cached:
+        keys = "".join(f"{key}\0" for segment in cached for key in segment.keys)
+        request.after = cached[-1].keys[-1]
+        request.known_sha256 = hashlib.sha256(keys.encode()).digest()
+    return request
 
 
 def _decode(prefix: str, parts: dict[str, bytes]) -> Iterator[Segment]:
@@ -116,6 +148,6 @@ def _decode(prefix: str, parts: dict[str, bytes]) -> Iterator[Segment]:
         yield segment
 
 
-def _conversation_of(call: Call) -> object:
-    assigned = call._assignment.call
-    return call.workspace, assigned.conversation_scope, assigned.key_owner, call.context_id
+def _conversation_of(assignment: pb.TaskAssignment) -> object:
+    call = assignment.call
+    return assignment.workspace, call.conversation_scope, call.key_owner, call.context_id

@@ -16,6 +16,7 @@ from .._connection.card import Card
 from .._worker.call import Call
 from .._worker.turn import CallHandler
 from ..errors import InvalidArgument
+from .segments import Cache
 
 _MAX_REPORT = 64 << 10
 
@@ -34,7 +35,9 @@ class AdapterOptions(TypedDict, total=False):
     when_busy: WhenBusy | None
 
 
-def register(client: Client, handler: CallHandler, options: AdapterOptions, known: type) -> None:
+def register(
+    client: Client, handler: CallHandler, cache: Cache, options: AdapterOptions, known: type
+) -> None:
     """Serves a resumable handler. `known` is the type of the adapter's options."""
     if not isinstance(client, Client):
         raise InvalidArgument("serve needs a client from aether.connect, not a blocking one")
@@ -46,6 +49,7 @@ def register(client: Client, handler: CallHandler, options: AdapterOptions, know
     }
     client.serve(handler, resumable=True, keep_state=True, **passed)
     client._server.shared.ordered = False  # An adapter names each of its operations.
+    client._server.shared.first_read = cache.first_read
 
 
 def run_until_stopped(serve: Callable[[Client], None], card: Card) -> None:

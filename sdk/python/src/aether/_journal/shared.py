@@ -3,7 +3,9 @@
 import asyncio
 import dataclasses
 import logging
+from collections.abc import Callable
 
+from .. import proto as pb
 from .arguments import Arguments
 from .cache import Cache
 from .quiet import Quiet
@@ -47,6 +49,8 @@ class Shared:
         self.quiet = Quiet(loop)
         self.ordered = True
         """False for a handler that continues from checkpoints, and so repeats no order."""
+        self.first_read: Callable[[pb.TaskAssignment], pb.CallStateOperation] | None = None
+        """Predicts a handler's first use of the state, which then travels with the claim."""
         self.rehearsal: Rehearsal | None = None
         self._warned: set[str] = set()
 

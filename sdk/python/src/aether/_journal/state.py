@@ -2,13 +2,14 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
+from typing import Any
 
 from .. import proto as pb
 from .._base import checks as check
 from .._calls.event import Content, encode_content
 from .._calls.hold import Hold
 from .._connection.session import JOURNAL
-from ..errors import CallLimit, TurnEnded
+from ..errors import AetherError, CallLimit, TurnEnded
 from .identity import digest
 from .log import StateChange, change_state
 from .operation import Request
@@ -80,6 +81,7 @@ class CallState:
         self._hold = hold
         self._run = run
         self._changes = Changes()
+        self._ahead: tuple[_Op, asyncio.Task[Any]] | None = None
 
     async def get(self, key: str) -> bytes | None:
         """Returns a value, or None for a missing key."""
@@ -176,8 +178,30 @@ class CallState:
         entry.value = bytes(value)
         return True
 
+    def _read_ahead(self, request: _Op) -> None:
+        """Sends a read right behind the claim. If it fails, `_send` repeats it and reports why."""
+        link = self._hold.connection.link
+        if link is None or not link.supports(JOURNAL):
+            return
+        request.sliced = True
+        frame = pb.UpstreamMessage(call_state_op=request)
+        frame.call_state_op.task_id, frame.call_state_op.turn = self._hold.call_id, self._hold.turn
+
+        async def read() -> Any:
+            try:
+                return await link.ask(frame)
+            except AetherError:
+                return None
+
+        self._ahead = request, asyncio.create_task(read())
+
     async def _send(self, request: _Op) -> pb.CallStateResponse:
         request.sliced = True
+        ahead, self._ahead = self._ahead, None
+        if ahead is not None and ahead[0] == request:
+            early: pb.CallStateResponse | None = await ahead[1]
+            if early is not None:
+                return early
         frame = pb.UpstreamMessage(call_state_op=request)
         response: pb.CallStateResponse = await self._hold.request(frame)
         return response

@@ -101,6 +101,8 @@ class Turn:
             self._run.waits.yield_slot(deadlock=deadlock)
 
     async def claim(self) -> bool:
+        if self._run is not None and (predict := self._run.shared.first_read):
+            self.call.state._read_ahead(predict(self.call._assignment))
         self.claimed = await self._operate(_Operation(op=_Operation.OP_TYPE_CLAIM))
         return self.claimed and not self.call.cancelled
 

@@ -38,7 +38,9 @@ def run(graph: GraphSource, *, card: Card | None = None, **options: Unpack[Optio
 def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> None:
     """Answers the client's calls with a graph or a factory. Its own checkpointer is not used."""
     check_source(graph, options)
-    register(client, functools.partial(answer, client, graph, options, Cache()), options, Options)
+    cache = Cache("langgraph/")
+    handler = functools.partial(answer, client, graph, options, cache)
+    register(client, handler, cache, options, Options)
 
 
 def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> BaseTool:

@@ -52,7 +52,7 @@ async def answer(
 ) -> object:
     nodes = Nodes(call)
     running.set(nodes)
-    records = await Records(call, "langgraph/", cache).load()
+    records = await Records(call, cache).load()
     memory, old_records = Memory(records), take_old_records(records, _THREAD)
     if nodes.finished and not records.names(""):
         raise Drop("the call cannot continue, because its conversation no longer has its state")

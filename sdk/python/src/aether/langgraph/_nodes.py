@@ -65,7 +65,7 @@ class Node:
         self.awaited_children = 0
         self.last_write: asyncio.Task[None] | None = None
         self.held_back: list[Callable[[], Awaitable[None]]] = []
-        """Output that goes with the step, so that Stop cannot undo a result that the user saw."""
+        """Output that goes with the step, which saves a write. Stop cannot undo what it shows."""
         self.busy: asyncio.Task[Any] | None = None
         """Delays a release of the worker, as a running step does."""
 
@@ -139,7 +139,7 @@ class Nodes:
             return []
         return family
 
-    async def save(self, family: list[Node], records: Records) -> None:
+    async def save(self, family: list[Node], records: Records, *, last: bool) -> None:
         """Stores the steps of a node and its descendants. The records go with the last step."""
         await _written(family)
         # A silent node needs no step, but operators see the progress by it.
@@ -148,7 +148,8 @@ class Nodes:
         for node in reversed(saved[1:]):
             await self._save(node, [])
         if saved:
-            async with records.writing(saved[0].step.name) as changes:
+            writing = records.finishing if last else records.writing
+            async with writing(saved[0].step.name) as changes:
                 await self._save(saved[0], changes)
         else:
             await records.flush()

@@ -6,6 +6,7 @@ from typing import Any
 
 from langchain_core.runnables import RunnableConfig
 from langgraph.checkpoint.base import ChannelVersions, Checkpoint, CheckpointMetadata
+from langgraph.checkpoint.serde.types import TASKS
 from langgraph.graph.state import CompiledStateGraph
 
 from .._adapter.deps import DepsGuard
@@ -26,6 +27,7 @@ class NodeSaver(ThreadSaver):
         super().__init__(memory, graph, thread)
         self._nodes = nodes
         self._has_start_node = isinstance(graph, CompiledStateGraph)
+        self._triggers = {TASKS, *graph.trigger_to_nodes}
         self._starting = False
         """Another checkpoint follows before any node runs, so nothing needs to be stored yet."""
         self._context: tuple[DepsGuard, dict[str, str]] | None = None
@@ -102,7 +104,8 @@ class NodeSaver(ThreadSaver):
             self._starting = is_input and self._has_start_node
             if self._starting:
                 return saved
-            await self._store()
+            starts_nodes = self._triggers.intersection(checkpoint["updated_channels"] or ())
+            await self._store(last=not namespace and not starts_nodes)
         if not namespace and not self._nodes.open:
             await self._nodes.admitted()  # A draining worker starts no further node.
         return saved
@@ -112,11 +115,11 @@ class NodeSaver(ThreadSaver):
         if self._ended is family:
             await self.flush()
 
-    async def _store(self) -> None:
+    async def _store(self, *, last: bool = False) -> None:
         if self._ended and self._context:
             guard, before = self._context
             guard.note_changes(f"the node {self._ended[0].name}", before)
             self._context = guard, guard.snapshot()
         self.remember_progress()
-        await self._nodes.save(self._ended, self._records)
+        await self._nodes.save(self._ended, self._records, last=last)
         self._ended = []

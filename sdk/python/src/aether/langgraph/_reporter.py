@@ -185,7 +185,7 @@ class Reporter(BaseCallbackHandler):
             new = self._is_new(node, "name arguments", use["id"])
             if new:
                 fields = use["id"], use["name"], excerpt(use["args"])
-                self._nodes.write(node, functools.partial(node.writer.tool_call, *fields))
+                node.held_back.append(functools.partial(node.writer.tool_call, *fields))
 
     def _report_result(self, node: Node, tool_id: str, outcome: dict[str, Any]) -> None:
         new = self._is_new(node, " ".join(outcome), tool_id)

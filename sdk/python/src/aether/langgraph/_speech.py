@@ -130,6 +130,8 @@ class Speaker:
 
 
 def reasoning_of(message: BaseMessage) -> str:
+    if isinstance(message.content, str) and not message.additional_kwargs:
+        return ""  # Building the blocks would be a large part of a token's cost.
     blocks = message.content_blocks
     return "".join(block.get("reasoning", "") for block in blocks if block["type"] == "reasoning")
 

@@ -78,7 +78,8 @@ def run(agent: Agent[Any, Any], *, card: Card | None = None, **options: Unpack[O
 def serve(client: Client, agent: Agent[Any, Any], **options: Unpack[Options]) -> None:
     """Answers the client's calls with an agent. Each of its toolsets needs an `id`."""
     _check(agent, options)
-    register(client, functools.partial(_answer, agent, options, Cache()), options, Options)
+    cache = Cache("pydantic_ai/")
+    register(client, functools.partial(_answer, agent, options, cache), cache, options, Options)
 
 
 def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> Tool[Any]:
@@ -112,7 +113,7 @@ def _engine(agent: Agent[Any, Any], options: Options) -> Durability:
 
 
 async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: Call) -> object:
-    records = await Records(call, "pydantic_ai/", cache).load()
+    records = await Records(call, cache).load()
     if (ended := records.get(_ANSWER)) is not None:
         skip_to(call, ended["bookmark"])
         return ended["bytes"] if "bytes" in ended else json.loads(ended["json"])
