@@ -2,6 +2,7 @@
 
 - A code block whose paragraph says "save ... as `NAME`" becomes that file.
 - A `sh` block with `bin/gateway`, `.venv/bin/python`, `node` or `kill` runs in the first terminal.
+- A `yaml` block that is not saved must be a valid configuration of the gateway.
 - The `$` lines of a `console` block run in the second, and must print the other lines.
   There, `…` stands for any text within a line, and a UUID for the real one, also in later commands.
   The columns of a table may have other widths.
@@ -67,6 +68,9 @@ class Reader:
                 await self.run(INSTALLATION.sub("", block.code))
             elif block.language == "console":
                 await self.check(block.code)
+            elif block.language == "yaml" and not block.file_name:
+                (self.directory / "shown.yaml").write_text(block.code)
+                await self.check("$ bin/gateway config check --mode dev shown.yaml; echo $?\n…\n0")
 
     async def run(self, script: str) -> None:
         self.first.type(script)

@@ -1,4 +1,4 @@
-"""The snippets of docs/build/python.md, run as printed."""
+"""The snippets of the SDK's guide and its reference, run as printed."""
 
 import ast
 import asyncio
@@ -11,10 +11,10 @@ import aether
 from gateway import ROOT
 from world import task_state, texts
 
-PAGE = (ROOT / "docs/build/python.md").read_text()
+PAGES = "".join((ROOT / "docs" / part / "python.md").read_text() for part in ("build", "reference"))
 SNIPPETS = {
     section.partition("\n")[0]: snippets
-    for section in PAGE.split("\n## ")
+    for section in PAGES.split("\n## ")
     if (snippets := re.findall(r"```python\n(.*?)```", section, re.DOTALL))
 }
 BILLING = "ag::shop::billing::1"
@@ -23,9 +23,7 @@ BILLING = "ag::shop::billing::1"
 async def run(snippet, names):
     """Runs a snippet with `names` as its variables."""
     names["aether"] = aether
-    result = eval(
-        compile(snippet, "docs/build/python.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names
-    )
+    result = eval(compile(snippet, "python.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names)
     if inspect.iscoroutine(result):
         await result
 
