@@ -72,7 +72,13 @@ type TaskRestart struct {
 	Reason string
 	// Repeated is from [TaskEvent.Repeated]; the store numbers it.
 	Repeated []TaskEvent
+	// JournalLength is the number of records from which Repeated was derived, or nil if no worker can add one.
+	// A record changes no revision, so the transaction checks it, and fails with [ErrJournalGrew].
+	JournalLength *int64
 }
+
+// ErrJournalGrew rejects a restart that a worker's record has overtaken.
+var ErrJournalGrew = errors.New("store: the journal has grown")
 
 // ErrSaveAlone rejects a write that would make its group wait. The writer passes it to [SaveAlone].
 var ErrSaveAlone = errors.New("store: the write needs a transaction of its own")

@@ -55,6 +55,8 @@ const (
 	JournalEntry_KIND_PART JournalEntry_Kind = 9
 	// The next RETRY voids this operation's failure, although other operations have begun since.
 	JournalEntry_KIND_REOPEN JournalEntry_Kind = 10
+	// A step has failed position tries, and its next one is due at at_ms.
+	JournalEntry_KIND_TRY JournalEntry_Kind = 11
 )
 
 // Enum value maps for JournalEntry_Kind.
@@ -71,6 +73,7 @@ var (
 		8:  "KIND_RETRY",
 		9:  "KIND_PART",
 		10: "KIND_REOPEN",
+		11: "KIND_TRY",
 	}
 	JournalEntry_Kind_value = map[string]int32{
 		"KIND_UNSPECIFIED": 0,
@@ -84,6 +87,7 @@ var (
 		"KIND_RETRY":       8,
 		"KIND_PART":        9,
 		"KIND_REOPEN":      10,
+		"KIND_TRY":         11,
 	}
 )
 
@@ -129,6 +133,7 @@ type JournalEntry struct {
 	// Of a BEGIN: a checksum of its branch's last outcome, and of what the branch has written since.
 	Cause uint32 `protobuf:"fixed32,6,opt,name=cause,proto3" json:"cause,omitempty"`
 	// Of a question's BEGIN: the number of outcomes before it. Of a CUT: the entries that stay.
+	// Of the BEGIN of a step or a child: the entries of the order before it.
 	Position uint32 `protobuf:"varint,7,opt,name=position,proto3" json:"position,omitempty"`
 	// Of a WRITE, a SHOW and a question's BEGIN.
 	Output *OutputMark `protobuf:"bytes,8,opt,name=output,proto3" json:"output,omitempty"`
@@ -665,7 +670,10 @@ type WriteJournal struct {
 	// A COMPLETE, FAIL, WAIT_FOR or REJECT of the same task and turn, with an operation_id. The gateway
 	// stores the change and applies the operation, or does neither. The change is then one part with only
 	// record and showing; the last output is in the operation's events.
-	End           *TaskOperation `protobuf:"bytes,10,opt,name=end,proto3" json:"end,omitempty"`
+	End *TaskOperation `protobuf:"bytes,10,opt,name=end,proto3" json:"end,omitempty"`
+	// The call was cancelled or has failed in this turn, at most 5 minutes ago, and steps have succeeded
+	// nevertheless. A retry then does not repeat them. The change is one part without state, events and files.
+	Late          bool `protobuf:"varint,11,opt,name=late,proto3" json:"late,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -768,6 +776,13 @@ func (x *WriteJournal) GetEnd() *TaskOperation {
 		return x.End
 	}
 	return nil
+}
+
+func (x *WriteJournal) GetLate() bool {
+	if x != nil {
+		return x.Late
+	}
+	return false
 }
 
 // OpenJournal reads the records that the worker lacks. The last page voids the output of the steps
@@ -1313,7 +1328,7 @@ var File_aether_v1_journal_proto protoreflect.FileDescriptor
 
 const file_aether_v1_journal_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/journal.proto\x12\taether.v1\x1a\x1baether/v1/application.proto\x1a\x14aether/v1/task.proto\"\xb7\x04\n" +
+	"\x17aether/v1/journal.proto\x12\taether.v1\x1a\x1baether/v1/application.proto\x1a\x14aether/v1/task.proto\"\xc5\x04\n" +
 	"\fJournalEntry\x120\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1c.aether.v1.JournalEntry.KindR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x17\n" +
@@ -1328,7 +1343,7 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\x06result\x18\n" +
 	" \x01(\v2\x18.aether.v1.JournalResultR\x06result\x12\x18\n" +
 	"\aattempt\x18\v \x01(\x05R\aattempt\x12\x16\n" +
-	"\x06prompt\x18\f \x01(\bR\x06prompt\"\xba\x01\n" +
+	"\x06prompt\x18\f \x01(\bR\x06prompt\"\xc8\x01\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -1344,7 +1359,8 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"KIND_RETRY\x10\b\x12\r\n" +
 	"\tKIND_PART\x10\t\x12\x0f\n" +
 	"\vKIND_REOPEN\x10\n" +
-	"\"\xf5\x01\n" +
+	"\x12\f\n" +
+	"\bKIND_TRY\x10\v\"\xf5\x01\n" +
 	"\rJournalResult\x12\x12\n" +
 	"\x04data\x18\x01 \x01(\fR\x04data\x12\x16\n" +
 	"\x06failed\x18\x02 \x01(\bR\x06failed\x12-\n" +
@@ -1380,7 +1396,7 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\vStateChange\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value\x12\x16\n" +
-	"\x06delete\x18\x03 \x01(\bR\x06delete\"\x88\x02\n" +
+	"\x06delete\x18\x03 \x01(\bR\x06delete\"\x9c\x02\n" +
 	"\fWriteJournal\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
@@ -1393,7 +1409,8 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\x04more\x18\b \x01(\bR\x04more\x12\x16\n" +
 	"\x06offset\x18\t \x01(\x04R\x06offset\x12*\n" +
 	"\x03end\x18\n" +
-	" \x01(\v2\x18.aether.v1.TaskOperationR\x03end\"\x8e\x01\n" +
+	" \x01(\v2\x18.aether.v1.TaskOperationR\x03end\x12\x12\n" +
+	"\x04late\x18\v \x01(\bR\x04late\"\x8e\x01\n" +
 	"\vOpenJournal\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +

@@ -50,6 +50,7 @@ class JournalEntry(_message.Message):
     KIND_RESULT: JournalEntry.Kind
     KIND_RETRY: JournalEntry.Kind
     KIND_SHOW: JournalEntry.Kind
+    KIND_TRY: JournalEntry.Kind
     KIND_UNSPECIFIED: JournalEntry.Kind
     KIND_WRITE: JournalEntry.Kind
     LABEL_FIELD_NUMBER: _ClassVar[int]
@@ -216,10 +217,11 @@ class RepairOutput(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., restore: _Optional[_Union[OutputSource, _Mapping]] = ..., offset: _Optional[int] = ...) -> None: ...
 
 class WriteJournal(_message.Message):
-    __slots__ = ["change", "digest", "end", "more", "offset", "part", "request_id", "seq", "task_id", "turn"]
+    __slots__ = ["change", "digest", "end", "late", "more", "offset", "part", "request_id", "seq", "task_id", "turn"]
     CHANGE_FIELD_NUMBER: _ClassVar[int]
     DIGEST_FIELD_NUMBER: _ClassVar[int]
     END_FIELD_NUMBER: _ClassVar[int]
+    LATE_FIELD_NUMBER: _ClassVar[int]
     MORE_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
     PART_FIELD_NUMBER: _ClassVar[int]
@@ -230,6 +232,7 @@ class WriteJournal(_message.Message):
     change: bytes
     digest: bytes
     end: _task_pb2.TaskOperation
+    late: bool
     more: bool
     offset: int
     part: int
@@ -237,4 +240,4 @@ class WriteJournal(_message.Message):
     seq: int
     task_id: str
     turn: int
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., seq: _Optional[int] = ..., digest: _Optional[bytes] = ..., change: _Optional[bytes] = ..., part: _Optional[int] = ..., more: bool = ..., offset: _Optional[int] = ..., end: _Optional[_Union[_task_pb2.TaskOperation, _Mapping]] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., seq: _Optional[int] = ..., digest: _Optional[bytes] = ..., change: _Optional[bytes] = ..., part: _Optional[int] = ..., more: bool = ..., offset: _Optional[int] = ..., end: _Optional[_Union[_task_pb2.TaskOperation, _Mapping]] = ..., late: bool = ...) -> None: ...
