@@ -143,7 +143,7 @@ func (c *completion) start(ctx context.Context, q *request) (err error) {
 	return httpapi.InField(err, "messages", wireerr.InvalidArgument, wireerr.PayloadTooLarge, wireerr.NotImplemented)
 }
 
-// earlierAnswer returns the id of the call that has answered the same message of a conversation, or "".
+// earlierAnswer returns the id of the call that has answered the same message, or another version of it, or "".
 func (c *completion) earlierAnswer(ctx context.Context, q *request) (string, error) {
 	if q.label == "" || q.contextID == "" {
 		return "", nil

@@ -106,6 +106,24 @@ func TestHistoryComesFromTheCallerOrFromTheConversation(t *testing.T) {
 	s.User("bob").With("Aether-Conversation", "c").Post(completions, chat("history")).Want(200, content+"=")
 }
 
+func TestEditedMessageReplacesItsEarlierVersion(t *testing.T) {
+	t.Parallel()
+	ann := start(t).Serve().User("ann").With("Aether-Conversation", "c")
+	message := func(id, parent string) httpapitest.Client {
+		return ann.With("Aether-Message-Id", id).With("Aether-Parent-Id", parent)
+	}
+	message("1", "").Post(completions, chat("typo")).Want(200)
+	message("2", "").Post(completions, chat("hi")).Want(200)
+	message("3", "answer-2").Post(completions, chat("hi", "hi", "mistake")).Want(200)
+	message("4", "answer-3").Post(completions, chat("hi", "hi", "mistake", "mistake", "later")).Want(200)
+	message("5", "answer-2").Post(completions, chat("hi", "hi", "history")).Want(200, content+"=caller=hi;agent=hi;")
+
+	// A client that does not know the parent replaces nothing.
+	message("6", "").Post(completions, chat("hi", "hi", "more")).Want(200)
+	message("7", "{{PARENT}}").Post(completions, chat("hi")).Want(400, "error.param=Aether-Parent-Id")
+	ann.Get("conversations/c").Want(200, "calls.#=3")
+}
+
 func TestOnlyTheOwnersNextMessageAnswersAQuestion(t *testing.T) {
 	t.Parallel()
 	s := start(t).Serve()

@@ -21,6 +21,7 @@ const (
 	keyHeader          = "Idempotency-Key"
 	messageHeader      = "Aether-Message-Id"
 	answerHeader       = "Aether-Answer-Id"
+	parentHeader       = "Aether-Parent-Id"
 	sideHeader         = "Aether-Side-Request"
 	callHeader         = "Aether-Call-Id"
 	// OpenAI's SDKs send retryCountHeader, and obey shouldRetryHeader.
@@ -60,7 +61,7 @@ type request struct {
 	marker *marker
 
 	contextID string
-	// key is the call's idempotency key, and label identifies the message that it answers. Both may be empty.
+	// key is the call's idempotency key, and label identifies its place in the chat. Both may be empty.
 	key, label string
 	// digest identifies the body. isRetry reports that the client has sent it before.
 	digest  string
@@ -88,23 +89,49 @@ func parseRequest(r *http.Request, caller *httpapi.Caller) (*request, error) {
 	if err != nil {
 		return nil, err
 	}
-	return q, cmp.Or(q.readHeaders(r.Header), q.readMessages(&body))
+	q.readHeaders(r.Header, body.beginsChat())
+	return q, cmp.Or(checkIDs(r.Header), q.readMessages(&body))
 }
 
-func (q *request) readHeaders(h http.Header) error {
-	for _, name := range []string{conversationHeader, keyHeader, messageHeader, answerHeader} {
-		if err := httpapi.CheckName(name, h.Get(name)); err != nil {
+// checkIDs also rejects a placeholder that a chat product has not filled in, which all its users would share.
+func checkIDs(h http.Header) error {
+	for _, name := range []string{httpapi.EndUserHeader, conversationHeader, keyHeader, messageHeader, answerHeader, parentHeader} {
+		id := h.Get(name)
+		if err := httpapi.CheckName(name, id); err != nil {
 			return err
 		}
-	}
-	retries, _ := strconv.Atoi(h.Get(retryCountHeader)) // other clients omit it
-	q.contextID, q.key, q.isRetry = h.Get(conversationHeader), h.Get(keyHeader), retries > 0
-	if id := h.Get(messageHeader); id != "" {
-		// A chat product can send one message to several models.
-		q.label = httpapi.Digest(q.to.String(), q.contextID, id)
-		q.key = cmp.Or(q.key, "openai:"+httpapi.Digest(q.label, h.Get(answerHeader)))
+		if strings.HasPrefix(id, "{{") && strings.HasSuffix(id, "}}") {
+			return wireerr.InvalidField(name, "the client has not replaced the placeholder %.64q", id)
+		}
 	}
 	return nil
+}
+
+// beginsChat reports whether no answer precedes the last message.
+func (b *requestBody) beginsChat() bool {
+	for _, m := range b.Messages {
+		if m.Role == "assistant" {
+			return false
+		}
+	}
+	return true
+}
+
+func (q *request) readHeaders(h http.Header, beginsChat bool) {
+	retries, _ := strconv.Atoi(h.Get(retryCountHeader)) // other clients omit it
+	q.contextID, q.key, q.isRetry = h.Get(conversationHeader), h.Get(keyHeader), retries > 0
+	if h.Get(messageHeader) == "" {
+		return
+	}
+	// A chat product can send one message to several models.
+	message := httpapi.Digest(q.to.String(), q.contextID, h.Get(messageHeader))
+	q.key, q.label = cmp.Or(q.key, "openai:"+httpapi.Digest(message, h.Get(answerHeader))), message
+
+	// An edited message has a new id, and the same parent. The parent of a first message is empty.
+	parents := h.Values(parentHeader)
+	if len(parents) > 0 && (parents[0] != "" || beginsChat) {
+		q.label = httpapi.Digest(q.to.String(), q.contextID, parentHeader, parents[0])
+	}
 }
 
 func (q *request) readMessages(body *requestBody) error {
