@@ -84,12 +84,12 @@ type gateway struct {
 }
 
 // start starts a gateway, and does not wait for it.
-func (d *deployment) start() *gateway {
+func (d *deployment) start(flags ...string) *gateway {
 	d.t.Helper()
 	port := testservices.FreePortRange(d.t, 3)
 	g := &gateway{t: d.t, grpc: loopback(port), http: loopback(port + 1), ops: loopback(port + 2)}
 	g.Daemon = testservices.StartDaemon(d.t, testservices.DaemonOptions{
-		Program: testservices.Gateway(d.t), Args: []string{"serve"},
+		Program: testservices.Gateway(d.t), Args: append([]string{"serve"}, flags...),
 		Env: d.with("AETHER_GRPC_ADDR="+g.grpc, "AETHER_HTTP_ADDR="+g.http, "AETHER_OPS_ADDR="+g.ops).env,
 	})
 	return g
