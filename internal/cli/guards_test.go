@@ -42,7 +42,7 @@ var guardedPaths = map[string][]string{
 	"/a2a/": {"/a2a/ag/shop/a/1/", "/a2a/ag/shop/a/1/message:send", "/a2a/tb/shop/a/message:stream"},
 	"/mcp/": {"/mcp/ws/shop", "/mcp/ag/shop/a/1"},
 	"/v1/": {
-		"/v1/ws/shop/calls", "/v1/ws/shop/calls/1", "/v1/ws/shop/calls/1/events", "/v1/ws/shop/calls/1/cancel", "/v1/ws/shop/calls/1/questions/1-A",
+		"/v1/ws/shop/calls", "/v1/ws/shop/calls/1", "/v1/ws/shop/calls/1/events", "/v1/ws/shop/calls/1/cancel", "/v1/ws/shop/calls/1/messages", "/v1/ws/shop/calls/1/questions/1-A",
 		"/v1/ws/shop/agents", "/v1/ws/shop/questions", "/v1/ws/shop/conversations", "/v1/ws/shop/conversations/1", "/v1/ws/shop/schedules", "/v1/ws/shop/schedules/1",
 	},
 	"/v1/ws/{workspace}/openai/": {"/v1/ws/shop/openai/models", "/v1/ws/shop/openai/chat/completions"},

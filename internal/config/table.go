@@ -26,7 +26,7 @@ var table = []Key{
 	{
 		Name: "http.public_url", Type: TypeURL, Schemes: []string{"https", "http"},
 		Doc: "The URL at which clients reach the HTTP port, such as `https://agents.example.com`; by default, the address in each request. " +
-			"Agent cards contain it. A2A and MCP requests must have its host, one of `http.other_hosts`, `localhost` or an IP address in their `Host` header.",
+			"Agent cards contain it, and `serve` needs it for the URLs of callbacks. A2A and MCP requests must have its host, one of `http.other_hosts`, `localhost` or an IP address in their `Host` header.",
 		field: func(c *Config) any { return &c.HTTP.PublicURL },
 	},
 	{

@@ -89,7 +89,7 @@ func newFrontend(cfg *config.Config, listenerURL string, web *server.Web) *httpa
 	publicURL := cmp.Or(cfg.HTTP.PublicURL, listenerURL)
 	return httpapi.New(httpapi.Options{
 		PublicURL: publicURL, PublicURLIsDefault: cfg.HTTP.PublicURL == "", OtherHosts: cfg.HTTP.OtherHosts, Challenge: mcpMetadata(cfg).Challenge,
-		AllowsOrigin: web.AllowsOrigin, WriteTimeout: cfg.Session.WriteTimeout,
+		AllowsOrigin: web.AllowsOrigin, WriteTimeout: cfg.Session.WriteTimeout, NoCallbacks: cfg.HTTP.PublicURL == "" && cfg.Mode != config.Dev,
 	})
 }
 

@@ -21,7 +21,7 @@ func (g *Gateway) startTasks(o Options) {
 		Accepting: g.accepting, Reserve: g.Quota.ReserveEvents, HasRoom: g.Quota.HasRoom, Emit: g.Router.Emit,
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, MaxAge: o.TaskMaxAge,
 		MaxOpen: o.MaxOpenTasks, MaxDepth: o.MaxTreeDepth, MaxTreeCalls: o.MaxTreeCalls, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),
-		Feed: o.Store, Tracer: o.Tracer, HideErrors: o.HideErrors,
+		Feed: o.Store, Tracer: o.Tracer, HideErrors: o.HideErrors, CallbackBase: o.Frontend.CallbackBase(),
 	})
 }
 

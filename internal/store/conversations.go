@@ -132,7 +132,7 @@ type Conversations interface {
 	// SetCallDefault stores the default of an implementation's pool, and that of an identity unless it
 	// is empty. An empty gate means parallel. It does not write a default that is stored and recent. A
 	// workspace keeps the [MaxCallDefaults] that were set last.
-	SetCallDefault(ctx context.Context, pool Pool, identity string, gate Gate) error
+	SetCallDefault(ctx context.Context, pool Pool, identity string, d CallDefault) error
 
 	// ListConversations returns up to limit conversations of an owner, last used first. after has the
 	// UsedAt and the LastID of the last one read.
@@ -151,6 +151,14 @@ type Conversations interface {
 	PinHistory(ctx context.Context, call *Task) (map[string]int64, error)
 
 	CallState
+}
+
+// CallDefault is what a worker declares for all calls to its address and its pool.
+type CallDefault struct {
+	// Gate is its when_busy.
+	Gate Gate
+	// ReadsMessages reports that callers may add messages to their calls.
+	ReadsMessages bool
 }
 
 // MaxCallDefaults bounds the stored defaults of a workspace, and MaxPinned the result of

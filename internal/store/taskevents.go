@@ -67,6 +67,9 @@ type EventDetail struct {
 	Decision string `json:"decision,omitempty"`
 	// Standing marks an input as the reply to a question at which the call did not wait at that moment.
 	Standing bool `json:"standing,omitempty"`
+	// Interjected marks an input that is no reply, and Unread one of those that no handler has read.
+	Interjected bool `json:"interjected,omitempty"`
+	Unread      bool `json:"unread,omitempty"`
 	// Wait is the [Task.Wait] of a status, if readers or the journal need it.
 	Wait string `json:"wait,omitempty"`
 	// Files describes the event's files, in the encoding of package file.

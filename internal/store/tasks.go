@@ -181,6 +181,8 @@ type Task struct {
 
 	// BeatTasks changes HeartbeatAt.
 	HeartbeatAt time.Time
+	// MessageBytes is the size of a call's [MessageList]. Rev does not cover it.
+	MessageBytes int64
 	// Parent is set in every child that the store reads. Rev does not cover it.
 	Parent TaskParent
 }
@@ -302,6 +304,7 @@ type Tasks interface {
 	AgentControls
 	CallJournals
 	CallHistories
+	CallInputs
 	Trees
 	CallQueues
 	Demand

@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -38,17 +37,15 @@ func (s *Service) Approval(ctx context.Context, c *Caller, id string, question u
 }
 
 // FindInput returns the seq of the first input that the caller has given to a call and that matches,
-// or 0. Unlike the operation ids of a task, it covers the call's whole life.
+// or 0. Unlike the operation ids of a task, it covers the call's whole life. For a message, the seq is that of
+// the event before it.
 func (s *Service) FindInput(ctx context.Context, c *Caller, id string, matches func(*aetherv1.StoredEvent) bool) (uint64, *wireerr.Error) {
 	t, rejected := s.anyCall(ctx, id)
 	if rejected != nil {
 		return 0, rejected
 	}
 	last, _, err := s.o.Store.LastTaskEvent(ctx, id, store.EventInput)
-	by, hasRole := c.Identity, s.roles(c, t) != 0
-	if c.Principal.Kind == acl.User {
-		by = c.Principal.Address.UserID()
-	}
+	by, hasRole := s.actor(c).Author(), s.roles(c, t) != 0
 	for after, page := int64(0), (store.TaskEventPage{More: true}); err == nil && page.More && after < last.Seq; {
 		page, err = s.events.Read(ctx, id, after)
 		for i := range page.Events {
@@ -59,7 +56,11 @@ func (s *Service) FindInput(ctx context.Context, c *Caller, id string, matches f
 			}
 		}
 	}
-	return 0, s.rejection(err)
+	if err != nil || !hasRole {
+		return 0, s.rejection(err)
+	}
+	seq, err := s.findMessage(ctx, t, matches)
+	return seq, s.rejection(err)
 }
 
 // anyCall reads a call without a permission check.

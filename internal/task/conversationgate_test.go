@@ -222,9 +222,9 @@ type defaultsStore struct {
 
 type defaultsBase = store.Tasks
 
-func (s defaultsStore) SetCallDefault(ctx context.Context, pool store.Pool, identity string, gate store.Gate) error {
+func (s defaultsStore) SetCallDefault(ctx context.Context, pool store.Pool, identity string, d store.CallDefault) error {
 	s.requests.Add(1)
-	return s.defaultsBase.SetCallDefault(ctx, pool, identity, gate)
+	return s.defaultsBase.SetCallDefault(ctx, pool, identity, d)
 }
 
 func TestOnlyANewDefaultReachesTheStore(t *testing.T) {

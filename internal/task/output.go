@@ -6,7 +6,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -91,10 +90,8 @@ func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.
 		if w.Offset == 0 {
 			s.noteFirstOutput(t)
 		}
-	case in.By.Principal.Kind == acl.User:
-		w.By, w.Operation = in.By.Principal.Address.UserID(), in.Digest()
 	default:
-		w.By, w.Operation = in.By.Identity, in.Digest()
+		w.By, w.Operation, w.Interjected = in.By.Author(), in.Digest(), in.Interjected
 	}
 	if err := s.attachFiles(ctx, in.By, t, store.FileOfCall, w.Events...); err != nil {
 		return nil, err

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -81,6 +82,8 @@ type Options struct {
 	HasRoom func(workspace string, bytes int64) bool
 	// Files keeps the files of calls; nil: requests with files are rejected.
 	Files *file.Service
+	// CallbackBase begins the URLs of callbacks; empty: handlers cannot have any.
+	CallbackBase string
 	// Maintenance runs the periodic jobs, and must be closed before the service; nil: none run.
 	Maintenance *maintenance.Runner
 	// Grants checks authority; nil: requests that name a grant are rejected.
@@ -166,6 +169,8 @@ type Service struct {
 
 	conversations *conversation.Service
 	journals      *journal.Service
+	inputs        input.Lists
+	callbacks     input.Tokens
 
 	witnesses   witnesses
 	growing     growingTrees
@@ -189,6 +194,7 @@ func New(o Options) *Service {
 	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: o.Shares.Chores(), Timeout: storeTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
 	s.defineChores()
 	s.witnesses.init()
+	s.inputs.Store, s.callbacks.Store = o.Store, o.Store
 	s.traces = calltrace.New(o.Tracer, o.Store, s.chores)
 	s.controls = control.New(control.Options{Store: o.Store, Feed: o.Feed, Peers: o.Peers, Logger: s.o.Logger, Now: s.o.Now})
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
@@ -202,7 +208,7 @@ func New(o Options) *Service {
 		Supersede: s.supersede, OnMissing: s.noteMissing, ExplainQueues: s.explainQueues, OnOutput: s.stats.Agents.countTokens,
 	})
 	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
-		Store: o.Store, Machine: &s.machine, Events: s.events, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,
+		Store: o.Store, Machine: &s.machine, Events: s.events, Inputs: s.inputs, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,
 	})
 	s.journals = journal.New(s.ctx, journal.Options{
 		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, Logger: s.o.Logger, OnStep: s.traces.Step,

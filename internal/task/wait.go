@@ -158,16 +158,22 @@ func (s *Service) checkWait(ctx context.Context, id string) {
 }
 
 // endWait resumes a task if its dependencies have ended, or if the question of its child is closed. A
-// resumable call also resumes when a dependency asks a question.
+// resumable call also resumes when a dependency asks a question, or a callback has a body.
 func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
 	var events []store.TaskEvent
 	return s.update(ctx, id, update{
 		input: func(t *store.Task) (in machine.Input, err error) {
+			events = nil
 			if child := machine.AskedFor(t); child != nil {
 				in, events, err = s.childQuestionEnd(ctx, t, child)
-				return in, err
+				if !errors.Is(err, machine.ErrUnchanged) {
+					return in, err
+				}
 			}
-			events = nil
+			arrived, err := s.inputs.Arrived(ctx, id, machine.AwaitedCallbacks(t))
+			if arrived || err != nil {
+				return machine.CallbackArrived{}, err
+			}
 			on := machine.Dependencies(t)
 			if len(on) == 0 {
 				return nil, machine.ErrUnchanged

@@ -5,12 +5,14 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"sync"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
@@ -37,12 +39,24 @@ func (x *agentRequest) reply(ctx context.Context, r *a2a.SendMessageRequest) (*h
 	if err == nil && first == 0 {
 		// The question was read before the search, so a concurrent duplicate cannot reach a later one.
 		in.Question = cmp.Or(in.Question, call.Question().GetSeq())
-		err = x.caller.Reply(ctx, call.Task.ID, in)
+		err = x.deliver(ctx, call, in)
 	}
 	if err != nil {
 		return nil, x.taskFailed(m.TaskID, err)
 	}
 	return queuedAgain(call, false), nil
+}
+
+// deliver gives an input to a call: as a message if it meets no question and the handler reads messages, and otherwise
+// as a reply or an interjection.
+func (x *agentRequest) deliver(ctx context.Context, call *httpapi.Call, in httpapi.Input) error {
+	if in.Unread && in.Question == 0 && in.QuestionToken == "" && !call.Settled() {
+		err := x.caller.Send(ctx, call.Task.ID, in)
+		if !errors.Is(err, task.ErrNoMessages) {
+			return err
+		}
+	}
+	return x.caller.Reply(ctx, call.Task.ID, in)
 }
 
 // approve takes the reply of an approver, who needs no permission to send to the agent.

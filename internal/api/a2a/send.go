@@ -120,7 +120,7 @@ func (x *agentRequest) inputForAgent(ctx context.Context, r *a2a.SendMessageRequ
 }
 
 func (x *agentRequest) input(r *a2a.SendMessageRequest, whole bool) (in httpapi.Input, err error) {
-	in = httpapi.Input{Name: r.Message.ID, Interject: true}
+	in = httpapi.Input{Name: r.Message.ID, Interject: true, Unread: !whole} // only the connector of a joined server reads interjections
 	in.Question, err = takeQuestion(r)
 	if err != nil {
 		return in, err

@@ -141,13 +141,16 @@ func (x *export) writeCall(ctx context.Context, t *store.Task) error {
 		if e.GetNote()+e.GetDecision() != "" {
 			r["note"], r["decision"] = e.GetNote(), e.GetDecision()
 		}
+		if e.GetUnread() {
+			r["unread"] = true
+		}
 		if len(e.GetFiles()) > 0 {
 			r["files"] = e.GetFiles()
 		}
 		x.line(r.with(e.GetData()))
 	}
 	if x.internal {
-		err = errors.Join(x.writeSteps(ctx, t.ID), x.writeJournal(ctx, t.ID), x.writeState(ctx, t.ID))
+		err = errors.Join(x.writeSteps(ctx, t.ID), x.writeJournal(ctx, t.ID), x.writeCallbacks(ctx, t.ID), x.writeState(ctx, t.ID))
 	}
 	return errors.Join(err, x.findFiles(ctx, store.FileQuery{TaskID: t.ID, Steps: x.internal}))
 }

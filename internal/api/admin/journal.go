@@ -2,10 +2,15 @@ package admin
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"strings"
+	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 )
 
@@ -28,6 +33,29 @@ func (x *export) writeJournal(ctx context.Context, id string) error {
 		if failure := e.GetResult().GetError(); failure != nil {
 			r["error"] = failure
 		}
+		if strings.HasPrefix(e.GetId(), "callback:") {
+			x.line(r) // the result is a URL with which the user could pose as its sender
+			return
+		}
 		x.line(r.with(e.GetResult().GetData()))
 	})
+}
+
+// writeCallbacks exports the bodies that other systems have posted to a call.
+func (x *export) writeCallbacks(ctx context.Context, id string) error {
+	lists, err := x.o.Store.CountCallInputs(ctx, id)
+	if err != nil {
+		return err
+	}
+	delete(lists, store.MessageList) // the transcript has them
+	for _, list := range slices.Sorted(maps.Keys(lists)) {
+		for body, err := range (input.Lists{Store: x.o.Store}).All(ctx, id, list) {
+			if err != nil {
+				return err
+			}
+			e := body.Event
+			x.line(record{"kind": "callback", "media_type": e.GetMediaType(), "at": time.UnixMilli(e.GetAtMs()).UTC()}.with(e.GetData()))
+		}
+	}
+	return nil
 }

@@ -51,8 +51,8 @@ type Input struct {
 	Name, MediaType string
 	Data            []byte
 	Files           []File
-	// Interject also accepts the input while the call is queued or running.
-	Interject bool
+	// Interject also accepts the input while the call is queued or running. Unread marks it in that case.
+	Interject, Unread bool
 	// Question is the id of the question that the input answers; 0 means the open one.
 	Question uint64
 	// QuestionToken is the token of that question. It may be empty.
@@ -157,7 +157,7 @@ func (c *Caller) fill(ctx context.Context, call *Call) (int64, error) {
 	if err != nil {
 		return 0, errUnreadable(err)
 	}
-	reserved := responseCopies * last.Bytes
+	reserved := responseCopies * (last.Bytes + call.Task.MessageBytes)
 	if err := c.charge.hold(reserved); err != nil {
 		return 0, err
 	}

@@ -42,6 +42,8 @@ type Options struct {
 	OtherHosts []string
 	// PublicURLIsDefault reports that no operator has chosen PublicURL. Each request then gets URLs with its own host.
 	PublicURLIsDefault bool
+	// NoCallbacks reports that other systems may be unable to reach PublicURL, so that it is no base for callbacks.
+	NoCallbacks bool
 	// AllowsOrigin reports whether pages of an origin may call a host. Nil allows no page.
 	AllowsOrigin func(origin, host string) bool
 	// Challenge returns the WWW-Authenticate header for a request that is not authenticated, or whose
@@ -80,6 +82,7 @@ type Frontend struct {
 	o        Options
 	host     string // of the public URL
 	services atomic.Pointer[Services]
+	posting  chan struct{} // a semaphore of maxPosting
 
 	mu      sync.Mutex
 	closing chan struct{} // closed under mu
@@ -98,7 +101,7 @@ func New(o Options) *Frontend {
 		o.EndTimeout = time.Second
 	}
 	o.PublicURL = strings.TrimRight(o.PublicURL, "/")
-	f := &Frontend{o: o, closing: make(chan struct{})}
+	f := &Frontend{o: o, closing: make(chan struct{}), posting: make(chan struct{}, maxPosting)}
 	if u, err := url.Parse(o.PublicURL); err == nil {
 		f.host = u.Hostname()
 	}

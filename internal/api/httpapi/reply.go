@@ -61,7 +61,7 @@ func ParseQuestionID(id string) (in Input, ok bool) {
 // Reply answers a question of the caller's own call, or one that the caller names as its approver. It is
 // ERR_TURN_ENDED if the caller's own call has ended.
 func (c *Caller) Reply(ctx context.Context, id string, in Input) error {
-	input := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, Name: in.Name, MediaType: in.MediaType, Data: in.Data}
+	input := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, Name: in.Name, MediaType: in.MediaType, Data: in.Data, Unread: in.Unread}
 	return c.withFiles(ctx, input, in.Files, func() error {
 		return c.operate(ctx, &aetherv1.TaskOperation{
 			Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, OperationId: in.Key, Interject: in.Interject, Question: in.Question,

@@ -48,7 +48,7 @@ func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (uint6
 		return 0, err
 	}
 	if slices.ContainsFunc(call.Events, func(e *aetherv1.StoredEvent) bool {
-		return e.GetKind() == aetherv1.StoredEvent_KIND_INPUT && string(e.GetData()) == in.Message
+		return e.GetKind() == aetherv1.StoredEvent_KIND_INPUT && !e.GetInterjected() && string(e.GetData()) == in.Message
 	}) {
 		return 0, wireerr.New(wireerr.StaleQuestion, "an earlier question already has this answer; call get_task to read the open question, and pass its question_id")
 	}

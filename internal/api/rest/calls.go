@@ -2,6 +2,7 @@ package rest
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"net/url"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -134,6 +136,27 @@ func (r *request) cancelCall() error {
 		return err
 	}
 	return r.getCall()
+}
+
+func (r *request) sendMessage() error {
+	body, err := decode[Content](r)
+	if err != nil {
+		return err
+	}
+	in, err := r.inputOf(body)
+	if err != nil {
+		return err
+	}
+	in.Key = r.text(messageKeyParam)
+	err = r.caller.Send(r.Context(), r.text(callParam), in)
+	switch {
+	case errors.Is(err, task.ErrNoMessages):
+		return httpapi.InField(err, callParam.name, wireerr.InvalidArgument)
+	case err != nil:
+		return httpapi.InField(err, contentField(in), wireerr.InvalidArgument)
+	}
+	r.w.WriteHeader(http.StatusNoContent)
+	return nil
 }
 
 func (r *request) reply() error {

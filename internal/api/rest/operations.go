@@ -41,9 +41,10 @@ var (
 	limitParam = parameter{name: "limit", in: "query", minimum: 1, maximum: conversation.MaxPage, doc: "The most entries in the page; default 20."}
 	tokenParam = parameter{name: "page_token", in: "query", doc: "The next_page_token of the previous page."}
 
-	endUserParam   = parameter{name: httpapi.EndUserHeader, in: "header", doc: "The person for whom a service acts. Other callers must omit it."}
-	keyParam       = parameter{name: "Idempotency-Key", in: "header", doc: "A request that repeats the key gets the first call."}
-	lastEventParam = parameter{name: "Last-Event-ID", in: "header", doc: "The id of the last event that the client has read."}
+	endUserParam    = parameter{name: httpapi.EndUserHeader, in: "header", doc: "The person for whom a service acts. Other callers must omit it."}
+	keyParam        = parameter{name: "Idempotency-Key", in: "header", doc: "A request that repeats the key gets the first call."}
+	messageKeyParam = parameter{name: keyParam.name, in: "header", doc: "A request that repeats the key and the content has no effect."}
+	lastEventParam  = parameter{name: "Last-Event-ID", in: "header", doc: "The id of the last event that the client has read."}
 )
 
 func operations() []operation {
@@ -71,6 +72,12 @@ func operations() []operation {
 			summary:    "Answer a question. The response is that of a new call; an approver who is not the caller gets 204.",
 			parameters: []parameter{callParam, questionParam, waitParam},
 			body:       Content{}, results: map[int]any{http.StatusOK: call{}, http.StatusAccepted: call{}, http.StatusNoContent: nil}, streams: true,
+		},
+		{
+			method: http.MethodPost, path: "/calls/{id}/messages", id: "send_message", serve: (*request).sendMessage,
+			summary:    "Add a message to an open call whose handler reads messages. It answers no question.",
+			parameters: []parameter{callParam, messageKeyParam},
+			body:       Content{}, results: map[int]any{http.StatusNoContent: nil},
 		},
 		{
 			method: http.MethodPost, path: "/calls/{id}/cancel", id: "cancel_call", serve: (*request).cancelCall,

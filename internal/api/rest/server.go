@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -38,6 +39,7 @@ func New(f *httpapi.Frontend) http.Handler {
 	for path, methods := range byPath {
 		mux.Handle(workspacePath+path, resource{f, methods})
 	}
+	mux.Handle(input.Path, callbacks{f})
 	mux.HandleFunc(documentPath, func(w http.ResponseWriter, r *http.Request) {
 		f.Serve(w, r, httpapi.Route{Public: true, Reject: reject}, http.HandlerFunc(serveDocument))
 	})
@@ -80,9 +82,13 @@ func (s resource) dispatch(r *request) error {
 	if len(allowed) == 0 {
 		return errNoRoute()
 	}
-	r.w.Header().Set("Allow", strings.Join(allowed, ", "))
-	reject(r.w, r.Request, &httpapi.Rejection{Status: http.StatusMethodNotAllowed, Err: wireerr.InvalidField("method", "it must be %s", strings.Join(allowed, " or "))})
+	rejectMethod(r.w, r.Request, allowed...)
 	return nil
+}
+
+func rejectMethod(w http.ResponseWriter, r *http.Request, allowed ...string) {
+	w.Header().Set("Allow", strings.Join(allowed, ", "))
+	reject(w, r, &httpapi.Rejection{Status: http.StatusMethodNotAllowed, Err: wireerr.InvalidField("method", "it must be %s", strings.Join(allowed, " or "))})
 }
 
 // errorResponse is the body of each response with an error, and the data of the event "error".

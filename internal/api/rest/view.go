@@ -82,6 +82,7 @@ type message struct {
 	Question *question `json:"question,omitempty"`
 	By       string    `json:"by,omitempty" doc:"Who gave this reply."`
 	Note     string    `json:"note,omitempty" doc:"The comment that came with a choice."`
+	Unread   bool      `json:"unread,omitempty" doc:"The caller sent this message to the running call, and its handler has not read it."`
 }
 
 func queuedCall(id string, to address.Address, contextID string) *call {
@@ -190,7 +191,7 @@ func messagesOf(events []*aetherv1.StoredEvent, links map[string]string) []messa
 		}
 		m := message{Role: "agent", Output: outputOf(events[:count], links), Question: questionOf(first), By: first.GetBy(), Note: first.GetNote()}
 		if first.GetKind() == aetherv1.StoredEvent_KIND_INPUT {
-			m.Role = "caller"
+			m.Role, m.Unread = "caller", first.GetUnread()
 		}
 		messages, events = append(messages, m), events[count:]
 	}

@@ -64,7 +64,8 @@ func (s *frameHandler) callOp(r callRequest) {
 		} else {
 			err = s.concurrently(size, true, do)
 		}
-	case *aetherv1.ConversationQuery, *aetherv1.ReadJournal, *aetherv1.OpenJournal, *aetherv1.ReadSteps, *aetherv1.ListQuestions, *aetherv1.ListConversations:
+	case *aetherv1.ConversationQuery, *aetherv1.ReadJournal, *aetherv1.OpenJournal, *aetherv1.ReadSteps, *aetherv1.ReadInput,
+		*aetherv1.ListQuestions, *aetherv1.ListConversations:
 		err = s.enqueue(size, do) // that queue waits until the client has read large responses
 	case *aetherv1.AppendTaskEvents:
 		err = s.concurrently(size, false, do)
@@ -132,6 +133,16 @@ func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callR
 		return callDone(r), tasks.WriteJournal(ctx, c, r)
 	case *aetherv1.RepairOutput:
 		return callDone(r), tasks.RepairOutput(ctx, c, r)
+	case *aetherv1.OpenCallback:
+		p := &aetherv1.DownstreamMessage_CallbackAddress{}
+		p.CallbackAddress, err = tasks.OpenCallback(ctx, c, r)
+		answer.Payload = p
+	case *aetherv1.ReadInput:
+		p := &aetherv1.DownstreamMessage_InputPage{}
+		p.InputPage, err = tasks.ReadInput(ctx, c, r)
+		answer.Payload = p
+	case *aetherv1.SendToCall:
+		return callDone(r), tasks.SendToCall(ctx, c, r)
 	case *aetherv1.SaveStep:
 		return callDone(r), tasks.SaveStep(ctx, c, r)
 	case *aetherv1.VoidOutput:
@@ -151,7 +162,8 @@ func needsApps(m proto.Message) bool {
 
 // needsJournal reports whether a request belongs to the extension urn:aether:journal.
 func needsJournal(m proto.Message) bool {
-	return m.ProtoReflect().Descriptor().ParentFile() == aetherv1.File_aether_v1_journal_proto
+	file := m.ProtoReflect().Descriptor().ParentFile()
+	return file == aetherv1.File_aether_v1_journal_proto || file == aetherv1.File_aether_v1_input_proto
 }
 
 // needsFiles reports whether a request belongs to the extension urn:aether:files.

@@ -68,6 +68,12 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.callOp(p.ReadSteps)
 	case *aetherv1.UpstreamMessage_RepairOutput:
 		s.callOp(p.RepairOutput)
+	case *aetherv1.UpstreamMessage_OpenCallback:
+		s.callOp(p.OpenCallback)
+	case *aetherv1.UpstreamMessage_ReadInput:
+		s.callOp(p.ReadInput)
+	case *aetherv1.UpstreamMessage_SendToCall:
+		s.callOp(p.SendToCall)
 	case *aetherv1.UpstreamMessage_SaveStep:
 		s.callOp(p.SaveStep)
 	case *aetherv1.UpstreamMessage_VoidOutput:

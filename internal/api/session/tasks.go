@@ -37,6 +37,9 @@ type Tasks interface {
 	WriteJournal(ctx context.Context, c *task.Caller, r *aetherv1.WriteJournal) *wireerr.Error
 	ReadSteps(ctx context.Context, c *task.Caller, r *aetherv1.ReadSteps) (*aetherv1.CallJournal, *wireerr.Error)
 	RepairOutput(ctx context.Context, c *task.Caller, r *aetherv1.RepairOutput) *wireerr.Error
+	OpenCallback(ctx context.Context, c *task.Caller, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error)
+	ReadInput(ctx context.Context, c *task.Caller, r *aetherv1.ReadInput) (*aetherv1.InputPage, *wireerr.Error)
+	SendToCall(ctx context.Context, c *task.Caller, r *aetherv1.SendToCall) *wireerr.Error
 	SaveStep(ctx context.Context, c *task.Caller, r *aetherv1.SaveStep) *wireerr.Error
 	VoidOutput(ctx context.Context, c *task.Caller, r *aetherv1.VoidOutput) *wireerr.Error
 	ListQuestions(ctx context.Context, c *task.Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error)

@@ -157,7 +157,7 @@ func createAssignedCall(t *testing.T, b *fixture) {
 	}
 
 	gated := running(1000, "gated", "new", "")
-	b.succeeds(b.s.SetCallDefault(t.Context(), store.Pool{Workspace: gated.Workspace, Implementation: gated.Implementation}, gated.Target, store.GateQueue))
+	b.succeeds(b.s.SetCallDefault(t.Context(), store.Pool{Workspace: gated.Workspace, Implementation: gated.Implementation}, gated.Target, store.CallDefault{Gate: store.GateQueue}))
 	var seen store.Gate
 	_, err := b.s.CreateCall(t.Context(), store.NewCall{Task: gated}, func(v *store.ThreadView) ([]*store.TaskWrite, error) {
 		seen = v.Default
@@ -233,7 +233,7 @@ func callDefaults(t *testing.T, b *fixture) {
 	pool, n := store.Pool{Workspace: "w", Implementation: "worker"}, 0
 	set := func(identity string, gate store.Gate, wantOfPool, wantOfAgent store.Gate) {
 		t.Helper()
-		b.succeeds(b.s.SetCallDefault(t.Context(), pool, identity, gate))
+		b.succeeds(b.s.SetCallDefault(t.Context(), pool, identity, store.CallDefault{Gate: gate}))
 		for target, want := range map[string]store.Gate{"": wantOfPool, agent: wantOfAgent} {
 			n++
 			call := tripCall(n, fmt.Sprint(n))

@@ -63,7 +63,7 @@ func joinNeedsAnIdleThread(t *testing.T, b *fixture) {
 	elsewhere.Implementation, parallel.Gate, late.Gate = "another", "", ""
 	want(b.join(elsewhere), "elsewhere")
 	want(b.join(parallel), "parallel")
-	b.succeeds(b.s.SetCallDefault(t.Context(), store.Pool{Workspace: late.Workspace, Implementation: late.Implementation}, late.Target, store.GateQueue))
+	b.succeeds(b.s.SetCallDefault(t.Context(), store.Pool{Workspace: late.Workspace, Implementation: late.Implementation}, late.Target, store.CallDefault{Gate: store.GateQueue}))
 	want(b.join(late))
 }
 

@@ -18,6 +18,7 @@ var usageTests = []test{
 	{"the inputs of a queued call count", inputsOfAQueuedCallCount},
 	{"the output that a queued call repeats counts", repeatedOutputCounts},
 	{"steps count until they are purged with their call", stepsCountUntilTheyArePurged},
+	{"inputs are ordered and bounded, and count until they are purged", inputsAreOrderedAndBounded},
 	{"journals are atomic with output and transitions", recordsAreAtomicWithOutputAndTransitions},
 	{"journals are atomic, and count until they are purged", journalsAreAtomicAndCountUntilTheyArePurged},
 	{"a reset within a turn is charged once", resetWithinATurnIsChargedOnce},

@@ -211,11 +211,11 @@ func (t *Tables) bulk(ctx context.Context, what string, b *Bulk, n int, args ...
 }
 
 // counts reads rows of a name and a number into a map.
-func (t *Tables) counts(ctx context.Context, what, query string) (map[string]int64, error) {
+func (t *Tables) counts(ctx context.Context, what, query string, args ...any) (map[string]int64, error) {
 	var counts map[string]int64
 	err := t.db.Read(ctx, what, func(r Reader) error {
 		counts = map[string]int64{}
-		return r.Query(query, nil, func(scan Scan) error {
+		return r.Query(query, args, func(scan Scan) error {
 			var text string
 			var n int64
 			err := scan(&text, &n)

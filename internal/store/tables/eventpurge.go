@@ -12,11 +12,14 @@ const (
 		(select task_id, name from call_steps where task_id in (` + trashHead + `) limit 200) returning 1`
 	purgeRecords = `delete from call_journal where (task_id, seq) in
 		(select task_id, seq from call_journal where task_id in (` + trashHead + `) limit 200) returning 1`
+	purgeInputs = `delete from call_inputs where (task_id, list, position) in
+		(select task_id, list, position from call_inputs where task_id in (` + trashHead + `) limit 200) returning 1`
 	purgeFailures = `delete from call_failures where (task_id, attempt) in
 		(select task_id, attempt from call_failures where task_id in (` + trashHead + `) limit 1000) returning 1`
 	purgeTrash = `delete from task_event_trash where task_id in (` + trashHead + `)
 		and not exists (select 1 from task_events e where e.task_id = task_event_trash.task_id)
 		and not exists (select 1 from call_failures f where f.task_id = task_event_trash.task_id)
+		and not exists (select 1 from call_inputs i where i.task_id = task_event_trash.task_id)
 		and not exists (select 1 from call_journal j where j.task_id = task_event_trash.task_id)
 		and not exists (select 1 from call_steps s where s.task_id = task_event_trash.task_id)`
 )
@@ -48,6 +51,7 @@ func (t *Tables) PurgeTaskEvents(ctx context.Context, most int64) (total int64, 
 				Step{purgeEvents, 1, countInto(&removed), []any{purgeTasksAtOnce, expireBatch}},
 				Step{&Bulk{Row: purgeSteps, Rows: purgeSteps}, 1, countInto(&removed), []any{purgeTasksAtOnce}},
 				Step{&Bulk{Row: purgeRecords, Rows: purgeRecords}, 1, countInto(&removed), []any{purgeTasksAtOnce}},
+				Step{&Bulk{Row: purgeInputs, Rows: purgeInputs}, 1, countInto(&removed), []any{purgeTasksAtOnce}},
 				Step{&Bulk{Row: purgeFailures, Rows: purgeFailures}, 1, countInto(&removed), []any{purgeTasksAtOnce}},
 				Step{&Bulk{Row: purgeTrash, Rows: purgeTrash}, 1, nil, []any{purgeTasksAtOnce}})
 		})

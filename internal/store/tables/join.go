@@ -22,7 +22,7 @@ const (
 
 	// needsNoDecision has an order, so that it reads the index of open calls and not all calls of the conversation.
 	needsNoDecision = `case when n.gate = ''
-		then (select 1 from call_defaults where workspace = n.workspace and implementation = n.implementation and target = n.target)
+		then (select 1 from call_defaults where gate <> '' and workspace = n.workspace and implementation = n.implementation and target = n.target)
 		else (select 1 ` + callsBesideNew + ` and implementation = n.implementation and target = n.target and ended_at = 0
 			order by gate, created_at, id limit 1) end is null`
 )

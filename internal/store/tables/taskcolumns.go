@@ -107,6 +107,7 @@ var taskColumns = []taskColumn{
 var readColumns = append(
 	columnsWhere(func(c taskColumn) bool { return c.name != "payload" }),
 	taskColumn{"heartbeat_at", fixed, func(t *taskRow) any { return &t.HeartbeatAt }},
+	taskColumn{"message_bytes", fixed, func(t *taskRow) any { return &t.MessageBytes }},
 	taskColumn{parentState, fixed, func(t *taskRow) any { return &t.parent }},
 )
 

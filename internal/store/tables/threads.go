@@ -258,10 +258,10 @@ func (t *Tables) BlockedThreads(ctx context.Context, after store.Thread, limit i
 
 const (
 	isDefault     = `workspace = $1 and implementation = $2 and target in ('', $3)`
-	countDefaults = `select count(*), count(*) filter (where gate = $4 and set_at > $5) from call_defaults where ` + isDefault
+	countDefaults = `select count(*), count(*) filter (where gate = $4 and set_at > $5 and reads_messages = $6) from call_defaults where ` + isDefault
 	deleteDefault = `delete from call_defaults where ` + isDefault
-	upsertDefault = `insert into call_defaults (workspace, implementation, target, gate, set_at) values ($1, $2, $3, $4, $5)
-		on conflict (workspace, implementation, target) do update set gate = excluded.gate, set_at = excluded.set_at`
+	upsertDefault = `insert into call_defaults (workspace, implementation, target, gate, set_at, reads_messages) values ($1, $2, $3, $4, $5, $6)
+		on conflict (workspace, implementation, target) do update set gate = excluded.gate, set_at = excluded.set_at, reads_messages = excluded.reads_messages`
 	trimDefaults = `delete from call_defaults where workspace = $1 and (implementation, target) in
 		(select implementation, target from call_defaults where workspace = $1 order by set_at desc limit 16 offset $2)`
 	purgedDefaults = `delete from call_defaults where workspace = $1 and exists (select 1 from workspaces where name = $1 and deleted_at is not null)`
@@ -271,27 +271,29 @@ const (
 )
 
 // SetCallDefault implements [store.Conversations].
-func (t *Tables) SetCallDefault(ctx context.Context, pool store.Pool, identity string, gate store.Gate) error {
-	const what = "store a target's when_busy"
+func (t *Tables) SetCallDefault(ctx context.Context, pool store.Pool, identity string, d store.CallDefault) error {
+	const what = "store a target's defaults"
 	if err := checkTexts(pool.Workspace, pool.Implementation, identity); err != nil {
 		return err
 	}
 	targets, now := slices.Compact([]string{"", identity}), t.now()
+	removes := d == store.CallDefault{}
 	var stored, current int
 	err := t.db.Read(ctx, what, func(r Reader) error {
-		_, err := one(r, countDefaults, []any{pool.Workspace, pool.Implementation, identity, string(gate), now - refreshDefault.Milliseconds()}, &stored, &current)
+		args := []any{pool.Workspace, pool.Implementation, identity, string(d.Gate), now - refreshDefault.Milliseconds(), flag(d.ReadsMessages)}
+		_, err := one(r, countDefaults, args, &stored, &current)
 		return err
 	})
-	if err != nil || gate == "" && stored == 0 || current == len(targets) {
+	if err != nil || removes && stored == 0 || current == len(targets) {
 		return err
 	}
 	return t.db.Transact(ctx, what, func(w Writer) error {
-		if gate == "" {
+		if removes {
 			_, err := w.Exec(deleteDefault, pool.Workspace, pool.Implementation, identity)
 			return err
 		}
 		for _, target := range targets {
-			if _, err := w.Exec(upsertDefault, pool.Workspace, pool.Implementation, target, string(gate), now); err != nil {
+			if _, err := w.Exec(upsertDefault, pool.Workspace, pool.Implementation, target, string(d.Gate), now, flag(d.ReadsMessages)); err != nil {
 				return err
 			}
 		}

@@ -122,7 +122,8 @@ func (s *Service) entry(ctx context.Context, reader *contents, calls []store.Tas
 	if err != nil {
 		return nil, err
 	}
-	folded, err := taskevent.Fold(content.Events, t, lastSeq, room-len(content.Payload))
+	events := s.o.Inputs.WithMessages(ctx, t, content.Events, lastSeq)
+	folded, err := taskevent.Fold(events, t, lastSeq, room-len(content.Payload))
 	if err != nil {
 		return nil, err
 	}

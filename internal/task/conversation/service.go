@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/chore"
+	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
@@ -60,6 +61,7 @@ type Options struct {
 	Store   Store
 	Machine *machine.Machine
 	Events  *taskevent.Service
+	Inputs  input.Lists
 	// Chores runs the background work.
 	Chores *chore.Queue
 	Audit  *audit.Recorder

@@ -21,10 +21,12 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "lingering must be 0 to %d", MaxTasks)
 	case r.GetKeepState() && (!r.GetResumable() || !r.GetJournal()):
 		return wireerr.New(wireerr.InvalidArgument, "keep_state needs resumable and journal")
+	case r.GetMessages() && (!r.GetResumable() || !r.GetJournal()):
+		return wireerr.New(wireerr.InvalidArgument, "messages needs resumable and journal")
 	case r.GetMaxAttempts() > machine.MaxAttempts:
 		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", machine.MaxAttempts)
 	}
-	if err := w.setWhenBusy(r); err != nil {
+	if err := w.setDefault(r); err != nil {
 		return err
 	}
 	w.callAttempts.Store(int32(r.GetMaxAttempts()))
@@ -42,23 +44,25 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 	return nil
 }
 
-// callDefault is a worker's when_busy. The zero value is that of a worker that serves no calls.
+// callDefault is what a worker has declared. The zero value is that of a worker that serves no calls.
 type callDefault struct {
 	// wanted is nil until the worker serves calls. It is stored if it is the same pointer as stored.
-	wanted, stored atomic.Pointer[store.Gate]
+	wanted, stored atomic.Pointer[store.CallDefault]
 	// storing is a lock that is held during the write.
 	storing chan struct{}
 }
 
-func (d *callDefault) gate() store.Gate {
-	if gate := d.wanted.Load(); gate != nil {
-		return *gate
+func (d *callDefault) declared() store.CallDefault {
+	if wanted := d.wanted.Load(); wanted != nil {
+		return *wanted
 	}
-	return ""
+	return store.CallDefault{}
 }
 
-// setWhenBusy records the when_busy of a ServeCalls, and has it stored if it is new.
-func (w *Worker) setWhenBusy(r *aetherv1.ServeCalls) *wireerr.Error {
+func (d *callDefault) gate() store.Gate { return d.declared().Gate }
+
+// setDefault records the default of a ServeCalls, and has it stored if it is new.
+func (w *Worker) setDefault(r *aetherv1.ServeCalls) *wireerr.Error {
 	gate, err := machine.GateOf(r.GetWhenBusy())
 	if err != nil || r.GetConcurrency() == 0 { // a worker that stops serving leaves the default
 		return err
@@ -66,8 +70,9 @@ func (w *Worker) setWhenBusy(r *aetherv1.ServeCalls) *wireerr.Error {
 	if r.GetResumable() && r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED {
 		gate = store.GateQueue
 	}
-	if old := w.whenBusy.wanted.Load(); old == nil || *old != gate {
-		w.whenBusy.wanted.Store(&gate)
+	wanted := store.CallDefault{Gate: gate, ReadsMessages: r.GetMessages()}
+	if old := w.whenBusy.wanted.Load(); old == nil || *old != wanted {
+		w.whenBusy.wanted.Store(&wanted)
 	}
 	if w.whenBusy.pending() {
 		w.d.later.storeDefault(w)
@@ -77,13 +82,13 @@ func (w *Worker) setWhenBusy(r *aetherv1.ServeCalls) *wireerr.Error {
 
 func (d *callDefault) pending() bool { return d.wanted.Load() != d.stored.Load() }
 
-// DefaultPending reports whether the worker has a when_busy that restricts calls and is not stored yet.
+// DefaultPending reports whether the worker has declared something that is not stored yet.
 // It does not block.
 func (w *Worker) DefaultPending() bool {
-	return w != nil && w.whenBusy.gate() != "" && w.whenBusy.pending()
+	return w != nil && w.whenBusy.declared() != store.CallDefault{} && w.whenBusy.pending()
 }
 
-// StoreDefault stores the worker's when_busy, unless that is done. After a failure the worker's next
+// StoreDefault stores the worker's default, unless that is done. After a failure the worker's next
 // assignment tries again, and the assignment itself enforces the default.
 func (w *Worker) StoreDefault(ctx context.Context) {
 	d := &w.whenBusy
@@ -93,16 +98,16 @@ func (w *Worker) StoreDefault(ctx context.Context) {
 	case <-ctx.Done():
 		return
 	}
-	gate, identity := d.wanted.Load(), w.Identity
-	if gate == d.stored.Load() {
+	wanted, identity := d.wanted.Load(), w.Identity
+	if wanted == d.stored.Load() {
 		return
 	}
 	if w.Principal.Kind == acl.Task {
 		identity = "" // only its pool can be called
 	}
-	err := w.d.o.Store.SetCallDefault(ctx, store.Pool{Workspace: w.Principal.Workspace, Implementation: w.Implementation}, identity, *gate)
+	err := w.d.o.Store.SetCallDefault(ctx, store.Pool{Workspace: w.Principal.Workspace, Implementation: w.Implementation}, identity, *wanted)
 	w.d.o.LogFailure("storing a worker's when_busy failed", err)
 	if err == nil {
-		d.stored.Store(gate)
+		d.stored.Store(wanted)
 	}
 }

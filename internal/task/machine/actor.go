@@ -48,6 +48,14 @@ func (a Actor) is(identity string) bool {
 	return identity != "" && identity == a.Identity
 }
 
+// Author returns the name under which a call stores the actor's input: a user's id, or else the identity.
+func (a Actor) Author() string {
+	if a.Principal.Kind == acl.User {
+		return a.Principal.Address.UserID()
+	}
+	return a.Identity
+}
+
 // made reports whether the actor counts as a task's creator. A child belongs to its parent, so only the
 // parent's worker does. A detached child outlives its parent, and then belongs to the parent's pool.
 func (a Actor) made(t *store.Task) bool {

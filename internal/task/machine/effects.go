@@ -14,7 +14,7 @@ const (
 	NotifyCreator
 	// StopWorker notifies the previous worker that it must stop.
 	StopWorker
-	// CheckDependencies looks up whether the tasks that this one waits for have ended.
+	// CheckDependencies looks up whether the tasks that this one waits for have ended, or a callback has arrived.
 	CheckDependencies
 	// Ended records the task's end, and wakes the tasks that wait for it.
 	Ended

@@ -33,6 +33,8 @@ type Operation struct {
 	WroteState bool
 	// Selection is set by the machine when it accepts a reply to a question with choices.
 	Selection *Selection
+	// Interjected is set by the machine when it accepts an input that is no reply.
+	Interjected bool
 }
 
 func (o *Operation) apply(c *Change) error {

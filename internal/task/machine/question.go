@@ -233,7 +233,7 @@ func (c *Change) byApprover(o *Operation) bool {
 // resume handles RESUME. A reply reaches only the question that it names. Without a reply, a
 // question that follows an earlier reply stays open, because the handler could only start over.
 func (c *Change) resume(o *Operation, why string) error {
-	o.Selection = nil // after a conflict, the operation may meet another question
+	o.Selection, o.Interjected = nil, false // after a conflict, the operation may meet another question
 	t, r := &c.Task, o.Request
 	wait := cmp.Or(o.Questions.Standing, t.Wait)
 	hasInput, named, w := len(r.GetEvents()) > 0, r.GetQuestion(), DecodeWait(wait)
@@ -252,6 +252,7 @@ func (c *Change) resume(o *Operation, why string) error {
 	case otherToken:
 		return wireerr.New(wireerr.StaleQuestion, "the question of this token is closed or lost: the call waits at another question")
 	case hasInput && working && r.GetInterject() && o.Questions.Standing == "":
+		o.Interjected = true
 		return nil // the input is stored without a transition
 	case hasInput && working && Suspended(t.State):
 		return wireerr.New(wireerr.InvalidArgument, "the call has no open question: it is %s", StateText(t.State))

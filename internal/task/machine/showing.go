@@ -7,15 +7,18 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// The reasons with which a timer and a dependency resume a task. [Wakes] finds them in stored events, so
+// The reasons with which a timer, a dependency and a callback resume a task. [Wakes] finds them in stored events, so
 // they must never change.
 const (
 	reasonWakeTime     = "its wake time was reached"
 	reasonDependencies = "its dependencies have ended"
+	reasonCallback     = "a callback has arrived"
 )
 
 // Wakes reports whether the reason for the end of a wait leaves its question open.
-func Wakes(reason string) bool { return reason == reasonWakeTime || reason == reasonDependencies }
+func Wakes(reason string) bool {
+	return reason == reasonWakeTime || reason == reasonDependencies || reason == reasonCallback
+}
 
 // addOrder validates the fields of a WaitSpec that belong to urn:aether:journal, and adds them.
 func (w *Wait) addOrder(p *aetherv1.WaitSpec, now time.Time) *wireerr.Error {

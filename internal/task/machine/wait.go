@@ -44,6 +44,8 @@ type Wait struct {
 	// Ordered and Showing are those of the WaitSpec.
 	Ordered bool   `json:"ordered,omitempty"`
 	Showing string `json:"showing,omitempty"`
+	// Callbacks has the number of bodies that the handler has got, for each callback that wakes the call.
+	Callbacks map[string]uint32 `json:"callbacks,omitempty"`
 }
 
 func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
@@ -145,6 +147,9 @@ func WaitOf(p *aetherv1.WaitSpec, treeCalls int, now time.Time) (*Wait, *wireerr
 	if err := w.addOrder(p, now); err != nil {
 		return nil, err
 	}
+	if err := w.addCallbacks(p); err != nil {
+		return nil, err
+	}
 	return w, nil
 }
 
@@ -168,6 +173,9 @@ func wakeAt(t *store.Task, now time.Time) time.Time {
 	if at := now.Add(recheckEvery); len(w.DependsOn) > 0 && (first.IsZero() || at.Before(first)) {
 		first = at
 	}
+	if at := callbackRecheck(t, now); len(w.Callbacks) > 0 && (first.IsZero() || at.Before(first)) {
+		first = at
+	}
 	return first
 }
 
@@ -188,8 +196,8 @@ func (c *Change) await(w *Wait, why string) error {
 	if w.journaled() {
 		c.Task.Replay.Losses = 0
 	}
-	if len(w.DependsOn) > 0 {
-		c.extra |= CheckDependencies // one may have ended already
+	if len(w.DependsOn)+len(w.Callbacks) > 0 {
+		c.extra |= CheckDependencies // one may have ended or arrived already
 	}
 	return nil
 }
@@ -211,6 +219,7 @@ func (c *Change) setWait(w *Wait) {
 		if len(stored.DependsOn) > maxDependsOn {
 			stored.DependsOn = nil // a copy for each child that ends would fill the call's history
 		}
+		stored.Callbacks = nil
 		t.StatusWait = stored.encode()
 	}
 }

@@ -23,8 +23,8 @@ type Write struct {
 	By, Operation string
 	// Selection, if set, replaces the content of that input.
 	Selection *machine.Selection
-	// Standing is [store.EventDetail.Standing].
-	Standing bool
+	// Standing and Interjected are those of [store.EventDetail].
+	Standing, Interjected bool
 	// Transition is the size of what an operation without events stores, in bytes.
 	Transition int
 	// Commit, if set, stores the events of an append together with something else.
@@ -188,7 +188,7 @@ func (s *Service) number(ctx context.Context, t *store.Task, last *store.TaskEve
 	rows := make([]store.TaskEvent, len(events))
 	for i, e := range events {
 		next.Kind, next.Name, next.MediaType, next.Data = writableKinds[e.GetKind()], e.GetName(), e.GetMediaType(), e.GetData()
-		next.Detail = store.EventDetail{By: w.By, Operation: w.Operation, Standing: w.Standing}
+		next.Detail = store.EventDetail{By: w.By, Operation: w.Operation, Standing: w.Standing, Interjected: w.Interjected, Unread: w.Interjected && e.GetUnread()}
 		if w.Turn != 0 {
 			next.Detail = store.EventDetail{Step: e.GetStep(), Child: e.GetChildId(), ChildSeq: int64(e.GetChildSeq())}
 		}

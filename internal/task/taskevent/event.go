@@ -44,6 +44,7 @@ func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 	w := &aetherv1.StoredEvent{
 		Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: wireKinds[e.Kind], Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),
 		OriginSeq: uint64(e.Origin()), By: e.Detail.By, Note: e.Detail.Note, Decision: e.Detail.Decision, Files: file.Decode(e.Detail.Files, e.TaskID),
+		Interjected: e.Detail.Interjected, Unread: e.Detail.Unread,
 	}
 	if e.Kind == store.EventStatus {
 		w.Name, w.Status = "", wireStatus(store.TaskState(e.Name))

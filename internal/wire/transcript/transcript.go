@@ -28,6 +28,9 @@ type Transcript struct {
 	asked    uint64          // its seq
 }
 
+// unreadKey is the metadata key that marks a caller's message which no handler has read.
+const unreadKey = "unread"
+
 var states = map[aetherv1.TaskStatus]a2a.TaskState{
 	aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT:     a2a.TaskStateInputRequired,
 	aetherv1.TaskStatus_TASK_STATUS_WAITING_AUTHORITY: a2a.TaskStateAuthRequired,
@@ -56,7 +59,11 @@ func (t *Transcript) Add(e *aetherv1.StoredEvent) a2a.Event {
 		if id == "" {
 			id = t.messageID(e.GetSeq())
 		}
-		t.History = append(t.History, t.own(t.Artifacts.Links.message(e, id)))
+		message := t.own(t.Artifacts.Links.message(e, id))
+		if e.GetUnread() {
+			message.SetMeta(unreadKey, true)
+		}
+		t.History = append(t.History, message)
 		t.question = nil
 	case aetherv1.StoredEvent_KIND_STATUS:
 		return t.addStatus(e)

@@ -34,7 +34,7 @@ const (
 // exemptTables has the bound of each table that the view workspace_usage does not cover.
 var exemptTables = map[string]string{
 	"api_keys": byOperator, "revocations": byOperator, "rules": byOperator, "agent_controls": byOperator, "implementations": byOperator,
-	"gateway_schema_version": byDeployment, "settings": byDeployment, "counters": byDeployment, "index_marks": byDeployment,
+	"gateway_schema_version": byDeployment, "settings": byDeployment, "callback_key": byDeployment, "counters": byDeployment, "index_marks": byDeployment,
 	"positions": byAddresses, "notes": byAddresses, "marks": byAddresses, "pools": byAddresses,
 	"segments": byMessages, "retries": byMessages, "message_ids": byMessages,
 	"members": byTokens, "workspaces": byTokens,
@@ -49,7 +49,7 @@ var exemptTables = map[string]string{
 }
 
 // countedTables are those whose counts the usage tests of package storetest check.
-var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_state", "call_histories", "kv", "cards", "grants", "files"}
+var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_inputs", "call_state", "call_histories", "kv", "cards", "grants", "files"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{
@@ -69,7 +69,7 @@ var unguardedWrites = map[string]string{
 	"WaitTask":     byWaits,
 	"LinkFile":     byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
-	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
+	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "MarkMessagesRead": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth, "PackOutput": noGrowth, "ClaimWebhooks": noGrowth, "SettleWebhooks": noGrowth,
 	"RevokeGrants": byGrants, "RevokeGrantsOf": byGrants,
 }

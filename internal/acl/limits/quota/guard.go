@@ -132,6 +132,15 @@ func (g guarded) StageJournalPart(ctx context.Context, call *store.Task, part st
 	return g.Store.StageJournalPart(ctx, call, part)
 }
 
+func (g guarded) AddCallInput(ctx context.Context, call *store.Task, in store.CallInput) error {
+	done, err := g.m.reserve(ctx, write{call.Workspace, in.Size(), acceptedWork})
+	if err != nil {
+		return err
+	}
+	defer done()
+	return g.Store.AddCallInput(ctx, call, in)
+}
+
 // admit reserves the room for a write. Only a write that is alone waits for the meter, because the writes
 // of a group belong to many workspaces.
 func (g guarded) admit(ctx context.Context, need write, alone bool) (done func(), err error) {

@@ -1,0 +1,60 @@
+package store
+
+import (
+	"context"
+	"errors"
+)
+
+// The bounds of one list of inputs. Further inputs are rejected.
+const (
+	MaxInputs     = 1000
+	MaxInputBytes = 16 << 20
+)
+
+// MessageList is the [CallInput.List] of the caller's messages.
+const MessageList = ""
+
+// ErrCallEnded rejects a new input for a call that has ended.
+var ErrCallEnded = errors.New("store: the call has ended")
+
+// CallInput is the body of a callback, or a message of the caller. It is deleted with the events of its call.
+type CallInput struct {
+	// List identifies the callback, or is [MessageList].
+	List string
+	// Digest is unique in the list. Reads omit it.
+	Digest []byte
+	// Data is in the encoding of package input.
+	Data []byte
+	// SentSeq was the call's last event when the input was stored, and ReadSeq when it was first marked
+	// as read, or 0. The store sets both.
+	SentSeq, ReadSeq int64
+}
+
+// Size returns what an input counts in its list and in the storage quota.
+func (in *CallInput) Size() int64 {
+	return int64(TaskEventOverhead + len(in.List) + len(in.Digest) + len(in.Data))
+}
+
+// InputQuery selects the inputs of a list that follow the first After ones. It takes the next one, and
+// further ones as long as all have at most MaxBytes.
+type InputQuery struct {
+	TaskID, List    string
+	After, MaxBytes int64
+}
+
+// CallInputs stores the input into running calls. Its methods are safe to retry.
+type CallInputs interface {
+	// AddCallInput appends an input to its list, unless that has its digest. It fails with
+	// [ErrNotFound], and for a new input with [ErrCallEnded] or [ErrFull].
+	AddCallInput(ctx context.Context, call *Task, in CallInput) error
+	// CallInputs returns inputs, oldest first.
+	CallInputs(ctx context.Context, q InputQuery) ([]CallInput, error)
+	// CountCallInputs returns the length of each list of a call that is not empty.
+	CountCallInputs(ctx context.Context, id string) (map[string]int64, error)
+	// MarkMessagesRead marks the first count messages of a call.
+	MarkMessagesRead(ctx context.Context, id string, count int64) error
+	// ReadsMessages returns [CallDefault.ReadsMessages] for the target of a call.
+	ReadsMessages(ctx context.Context, call *Task) (bool, error)
+	// CallbackKey returns a secret that all gateways share, and that never changes.
+	CallbackKey(ctx context.Context) (string, error)
+}

@@ -1,0 +1,77 @@
+package task
+
+import (
+	"context"
+	"errors"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/input"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// OpenCallback returns the URL of a callback of a call that the caller holds.
+func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
+	if invalid := machine.CheckCallbackName(r.GetName()); invalid != nil {
+		return nil, invalid
+	}
+	t, err := heldTurn{s, c, r}.current(ctx)
+	if err != nil {
+		return nil, s.rejection(err)
+	}
+	if s.o.CallbackBase == "" {
+		return nil, wireerr.New(wireerr.NotImplemented, "a callback needs the URL at which other systems reach the gateway; an operator sets it with the key http.public_url")
+	}
+	token, err := s.callbacks.Sign(ctx, input.Callback{CallID: t.ID, List: input.ListOf(r.GetName())})
+	return &aetherv1.CallbackAddress{RequestId: r.GetRequestId(), Url: s.o.CallbackBase + input.Path + token}, s.rejection(err)
+}
+
+// ReadInput returns the next body of a callback, or the next messages, of a call that the caller holds.
+func (s *Service) ReadInput(ctx context.Context, c *Caller, r *aetherv1.ReadInput) (*aetherv1.InputPage, *wireerr.Error) {
+	t, err := heldTurn{s, c, r}.current(ctx)
+	if err != nil {
+		return nil, s.rejection(err)
+	}
+	page, err := s.inputs.Read(ctx, t, r)
+	return page, s.rejection(err)
+}
+
+// current is [heldTurn.Call] without the cache.
+func (h heldTurn) current(ctx context.Context) (*store.Task, error) { return h.Call(ctx, true) }
+
+// VerifyCallback returns the callback of a token, or ERR_NOT_FOUND.
+func (s *Service) VerifyCallback(ctx context.Context, token string) (input.Callback, *wireerr.Error) {
+	callback, err := s.callbacks.Verify(ctx, token)
+	return callback, s.rejection(err)
+}
+
+// PostCallback stores a body for a verified callback, and wakes the call if it waits for that. It is
+// ERR_TURN_ENDED if the call has ended or is deleted.
+func (s *Service) PostCallback(ctx context.Context, to input.Callback, mediaType string, body []byte) *wireerr.Error {
+	err := s.postCallback(ctx, to, &aetherv1.StoredEvent{
+		Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: body, AtMs: s.o.Now().UnixMilli(),
+	})
+	if errors.Is(err, store.ErrCallEnded) || errors.Is(err, store.ErrNotFound) {
+		return wireerr.New(wireerr.TurnEnded, "the call of this callback has ended")
+	}
+	return s.rejection(err)
+}
+
+func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aetherv1.StoredEvent) error {
+	t, err := s.read(ctx, to.CallID)
+	if err != nil {
+		return err
+	}
+	if t.State.Over() || !s.o.Exists(t.Workspace) {
+		return store.ErrCallEnded
+	}
+	const noKey = "" // equal bodies are one
+	if err := s.inputs.Add(ctx, &t, to.List, noKey, body); err != nil {
+		return err
+	}
+	// This also follows a repeated body, because the gateway of the first request may have died here. A wait
+	// that begins later finds the body by its own check.
+	_, err = s.endWait(ctx, t.ID)
+	return err
+}

@@ -1,0 +1,83 @@
+package machine
+
+import (
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// maxCallbacks bounds the callbacks of one wait.
+	maxCallbacks = 1000
+	// A gateway may die between the write of a wait and its check for bodies, so the check is repeated soon.
+	// Later ones only find a body whose sender got no response and has not tried again, so they become rare.
+	firstCallbackRecheck = 5 * time.Second
+	lastCallbackRecheck  = time.Hour
+)
+
+// CheckCallbackName validates the name of a callback.
+func CheckCallbackName(name string) *wireerr.Error {
+	if name == "" || len(name) > MaxText {
+		return wireerr.New(wireerr.InvalidArgument, "the name of a callback must have 1 to %d bytes", MaxText)
+	}
+	return nil
+}
+
+// addCallbacks validates the callbacks of a WaitSpec, and adds them.
+func (w *Wait) addCallbacks(p *aetherv1.WaitSpec) *wireerr.Error {
+	w.Callbacks = p.GetCallbacks()
+	switch {
+	case len(w.Callbacks) > maxCallbacks:
+		return wireerr.New(wireerr.CallLimit, "the call waits for %d callbacks at once; the limit is %d", len(w.Callbacks), maxCallbacks)
+	case len(w.Callbacks) > 0 && !p.GetOrdered():
+		return wireerr.New(wireerr.InvalidArgument, "wait_spec: callbacks needs ordered")
+	}
+	for name := range w.Callbacks {
+		if err := CheckCallbackName(name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// callbackRecheck returns when a waiting call next looks for the bodies of its callbacks.
+func callbackRecheck(t *store.Task, now time.Time) time.Time {
+	return now.Add(min(max(now.Sub(t.ChangedAt), firstCallbackRecheck), lastCallbackRecheck))
+}
+
+// AwaitedCallbacks returns the [Wait.Callbacks] of a task, or nil if it does not wait for any.
+func AwaitedCallbacks(t *store.Task) map[string]uint32 {
+	if w := DecodeWait(t.Wait); w != nil && Suspended(t.State) {
+		return w.Callbacks
+	}
+	return nil
+}
+
+// CallbackArrived wakes a call because one of its [AwaitedCallbacks] has a new body. A question stays open.
+type CallbackArrived struct{}
+
+func (CallbackArrived) apply(c *Change) error {
+	if len(AwaitedCallbacks(c.Before)) == 0 {
+		return ErrUnchanged
+	}
+	return c.move(Resume, reasonCallback)
+}
+
+// Message is a further message to a call. It needs the permissions of a reply, and changes nothing.
+type Message struct{ By Actor }
+
+func (in Message) apply(c *Change) error {
+	has := c.m.Roles(in.By, c.Before)
+	switch {
+	case has == 0:
+		return NoTask()
+	case has&(Creator|Subject) == 0:
+		return wireerr.New(wireerr.PermissionDenied, "only the call's creator or subject may send it a message")
+	}
+	if denied := c.maySend(in.By.Principal, has&Creator != 0); denied != nil {
+		return denied
+	}
+	return nil
+}

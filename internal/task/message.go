@@ -1,0 +1,100 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// ErrNoMessages is the cause of the error for a message to a handler that has not declared that it reads any.
+var ErrNoMessages = errors.New("task: the handler reads no messages")
+
+// declarationDelay is the time that a new worker has to store its declaration. It gets calls before that write.
+const declarationDelay = 500 * time.Millisecond
+
+// SendToCall adds a message to one of the caller's calls. The cause of the error for an ended call is
+// [store.ErrCallEnded].
+func (s *Service) SendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToCall) *wireerr.Error {
+	err := s.sendToCall(ctx, c, r)
+	if errors.Is(err, store.ErrCallEnded) {
+		return wireerr.New(wireerr.InvalidArgument, "the call has ended, and takes no more messages").Because(err)
+	}
+	rejected := s.rejection(err)
+	if rejected != nil && !errors.Is(err, ErrNoMessages) {
+		s.recordRejection(c, "task message", r.GetTaskId(), rejected)
+	}
+	return rejected
+}
+
+func (s *Service) sendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToCall) error {
+	sent, sender := r.GetMessage(), s.actor(c)
+	if sent.GetKind() != aetherv1.StoredEvent_KIND_INPUT || len(r.GetKey()) > machine.MaxText {
+		return wireerr.New(wireerr.InvalidArgument, "a message is an INPUT event, with a key of at most %d bytes", machine.MaxText)
+	}
+	if invalid := taskevent.CheckContent(sent, s.o.Router.MaxPayload()); invalid != nil {
+		return invalid
+	}
+	t, rejected := s.anyCall(ctx, r.GetTaskId())
+	if rejected != nil {
+		return rejected
+	}
+	change, _, err := s.decide(ctx, t, update{input: always(machine.Message{By: sender})})
+	if err != nil {
+		return err
+	}
+	if change.Rejection != nil {
+		return store.ErrCallEnded // its deadline or its parent is about to end it
+	}
+	if err := s.checkReadsMessages(ctx, t); err != nil {
+		return err
+	}
+	if err := s.attachFiles(ctx, sender, t, store.FileOfCall, sent); err != nil {
+		return err
+	}
+	return s.inputs.Add(ctx, t, store.MessageList, cmp.Or(r.GetKey(), rand.Text()), &aetherv1.StoredEvent{
+		Kind: sent.GetKind(), Name: sent.GetName(), MediaType: sent.GetMediaType(), Data: sent.GetData(),
+		Files: file.Decode(file.Encode(sent.GetFiles()), t.ID), By: sender.Author(), AtMs: s.o.Now().UnixMilli(),
+	})
+}
+
+// checkReadsMessages rejects a call whose handler would never get a message.
+func (s *Service) checkReadsMessages(ctx context.Context, t *store.Task) error {
+	unread := wireerr.New(wireerr.InvalidArgument, "the call's handler does not read messages; it declares that with the option messages of serve").Because(ErrNoMessages)
+	if !t.StartedAt.IsZero() && !t.Replay.Journal {
+		return unread
+	}
+	declared, err := s.o.Store.ReadsMessages(ctx, t)
+	if left := declarationDelay - s.o.Now().Sub(t.ChangedAt); err == nil && !declared && left > 0 {
+		select {
+		case <-time.After(min(left, declarationDelay)):
+		case <-ctx.Done():
+		}
+		declared, err = s.o.Store.ReadsMessages(ctx, t)
+	}
+	if err == nil && !declared {
+		return unread
+	}
+	return err
+}
+
+// findMessage returns the [store.CallInput.SentSeq] of a call's first message that matches, or 0.
+func (s *Service) findMessage(ctx context.Context, t *store.Task, matches func(*aetherv1.StoredEvent) bool) (uint64, error) {
+	if t.MessageBytes == 0 {
+		return 0, nil
+	}
+	for message, err := range s.inputs.All(ctx, t.ID, store.MessageList) {
+		if err != nil || matches(message.Event) {
+			return uint64(message.SentSeq), err
+		}
+	}
+	return 0, nil
+}
