@@ -145,3 +145,21 @@ def test_gaps_in_the_script_and_failures_are_named(agent_tester):
         agent_tester.call(book, children={HOTEL: "ok"})
     with pytest.raises(aether.CallFailed, match="full"):
         agent_tester.call(read, children={HOTEL: ValueError("full")})
+
+
+def checkout(call):
+    seen = [message.text for message in call.messages()]
+    payment = call.callback("payment")
+    for _ in range(2):
+        try:
+            seen.append(payment.wait(timeout=DAY).json())
+        except TimeoutError:
+            seen.append("expired")
+    return seen
+
+
+def test_script_posts_callbacks_and_sends_messages(agent_tester):
+    outcome = agent_tester.call(checkout, callbacks={"payment": [None, {"a": 1}]}, messages=["hi"])
+    assert (outcome.json, round(outcome.skipped / DAY)) == (["hi", "expired", {"a": 1}], 1)
+    with pytest.raises(AssertionError, match="'payment', which `callbacks` lacks"):
+        agent_tester.call(checkout, callbacks={"payment": {"a": 1}})

@@ -28,6 +28,7 @@ from ._client import Client, connect
 from ._connection.card import Card, Skill
 from ._connection.options import Filter, Options, TokenSource
 from ._connection.session import Config, Session
+from ._journal.inputs import Callback, CallbackBody
 from ._journal.state import CallState
 from ._journal.steps import StepOptions
 from ._messages.message import Drop, Message, MessageType, Principal, RetryAfter
@@ -84,6 +85,8 @@ __all__ = [
     "CallOptions",
     "CallRecord",
     "CallState",
+    "Callback",
+    "CallbackBody",
     "Card",
     "ChatMessage",
     "Checkpoint",

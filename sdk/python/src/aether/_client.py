@@ -146,6 +146,7 @@ class Client:
         resumable: bool = False,
         when_busy: WhenBusy | None = None,
         keep_state: bool = False,
+        messages: bool = False,
     ) -> C | Callable[[C], C]:
         """Registers the handler that answers calls to this agent or task, and to its pool.
 
@@ -162,11 +163,14 @@ class Client:
                 `queue` for a resumable handler, and `parallel` otherwise.
             keep_state: Later calls see a resumable call's `Call.state` even if it waits, fails or
                 is cancelled. A new message cancels a call whose question its sender could answer.
+            messages: The resumable handler reads `Call.messages`, so callers may use `Answer.send`.
         """
         check.integer("concurrency", concurrency, 1, _MAX_CONCURRENCY)
         check.integer("attempts", attempts, 1, MAX_ATTEMPTS)
         if keep_state and not resumable:
             raise InvalidArgument("keep_state needs resumable=True")
+        if messages and not resumable:
+            raise InvalidArgument("messages needs resumable=True")
         busy = pb.WHEN_BUSY_UNSPECIFIED
         if when_busy is not None:
             busy = check.choice("when_busy", when_busy, WHEN_BUSY)
@@ -174,7 +178,15 @@ class Client:
         def register(handler: C) -> C:
             function = self._adapt(handler, _views.Call)
             self._server.serve(
-                Service(function, concurrency, attempts, bool(resumable), busy, bool(keep_state))
+                Service(
+                    function,
+                    concurrency,
+                    attempts,
+                    bool(resumable),
+                    busy,
+                    bool(keep_state),
+                    bool(messages),
+                )
             )
             return handler
 

@@ -18,6 +18,7 @@ from ._calls.hold import Hold
 from ._calls.question import Reply
 from ._calls.taskinfo import TaskStatus
 from ._journal import cleanup, identity, pauses
+from ._journal import inputs as _inputs
 from ._journal import state as _state
 from ._journal.steps import StepOptions, passes_keywords
 from ._messages import message as _message
@@ -125,6 +126,17 @@ class Answer(View[_answer.Answer]):
             )
         )
 
+    def send(
+        self,
+        content: Content,
+        *,
+        media_type: str = "",
+        files: Iterable[_files.Attachment] | None = None,
+        key: str = "",
+    ) -> None:
+        """As `aether.Answer.send`."""
+        self._bridge.wait(self._target.send(content, media_type=media_type, files=files, key=key))
+
     def cancel(self, reason: object = "") -> None:
         self._bridge.wait(self._target.cancel(reason))
 
@@ -163,6 +175,20 @@ class _TurnBridge(Bridge):
 
     def cancellation(self) -> BaseException:
         return self._hold.interruption() if self._hold.lost else super().cancellation()
+
+
+class Callback(View[_inputs.Callback]):
+    """The blocking form of `aether.Callback`."""
+
+    @property
+    def name(self) -> str:
+        return self._target.name
+
+    @property
+    def url(self) -> str:
+        return self._target.url
+
+    wait = waits(_inputs.Callback.wait)
 
 
 class Call(_call.CallFields, View[_call.Call]):
@@ -225,6 +251,15 @@ class Call(_call.CallFields, View[_call.Call]):
             text, data=data, choices=choices, approvers=approvers, timeout=timeout, key=key
         )
         return with_blocking_files(self._bridge.wait(asking), self._bridge)
+
+    def callback(self, name: str) -> Callback:
+        """As `aether.Call.callback`."""
+        return Callback(self._bridge.wait(self._target.callback(name)), self._bridge)
+
+    def messages(self) -> list[Reply]:
+        """As `aether.Call.messages`."""
+        messages = self._bridge.wait(self._target.messages())
+        return [with_blocking_files(message, self._bridge) for message in messages]
 
     @contextlib.contextmanager
     def timeout(self, seconds: float, *, key: str = "") -> Iterator[None]:

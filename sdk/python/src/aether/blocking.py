@@ -36,7 +36,7 @@ from ._services import http as _http
 from ._services import keys as _keys
 from ._shutdown import on_sigterm
 from ._tasks import tasks as _tasks
-from ._views import Answer, Call, CallState, Message, StoredFile, with_blocking_files
+from ._views import Answer, Call, Callback, CallState, Message, StoredFile, with_blocking_files
 from ._worker.server import ServeOptions
 from .errors import Closed, Forked
 from .notices import Notice
@@ -45,6 +45,7 @@ __all__ = [
     "Answer",
     "Call",
     "CallState",
+    "Callback",
     "Checkpoints",
     "Client",
     "Grants",

@@ -12,7 +12,7 @@ from .._base import checks as check
 from .._base import trace
 from .._connection.connection import Connection
 from .._connection.query import query
-from .._connection.session import APPS, CALLS
+from .._connection.session import APPS, CALLS, JOURNAL
 from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
 from . import hold as _hold
 from .event import Content, Event, decode_value, encode_content, is_json
@@ -327,6 +327,34 @@ class Answer:
         await send_reply(
             self._connection, self.id, question, token, content, media_type, self._end_user, files
         )
+
+    async def send(
+        self,
+        content: Content,
+        *,
+        media_type: str = "",
+        files: Iterable[Attachment] | None = None,
+        key: str = "",
+    ) -> None:
+        """Adds a message to the open call, for its handler's `Call.messages`. It is no reply.
+
+        Args:
+            key: An idempotency key. A message that repeats it and the content has no effect.
+
+        Raises:
+            InvalidArgument: The call has ended, or its handler lacks `serve(messages=True)`.
+            CallLimit: The call has 1,000 messages, or 16 MiB of them.
+        """
+        key = check.text("key", key, check.MAX_NAME) or _new_id()
+        media_type, data = encode_content(content, media_type, content_limit(self._connection))
+        async with self._files.attach(media_type, data, files, "", self.id) as stored:
+            kind, (media_type, data, refs) = pb.StoredEvent.KIND_INPUT, stored
+            message = pb.StoredEvent(kind=kind, media_type=media_type, data=data, files=refs)
+            request = pb.SendToCall(
+                task_id=self.id, key=key, message=message, end_user=self._end_user
+            )
+            frame = pb.UpstreamMessage(send_to_call=request)
+            await query(self._connection, frame, idempotent=True, requires=JOURNAL)
 
     async def cancel(self, reason: object = "") -> None:
         """Cancels the call, its handler and its children, unless it has ended. The output stays."""

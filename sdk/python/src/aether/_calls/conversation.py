@@ -37,6 +37,7 @@ class ChatMessage:
         question_id: The id of a question, for `Answer.reply`; 0 for any other message.
         question_token: Its token; see `InputRequired.token`.
         status: The status of the message's call.
+        unread: The caller sent it to the running call, and the handler has not read it.
     """
 
     call_id: str
@@ -47,6 +48,7 @@ class ChatMessage:
     question_id: int = 0
     status: TaskStatus = dataclasses.field(default="unknown", compare=False)
     question_token: str = dataclasses.field(default="", compare=False)
+    unread: bool = False
 
     @property
     def files(self) -> tuple[StoredFile, ...]:
@@ -72,11 +74,12 @@ class CallRecord:
         call_id, status = entry.task.task_id, status_of(entry.task.status)
         message = functools.partial(ChatMessage, call_id, status=status)
         messages: list[ChatMessage] = []
-        for event in (Event._decode(e, files) for e in (entry.request, *entry.events)):
+        for stored in (entry.request, *entry.events):
+            event = Event._decode(stored, files)
             if event.kind == "input":
                 text = text_of(event.media_type, event.data)
                 parts = (event,) if event.media_type or event.files else ()
-                messages.append(message("caller", text, parts=parts))
+                messages.append(message("caller", text, parts=parts, unread=stored.unread))
             elif event.kind == "status":
                 asked = message("agent", event.reason, True, question_id=event.question)
                 messages.append(dataclasses.replace(asked, question_token=event.question_token))
@@ -166,7 +169,11 @@ async def read_history(connection: Connection, call_id: str, finished: bool) -> 
     if finished:
         records = [r for r in records if r.task.id == call_id or _is_answered(r)]
     messages = [message for record in reversed(records) for message in record.messages]
-    latest = max((i for i, m in enumerate(messages) if m.role == "caller"), default=0)
+    if finished:
+        messages = [message for message in messages if not message.unread]
+    latest = max(
+        (i for i, m in enumerate(messages) if m.role == "caller" and not m.unread), default=0
+    )
     return _alternate(messages[:latest]) if finished else messages[:latest]
 
 
@@ -195,7 +202,9 @@ def _alternate(messages: list[ChatMessage]) -> list[ChatMessage]:
         if result and result[-1].role == message.role:
             earlier = result.pop()
             if earlier.call_id == message.call_id:
-                text = "\n\n".join(filter(None, (earlier.text, message.text)))
+                interrupted = message.role == "agent" and not (earlier.question or message.question)
+                separator = "" if interrupted else "\n\n"  # An unread message has split the output.
+                text = separator.join(filter(None, (earlier.text, message.text)))
                 parts = earlier.parts + message.parts
                 message = dataclasses.replace(message, text=text, parts=parts)
         result.append(message)

@@ -25,7 +25,7 @@ MAX_ITEMS = 64
 
 @dataclasses.dataclass(frozen=True, slots=True)
 class Reply:
-    """The reply to `Call.ask`.
+    """The reply to `Call.ask`, or one of `Call.messages`.
 
     Attributes:
         text: The content, if it is text.

@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING
 
 from .. import proto as pb
 from .._calls.answer import Answer
-from .._calls.event import Content, Event
-from .._calls.files import Attachment
+from .._calls.event import Content, Event, encode_content
+from .._calls.files import Attachment, content_limit
 from ..errors import AetherError, CallFailed, InvalidArgument, NotFound
+from .identity import digest
 from .operation import Operation, Request
 from .run import Run
 from .scope import current_step
@@ -79,6 +80,26 @@ class ChildAnswer(Answer):
         )
         await self._change("reply", send)
         self._settled = False
+
+    async def send(
+        self,
+        content: Content,
+        *,
+        media_type: str = "",
+        files: Iterable[Attachment] | None = None,
+        key: str = "",
+    ) -> None:
+        send = functools.partial(super().send, content, media_type=media_type, files=files)
+        run = self._engine()
+        if run is None or not run.ordered or run.over:
+            await self._change("send", functools.partial(send, key=key))
+            return
+        encoded = encode_content(content, media_type, content_limit(self._connection))
+        op_id = run.numbers.take(f"send:{digest(self._creation, *encoded)}")
+        # With this key, a run that repeats the request after a crash adds no second message.
+        request = Request(op_id, functools.partial(send, key=key or op_id), has_effect=True)
+        await run.execute(request)
+        request.data()
 
     async def cancel(self, reason: object = "") -> None:
         await self._change("cancel", functools.partial(super().cancel, reason))

@@ -15,8 +15,10 @@ RETRY_AFTER, DROP, UNSTORABLE = "RETRY_AFTER", "DROP", "UNSTORABLE"
 """The error codes of steps that did not simply fail."""
 
 TIMERS = ("sleep", "timeout")
-COMMITTING = ("step", "child", "ask", "put", "reply")
+COMMITTING = ("step", "child", "ask", "put", "reply", "send", "receive")
 """The operations whose begin makes all earlier failures final."""
+_HARMLESS = (*TIMERS, "ask", "get", "receive", "messages")
+"""The operations that a run may complete although an earlier one has abandoned them."""
 
 
 def type_of(operation_id: str) -> str:
@@ -99,7 +101,7 @@ class Order:
         del self.entries[position:]
         self.loose = {e.id: e for e in rest if e.kind in (END, ABANDON)} | self.loose
         for entry in list(self.loose.values()):
-            if entry.kind == ABANDON and type_of(entry.id) in (*TIMERS, "ask", "get"):
+            if entry.kind == ABANDON and type_of(entry.id) in _HARMLESS:
                 del self.loose[entry.id]
                 self._restart_timer(entry.id, at_ms)
         questions = [op_id for op_id in self._without_outcome() if type_of(op_id) == "ask"]

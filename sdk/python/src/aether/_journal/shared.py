@@ -3,7 +3,7 @@
 import asyncio
 import dataclasses
 import logging
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 
 from .. import proto as pb
 from .arguments import Arguments
@@ -32,6 +32,8 @@ class Rehearsal:
     """How far the clock of each call is ahead."""
     unanswered: frozenset[str] = frozenset()
     """The texts of the questions whose time is skipped too."""
+    post: Callable[[str, str, str], Awaitable[None]] | None = None
+    """Gets the id of a wait that finds no body, and the name and the URL of its callback."""
     called: set[str] = dataclasses.field(default_factory=set)
     """The addresses of the children."""
     detached: set[str] = dataclasses.field(default_factory=set)
@@ -51,6 +53,7 @@ class Shared:
         """False for a handler that continues from checkpoints, and so repeats no order."""
         self.first_read: Callable[[pb.TaskAssignment], pb.CallStateOperation] | None = None
         """Predicts a handler's first use of the state, which then travels with the claim."""
+        self.reads_messages = False
         self.rehearsal: Rehearsal | None = None
         self._warned: set[str] = set()
 

@@ -1,4 +1,4 @@
-"""Releases the worker of a resumable call: for a question, a timer, a child or a shutdown."""
+"""Releases a resumable call's worker: for a question, a timer, input, a child or a shutdown."""
 
 import asyncio
 import collections
@@ -16,6 +16,7 @@ from . import native
 from .operation import Operation, failure
 from .order import RESULT, SHOW, TIMERS, Entry, type_of
 from .quiet import ITERATIONS
+from .receive import Receive
 from .shared import TIMEOUT_ACROSS_RELEASE
 
 if TYPE_CHECKING:
@@ -53,6 +54,7 @@ class Waits:
 
     def __init__(self, run: "Run") -> None:
         self.timers: dict[Operation, None] = {}
+        self.receives: dict[str, Receive] = {}
         self.catching_up: set[Operation] = set()
         """The reads of children that may have ended while the call had no worker."""
         self.ended = collections.defaultdict[str, collections.deque[pb.EndedWait]](
@@ -113,6 +115,9 @@ class Waits:
             return
         if timer.new and type_of(timer.id) == "sleep" and self._only_sleeps():
             return  # Even the shortest sleep releases the worker.
+        caught_up = [receive.catch_up(due) for receive in self.receives.values()]
+        if not all(caught_up):
+            return  # A callback may have come in time.
         if timer.new or not self.catching_up:
             run.work.end(timer, pb.JournalResult(at_ms=due, failed=type_of(timer.id) == "timeout"))
 
@@ -125,7 +130,7 @@ class Waits:
         """Starts a release if the handler can only wait."""
         run, wait = self._run, self._next_wait()
         overdue = wait and (not run.ordered or time.monotonic() > wait.since + _PATIENCE)
-        missed = self.catching_up and self.has_missed_timer(self.timers)
+        missed = (self.catching_up or self.receives) and self.has_missed_timer(self.timers)
         run.work.admit(not (self.draining or overdue or missed))
         if run.work.busy:
             return
@@ -203,8 +208,13 @@ class Waits:
 
     def _only_sleeps(self) -> bool:
         run = self._run
-        idle = not run.work.busy and len(self.timers) == len(run.open)
-        return idle and any(type_of(timer.id) == "sleep" for timer in self.timers)
+        idle = not run.work.busy and len(self.timers) + len(self.receives) == len(run.open)
+        return idle and bool(self._sleepers())
+
+    def _sleepers(self) -> list[Operation]:
+        """Returns the operations for which a call hibernates."""
+        sleeps = [timer for timer in self.timers if type_of(timer.id) == "sleep"]
+        return [*sleeps, *self.receives.values()]
 
     def _children(self) -> list[str]:
         """Returns the children that the handler is reading, except those that ask."""
@@ -237,6 +247,8 @@ class Waits:
                 operation = rejection() if draining else self._propose(wait)
                 if operation is None:
                     return
+                if not draining:
+                    self._add_callbacks(operation.wait_spec)
                 hold.releasing = True
                 await run.log.release(operation)
                 hold.lose()
@@ -282,6 +294,10 @@ class Waits:
         if wait is None and timer and not children:
             # With this key, a worker without the order knows that the sleep is over.
             return self.hibernation(delay, f"{type_of(timer.id)}:{max(timer.begin.duration_ms, 1)}")
+        if wait is None and not children:  # Only a callback wakes it.
+            spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key="callback", ordered=True)
+            spec.timeout_ms = MAX_WAIT * 1000
+            return wait_for(spec)
         spec = copy.copy(wait.spec) if wait else pb.WaitSpec(reason=pb.WAIT_REASON_DEPENDENCY)
         spec.ordered, spec.wake_after_ms = run.ordered, delay
         showing = run.order.showing
@@ -294,6 +310,11 @@ class Waits:
             spec.depends_on.extend(children)
             spec.wake_on_any = True
         return wait_for(spec, wait.text if wait else "")
+
+    def _add_callbacks(self, spec: pb.WaitSpec) -> None:
+        for receive in self.receives.values():
+            other = spec.callbacks.get(receive.callback, receive.position)
+            spec.callbacks[receive.callback] = min(other, receive.position)
 
     def _skip_question(self, spec: pb.WaitSpec, showing: Entry) -> None:
         left = showing.at_ms + (spec.timeout_ms or _QUESTION_TIMEOUT_MS) - self._run.now_ms()
@@ -314,8 +335,9 @@ class Waits:
             if not run.hold.connection.done.is_set():
                 log.warning("call %s keeps its worker: %s", run.hold.call_id, error)
         else:
-            for timer in [timer for timer in self.timers if type_of(timer.id) == "sleep"]:
-                run.work.end(timer, failure(error))
+            for sleeper in self._sleepers():
+                sleeper.interrupt()
+                run.work.end(sleeper, failure(error))
 
 
 def wait_for(spec: pb.WaitSpec, text: str = "") -> pb.TaskOperation:

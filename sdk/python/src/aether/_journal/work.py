@@ -78,6 +78,7 @@ class Work:
 
     def remove(self, operation: Operation) -> None:
         self._inserted.discard(operation)
+        self._run.waits.receives.pop(operation.id, None)
         for waiting in (self._held, self._abandoned, self.stalled, self._run.waits.timers):
             waiting.pop(operation, None)
 

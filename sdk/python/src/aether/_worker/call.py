@@ -22,6 +22,7 @@ from .._calls.question import Reply, build_question
 from .._calls.taskinfo import TaskStatus, status_of
 from .._journal import pauses
 from .._journal.children import Children
+from .._journal.inputs import Callback, Inputs
 from .._journal.run import Run
 from .._journal.scope import current_step, require_outside_step
 from .._journal.state import CallState
@@ -113,6 +114,7 @@ class Call(CallFields):
         self._hold = hold
         self._children = children
         self._run = run
+        self._inputs: Inputs | None = None
         self._steps = Steps(run, self.state._changes) if run else None
 
     @property
@@ -289,6 +291,28 @@ class Call(CallFields):
         open question, but does not cancel a child.
         """
         return pauses.timeout(self._require_replay("call.timeout"), seconds, key)
+
+    async def callback(self, name: str) -> Callback:
+        """Returns a URL to which another system can POST, and a way to wait for that.
+
+        The same name gives the same callback, in each run and attempt of this call.
+
+        Raises:
+            Unsupported: The gateway lacks `http.public_url`, or a framework adapter runs the call.
+        """
+        return await self._require_inputs("call.callback").callback(name)
+
+    async def messages(self) -> list[Reply]:
+        """Returns what the caller has added with `Answer.send` since the last time, oldest first.
+
+        It does not wait for a message. It needs `serve(resumable=True, messages=True)`.
+        """
+        return await self._require_inputs("call.messages").messages()
+
+    def _require_inputs(self, operation: str) -> Inputs:
+        run = self._require_replay(operation)
+        self._inputs = self._inputs or Inputs(run)
+        return self._inputs
 
     async def _fetch(self) -> None:
         """Completes a request or reply that has files."""

@@ -27,6 +27,7 @@ class ServeOptions(TypedDict, total=False):
     resumable: bool
     when_busy: WhenBusy | None
     keep_state: bool
+    messages: bool
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -37,6 +38,7 @@ class Service:
     resumable: bool
     when_busy: pb.WhenBusy
     keep_state: bool
+    messages: bool
 
 
 class Server(Part):
@@ -68,6 +70,7 @@ class Server(Part):
         if self._service is not None:
             raise InvalidArgument("the client already has a call handler")
         self._service = service
+        self.shared.reads_messages = service.messages
         if connection.link is not None:
             self.attach(connection.link)
 
@@ -171,6 +174,7 @@ class Server(Part):
                     journal=service.resumable,
                     when_busy=service.when_busy,
                     keep_state=service.keep_state,
+                    messages=service.messages,
                 )
                 await insist(link, pb.UpstreamMessage(serve_calls=request))
         except AetherError as error:

@@ -15,6 +15,7 @@ from .._client import Client, connect
 from .._journal.shared import Rehearsal
 from .._worker.call import Call, CallFields
 from ..errors import CallCancelled, CallFailed, InputRequired, InvalidArgument
+from ._callbacks import Senders
 from ._gateway import DevGateway
 
 
@@ -41,6 +42,10 @@ class Script(TypedDict, total=False):
     """In the order of the questions, or by their texts. With None, a question's time runs out."""
     children: Mapping[str, Content | Exception | Handler]
     """By address: the answer of each call, the exception that fails it, or a resumable handler."""
+    callbacks: Mapping[str, Content | None]
+    """By name: the body that is posted, or a list of one per wait. With None, its time runs out."""
+    messages: Sequence[Content]
+    """What the user sends after the request. The handler's first `call.messages()` returns it."""
     attempts: int
     context_id: str
     """Calls with the same id share their conversation, also across tests."""
@@ -86,7 +91,7 @@ class AgentTester:
         Raises:
             CallFailed: The call has failed.
             RunsDiffer: The handler depends on something outside its steps.
-            AssertionError: The script lacks a reply or a child, or the time is up.
+            AssertionError: The script lacks a reply, a body or a child, or the time is up.
         """
         return asyncio.run(self.acall(handler, request, **script))
 
@@ -107,6 +112,8 @@ class _Play:
         replies = script.get("replies", ())
         if isinstance(replies, str):
             raise InvalidArgument("replies takes a list or a dict")
+        if isinstance(script.get("messages"), str):
+            raise InvalidArgument("messages takes a list")
         self._by_text = replies if isinstance(replies, Mapping) else {}
         self._in_order = collections.deque(() if isinstance(replies, Mapping) else replies)
         self._children = script.get("children", {})
@@ -114,6 +121,9 @@ class _Play:
         self._workspace = next(workspaces, "test")
         unanswered = frozenset(text for text, reply in self._by_text.items() if reply is None)
         self._rehearsal = Rehearsal(script.get("replay", True), unanswered=unanswered)
+        self._senders = Senders(script.get("callbacks", {}))
+        self._rehearsal.post = self._senders.post
+        self._messages_sent = asyncio.Event()
         self._gateway = gateway
         self._script = script
         self._clients = clients
@@ -152,10 +162,17 @@ class _Play:
         if self._rehearsal.differences:
             how = self._rehearsal.differences[0]
             raise RunsDiffer(f"in a replay, the handler {how}; move what varies into a step")
+        if name := self._senders.lacking:
+            raise AssertionError(
+                f"the handler waits for a body of {name!r}, which `callbacks` lacks"
+            )
         if missing := self._rehearsal.called - self._children.keys():
             raise AssertionError(f"the handler calls {min(missing)}, which `children` lacks")
 
     async def _converse(self, answer: Answer) -> None:
+        for message in self._script.get("messages", ()):
+            await answer.send(message)
+        self._messages_sent.set()
         while True:
             try:
                 await answer.text()
@@ -201,6 +218,7 @@ class _Play:
             if call.parent_id and call.parent_id not in self._rehearsal.skipped_ms:
                 raise CallFailed("an earlier test has left this call behind")
             self._rehearsal.skipped_ms.setdefault(call.id, 0)
+            await self._messages_sent.wait()
             runs.append(call)
             try:
                 if isinstance(behaviour, Exception):
@@ -211,7 +229,7 @@ class _Play:
                     self._ended.add(call.id)
 
         client._server.shared.rehearsal = self._rehearsal
-        client.serve(handle, resumable=True)
+        client.serve(handle, resumable=True, messages=True)
         return runs
 
     async def _user(self, name: str) -> Client:

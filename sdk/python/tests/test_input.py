@@ -1,0 +1,249 @@
+"""Callbacks and messages. test/conformance has what the three SDKs share."""
+
+import asyncio
+import contextlib
+import urllib.error
+import urllib.request
+
+import pytest
+
+import aether
+from world import asked, forever, until
+
+DAY = 86400
+
+
+async def post(url, body):
+    def send():
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        try:
+            response = opener.open(url, body.encode())
+        except urllib.error.HTTPError as rejection:
+            response = rejection
+        with response:
+            return response.status
+
+    return await asyncio.to_thread(send)
+
+
+async def hibernated(answer):
+    async def sleeps():
+        return (await answer.info()).status == "hibernated"
+
+    await until(sleeps)
+
+
+class Shop:
+    """Serves a handler that gets a callback, and calls it."""
+
+    def __init__(self, world):
+        self.world = world
+        self.urls = asyncio.Queue()
+
+    async def serve(self, handler, **options):
+        async def handle(call):
+            callback = await call.callback("payment")
+            self.urls.put_nowait(callback.url)
+            return await handler(call, callback)
+
+        self.agent = await self.world.serving(handle, **options)
+
+    async def start(self, handler, **options):
+        await self.serve(handler, **options)
+        answer = await (await self.world.user()).call(self.world.agent_address(), "buy")
+        return answer, await self.urls.get()
+
+
+@pytest.fixture
+def shop(world):
+    return Shop(world)
+
+
+async def test_branches_that_wait_at_once_get_different_bodies(shop):
+    async def handle(call, callback):
+        again = await call.callback("payment")
+        bodies = await asyncio.gather(callback.wait(), again.wait(DAY))
+        await call.sleep(0.001)
+        return " ".join(sorted(body.text[:1] for body in bodies))
+
+    answer, url = await shop.start(handle)
+    for body in ("a" * 1_000_000, "b"):
+        await hibernated(answer)
+        assert await post(url, body) == 200
+    assert await answer.text() == "a b"
+
+
+@pytest.mark.parametrize("other", ["question", "step", "child"])
+async def test_body_ends_a_race_with_another_branch(shop, world, other):
+    began = asyncio.Event()
+
+    async def work(*_):
+        began.set()
+        await forever()
+
+    async def branch(call):
+        if other == "question":
+            await call.ask("Give up?")
+        elif other == "step":
+            await call.step("work", work)
+        else:
+            await (await call.call(world.agent_address("child"), "work")).text()
+
+    async def handle(call, callback):
+        async with asyncio.TaskGroup() as group:
+            loser = group.create_task(branch(call))
+            body = await callback.wait()
+            loser.cancel()
+        return body.text
+
+    await world.serving(work, "child")
+    answer, url = await shop.start(handle)
+    await (asked(answer) if other == "question" else began.wait())
+    await post(url, "paid")
+
+    async def text():
+        with contextlib.suppress(aether.InputRequired):  # Its wait may begin after the POST.
+            return await answer.text()
+
+    assert await until(text) == "paid"
+
+
+@pytest.mark.parametrize(("in_time", "expected"), [(True, "paid"), (False, "late paid")])
+async def test_time_of_the_post_decides_and_not_that_of_the_worker(shop, in_time, expected):
+    posted = asyncio.Event()
+
+    async def handle(call, callback):
+        await call.step("checkout", posted.wait)
+        try:
+            return (await callback.wait(timeout=0)).text
+        except TimeoutError:
+            return "late " + (await callback.wait()).text
+
+    answer, url = await shop.start(handle)
+    if not in_time:
+        posted.set()
+        await hibernated(answer)
+    await post(url, "paid")
+    await asyncio.sleep(0.1)  # The worker knows the gateway's clock only roughly.
+    posted.set()
+    assert await answer.text() == expected
+
+
+async def test_new_attempt_keeps_the_url_and_the_body_and_does_not_pay_twice(shop):
+    cards = []
+
+    def card():
+        cards.append(1)
+        raise ValueError("declined")
+
+    async def handle(call, callback):
+        with contextlib.suppress(aether.StepFailed):
+            await call.step("card", card)
+        body = await callback.wait()
+        if call.attempt == 1:
+            raise aether.RetryAfter(0.001)
+        return f"{body.json()['by']} {callback.url}"
+
+    answer, url = await shop.start(handle, attempts=2)
+    await post(url, '{"by": "transfer"}')
+    assert (await answer.text(), cards) == (f"transfer {url}", [1])
+
+
+async def test_deploy_loses_no_body_and_no_message(shop):
+    async def old(call, callback):
+        await call.step("dropped", int)
+        return await new(call, callback)
+
+    async def new(call, callback):
+        seen = []
+        for _ in range(2):
+            seen += [await callback.wait(DAY), *await call.messages()]
+            await call.ask("More?", key=str(len(seen)))
+        return " ".join(item.text for item in seen)
+
+    answer, url = await shop.start(old, messages=True)
+    await answer.send("m1")
+    await post(url, "b1")
+    await asked(answer)
+    await shop.agent.close()
+    await answer.send("m2")
+    await post(url, "b2")
+    await shop.serve(new, messages=True)
+    await answer.reply("yes")
+    await asked(answer)
+    await answer.reply("yes")
+    assert await answer.text() == "b1 m1 b2 m2"
+
+
+async def test_history_marks_unread_messages_and_does_not_change_in_a_replay(world):
+    histories = []
+
+    async def handle(call):
+        if call.text == "later":
+            histories.append([(m.text, m.unread) for m in await call.history()])
+            await call.ask("Sure?")
+            return None
+        if call.text == "last":
+            return [m.text for m in await call.history(finished=True)]
+        await call.ask("Where?")
+        await call.messages()
+        await call.ask("When?")
+        return "booked"
+
+    await world.serving(handle, messages=True)
+    user, address = await world.user(), world.agent_address()
+    first = await user.call(address, "trip", context_id="c")
+    await asked(first)
+    await first.send("by train")
+    await first.reply("Oslo")
+    await asked(first)
+    later = await user.call(address, "later", context_id="c")
+    await asked(later)
+    await first.send("with a dog")
+    await first.reply("May")
+    await first.text()
+    await later.reply("yes")
+    await later.text()
+
+    before = [(text, False) for text in ("trip", "by train", "Where?", "Oslo", "When?")]
+    assert histories == [before, before]
+    records = [record async for record in user.conversation("c")]
+    assert [m.text for m in records[-1].messages if m.unread] == ["with a dog"]
+    last = await user.call(address, "last", context_id="c")
+    assert await last.json() == ["trip\n\nby train", "Where?", "Oslo", "When?", "May", "booked"]
+
+
+async def test_parent_sends_each_message_once_with_its_files(world):
+    async def child(call):
+        await call.ask("Ready?")
+        messages = await call.messages()
+        await call.sleep(0.001)
+        return [[len(m.text), *[(await f.read()).decode() for f in m.files]] for m in messages]
+
+    def parent(call):
+        answer = call.call(world.agent_address("child"), "work")
+        answer.send("a")
+        answer.send("a")
+        answer.send("b" * 1_500_000, files=[aether.File(b"notes", "notes.txt")])
+        return answer.json()
+
+    await world.serving(child, "child", messages=True)
+    await world.serving(parent)
+    answer = await (await world.user()).call(world.agent_address(), "go")
+    await asked(answer)
+    await answer.reply("yes")
+    assert await answer.json() == [[1], [1], [1_500_000, "notes"]]
+
+
+async def test_mistakes_name_their_cause(shop):
+    async def handle(call, callback):
+        with pytest.raises(aether.InvalidArgument, match="messages=True"):
+            await call.messages()
+        with pytest.raises(aether.InvalidArgument, match="name"):
+            await call.callback("")
+        with pytest.raises(aether.StepFailed, match="inside"):
+            await call.step("wait", callback.wait)
+        return repr(callback)
+
+    answer, _ = await shop.start(handle)
+    assert await answer.text() == "<Callback 'payment'>"
