@@ -1,12 +1,15 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
 	"io"
 	"strconv"
 	"strings"
+
+	"golang.org/x/sync/errgroup"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -57,8 +60,16 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 			return nil, s.rejection(err)
 		}
 		keys := store.StateRange{Prefix: r.GetKey(), After: r.GetAfter(), Exact: op == aetherv1.CallStateOperation_OP_TYPE_GET, Known: r.GetKnownSha256()}
+		var lookup errgroup.Group // beside the read, so that it adds no round trip
+		if t.Replay.KeepsState && !keys.Exact {
+			lookup.Go(func() (err error) {
+				response.FollowsStopped, err = s.conversations.FollowsStopped(ctx, &t)
+				return err
+			})
+		}
 		var entries []store.StateEntry
 		entries, response.More, err = s.o.Store.ReadState(ctx, &t, keys, statePage, maxPageBytes)
+		err = cmp.Or(lookup.Wait(), err)
 		if errors.Is(err, store.ErrOtherKeys) {
 			return response, nil
 		}
