@@ -2,6 +2,7 @@ package tables
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -13,8 +14,9 @@ const (
 	purgeKVWorkspace = `delete from kv where workspace = $1 and (` + kvColumns + `) in
 		(select ` + kvColumns + ` from kv where workspace = $1 limit $2)
 		and exists (select 1 from workspaces where name = $1 and deleted_at is not null) returning account, size, expires_at`
+	// expireKV skips locked keys: two gateways would lock them in different orders, and deadlock.
 	expireKV = `delete from kv where expires_at <= $1 and (` + kvColumns + `) in
-		(select ` + kvColumns + ` from kv where expires_at <= $1 order by expires_at limit $2) returning account, size, expires_at`
+		(select ` + kvColumns + ` from kv where expires_at <= $1 order by expires_at limit $2%s) returning account, size, expires_at`
 	dropKVAccounts = `delete from kv_accounts where keys = 0 and bytes = 0`
 
 	// kvBatch is the number of keys that one statement deletes, and expireRounds the number of
@@ -22,6 +24,14 @@ const (
 	kvBatch      = 500
 	expireRounds = 20
 )
+
+// skipLocked returns the clause with which a select locks its rows, and omits those that are locked already.
+func (t *Tables) skipLocked() string {
+	if t.o.ForUpdate == "" {
+		return ""
+	}
+	return t.o.ForUpdate + " skip locked"
+}
 
 // removeKV deletes up to kvBatch keys and subtracts them from their accounts. live counts those
 // that had not expired.
@@ -91,7 +101,7 @@ func (t *Tables) PurgeKV(ctx context.Context, owner string) (int64, error) {
 func (t *Tables) ExpireKV(ctx context.Context) (total int64, err error) {
 	before := t.now()
 	for range expireRounds {
-		n, _, err := t.removeKV(ctx, "expire keys", expireKV, before)
+		n, _, err := t.removeKV(ctx, "expire keys", fmt.Sprintf(expireKV, t.skipLocked()), before)
 		total += n
 		if err != nil {
 			return total, err

@@ -79,10 +79,7 @@ func (t *Tables) WebhookBacklog(ctx context.Context, endpoint string) (oldestMS,
 
 // ClaimWebhooks implements [store.Webhooks].
 func (t *Tables) ClaimWebhooks(ctx context.Context, endpoint string, now time.Time, lease time.Duration, limit int) ([]store.WebhookDelivery, error) {
-	lock := ""
-	if t.o.ForUpdate != "" {
-		lock = t.o.ForUpdate + " skip locked"
-	}
+	lock := t.skipLocked()
 	var claimed []store.WebhookDelivery
 	err := t.db.Write(ctx, "claim webhooks", func(w Writer) error {
 		claimed = nil
