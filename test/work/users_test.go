@@ -194,7 +194,7 @@ func exportAndErase(t *testing.T, d *deployment, files string) {
 			t.Errorf("erase %q: exit code %d: %s", bad, code, errs)
 		}
 	}
-	everywhere := []string{"call_state", "call_steps", "conversations", "task_events", "tasks", fileStore}
+	everywhere := []string{"call_failures", "call_journal", "call_state", "call_steps", "conversations", "task_events", "tasks", fileStore}
 	d.wantStored(files, "MARKa", append(everywhere, "files", "kv")...)
 
 	if out := d.cli("users", "erase", annID, "--yes"); !strings.Contains(out, "calls: 5, files: 3, keys: 1, memberships: 1") || !strings.Contains(out, "broker's log") {
