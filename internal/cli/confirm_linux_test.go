@@ -81,3 +81,17 @@ func TestWorkspaceDeleteAsksOnlyOnATerminal(t *testing.T) {
 		t.Errorf("in a script: exit %d, %q", code, stderr)
 	}
 }
+
+func TestRollbackOfSeveralMigrationsAsksOnATerminal(t *testing.T) {
+	t.Parallel()
+	settings := t.TempDir() + "/gateway.yaml"
+	if err := os.WriteFile(settings, fmt.Appendf(nil, "postgres: {url: %q}", testservices.Postgres(t).URL()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	succeed(t, nil, "migrate", "up", "--config", settings)
+	code, screen := atTerminal(t, "n\n", false, "migrate", "down", "--to", "3", "--config", settings)
+	status := succeed(t, nil, "migrate", "status", "--config", settings)
+	if code == 0 || !strings.Contains(screen, "to 3, and delete") || strings.Contains(status, "not applied") {
+		t.Errorf("exit code %d:\n%s\n%s", code, screen, status)
+	}
+}

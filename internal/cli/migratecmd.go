@@ -79,7 +79,8 @@ func (c *migrateUpCmd) Run(p *program) error {
 
 type migrateDownCmd struct {
 	databaseFlags
-	To *int64 `placeholder:"VERSION" help:"Roll back all migrations above this schema version."`
+	To  *int64 `placeholder:"VERSION" help:"Roll back all migrations above this schema version."`
+	Yes bool   `help:"Do not ask at a terminal before rolling back several migrations."`
 }
 
 func (c *migrateDownCmd) Run(p *program) error {
@@ -94,6 +95,11 @@ func (c *migrateDownCmd) Run(p *program) error {
 		}
 		if version < 0 || version > before.version {
 			return fmt.Errorf("--to must be 0 to %d, the current schema version", before.version)
+		}
+		question := fmt.Sprintf("Roll back %d migrations, from version %d to %d, and delete the data that needs them?", before.version-version, before.version, version)
+		confirmed := c.Yes || before.version-version <= 1 || p.confirm(ctx, question)
+		if !confirmed {
+			return errors.New("no migration was rolled back")
 		}
 		if err := postgres.Revert(ctx, url, version, newLogger(p.stderr, "info", "text")); err != nil {
 			return err
