@@ -58,6 +58,9 @@ func (c *callsRetryCmd) request() (*adminv1.RetryCallsRequest, error) {
 		Filter: f, FailedSinceMs: since, FailedUntilMs: until, Reason: c.Reason, IncludeNonResumable: c.IncludeNonResumable,
 		DryRun: c.DryRun || c.Call == nil && !c.Yes,
 	}
+	if until != 0 && until < since {
+		return nil, usagef("--until is before --since, so no call can match")
+	}
 	if c.Error != nil {
 		if *c.Error == "" {
 			return nil, usagef("--error is empty")
@@ -101,6 +104,8 @@ func (c *callsRetryCmd) Run(p *program) error {
 			return fmt.Errorf("the call is not retried: %s", calls[0].GetSkipped())
 		case r.GetDryRun() && !c.DryRun:
 			return usagef("this would retry %s and skip %d; add --yes to confirm, or --dry-run for a list", countOfCalls(retried), skipped)
+		case len(calls) == 0:
+			fmt.Fprintln(p.stderr, "warning: no failed call matches; check the address. If the agent failed as a child, select its roots with --error ADDRESS")
 		}
 		return c.print(p, calls, retried)
 	})

@@ -22,6 +22,17 @@ func (s *Service) Failures(ctx context.Context, id string) ([]store.CallFailure,
 		return nil, rejected
 	}
 	failures, err := s.o.Store.CallFailures(ctx, id, maxFailures)
+	if err != nil {
+		return nil, s.rejection(err)
+	}
+	quoting := make([]store.Task, len(failures))
+	for i := range failures {
+		quoting[i].Reason = failures[i].Cause
+	}
+	err = s.revealCauses(ctx, quoting)
+	for i := range failures {
+		failures[i].Cause = quoting[i].Reason
+	}
 	return failures, s.rejection(err)
 }
 

@@ -72,6 +72,9 @@ func TestWhoGetsTheCauseOfAFailure(t *testing.T) {
 		if info, _ := d.b.Tasks.Find(t.Context(), root); info.GetError() != "the child failed: "+providerError {
 			t.Errorf("an operator reads %q at the root", info.GetError())
 		}
+		if failures, _ := d.b.Tasks.Failures(t.Context(), root); failures[0].Cause != "the child failed: "+providerError {
+			t.Errorf("an operator reads %q beside the root's traceback", failures[0].Cause)
+		}
 	})
 }
 
@@ -138,5 +141,16 @@ func TestBulkRetrySkipsWhatItWouldHarm(t *testing.T) {
 		plain.wantRun("plain")
 		retry(task.BulkRetry{Until: outage.ChangedAfter}, map[string]string{"old": ""})
 		resumable.wantRun("old")
+
+		names[ann.call(echo, "root")] = "root"
+		root := resumable.start()
+		names[root.link(linkDetached, echo, "detached")] = "detached"
+		resumable.start().failWith("outage in a tree")
+		root.waitFor(agentA, "payment")
+		plain.start().failWith("outage in a tree")
+		root.failWith("outage in a tree")
+		retry(task.BulkRetry{Cause: "tree"}, map[string]string{"detached": "", "root": "its child to " + agentA + " may run again"})
+		resumable.wantRun("detached")
+		retry(task.BulkRetry{Cause: "tree", NonResumable: true}, map[string]string{"root": ""})
 	})
 }

@@ -21,7 +21,7 @@ const (
 	retriesAtOnce = 4
 )
 
-// BulkRetry selects failed root calls for a new attempt.
+// BulkRetry selects failed calls for a new attempt: roots, and detached children, for which no parent waits.
 type BulkRetry struct {
 	Filter store.TaskFilter
 	// Until omits the calls that failed later, unless it is zero. Cause omits those whose cause lacks this text.
@@ -45,7 +45,7 @@ type Retried struct {
 // after the last one.
 func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (results []Retried, next string, rejected *wireerr.Error) {
 	f := r.Filter
-	f.Calls, f.Roots, f.States, f.ByID = true, true, []store.TaskState{store.TaskFailed}, false
+	f.Calls, f.States, f.ByID = true, []store.TaskState{store.TaskFailed}, false
 	key := pagetoken.KeyOf(&f)
 	after, rejected := pagetoken.Decode(token, key)
 	if rejected != nil {
@@ -62,7 +62,8 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 		next = pagetoken.Encode(pageAfter(calls), key)
 	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool {
-		return !strings.Contains(t.Reason, r.Cause) || !r.Until.IsZero() && t.EndedAt.After(r.Until)
+		independent := t.Link == "" || t.Link == store.LinkDetached
+		return !independent || !strings.Contains(t.Reason, r.Cause) || !r.Until.IsZero() && t.EndedAt.After(r.Until)
 	})
 	results = make([]Retried, len(calls))
 	var group errgroup.Group
@@ -118,7 +119,35 @@ func (s *Service) checkSafeRetry(ctx context.Context, t *store.Task, nonResumabl
 	if t.Turn > 0 && !t.Replay.Required && !nonResumable {
 		return notRetried("it is not resumable, so its handler would repeat its work; see --include-non-resumable")
 	}
-	return nil
+	return s.checkSafeChildren(ctx, t, nonResumable)
+}
+
+// checkSafeChildren applies checkSafeRetry to the children that a call's new attempt may retry.
+func (s *Service) checkSafeChildren(ctx context.Context, parent *store.Task, nonResumable bool) error {
+	unfinished := store.TaskFilter{ChildrenOf: []string{parent.ID}, NotStates: []store.TaskState{store.TaskCompleted}}
+	for after := (store.TaskPage{}); ; {
+		children, err := s.o.Store.Tasks(ctx, unfinished, after, retryPage)
+		if err != nil {
+			return err
+		}
+		for i := range children {
+			child := &children[i]
+			if child.Link == store.LinkDetached && !child.State.Over() { // it continues; the other open ones are being cancelled
+				continue
+			}
+			switch rejected := s.rejection(s.checkSafeRetry(ctx, child, nonResumable)); {
+			case rejected == nil:
+			case serverFault(rejected):
+				return rejected
+			default:
+				return notRetried("its child to " + machine.QueueAddress(child) + " may run again, and " + rejected.Message)
+			}
+		}
+		if len(children) < retryPage {
+			return nil
+		}
+		after = pageAfter(children)
+	}
 }
 
 func notRetried(why string) error { return wireerr.New(wireerr.InvalidArgument, "%s", why) }
