@@ -46,7 +46,8 @@ type JournalWrite struct {
 	Staged bool
 	// Update is a plain update of that revision in the same transaction, or nil. It has its own result.
 	Update *TaskWrite
-	// Alone is as in [TaskWrite]. A write with State must be alone.
+	// Alone is as in [TaskWrite]. Unless it is alone, a write with State is done only if the call has used its
+	// state in this turn, and that stays far below its limits.
 	Alone bool
 
 	// Done is false if the call has another revision or fewer events, if the record or the output is not the next,

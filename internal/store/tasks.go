@@ -359,7 +359,7 @@ type Tasks interface {
 	WaitTask(ctx context.Context, id string, on []string) error
 	TaskWaiters(ctx context.Context, on, after string, limit int) ([]string, error)
 	// AwaitedTasks returns those of the tasks that have a dependent, or an open child that is not detached. It
-	// also returns the calls without a gate whose thread has a blocked call.
+	// also returns the calls whose thread has a blocked call.
 	AwaitedTasks(ctx context.Context, ids []string) ([]string, error)
 	// BeatTasks records heartbeats. It ignores unknown tasks and times before the recorded one,
 	// and does not change revisions.

@@ -73,6 +73,9 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 		if errors.Is(err, store.ErrOtherKeys) {
 			return response, nil
 		}
+		if err == nil && t.Replay.Journal {
+			s.witnesses.noteStateRead(callTurn{t.ID, t.Turn})
+		}
 		response.Known = len(keys.Known) > 0
 		for _, e := range entries {
 			entry, rejected := s.stateEntry(e, r)

@@ -22,7 +22,7 @@ const (
 type ended struct {
 	mu      sync.Mutex
 	ids     []string                // at most chore.MaxQueued; further ones are dropped and left to the recheck of the waiting task
-	threads map[string]store.Thread // for those of ids that [conversation.EndedWithoutGate]
+	threads map[string]store.Thread // for those of ids that [conversation.Ended]
 
 	unpacked unpacked
 }
@@ -38,7 +38,7 @@ func (s *Service) noteEnded(t *store.Task) {
 		return
 	}
 	e.ids = append(e.ids, id)
-	if conversation.EndedWithoutGate(t) {
+	if conversation.Ended(t) {
 		if e.threads == nil {
 			e.threads = map[string]store.Thread{}
 		}

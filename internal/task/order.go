@@ -96,6 +96,11 @@ func (h heldTurn) Progress(ctx context.Context, call *store.Task, hasStep bool) 
 	return w, func() { s.runEffects(c, w) }, nil
 }
 
+func (h heldTurn) UsedState() bool {
+	known := h.s.witnesses.of(h.request.GetTaskId())
+	return uint64(known.turn) == h.request.GetTurn() && (known.readState || known.changedState)
+}
+
 func (h heldTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallStep) (store.CallStep, error) {
 	result := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: p.GetMediaType(), Data: p.GetData(), Files: p.GetFiles()}
 	err := h.s.attachFiles(ctx, h.s.actor(h.caller), call, store.FileOfStep, result)

@@ -23,6 +23,8 @@ type witness struct {
 	// record is the turn's last record of the ordered journal. changedState reports that one had state.
 	record       int64
 	changedState bool
+	// readState reports that the turn has read the state.
+	readState bool
 }
 
 // isAheadOf reports whether the database has lost the witnessed revision. The witness must have been taken
@@ -35,7 +37,7 @@ func (w *witness) isAheadOf(t *store.Task) bool {
 func (w *witness) enter(turn int64) bool {
 	if turn > w.turn {
 		w.turn, w.written, w.detached = turn, 0, nil
-		w.record, w.changedState = 0, false
+		w.record, w.changedState, w.readState = 0, false, false
 	}
 	return turn == w.turn
 }
@@ -107,6 +109,15 @@ func (ws *witnesses) noteRecord(at callTurn, seq int64, changedState bool) {
 	ws.change(at.id, func(w *witness) {
 		if w.enter(at.turn) {
 			w.record, w.changedState = max(w.record, seq), w.changedState || changedState
+		}
+	})
+}
+
+// noteStateRead records that a turn has read its call's state.
+func (ws *witnesses) noteStateRead(at callTurn) {
+	ws.change(at.id, func(w *witness) {
+		if w.enter(at.turn) {
+			w.readState = true
 		}
 	})
 }

@@ -51,7 +51,33 @@ begin
 end $$;
 -- +goose StatementEnd
 
+-- A statement stores the rows of many calls, and charges each workspace once. The arguments are the kind and the sign.
+-- +goose StatementBegin
+create function rows_charged() returns trigger language plpgsql as $$
+begin
+	perform charge(workspace, tg_argv[0], tg_argv[1]::bigint * sum(size)::bigint) from changed group by workspace;
+	return null;
+end $$;
+-- +goose StatementEnd
+
+drop trigger steps_charged on call_steps;
+drop trigger journal_charged on call_journal;
+drop trigger state_charged on call_state;
+create trigger steps_charged after update on call_steps for each row execute function step_charged();
+create trigger steps_added after insert on call_steps referencing new table as changed execute function rows_charged('task_events', '1');
+create trigger steps_removed after delete on call_steps referencing old table as changed execute function rows_charged('task_events', '-1');
+create trigger journal_added after insert on call_journal referencing new table as changed execute function rows_charged('task_events', '1');
+create trigger journal_removed after delete on call_journal referencing old table as changed execute function rows_charged('task_events', '-1');
+create trigger state_added after insert on call_state referencing new table as changed execute function rows_charged('keys', '1');
+create trigger state_removed after delete on call_state referencing old table as changed execute function rows_charged('keys', '-1');
+
 -- +goose Down
+drop function rows_charged cascade;
+drop trigger steps_charged on call_steps;
+create trigger steps_charged after insert or update or delete on call_steps for each row execute function step_charged();
+create trigger journal_charged after insert or delete on call_journal for each row execute function step_charged();
+create trigger state_charged after insert or delete on call_state for each row execute function state_charged();
+
 -- +goose StatementBegin
 create or replace function task_count(space text, more_tasks bigint, more_bytes bigint) returns void language plpgsql as $$
 begin

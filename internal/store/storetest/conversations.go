@@ -294,9 +294,8 @@ func anyCall(*store.Task) error { return nil }
 // setState writes "key=value", and deletes "key".
 func (b *fixture) setState(call *store.Task, writes ...string) {
 	b.t.Helper()
-	for _, w := range writes {
-		key, value, put := strings.Cut(w, "=")
-		b.succeeds(b.s.WriteState(b.t.Context(), call, store.StateWrite{StateEntry: store.StateEntry{Key: key, Value: []byte(value)}, Delete: !put}, anyCall))
+	for _, w := range stateWrites(writes...) {
+		b.succeeds(b.s.WriteState(b.t.Context(), call, w, anyCall))
 	}
 }
 

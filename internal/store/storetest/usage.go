@@ -20,6 +20,8 @@ var usageTests = []test{
 	{"steps count until they are purged with their call", stepsCountUntilTheyArePurged},
 	{"inputs are ordered and bounded, and count until they are purged", inputsAreOrderedAndBounded},
 	{"journals are atomic with output and transitions", recordsAreAtomicWithOutputAndTransitions},
+	{"journals share a write with state", journalsShareAWriteWithState},
+	{"a first read opens the state", firstReadOpensTheState},
 	{"journals are atomic, and count until they are purged", journalsAreAtomicAndCountUntilTheyArePurged},
 	{"a reset within a turn is charged once", resetWithinATurnIsChargedOnce},
 	{"keys count for their workspace or their last writer", keysCountForTheirWorkspaceOrWriter},

@@ -42,16 +42,18 @@ func appendRecordsIf(condition string) *Bulk {
 	return &Bulk{
 		Echo: true,
 		Row: insertFrom(`(select $1 as id, $2 as rev, $3 as written, $4 as seq, $5 as digest, $6 as showing,
-			$7 as steps, $8 as bytes, $9 as size, $10 as data, $11 as diverged, $12 as first_event) as n`) + ` on conflict do nothing`,
+			$7 as steps, $8 as bytes, $9 as size, $10 as data, $11 as diverged, $12 as first_event,
+			$14 as state_keys, $15 as state_bytes) as n`) + ` on conflict do nothing`,
 		Rows: insertFrom(`unnest($1::text[], $2::bigint[], $3::bigint[], $4::bigint[], $5::bytea[], $6::text[],
-			$7::bigint[], $8::bigint[], $9::bigint[], $10::bytea[], $11::bigint[], $12::bigint[])
-			as n (id, rev, written, seq, digest, showing, steps, bytes, size, data, diverged, first_event)`) + `
+			$7::bigint[], $8::bigint[], $9::bigint[], $10::bytea[], $11::bigint[], $12::bigint[], $14::bigint[], $15::bigint[])
+			as n (id, rev, written, seq, digest, showing, steps, bytes, size, data, diverged, first_event, state_keys, state_bytes)`) + `
 			order by n.id collate "C" for no key update of t on conflict do nothing returning task_id`,
 	}
 }
 
 var appendRecords = appendRecordsIf(`t.rev = n.rev and ` + hasWritten("t", "n.written") + ` and (n.first_event = 0
-	or n.first_event - 1 = (select e.seq from task_events e where e.task_id = n.id order by e.seq desc limit 1))`)
+	or n.first_event - 1 = (select e.seq from task_events e where e.task_id = n.id order by e.seq desc limit 1))
+	and (n.state_keys = 0 or ` + hasRoomFor("n.state_keys", "n.state_bytes") + `)`)
 
 // appendWrittenRecords stores the records of the tasks that this pipeline has written.
 var appendWrittenRecords = appendRecordsIf(`t.write_id = $13`)
@@ -84,7 +86,7 @@ var deleteParts = &Bulk{
 	Rows: `delete from call_journal d where task_id = any($1::text[]) and seq < 0 and ` + appendedBy("d.task_id", "$2"),
 }
 
-// WriteJournals implements [store.CallJournals]. It takes one round trip, unless a write changes the state.
+// WriteJournals implements [store.CallJournals]. It takes one round trip, unless a write with state is alone.
 func (t *Tables) WriteJournals(ctx context.Context, writes []*store.JournalWrite) (err error) {
 	writes = slices.DeleteFunc(slices.Clone(writes), func(w *store.JournalWrite) bool {
 		w.Err = prepareJournal(w)
@@ -96,7 +98,7 @@ func (t *Tables) WriteJournals(ctx context.Context, writes []*store.JournalWrite
 	slices.SortFunc(writes, func(a, b *store.JournalWrite) int { return cmp.Compare(a.Call.ID, b.Call.ID) })
 	var view *stateView
 	write, first := t.db.Write, writes[0]
-	if len(first.State) > 0 {
+	if first.Alone && len(first.State) > 0 {
 		write = t.db.Transact
 		view, err = t.viewOf(ctx, first.Call)
 		if err != nil {
@@ -104,13 +106,11 @@ func (t *Tables) WriteJournals(ctx context.Context, writes []*store.JournalWrite
 		}
 	}
 	err = write(ctx, "write the journals of calls", func(w Writer) error {
-		if err := w.Pipeline(t.journalSteps(writes, uuid.NewString())...); err != nil {
-			return err
+		steps := t.journalSteps(writes, uuid.NewString())
+		if view == nil {
+			return w.Pipeline(steps...)
 		}
-		if view == nil || !first.Done {
-			return nil
-		}
-		return view.writeAll(w, first.State)
+		return view.withinLimits(w, steps)
 	})
 	for _, w := range writes {
 		w.Done = w.Done && err == nil
@@ -123,9 +123,6 @@ func (t *Tables) WriteJournals(ctx context.Context, writes []*store.JournalWrite
 }
 
 func prepareJournal(w *store.JournalWrite) error {
-	if len(w.State) > 0 && !w.Alone {
-		return store.ErrSaveAlone
-	}
 	if len(w.Output) > 0 {
 		if err := checkEvents(w.Output); err != nil {
 			return err
@@ -147,7 +144,7 @@ func prepareJournal(w *store.JournalWrite) error {
 // recordArgs returns the arguments of a statement from appendRecordsIf.
 func recordArgs(writes []*store.JournalWrite, writeID string) []any {
 	var ids, showings []string
-	var revs, written, seqs, stepCounts, byteCounts, sizes, diverged, firstEvents []int64
+	var revs, written, seqs, stepCounts, byteCounts, sizes, diverged, firstEvents, stateKeys, stateBytes []int64
 	var digests, data [][]byte
 	for _, w := range writes {
 		r := &w.Record
@@ -161,8 +158,21 @@ func recordArgs(writes []*store.JournalWrite, writeID string) []any {
 		stepCounts, byteCounts = append(stepCounts, stepCount), append(byteCounts, byteCount)
 		sizes, data = append(sizes, r.Size()), append(data, r.Data)
 		diverged, firstEvents = append(diverged, flag(r.Diverged)), append(firstEvents, firstEvent)
+		keys, bytes := uncheckedState(w)
+		stateKeys, stateBytes = append(stateKeys, keys), append(stateBytes, bytes)
 	}
-	return []any{ids, revs, written, seqs, digests, showings, stepCounts, byteCounts, sizes, data, diverged, firstEvents, writeID}
+	return []any{ids, revs, written, seqs, digests, showings, stepCounts, byteCounts, sizes, data, diverged, firstEvents, writeID, stateKeys, stateBytes}
+}
+
+// uncheckedState returns the most that a write adds to its view, or 0 if its transaction checks the limits.
+func uncheckedState(w *store.JournalWrite) (keys, bytes int64) {
+	if w.Alone {
+		return 0, 0
+	}
+	for i := range w.State {
+		bytes += w.State[i].Size()
+	}
+	return int64(len(w.State)), bytes
 }
 
 // saveRecords returns the statement that stores [store.TaskWrite.Record], if any write has one.
@@ -179,17 +189,19 @@ func (ws taskWrites) saveRecords(ids []string, writeID string) []Step {
 	return []Step{{appendWrittenRecords, len(writes), ws.markDone, recordArgs(writes, writeID)}}
 }
 
-// journalSteps returns the statements that store the writes without their state, and that set Done.
+// journalSteps returns the statements that store the writes, and that set Done.
 func (t *Tables) journalSteps(writes []*store.JournalWrite, writeID string) []Step {
 	var ids, staged, updated []string
 	var events []store.TaskEvent
 	var steps stepArgs
 	var tokens tokenArgs
+	var state stateRows
 	updates := taskWrites{}
 	for _, w := range writes {
 		w.Done = false
 		ids, events = append(ids, w.Call.ID), append(events, w.Output...)
 		tokens.add(w.Output)
+		state.add(w.Call, w.State)
 		for i := range w.Steps {
 			steps.add(w.Call, &w.Steps[i])
 		}
@@ -208,13 +220,13 @@ func (t *Tables) journalSteps(writes []*store.JournalWrite, writeID string) []St
 		}
 		return err
 	}
-	return append([]Step{
+	return slices.Concat([]Step{
 		{appendRecords, len(ids), markDone, recordArgs(writes, writeID)},
 		{insertRecordedEvents, len(events), nil, append(eventArgs(events), writeID)},
 		tokens.statement(addRecordedTokens, writeID),
 		steps.statement(putRecordedSteps, writeID),
 		{deleteParts, len(staged), nil, []any{staged, writeID}},
-	}, t.writeSteps(updates, updated, writeID)...)
+	}, t.stateSteps(&state, writeID), t.writeSteps(updates, updated, writeID))
 }
 
 // LastJournalRecord implements [store.CallJournals].

@@ -19,23 +19,25 @@ const (
 	// pending is above every number, so a call's new writes hide all others.
 	pending = `9223372036854775807`
 
-	// isVisible and inView take a thread's key, a call's id and its base.
-	isVisible = `s.workspace = $1 and s.owner = $2 and s.context_id = $3 and s.implementation = $4 and s.target = $5
-		and (s.version <= $7 or s.task_id = $6)`
-	inView = isVisible + ` and s.deleted = 0
-		and not exists (select 1 from call_state n where ` + sameKey + ` and n.version > s.version and (n.version <= $7 or n.task_id = $6))`
+	// isVisible and inView take a thread's key, a call's id and its base. With "not exists", PostgreSQL
+	// might read the whole thread for each key.
+	isVisible     = ofStateThread + ` and (s.version <= $7 or s.task_id = $6)`
+	ofStateThread = `s.workspace = $1 and s.owner = $2 and s.context_id = $3 and s.implementation = $4 and s.target = $5`
+	inView        = isVisible + ` and s.deleted = 0
+		and (select 1 from call_state n where ` + sameKey + ` and n.version > s.version and (n.version <= $7 or n.task_id = $6) limit 1) is null`
 	sameKey = `n.workspace = s.workspace and n.owner = s.owner and n.context_id = s.context_id
 		and n.implementation = s.implementation and n.target = s.target and n.key = s.key`
 
 	measureView = `select count(*), cast(coalesce(sum(size), 0) as bigint) from call_state s where ` + inView
 	listKeys    = `select key from call_state s where ` + inView + ` and s.key >= $8 and s.key <= $9 order by s.key`
-	selectValue = `select key, value from call_state s where ` + inView + ` and s.key = $8`
 	// listState bounds the keys first, so that it reads no value beyond the page.
 	listState  = `select key, size from call_state s where ` + inView + ` and s.key >= $8 and s.key > $9 order by s.key limit $10`
 	listValues = `select key, value from call_state s where ` + inView + ` and s.key >= $8 and s.key <= $9 order by s.key`
 
-	selectBase = `select base, keys, bytes, turn from call_state_bases where task_id = $1`
-	upsertBase = `insert into call_state_bases as b (task_id, base, keys, bytes, turn) values ($1, $2, $3, $4, $5) on conflict (task_id)
+	selectBase  = `select base, keys, bytes, turn from call_state_bases where task_id = $1`
+	insertBase  = `insert into call_state_bases as b (task_id, base, keys, bytes, turn) `
+	upsertBase  = insertBase + `values ($1, $2, $3, $4, $5)` + orRenewBase
+	orRenewBase = ` on conflict (task_id)
 		do update set base = excluded.base, keys = excluded.keys, bytes = excluded.bytes, turn = excluded.turn where b.turn between 1 and excluded.turn - 1`
 
 	lockVersion      = `select state_version from conversations where ` + isConversation
@@ -83,13 +85,29 @@ func (v *stateView) read(r Reader) (found bool, err error) {
 	return one(r, selectBase, []any{v.call}, &v.base, &v.keys, &v.bytes, &v.turn)
 }
 
+var selectBases = &Bulk{Row: selectBase, Rows: selectBase}
+
+// readStep is read for a pipeline.
+func (v *stateView) readStep() Step {
+	return Step{selectBases, 1, func(scan Scan) error { return scan(&v.base, &v.keys, &v.bytes, &v.turn) }, []any{v.call}}
+}
+
+// stateThread returns the thread under which a call's writes are stored.
+func stateThread(call *store.Task) store.Thread {
+	th := call.Thread()
+	if !call.InConversation() {
+		th.Owner = call.ID
+	}
+	return th
+}
+
+// lastTurnOfBase returns [stateView.turn] for a view that a call opens now.
+func lastTurnOfBase(call *store.Task) int64 { return call.Turn * flag(call.Replay.KeepsState) }
+
 // viewOf returns a call's view. Its first use fixes the base, or else the first use in each turn.
 func (t *Tables) viewOf(ctx context.Context, call *store.Task) (*stateView, error) {
 	const what = "open the state of a call"
-	v := &stateView{thread: call.Thread(), call: call.ID}
-	if !call.InConversation() {
-		v.thread.Owner = call.ID
-	}
+	v := &stateView{thread: stateThread(call), call: call.ID}
 	var found bool
 	err := t.db.Read(ctx, what, func(r Reader) (err error) {
 		found, err = v.read(r)
@@ -108,7 +126,7 @@ func (t *Tables) viewOf(ctx context.Context, call *store.Task) (*stateView, erro
 		if _, err := one(w, measureView, v.args(), &v.keys, &v.bytes); err != nil {
 			return err
 		}
-		v.turn = call.Turn * flag(call.Replay.KeepsState)
+		v.turn = lastTurnOfBase(call)
 		stored, err := w.Exec(upsertBase, v.call, v.base, v.keys, v.bytes, v.turn)
 		if err != nil || stored > 0 {
 			return err
@@ -186,34 +204,49 @@ func (t *Tables) ReadState(ctx context.Context, call *store.Task, keys store.Sta
 	if err := checkTexts(keys.Prefix, keys.After); err != nil {
 		return nil, false, err
 	}
-	v, err := t.viewOf(ctx, call)
+	if keys.Exact {
+		keys.After = ""
+	}
+	page := &statePage{keys: keys, limit: max(limit, 1), room: maxBytes}
+	v, err := t.listPage(ctx, call, page)
 	if err != nil {
 		return nil, false, err
 	}
-	err = t.db.Read(ctx, "read the state of a call", func(r Reader) (err error) {
-		entries = nil
-		if err := v.checkKnown(r, keys); err != nil {
+	last := len(page.entries) - 1
+	if last < 0 || page.entries[last].Value != nil {
+		return page.entries, page.more, nil
+	}
+	entries, err = readRows(ctx, t, "read the state of a call", listValues, v.args(page.entries[0].Key, page.entries[last].Key),
+		func(e *store.StateEntry) []any { return []any{&e.Key, &e.Value} })
+	return entries, page.more && err == nil, err
+}
+
+// listPage fills a page, and returns the call's view.
+func (t *Tables) listPage(ctx context.Context, call *store.Task, page *statePage) (*stateView, error) {
+	if t.o.WritableWith {
+		v, err := t.openAndList(ctx, call, page)
+		if v != nil || err != nil {
+			return v, err
+		}
+	}
+	v, err := t.viewOf(ctx, call)
+	if err != nil {
+		return nil, err
+	}
+	empty := *page
+	return v, t.db.Read(ctx, "read the state of a call", func(r Reader) error {
+		*page = empty
+		if err := v.checkKnown(r, page.keys); err != nil {
 			return err
 		}
-		query, args := selectValue, v.args(keys.Prefix)
-		if !keys.Exact {
-			var page []string
-			if page, more, err = v.page(r, keys, max(limit, 1), maxBytes); err != nil || len(page) == 0 {
-				return err
-			}
-			query, args = listValues, v.args(page[0], page[len(page)-1])
-		}
-		return r.Query(query, args, func(scan Scan) error {
-			var e store.StateEntry
-			err := scan(&e.Key, &e.Value)
-			entries = append(entries, e)
+		return r.Query(listState, v.args(page.keys.Prefix, page.keys.After, page.rows()), func(scan Scan) error {
+			var key string
+			var size int
+			err := scan(&key, &size)
+			page.add(store.StateEntry{Key: key}, size)
 			return err
 		})
 	})
-	if err != nil {
-		return nil, false, err
-	}
-	return entries, more, nil
 }
 
 // checkKnown returns [store.ErrOtherKeys] unless the reader has the keys that a range skips.
@@ -236,21 +269,32 @@ func (v *stateView) checkKnown(r Reader, keys store.StateRange) error {
 	return err
 }
 
-// page returns the keys of one page of a range.
-func (v *stateView) page(r Reader, keys store.StateRange, limit, maxBytes int) (page []string, more bool, err error) {
-	err = r.Query(listState, v.args(keys.Prefix, keys.After, limit+1), func(scan Scan) error {
-		var key string
-		var size int
-		if err := scan(&key, &size); err != nil || !strings.HasPrefix(key, keys.Prefix) {
-			return err
-		}
-		maxBytes -= size
-		if more = len(page) == limit || len(page) > 0 && maxBytes < 0; !more {
-			page = append(page, key)
-		}
-		return nil
-	})
-	return page, more, err
+// statePage collects one page of a range. The value of an entry is nil if it has not been read.
+type statePage struct {
+	keys        store.StateRange
+	limit, room int // entries and bytes
+	entries     []store.StateEntry
+	more        bool
+}
+
+// rows returns the number of keys that the page must see.
+func (p *statePage) rows() int {
+	if p.keys.Exact {
+		return 1
+	}
+	return p.limit + 1
+}
+
+// add takes the next key of the view.
+func (p *statePage) add(e store.StateEntry, size int) {
+	if !strings.HasPrefix(e.Key, p.keys.Prefix) || p.keys.Exact && e.Key != p.keys.Prefix {
+		return
+	}
+	p.room -= size
+	p.more = len(p.entries) == p.limit || len(p.entries) > 0 && p.room < 0
+	if !p.more {
+		p.entries = append(p.entries, e)
+	}
 }
 
 const selectDraft = `select key from call_state where task_id = $1 and version = ` + pending + ` limit 1`

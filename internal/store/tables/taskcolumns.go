@@ -163,16 +163,27 @@ func flag(set bool) int64 {
 	return 0
 }
 
-// readTasks reads rows of selectTasks.
-func readTasks(r Reader, query string, args ...any) (all []store.Task, err error) {
-	row, numbers, targets := &taskRow{Task: &store.Task{}}, make([]int64, len(readColumns)), make([]any, len(readColumns))
+// newTaskTargets returns a row and the targets of its scan. The columns of times and flags go to numbers.
+func newTaskTargets() (row *taskRow, numbers []int64, targets []any) {
+	row, numbers, targets = &taskRow{Task: &store.Task{}}, make([]int64, len(readColumns)), make([]any, len(readColumns))
 	for i, c := range readColumns {
 		switch targets[i] = c.field(row); targets[i].(type) {
 		case *time.Time, *bool:
 			targets[i] = &numbers[i]
 		}
 	}
+	return row, numbers, targets
+}
+
+// readTasks reads rows of selectTasks.
+func readTasks(r Reader, query string, args ...any) (all []store.Task, err error) {
+	var row *taskRow
+	var numbers []int64
+	var targets []any
 	err = r.Query(query, args, func(scan Scan) error {
+		if row == nil { // many queries find no task, as those for each new session
+			row, numbers, targets = newTaskTargets()
+		}
 		err := scan(targets...)
 		for i, c := range readColumns {
 			switch v := c.field(row).(type) {

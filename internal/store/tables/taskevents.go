@@ -27,22 +27,35 @@ func insertEventIf(condition string) string {
 		values (case when ` + condition + ` then $1 end, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)`
 }
 
-var insertEvents = &Bulk{
-	Echo: true,
-	Row:  insertEventIf(`true`),
-	Rows: insertEvent + `select * from ` + eventArrays + unlessTaken,
-}
+var insertEvents = &Bulk{Echo: true, Row: insertEventIf(`true`)}
 
-// insertSuccessors is insertEvents for events that follow the last stored one. A writer's cached seq is
+// insertSuccessors is SQLite's insert of events that follow the last stored one. A writer's cached seq is
 // too high after a restore of the database, and a reader cannot pass a hole. A seq inside a pack has no row
-// that would reject a stale writer. The lock skips rows that were packed after the statement began.
-var insertSuccessors = &Bulk{
-	Echo: true,
-	Row:  insertEventIf(`(select max(seq) from task_events where task_id = $1) = $2 - 1`),
-	Rows: insertEvent + `select * from ` + eventArrays + ` as e (` + eventColumns + `) where ` + followsLastEvent + unlessTaken,
+// that would reject a stale writer.
+var insertSuccessors = &Bulk{Echo: true, Row: insertEventIf(`(select max(seq) from task_events where task_id = $1) = $2 - 1`)}
+
+// appendBatches is insertBatches as one statement of PostgreSQL. $14 marks the first events, and the model tokens follow.
+var appendBatches = &Bulk{Rows: `with output as (
+		select * from ` + eventArrays + ` with ordinality as e (` + eventColumns + `, n)
+	), ` + insertOutputIf("true") + `, counted as (
+		insert into call_tokens (task_id, input_tokens, output_tokens) select * from unnest($15::text[], $16::bigint[], $17::bigint[]) as k (id)
+		where k.id = any(array(select task_id from begun)) and (select owner <> '' from tasks where id = k.id)` + orAddTokens + `
+	)
+	select task_id from begun`}
+
+// insertOutputIf returns the clauses that store the events in the clause "output", for each task whose first
+// event meets a condition and is the next. The clause "begun" has the ids of these tasks.
+func insertOutputIf(condition string) string {
+	return `begun as (
+		` + insertEvent + `select ` + eventColumns + ` from output e
+		where case when ($14::bigint[])[n] = 1 and ` + condition + ` then ` + followsLastEvent + ` end` + unlessTaken + `
+	), continued as (
+		` + insertEvent + `select ` + eventColumns + ` from output where ($14::bigint[])[n] = 0 and task_id = any(array(select task_id from begun))
+	)`
 }
 
-// followsLastEvent is PostgreSQL's condition that an event e is the successor of its task's last one.
+// followsLastEvent is PostgreSQL's condition that an event e is the successor of its task's last one. The lock skips
+// rows that were packed after the statement began.
 const followsLastEvent = `e.seq - 1 = coalesce(
 	(select p.seq from only task_events p where p.task_id = e.task_id order by p.seq desc limit 1 for key share),
 	(select p.seq from packed_events p where p.task_id = e.task_id
@@ -104,12 +117,7 @@ func insert(w Writer, statement *Bulk, events []store.TaskEvent) (map[string]boo
 		return nil, nil
 	}
 	stored := make(map[string]bool, len(events))
-	_, err := w.Bulk(statement, len(events), func(scan Scan) error {
-		var id string
-		err := scan(&id)
-		stored[id] = true
-		return err
-	}, eventArgs(events)...)
+	_, err := w.Bulk(statement, len(events), addIDTo(stored), eventArgs(events)...)
 	return stored, err
 }
 
@@ -120,8 +128,6 @@ func insertBatches(w Writer, batches [][]store.TaskEvent) (map[string]bool, erro
 	for i, b := range batches {
 		first[i] = b[0]
 	}
-	// Concurrent statements lock in one order.
-	slices.SortFunc(first, func(a, b store.TaskEvent) int { return strings.Compare(a.TaskID, b.TaskID) })
 	stored, err := insert(w, insertSuccessors, first)
 	if err != nil {
 		return nil, err
@@ -139,20 +145,46 @@ func insertBatches(w Writer, batches [][]store.TaskEvent) (map[string]bool, erro
 	return stored, err
 }
 
+// insertBatchesAtOnce is insertBatches in one round trip to PostgreSQL.
+func insertBatchesAtOnce(w Writer, batches [][]store.TaskEvent) (map[string]bool, error) {
+	// Concurrent statements lock in one order.
+	batches = slices.SortedFunc(slices.Values(batches), func(a, b []store.TaskEvent) int { return strings.Compare(a[0].TaskID, b[0].TaskID) })
+	var isFirst []int64
+	var tokens tokenArgs
+	for _, b := range batches {
+		tokens.add(b)
+		for i := range b {
+			isFirst = append(isFirst, flag(i == 0))
+		}
+	}
+	stored := make(map[string]bool, len(batches))
+	args := append(eventArgs(slices.Concat(batches...)), isFirst, tokens.ids, tokens.input, tokens.output)
+	return stored, w.Pipeline(Step{appendBatches, len(batches), addIDTo(stored), args})
+}
+
+func addIDTo(set map[string]bool) func(Scan) error {
+	return func(scan Scan) error {
+		var id string
+		err := scan(&id)
+		set[id] = true
+		return err
+	}
+}
+
 // AppendTaskEvents implements [store.TaskEvents].
 func (t *Tables) AppendTaskEvents(ctx context.Context, batches [][]store.TaskEvent) ([]bool, error) {
-	write := t.db.Write
 	for _, b := range batches {
 		if err := checkEvents(b); err != nil {
 			return nil, err
 		}
-		if len(b) > 1 || tokensOf(b) != (store.Tokens{}) {
-			write = t.db.Transact
-		}
+	}
+	write, insertAll := t.db.Transact, insertBatches
+	if t.o.WritableWith {
+		write, insertAll = t.db.Write, insertBatchesAtOnce
 	}
 	var tasks map[string]bool
 	err := write(ctx, "append task events", func(w Writer) (err error) {
-		tasks, err = insertBatches(w, batches)
+		tasks, err = insertAll(w, batches)
 		return err
 	})
 	if err != nil {

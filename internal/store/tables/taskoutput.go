@@ -14,12 +14,7 @@ var updateWithOutput = &Bulk{Rows: `with output as (
 		select * from ` + eventArrays + ` with ordinality as e (` + eventColumns + `, n)
 	), locked as (
 		select t.id from unnest($15::task_update[]) as u, lateral (select id from tasks where id = u.id and rev = u.rev for update) as t
-	), begun as (
-		` + insertEvent + `select ` + eventColumns + ` from output e
-		where case when ($14::bigint[])[n] = 1 and task_id = any(array(select id from locked)) then ` + followsLastEvent + ` end` + unlessTaken + `
-	), continued as (
-		` + insertEvent + `select ` + eventColumns + ` from output where ($14::bigint[])[n] = 0 and task_id = any(array(select task_id from begun))
-	)
+	), ` + insertOutputIf(`task_id = any(array(select id from locked))`) + `
 	` + updateTasksFrom("$15") + ` and array_position(array(select task_id from begun), u.id) > 0 returning t.id`}
 
 // updateBeforeOutput is SQLite's update of a task with output, whose first seq is the last parameter. No

@@ -39,11 +39,13 @@ var markNotified = &Bulk{
 		where t.id = u.id and t.told < u.rev`,
 }
 
+// awaitedTasks hides the array's length in a subquery. PostgreSQL would otherwise plan each run anew, which costs
+// ten times as much as the run.
 var awaitedTasks = &Bulk{
 	Row: `select awaited from task_waits where awaited = $1
 		union all select parent_id from tasks where parent_id = $1 and ` + isOpenChild + `
 		union all select id from tasks c where id = $1 and ` + holdsUpThread + ` limit 1`,
-	Rows: `select w.* from unnest($1::text[]) as t (id), lateral (select awaited from task_waits where awaited = t.id
+	Rows: `select w.* from unnest((select $1::text[])) as t (id), lateral (select awaited from task_waits where awaited = t.id
 		union all select parent_id from tasks where parent_id = t.id and ` + isOpenChild + `
 		union all select id from tasks c where id = t.id and ` + holdsUpThread + ` limit 1) as w`,
 }
@@ -83,13 +85,16 @@ func asCreated(task store.Task) store.Task {
 // ExistingTask implements [store.TaskWriter].
 func (t *Tables) ExistingTask(ctx context.Context, task *store.Task) (found store.Task, ok bool, err error) {
 	err = t.db.Read(ctx, "read a task", func(r Reader) (err error) {
-		if found, ok, err = readTask(r, selectTask, task.ID); err != nil || ok {
-			return err
+		found, ok = store.Task{}, false
+		if task.ID != "" {
+			found, ok, err = readTask(r, selectTask, task.ID)
 		}
-		if found, ok, err = readTask(r, selectByKey, cmp.Or(task.Owner, task.Creator), task.Workspace, task.IdempotencyKey); err != nil || ok {
-			return err
+		if err == nil && !ok && task.IdempotencyKey != "" {
+			found, ok, err = readTask(r, selectByKey, cmp.Or(task.Owner, task.Creator), task.Workspace, task.IdempotencyKey)
 		}
-		found, ok, err = readTask(r, selectLaunch, task.Launch)
+		if err == nil && !ok && task.Launch != "" {
+			found, ok, err = readTask(r, selectLaunch, task.Launch)
+		}
 		return err
 	})
 	return found, ok, err

@@ -39,8 +39,8 @@ const (
 	// anyBlocked has an order, because PostgreSQL otherwise scans the table if it expects many matches.
 	anyBlocked = `select 1 from (select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) >= ($1, $2, $3, $4, $5)
 		order by ` + threadColumns + ` limit 1) head where (` + threadColumns + `) = ($1, $2, $3, $4, $5)`
-	// holdsUpThread is anyBlocked as a condition for a call c without a gate.
-	holdsUpThread = `c.context_id <> '' and c.gate = '' and (select (` + threadColumns + `) = ` + threadOfC + ` from tasks
+	// holdsUpThread is anyBlocked as a condition for a call c.
+	holdsUpThread = `c.context_id <> '' and (select (` + threadColumns + `) = ` + threadOfC + ` from tasks
 		where ` + isBlocked + ` and (` + threadColumns + `) >= ` + threadOfC + ` order by ` + threadColumns + ` limit 1)`
 	threadOfC      = `(c.workspace, c.conversation_owner, c.context_id, c.implementation, c.target)`
 	blockedThreads = `select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) > ($1, $2, $3, $4, $5)

@@ -103,15 +103,13 @@ func (a *arrangement) runEffects(writes []*store.TaskWrite) {
 	}
 }
 
-// EndedWithoutGate reports whether a call of a conversation ran in parallel and has ended. Its thread rarely has
-// a blocked call, so the lookup of its dependents checks that.
-func EndedWithoutGate(t *store.Task) bool {
-	return t.InConversation() && t.Gate == "" && t.State.Over()
-}
+// Ended reports whether a task is an ended call of a conversation. Its thread rarely has a blocked call, so the
+// lookup of its dependents checks that.
+func Ended(t *store.Task) bool { return t.InConversation() && t.State.Over() }
 
 // Observe follows the stored change of a call that has a context id. It does not block.
 func (s *Service) Observe(before, after *store.Task, effects machine.Effects) {
-	if effects.Has(machine.ArrangeThread) && !EndedWithoutGate(after) {
+	if effects.Has(machine.ArrangeThread) && !Ended(after) {
 		s.arrangeLater(after.Thread())
 	}
 	if before.Phase() == store.PhaseAsking && after.State == store.TaskQueued {

@@ -30,6 +30,8 @@ type Turn interface {
 	// Progress returns the update of the call's row that a write needs, which is usually nil. The caller
 	// runs stored once that update is done.
 	Progress(ctx context.Context, call *store.Task, hasStep bool) (update *store.TaskWrite, stored func(), err error)
+	// UsedState reports whether this gateway has seen the turn use its state, so that a further write can share a commit.
+	UsedState() bool
 	// Step attaches the file of a step, and returns the step's stored form.
 	Step(ctx context.Context, call *store.Task, step *aetherv1.CallStep) (store.CallStep, error)
 	// AddEvents stores the numbered events that build returns, if any. build runs again after a conflict.

@@ -130,6 +130,7 @@ func (s *Service) apply(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 			return false, err
 		}
 		w.Output = output
+		w.Alone = w.Staged || len(w.State) > 0 && (declined || !turn.UsedState())
 		if err := s.commit(ctx, turn, w); err != nil {
 			return false, err
 		}
@@ -225,7 +226,7 @@ func (s *Service) commit(ctx context.Context, turn Turn, w *store.JournalWrite) 
 	if err != nil {
 		return err
 	}
-	w.Update, w.Alone = update, len(w.State) > 0 || w.Staged
+	w.Update = update
 	if !w.Alone {
 		resume := permit.Yield(ctx)
 		err = s.writes.Do(ctx, w.Call.ID, int(w.Size()+taskevent.Size(w.Output)), w)
