@@ -41,6 +41,15 @@ type statementLog struct {
 
 	mu   sync.Mutex
 	seen []string
+	// exchanges are the finished transactions, and the requests outside any.
+	exchanges []exchange
+}
+
+// exchange is the cost of one or more transactions, and the arguments of their statements.
+type exchange struct {
+	statements, commits, trips int
+	arguments                  []byte
+	lastStatement              string
 }
 
 func logStatements(t *testing.T, database string) *statementLog {
@@ -74,10 +83,16 @@ func (l *statementLog) relay(conn net.Conn, addr string, relays *sync.WaitGroup)
 	})
 	messages, prepared := pgproto3.NewBackend(conn, io.Discard), map[string]string{}
 	var inTransaction, wrote bool
+	var current exchange
 	endRequest := func() {
-		if wrote && !inTransaction {
-			l.seen, wrote = append(l.seen, committed), false
+		current.trips++
+		if inTransaction {
+			return
 		}
+		if wrote {
+			l.seen, wrote, current.commits = append(l.seen, committed), false, 1
+		}
+		l.exchanges, current = append(l.exchanges, current), exchange{}
 	}
 	for m, err := messages.ReceiveStartupMessage(); err == nil; m, err = messages.Receive() {
 		l.mu.Lock()
@@ -85,9 +100,13 @@ func (l *statementLog) relay(conn net.Conn, addr string, relays *sync.WaitGroup)
 		case *pgproto3.Parse:
 			prepared[m.Name] = m.Query
 		case *pgproto3.Bind:
+			current.statements++
+			current.lastStatement = prepared[m.PreparedStatement]
+			current.arguments = append(current.arguments, slices.Concat(m.Parameters...)...)
 			l.seen = append(l.seen, prepared[m.PreparedStatement])
 			wrote = wrote || writesRows.MatchString(prepared[m.PreparedStatement])
 		case *pgproto3.Query:
+			current.statements++
 			l.seen = append(l.seen, m.String)
 			inTransaction = strings.HasPrefix(m.String, "begin") || inTransaction && m.String != "commit" && m.String != "rollback"
 			endRequest()
