@@ -8,31 +8,53 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // A clean-up is a child with CallParent.after_end. It is stored as a call that waits for its parent.
 
-const (
-	// lingerNotice is the time in which a worker learns of a call's end, and reports that its handler still runs.
-	lingerNotice = time.Second
-	// maxLinger bounds the wait of a clean-up for such a handler.
-	maxLinger = 5 * time.Minute
-)
+// lingerNotice is the time in which a worker learns of a call's end, and reports that its handler still runs.
+const lingerNotice = time.Second
 
 // afterParent returns the input for a clean-up whose parent has ended. A step that Stop could not interrupt
 // may still have the effect that the clean-up must undo, so the clean-up waits for it.
 func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine.Input, error) {
 	parent, found, err := s.o.Store.Task(ctx, cleanup.ParentID)
-	if !found || parent.State == store.TaskCompleted || parent.AssignedTo == "" {
+	if !found {
 		return machine.DependenciesRead{}, err
 	}
 	age := s.o.Now().Sub(parent.EndedAt)
-	if age < lingerNotice || age < maxLinger && s.dispatcher.Lingers(ctx, parent.AssignedTo) {
+	if machine.MayLinger(&parent, s.o.Now()) && (age < lingerNotice || s.dispatcher.Lingers(ctx, parent.AssignedTo)) {
 		return machine.ParentLingers{}, nil
 	}
-	return machine.DependenciesRead{}, nil
+	replaced, err := s.isReplaced(ctx, cleanup)
+	if replaced {
+		return machine.Command{Event: machine.Cancel, Reason: "new code of its parent has ordered another clean-up in its place"}, nil
+	}
+	return machine.DependenciesRead{}, err
+}
+
+// isReplaced reports whether a deploy has reworded the request of a clean-up, so that its parent has two.
+func (s *Service) isReplaced(ctx context.Context, cleanup *store.Task) (bool, error) {
+	diverged, err := s.o.Store.DivergedRecords(ctx, cleanup.ParentID, 1)
+	if len(diverged) == 0 {
+		return false, err
+	}
+	addresses := map[string]string{}
+	err = s.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{cleanup.ParentID}}, func(children []store.Task) error {
+		for i := range children {
+			if child := &children[i]; machine.IsCleanup(child) {
+				addresses[child.ID] = child.Implementation + " " + child.Target
+			}
+		}
+		return nil
+	})
+	if err != nil || len(addresses) < 2 {
+		return false, err
+	}
+	return journal.IsReplaced(ctx, s.o.Store, cleanup.ParentID, cleanup.ID, addresses)
 }
 
 // watchParent lets the end of its parent start a stored clean-up. The periodic check of waits makes up for a failure.

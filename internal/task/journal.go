@@ -121,6 +121,15 @@ func (s *Service) addSteps(ctx context.Context, page *aetherv1.CallJournal, t *s
 	return err
 }
 
+// journalLength returns [store.TaskRestart.JournalLength].
+func (s *Service) journalLength(ctx context.Context, t *store.Task) (length *int64, err error) {
+	if t.State != store.TaskRunning || !t.Replay.Journal {
+		return nil, nil
+	}
+	last, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
+	return &last.Seq, err
+}
+
 // keptOutput returns the output that the next attempt of a resumable call repeats. last are the
 // numbered events that end the attempt.
 func (s *Service) keptOutput(ctx context.Context, c *machine.Change, last []store.TaskEvent) ([]store.TaskEvent, error) {

@@ -20,6 +20,10 @@ func (s *Service) OpenJournal(ctx context.Context, c *Caller, r *aetherv1.OpenJo
 
 // WriteJournal appends a record to the ordered journal of a call that the caller holds.
 func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.WriteJournal) *wireerr.Error {
+	if r.GetLate() {
+		_, err := s.journals.Write(ctx, endedTurn{heldTurn{s, c, r}}, r)
+		return s.rejection(err)
+	}
 	changedState, err := s.journals.Write(ctx, heldTurn{s, c, r}, r)
 	if err == nil && !r.GetMore() && r.GetEnd() == nil {
 		s.witnesses.noteRecord(callTurn{r.GetTaskId(), int64(r.GetTurn())}, int64(r.GetSeq()), changedState)
@@ -155,4 +159,23 @@ func (h heldTurn) CheckWritten(ctx context.Context, call *store.Task, events int
 
 func (h heldTurn) Lost(ctx context.Context) error {
 	return h.s.continueAfterLoss(ctx, h.request.GetTaskId(), loss{turn: int64(h.request.GetTurn())})
+}
+
+// endedTurn implements journal.Turn for a late write, which never changes its call.
+type endedTurn struct{ heldTurn }
+
+func (e endedTurn) Call(ctx context.Context, _ bool) (*store.Task, error) {
+	call, err := e.heldTurn.Call(ctx, true)
+	if call == nil {
+		return nil, err
+	}
+	return call, e.s.machine.MayStoreLate(e.s.actor(e.caller), call, e.request.GetTurn(), e.s.o.Now())
+}
+
+func (endedTurn) Progress(context.Context, *store.Task, bool) (*store.TaskWrite, func(), error) {
+	return nil, nil, nil
+}
+
+func (endedTurn) Lost(context.Context) error {
+	return wireerr.New(wireerr.TurnEnded, "the journal lacks an earlier record")
 }

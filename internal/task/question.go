@@ -114,8 +114,12 @@ func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.
 // a question, it waits at that question again. restart returns nil if the change needs only an
 // ordinary write.
 func (s *Service) restart(ctx context.Context, c *machine.Change, events []store.TaskEvent, record *store.JournalRecord) (*store.TaskWrite, error) {
+	length, err := s.journalLength(ctx, c.Before)
+	if err != nil {
+		return nil, err
+	}
 	turns, err := s.keptTurns(ctx, c, events)
-	if err == nil && turns.Question == nil && len(turns.Output) == 0 {
+	if err == nil && turns.Question == nil && len(turns.Output) == 0 && length == nil {
 		return nil, nil
 	}
 	if err == nil {
@@ -127,13 +131,17 @@ func (s *Service) restart(ctx context.Context, c *machine.Change, events []store
 	if err != nil {
 		return nil, err
 	}
-	r := &store.TaskRestart{Reason: c.Task.Reason, Repeated: turns.Output}
+	r := &store.TaskRestart{Reason: c.Task.Reason, Repeated: turns.Output, JournalLength: length}
 	if turns.Question != nil {
 		c.AskAgain(turns.Question)
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
 	w := &store.TaskWrite{Task: c.Task, Output: events, Record: record, Restart: r, Failure: c.Failure}
-	return w, s.commit(ctx, w)
+	err = s.commit(ctx, w)
+	if errors.Is(err, store.ErrJournalGrew) {
+		return w, nil // it is not done, as after a new revision
+	}
+	return w, err
 }
 
 // keptTurns returns what the new attempt of a call keeps. A resumable handler asks its question again

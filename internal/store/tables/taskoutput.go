@@ -124,12 +124,31 @@ func (ws taskWrites) finishRestarts(w Writer, writeID string) error {
 		if write.Restart == nil || !write.Done || len(write.Events) == 0 {
 			continue
 		}
+		if err := checkJournalLength(w, write); err != nil {
+			return err
+		}
 		if err := w.Pipeline(restartSteps(write, writeID)...); err != nil {
 			return err
 		}
 		write.Events = nil
 	}
 	return nil
+}
+
+// checkJournalLength follows the update of a restart, which has locked the call and has added its own record.
+func checkJournalLength(r Reader, restart *store.TaskWrite) error {
+	if restart.Restart.JournalLength == nil {
+		return nil
+	}
+	known := *restart.Restart.JournalLength
+	if restart.Record != nil {
+		known = restart.Record.Seq
+	}
+	grew, err := one(r, `select seq from call_journal where task_id = $1 and seq = $2`, []any{restart.Task.ID, known + 1}, new(int64))
+	if grew {
+		return store.ErrJournalGrew
+	}
+	return err
 }
 
 // restartSteps returns the statements that add the repeated output of a restart, and the task's status. They

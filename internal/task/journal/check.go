@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -74,10 +75,18 @@ func checkFrame(r *aetherv1.WriteJournal) error {
 		return invalid("change is empty")
 	case r.GetPart() >= store.MaxStagedParts:
 		return wireerr.New(wireerr.PayloadTooLarge, "a write has at most %d parts", store.MaxStagedParts)
+	case r.GetLate() && (r.GetEnd() != nil || r.GetMore() || r.GetPart() > 0 || r.GetOffset() > 0):
+		return invalid("a late write has one part, and neither end nor offset")
 	case r.GetEnd() != nil:
 		return checkEnd(r)
 	}
 	return nil
+}
+
+// fitsEndedCall reports whether a change leaves the answer, the state and the files of its call as they are.
+func fitsEndedCall(change *aetherv1.JournalChange) bool {
+	hasFile := func(step *aetherv1.CallStep) bool { return len(step.GetFiles()) > 0 }
+	return len(change.GetState())+len(change.GetEvents()) == 0 && !slices.ContainsFunc(change.GetSteps(), hasFile)
 }
 
 // decode parses and validates a change.
@@ -121,7 +130,7 @@ func checkEntries(entries []*aetherv1.JournalEntry) error {
 		switch e.GetKind() {
 		case aetherv1.JournalEntry_KIND_WRITE, aetherv1.JournalEntry_KIND_CUT, aetherv1.JournalEntry_KIND_RETRY, aetherv1.JournalEntry_KIND_PART:
 		case aetherv1.JournalEntry_KIND_BEGIN, aetherv1.JournalEntry_KIND_END, aetherv1.JournalEntry_KIND_ABANDON,
-			aetherv1.JournalEntry_KIND_SHOW, aetherv1.JournalEntry_KIND_RESULT, aetherv1.JournalEntry_KIND_REOPEN:
+			aetherv1.JournalEntry_KIND_SHOW, aetherv1.JournalEntry_KIND_RESULT, aetherv1.JournalEntry_KIND_REOPEN, aetherv1.JournalEntry_KIND_TRY:
 			if e.GetId() == "" {
 				return invalid("entry %d names no operation", i)
 			}

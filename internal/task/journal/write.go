@@ -44,6 +44,9 @@ func (s *Service) Write(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 	if err != nil {
 		return false, err
 	}
+	if r.GetLate() && !fitsEndedCall(change) {
+		return false, invalid("a late write has no state, events or files")
+	}
 	if r.GetEnd() != nil {
 		return false, s.end(ctx, turn, r, change)
 	}
