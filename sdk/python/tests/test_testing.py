@@ -73,14 +73,14 @@ def test_side_effect_after_the_last_operation_is_repeated(agent_tester):
     assert (agent_tester.call(handle).text, len(mails)) == ("done", 2)
 
 
-def test_arguments_that_vary_or_that_a_step_changes_fail(agent_tester):
+def test_arguments_that_vary_or_whose_change_is_lost_fail(agent_tester):
     outside = []
 
     async def varying(call):
         await call.step("hold", str, uuid.uuid4())
 
     async def changing(call):
-        await call.step("discount", dict.clear, {"total": 100})
+        await call.step("connect", dict.update, {}, client=object())
 
     async def correct(call):
         messages = []
@@ -91,7 +91,7 @@ def test_arguments_that_vary_or_that_a_step_changes_fail(agent_tester):
     agent_tester.call(correct)
     with pytest.raises(RunsDiffer, match="other arguments to the step 'hold'"):
         agent_tester.call(varying)
-    with pytest.raises(RunsDiffer, match="'discount' has made to its argument"):
+    with pytest.raises(RunsDiffer, match="changes its argument"):
         agent_tester.call(changing)
 
 

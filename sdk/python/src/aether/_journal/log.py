@@ -16,7 +16,7 @@ from .._connection.query import query
 from .._connection.session import APPS, JOURNAL
 from ..errors import AetherError, Unsupported
 from .cache import OVERHEAD, Cache, Stored
-from .order import RESULT, Entry, Order, name_of, type_of
+from .order import BEGIN, RESULT, Entry, Order, name_of, type_of
 
 StateChange = pb.JournalChange.StateChange
 
@@ -34,6 +34,12 @@ class Unstored:
     step: pb.CallStep | None
     state: Sequence[StateChange]
     showing: str
+
+    def fits_ended_call(self) -> bool:
+        """An ended call takes no output, state or file. Its end may have caused a failure."""
+        result, has_file = self.entry.result, self.step and self.step.files
+        is_complete = not (result.failed or result.wrote or self.state or has_file)
+        return is_complete or self.entry.kind != RESULT or type_of(self.entry.id) != "step"
 
 
 class Log:
@@ -123,6 +129,8 @@ class Log:
         self, entry: Entry, step: pb.CallStep | None = None, state: Sequence[StateChange] = ()
     ) -> None:
         last = entry
+        if entry.kind == BEGIN and type_of(entry.id) in ("step", "child"):
+            entry.position = len(self.order.entries)
         if entry.HasField("result"):
             *parts, last = _split(entry)
             for part in parts:
@@ -182,6 +190,15 @@ class Log:
         async with self._writing:
             await self._send_end(operation)
 
+    async def store_late(self) -> None:
+        """Offers the gateway the steps that have succeeded after Stop, for a retry of the call."""
+        batch = [item for item in self._next_batch() if item.fits_ended_call()]
+        if any(item.step for item in batch):
+            frame = self._last_frame(batch)
+            frame.write_journal.late = True
+            with contextlib.suppress(AetherError):  # The steps then count as interrupted.
+                await query(self._hold.connection, frame, idempotent=True, requires=JOURNAL)
+
     def abort(self) -> None:
         if self._writer is not None:
             self._writer.cancel()
@@ -193,20 +210,23 @@ class Log:
             self.remember()
         if batch and not self._rejection:
             operation.operation_id = uuid.uuid4().hex
-            change = _change_of(batch)
-            request = pb.WriteJournal(
-                task_id=hold.call_id,
-                turn=hold.turn,
-                seq=self._stored.seq + 1,
-                digest=self._next_digest(change.record.SerializeToString()),
-                change=change.SerializeToString(),
-                end=operation,
-            )
-            frame = pb.UpstreamMessage(write_journal=request)
+            frame = self._last_frame(batch)
+            frame.write_journal.end.CopyFrom(operation)
             with contextlib.suppress(Unsupported):
                 await query(hold.connection, frame, idempotent=True, requires=JOURNAL, patient=True)
                 return
         await operate(hold.connection, operation, patient=True)
+
+    def _last_frame(self, batch: list[Unstored]) -> pb.UpstreamMessage:
+        change = _change_of(batch)
+        request = pb.WriteJournal(
+            task_id=self._hold.call_id,
+            turn=self._hold.turn,
+            seq=self._stored.seq + 1,
+            digest=self._next_digest(change.record.SerializeToString()),
+            change=change.SerializeToString(),
+        )
+        return pb.UpstreamMessage(write_journal=request)
 
     def _last_batch(self) -> list[Unstored]:
         """Returns the first entries, as far as they fit beside any operation."""

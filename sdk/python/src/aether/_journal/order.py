@@ -9,7 +9,7 @@ Entry = pb.JournalEntry
 
 BEGIN, END, ABANDON = Entry.KIND_BEGIN, Entry.KIND_END, Entry.KIND_ABANDON
 WRITE, SHOW, RESULT = Entry.KIND_WRITE, Entry.KIND_SHOW, Entry.KIND_RESULT
-CUT, RETRY, REOPEN = Entry.KIND_CUT, Entry.KIND_RETRY, Entry.KIND_REOPEN
+CUT, RETRY, REOPEN, TRY = Entry.KIND_CUT, Entry.KIND_RETRY, Entry.KIND_REOPEN, Entry.KIND_TRY
 
 RETRY_AFTER, DROP, UNSTORABLE = "RETRY_AFTER", "DROP", "UNSTORABLE"
 """The error codes of steps that did not simply fail."""
@@ -44,20 +44,27 @@ class Order:
         """The SHOW of the question that takes a reply."""
         self.stale_children: set[str] = set()
         """The children of earlier attempts that the gateway must start again if they failed."""
+        self.revised = False
+        """A CUT or a RETRY may have removed entries."""
         self.attempt = 1
         self.strikes = 0
         """The divergences in a row that have cost a question its reply."""
         self.repeats = collections.Counter[str]()
         self.reopened: set[str] = set()
         """The failures before the tail that the next RETRY voids."""
+        self.tries: dict[str, Entry] = {}
+        """The last TRY of each step that has no result yet."""
 
     def apply(self, entry: Entry) -> None:
         kind = entry.kind
+        self.revised = self.revised or kind in (CUT, RETRY)
         if kind == CUT:
             cost_a_reply = self._cut(entry.position, entry.at_ms)
             self.strikes += cost_a_reply
         elif kind == REOPEN:
             self.reopened.add(entry.id)
+        elif kind == TRY:
+            self.tries[entry.id] = entry
         elif kind == RETRY:
             self._retry(entry)
         elif kind != RESULT:
@@ -87,6 +94,7 @@ class Order:
     def _close(self, entry: Entry) -> None:
         if entry.HasField("result"):
             self.results[entry.id] = entry.result
+            self.tries.pop(entry.id, None)
         if self.showing and self.showing.id == entry.id:
             self.showing = None
         if entry.kind == RESULT:
@@ -137,6 +145,7 @@ class Order:
             self.repeats[retry.id] += 1
         else:
             self.attempt, self.strikes = retry.attempt, 0
+            self.tries.clear()
             self.stale_children = self._unsettled_children(rest)
 
     def _is_repeatable(self, op_id: str, retry: Entry) -> bool:

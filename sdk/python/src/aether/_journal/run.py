@@ -16,6 +16,7 @@ from . import identity, native
 from .failures import Failures
 from .identity import Numbers
 from .log import Log
+from .mutations import Mutations
 from .operation import Operation
 from .order import ABANDON, COMMITTING, CUT, END, REOPEN, RETRY, TIMERS, WRITE, Entry, type_of
 from .replay import Replay
@@ -43,12 +44,15 @@ class Run:
         self.open: dict[str, Operation] = {}
         self.closed = False
         """The handler has returned or raised."""
+        self.last_end = ""
+        """The operation whose result the handler got last."""
         self.waits = Waits(self)
         self.log = Log(hold, shared.cache, self.waits.drain)
         self.order = self.log.order
         self.numbers = Numbers(self.order)
         self.work = Work(self)
         self.failures = Failures()
+        self.mutations = Mutations()
         self.transcript = Transcript(hold.output, self._wrote, self._repairing)
         self.replay: Replay | None = None
         hold.output.filter = self.transcript
@@ -60,7 +64,7 @@ class Run:
         self._aborted = False
         self._reacting = True
         """The handler has not been quiet since its last outcome."""
-        self._outcomes = 0
+        self.outcomes = 0
         self._marked = 0
         """The size of the output at the last WRITE."""
         self._write_wait_ms = 0
@@ -94,9 +98,10 @@ class Run:
         self.numbers = Numbers(self.order)
         self.replay = Replay(self.order, self.transcript, self.hold)
 
-    def start(self) -> None:
+    def start(self, handler: object) -> None:
         """Precedes the handler's first line."""
         identity.note_start()
+        self.mutations.lifetimes.handler = handler
         self._running, self._started = True, time.monotonic()
         self._stir()
 
@@ -154,7 +159,7 @@ class Run:
             self.failures.note_begin()
         operation.new = operation.id not in self.order.begins
         if kind == "ask":
-            entry.position = self._outcomes
+            entry.position = self.outcomes
             entry.output.CopyFrom(self.transcript.mark())
             if self.replay and self.replay.is_misplaced(entry):
                 self._diverge("asks a question at another point")
@@ -211,8 +216,11 @@ class Run:
         del self.open[operation.id]
         self.work.remove(operation)
         operation.abandoned = abandoned
+        if not abandoned:
+            self.last_end = operation.id
+        self.mutations.review()
         operation.deliver()
-        self._outcomes += 1
+        self.outcomes += 1
         self._reacting = True
         self._stir()
 
@@ -240,7 +248,7 @@ class Run:
         elif self.replay and completing:  # An error amid a replay must not cost the order.
             self._diverge("returns early")
         await self.work.finish(completing=completing)
-        if not self.replay or self._outcomes:
+        if not self.replay or self.outcomes:
             self.transcript.settle()
         if not completing or self.transcript.diverged:
             await self.log.prepare_end()

@@ -3,6 +3,7 @@
 import asyncio
 import dataclasses
 import inspect
+import json
 import math
 import random
 import time
@@ -17,11 +18,12 @@ from .._calls.taskinfo import MAX_ATTEMPTS
 from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
 from ..errors import Diverged, StepFailed
-from . import scope
-from .arguments import Arguments, members
+from . import identity, native, scope
+from .arguments import Arguments
 from .log import StateChange
+from .mutations import Container, snapshot
 from .operation import Operation
-from .order import DROP, RESULT, RETRY_AFTER, UNSTORABLE, Entry
+from .order import DROP, RESULT, RETRY_AFTER, TRY, UNSTORABLE, Entry, type_of
 from .run import Run
 from .scope import Step
 from .shared import CHANGED_ARGUMENT, Rehearsal
@@ -77,7 +79,11 @@ class StepOperation(Operation):
         self._cause: Exception | None = None
         self._in_thread = False
         self._storing = False
-        self._arguments: Arguments | None = None
+        self._before: list[Container] = []
+        self._outcomes_before = run.outcomes
+        self._mutates = False
+        self._concurrent = False
+        """The handler got other outcomes while the stored step ran."""
         self._tries = 0
         self._started = 0.0
 
@@ -86,20 +92,47 @@ class StepOperation(Operation):
         run, values = self._run, self._function.arguments
         place = run.hold.call_id, run.order.attempt, self.id
         if self.id not in run.order.results:
-            self._arguments = rehearsal.arguments[place] = Arguments(values)
+            rehearsal.arguments[place] = Arguments(values)
         elif place in rehearsal.arguments:
             how = rehearsal.arguments[place].difference(self._options.name, values)
             if how:
                 rehearsal.differences.append(how)
 
-    def _check_arguments(self, before: list[int]) -> None:
+    def expect_mutations(self, stored: pb.JournalResult) -> None:
+        run, details = self._run, json.loads(stored.data or b"{}")
+        if "mutations" in details:
+            self._concurrent = details["concurrent"]
+            self._mutates = run.mutations.expect(self.id, self._function, details["mutations"])
+            if not self._mutates and not self._concurrent:
+                run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+
+    def deliver(self) -> None:
+        if self._mutates:
+            self._repeat_mutations()
+        super().deliver()
+
+    def _repeat_mutations(self) -> None:
         run = self._run
-        if not run.ordered or run.order.entries[-1].id != self.id:
-            return  # Another branch may have changed them.
-        if self._arguments is not None:
-            self._arguments.note_end()
-        elif before != members(self._function.arguments):
+        lacking = run.mutations.take(self.id)
+        if self.abandoned or not lacking:
+            return
+        # They may be those of another branch, which is late or takes another path in this run.
+        is_late = self.context.get(identity.thread) is None and native.is_busy(run.hold)
+        is_doubtful = is_late or (self._concurrent and run.order.revised)
+        repeated = not is_doubtful and run.mutations.repeat(lacking)
+        if not repeated:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+
+    def _add_mutations(self, result: pb.JournalResult) -> None:
+        run, before, self._before = self._run, self._before, []
+        mutations = run.mutations.since(before)
+        concurrent = run.outcomes != self._outcomes_before
+        if mutations is None and not concurrent:
+            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+        elif mutations:
+            details = json.loads(result.data or b"{}")
+            details.update(mutations=mutations, concurrent=concurrent)
+            result.data = json.dumps(details, separators=(",", ":")).encode()
 
     def take_value(self) -> Any:
         value, self._value = self._value, None
@@ -122,6 +155,8 @@ class StepOperation(Operation):
     def interrupt(self) -> bool:
         if self._in_thread and self.task is not None:
             self._run.work.unwanted.add(self.task)
+            if type_of(self._run.last_end) == "timeout":
+                self._run.work.note_overrun(self.task)
         return not self._in_thread and not self._storing and super().interrupt()
 
     def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
@@ -147,14 +182,18 @@ class StepOperation(Operation):
 
     async def perform(self) -> pb.JournalResult:
         options, self._started = self._options, time.monotonic()
+        if earlier := self._run.order.tries.get(self.id):
+            self._tries = earlier.position
+            await self._run.waits.back_off(max(earlier.at_ms - self._run.now_ms(), 0) / 1000)
+        if self._run.ordered:
+            self._before = snapshot(self._function)
         while True:
             tries = self._tries = self._tries + 1
             await self._run.hold.confirm_if_stale()
             step = Step(self._run.hold, options.name)
             scope.current.set(step)
-            held = members(self._function.arguments)
             try:
-                value = await self._invoke(step, last=tries == options.attempts)
+                value = await self._invoke(step, last=tries >= options.attempts)
             except BaseException as error:
                 if self._run.hold.connection.is_interruption(error):
                     raise
@@ -164,15 +203,22 @@ class StepOperation(Operation):
                     raise
                 stored = _classify(error)
                 hint = stored.retry_after_ms / 1000
-                if tries == options.attempts or stored.code == DROP or hint > _MAX_BACKOFF:
+                if tries >= options.attempts or stored.code == DROP or hint > _MAX_BACKOFF:
                     return await self._store_failure(stored, error)
             else:
-                self._check_arguments(held)
                 return await self._store_value(step, value)
             self._storing = False
             backoff = min(options.backoff * 2 ** (tries - 1), _MAX_BACKOFF)
             delay = max(backoff * random.uniform(0.5, 1), hint)
+            await self._store_try(delay)
             await self._run.waits.back_off(delay)
+
+    async def _store_try(self, delay: float) -> None:
+        run = self._run
+        if run.ordered:
+            due_ms = run.now_ms() + math.ceil(delay * 1000)
+            run.log.append(Entry(kind=TRY, id=self.id, position=self._tries, at_ms=due_ms))
+            await run.log.flush()
 
     async def _invoke(self, step: Step, *, last: bool) -> object:
         try:
@@ -201,6 +247,7 @@ class StepOperation(Operation):
                 if not thread.done():
                     work.occupy(thread)
                     work.unwanted.add(thread)
+                    work.note_overrun(thread)
                     raise TimeoutError
             return await thread
         finally:
@@ -253,6 +300,7 @@ class StepOperation(Operation):
             saved.duration_ms = round((time.monotonic() - self._started) * 1000)
         if run.ordered:
             result.at_ms = run.now_ms()
+            self._add_mutations(result)
             run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state)
             await run.log.flush(inline=len(run.open) == 1)  # Concurrent steps share a write.
         elif saved is not None:

@@ -42,8 +42,8 @@ class Codec:
                 return media_type, check.payload("the result", data, limit)
         kind, media_type = self._type(), _TYPED
         if kind is None:
-            name = f"{type(value).__module__}:{type(value).__qualname__}"
-            kind, media_type = _find_class(name), f'{_TYPED}; class="{name}"'
+            name = class_name(type(value))
+            kind, media_type = find_class(name), f'{_TYPED}; class="{name}"'
         if kind is None:
             raise InvalidArgument(f"{reason}; annotate the function's result, or pass its type")
         adapter = _adapter(kind)
@@ -63,7 +63,7 @@ class Codec:
             return json.loads(data)
         if media_type != JSON and not media_type.startswith(_TYPED):
             return data
-        kind = self._type() or _find_class(media_type.partition("class=")[2].strip('"'))
+        kind = self._type() or find_class(media_type.partition("class=")[2].strip('"'))
         if kind is None:
             raise InvalidArgument("the stored result has a type that the step no longer declares")
         value = _adapter(kind).validate_json(data)
@@ -105,7 +105,11 @@ def _annotation(function: Any) -> Any:
     return None if vague else kind
 
 
-def _find_class(name: str) -> type | None:
+def class_name(kind: type) -> str:
+    return f"{kind.__module__}:{kind.__qualname__}"
+
+
+def find_class(name: str) -> type | None:
     """Returns a class of plain data that the program has imported. It imports nothing."""
     module, _, path = name.partition(":")
     found: Any = sys.modules.get(module)

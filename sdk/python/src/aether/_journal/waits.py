@@ -6,6 +6,7 @@ import contextlib
 import copy
 import dataclasses
 import logging
+import math
 import time
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
@@ -132,7 +133,7 @@ class Waits:
         overdue = wait and (not run.ordered or time.monotonic() > wait.since + _PATIENCE)
         missed = (self.catching_up or self.receives) and self.has_missed_timer(self.timers)
         run.work.admit(not (self.draining or overdue or missed))
-        if run.work.busy:
+        if run.work.busy and not (self.draining and run.work.busy <= run.work.resting):
             return
         if run.work.stalled and not self.draining:
             run.work.check_stalled()
@@ -166,7 +167,7 @@ class Waits:
         """Waits between two tries of a step. Under test it only lets the timers pass that time."""
         run = self._run
         if run.rehearsal is None:
-            await asyncio.sleep(seconds)
+            await self._rest(seconds)
             return
         self._skip(round(seconds * 1000))
         while not run.over and any(self._due(timer) <= run.now_ms() for timer in self.timers):
@@ -174,6 +175,23 @@ class Waits:
             await asyncio.sleep(0.001)
         for _ in range(ITERATIONS):  # A time limit cancels the step meanwhile.
             await asyncio.sleep(0)
+
+    def seconds_to_limit(self) -> float:
+        """Returns the time until the first `call.timeout` passes."""
+        dues = (self._due(timer) for timer in self.timers if type_of(timer.id) == "timeout")
+        return (min(dues, default=math.inf) - self._run.now_ms()) / 1000
+
+    async def _rest(self, seconds: float) -> None:
+        run, task = self._run, asyncio.current_task()
+        if run.ordered:  # Only the order stores the tries.
+            run.work.resting.add(task)
+            run.nudge()
+        try:
+            await asyncio.sleep(seconds)
+            if self.releasing is not None:
+                await asyncio.wait([self.releasing])
+        finally:
+            run.work.resting.discard(task)
 
     def _stays_for_timer(self) -> bool:
         """Whether a native timer keeps the call in its slot. In a deadlock, none does."""

@@ -18,6 +18,14 @@ if TYPE_CHECKING:
 # The ranks of results. After a divergence, inserted steps go before the outcomes of earlier runs.
 _INSERTED, _LOOSE, _NEW = range(3)
 
+_OVERRUN = 30.0
+"""The seconds for which a thread beyond its time limit holds back new steps and children."""
+
+_OVERTAKEN = (
+    "continues while a step's thread still runs beyond its time limit; "
+    "give the function a timeout of its own"
+)
+
 
 class Work:
     """The open operations of one run. Each has a task, so that a cancellation loses no result."""
@@ -27,12 +35,15 @@ class Work:
         """The work that keeps the call on its worker."""
         self.unwanted: set[asyncio.Future[Any]] = set()
         """The part of it that a call need not wait for if it completes."""
+        self.resting: set[object] = set()
+        """The part of it that waits between two tries, which another worker can do too."""
         self.admitting = asyncio.Event()
         """Clear while the call prepares to release its worker."""
         self.admitting.set()
         self.stalled: dict[Operation, float] = {}
         """What an earlier run has abandoned, with the time by which this one must do so."""
         self._run = run
+        self._overrunning: dict[asyncio.Future[Any], float] = {}
         self._held: dict[Operation, None] = {}
         self._inserted: set[Operation] = set()
         self._abandoned: dict[Operation, None] = {}
@@ -97,9 +108,14 @@ class Work:
             self.busy.add(work)
             work.add_done_callback(self.vacate)
 
+    def note_overrun(self, work: asyncio.Future[Any]) -> None:
+        """Keeps a compensation from overtaking a function that its time limit could not stop."""
+        self._overrunning[work] = time.monotonic() + _OVERRUN
+
     def vacate(self, work: asyncio.Future[Any]) -> None:
         self.busy.discard(work)
         self.unwanted.discard(work)
+        self._overrunning.pop(work, None)
         self._run.nudge()
 
     def end(self, operation: Operation, result: pb.JournalResult) -> None:
@@ -161,6 +177,18 @@ class Work:
     async def wait(self) -> None:
         if self.busy:
             await asyncio.wait(self.busy)
+        run = self._run
+        if run.ordered and run.hold.lost and not run.hold.releasing:
+            await run.log.store_late()
+
+    async def _await_overruns(self) -> None:
+        """It leaves an operation half of the time until the next time limit."""
+        run = self._run
+        patience = max(self._overrunning.values()) - time.monotonic()
+        patience = min(patience, run.waits.seconds_to_limit() / 2)
+        _, running = await asyncio.wait(list(self._overrunning), timeout=max(patience, 0))
+        if running:
+            run.shared.warn(run.hold.call_id, _OVERTAKEN)
 
     def _has_loose(self) -> bool:
         return any(rank == _LOOSE and not ended.done for rank, _, _, ended in self._ended)
@@ -189,6 +217,8 @@ class Work:
         try:
             if operation.has_effect and not self._is_implied(operation):
                 await self._run.log.flush()
+            if self._overrunning and type_of(operation.id) in ("step", "child"):
+                await self._await_overruns()
             result = await operation.perform()
         except BaseException as error:
             if self._run.hold.connection.is_interruption(error):

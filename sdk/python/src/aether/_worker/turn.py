@@ -219,7 +219,7 @@ class Turn:
             await self.call._fetch()
             await self._hold.confirm_if_stale()
             if self._run is not None:
-                self._run.start()
+                self._run.start(handler)
             with Containment():
                 result = await handler(self.call)
             if not isinstance(result, NeedsInput):

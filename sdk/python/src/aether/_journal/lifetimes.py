@@ -1,0 +1,92 @@
+"""Tells the objects of one run from those that outlive it, such as a global list or a cache."""
+
+import asyncio
+import collections
+import contextvars
+import functools
+import gc
+import itertools
+import sys
+import threading
+import types
+from collections.abc import Iterable, Iterator
+
+_SDK = __name__.partition(".")[0]
+_MAX_OBJECTS = 10_000
+_MAX_REFERENTS = 2_000
+_LEAVES = frozenset({str, bytes, int, float, bool, types.NoneType, types.CodeType})
+_RUNNING = (
+    types.FrameType,
+    types.CoroutineType,
+    types.GeneratorType,
+    types.AsyncGeneratorType,
+    asyncio.Future,
+    asyncio.AbstractEventLoop,
+    contextvars.Context,
+    threading.Thread,
+)
+"""These lead to the variables of running handlers."""
+
+
+@functools.lru_cache(maxsize=1024)
+def is_library(module: str) -> bool:
+    package = module.partition(".")[0]
+    path = getattr(sys.modules.get(module), "__file__", None) or ""
+    return package == _SDK or package in sys.stdlib_module_names or "-packages" in path
+
+
+class Lifetimes:
+    """An object outlives a run if the handler's function or the program's modules lead to it."""
+
+    def __init__(self) -> None:
+        self.handler: object = None
+        self._known: dict[int, tuple[object, bool]] = {}
+        """It keeps each object, so that no other gets its id."""
+
+    def outliving(self, objects: Iterable[object]) -> set[int]:
+        """Returns the ids of those objects that outlive the run."""
+        asked = {id(value): value for value in objects}
+        unknown = asked.keys() - self._known.keys()
+        self._known |= {key: (asked[key], False) for key in unknown}
+        for value in itertools.islice(_reachable(self.handler), _MAX_OBJECTS):
+            if not unknown:
+                break
+            if id(value) in unknown:
+                unknown.remove(id(value))
+                self._known[id(value)] = value, True
+        return {key for key in asked if self._known[key][1]}
+
+
+def _reachable(handler: object) -> Iterator[object]:
+    """Yields the nearest objects first."""
+    pending, seen = collections.deque([handler]), {id(handler), id(sys.modules)}
+    installed: set[str] = set()
+    while pending:
+        value = pending.popleft()
+        if type(value) is types.FunctionType and not installed:
+            installed = {_package_of(value.__module__)} - {_SDK}  # The program may be installed.
+        for referent in _referents(value, installed)[:_MAX_REFERENTS]:
+            if type(referent) not in _LEAVES and id(referent) not in seen:
+                seen.add(id(referent))
+                pending.append(referent)
+                yield referent
+
+
+def _referents(value: object, installed: set[str]) -> list[object]:
+    def is_program(module: object) -> bool:
+        return _package_of(module) in installed or not is_library(str(module))
+
+    kind = type(value)  # isinstance would wake a lazy proxy.
+    if type(value) is types.FunctionType:
+        variables = value.__globals__ if is_program(value.__globals__.get("__name__")) else None
+        return [value.__closure__, value.__defaults__, value.__kwdefaults__, variables]
+    if issubclass(kind, types.ModuleType | type):
+        module = vars(value).get("__module__" if issubclass(kind, type) else "__name__")
+        return gc.get_referents(value) if module and is_program(module) else []
+    if issubclass(kind, _RUNNING) or _package_of(kind.__module__) == _SDK:
+        return []
+    return gc.get_referents(value)
+
+
+def _package_of(module: object) -> str:
+    return str(module).partition(".")[0]

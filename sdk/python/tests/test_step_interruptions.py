@@ -1,0 +1,113 @@
+"""Crashes, deploys, time limits and Stop in the middle of a step."""
+
+import asyncio
+import contextlib
+import threading
+
+import pytest
+
+import aether
+from aether import StepOptions
+from aether._journal import work
+from aether._journal.run import Run
+from aether._journal.waits import Waits
+from test_journal import fail, replying, start
+from world import crash
+
+
+@pytest.mark.parametrize("ending", ["crash", "close"])
+async def test_next_worker_continues_the_tries_of_a_step(world, monkeypatch, ending):
+    tries, resting = [], asyncio.Event()
+    back_off, now_ms = Waits.back_off, Run.now_ms
+
+    async def noting(waits, seconds):
+        resting.set()
+        await back_off(waits, seconds)
+
+    async def handle(call):
+        with contextlib.suppress(aether.StepFailed):
+            options = StepOptions("card", attempts=2, backoff=60)
+            await call.step(options, lambda: tries.append(call.step_key) or fail())
+
+    monkeypatch.setattr(Waits, "back_off", noting)
+    agent = await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "")
+    await resting.wait()
+    await (crash(agent) if ending == "crash" else agent.close(3600))
+    assert len(tries) == 1
+    monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 60_000)
+    await world.serving(handle)
+    await answer.text()
+    assert tries == [tries[0]] * 2
+
+
+@pytest.mark.parametrize("limit", ["call", "step"])
+@pytest.mark.parametrize("hangs", [False, True])
+async def test_compensation_waits_for_a_thread_unless_it_hangs(world, monkeypatch, limit, hangs):
+    effects, proceed, now_ms = [], threading.Event(), Run.now_ms
+    loop = asyncio.get_running_loop()
+
+    async def handle(call):
+        def charge():
+            if limit == "call":
+                monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 7_200_000)
+                loop.call_soon_threadsafe(call._run.nudge)
+            proceed.wait()
+            effects.append("charge")
+
+        options = StepOptions("charge", timeout=0.01 if limit == "step" else None)
+        with contextlib.suppress(TimeoutError, aether.StepFailed):
+            async with call.timeout(3600):
+                await call.step(options, charge)
+        if not hangs:
+            loop.call_later(0.2, proceed.set)
+        await call.step("refund", effects.append, "refund")
+
+    monkeypatch.setattr(work, "_OVERRUN", 0.01 if hangs else 3600)
+    await (await start(world, handle)).text()
+    assert effects == (["refund"] if hangs else ["charge", "refund"])
+    proceed.set()
+
+
+@pytest.mark.parametrize("plain", [False, True], ids=["async", "plain"])
+async def test_retry_keeps_a_step_that_ended_after_stop(world, plain):
+    charges, begun, proceed = [], threading.Event(), threading.Event()
+
+    def charge():
+        charges.append(1)
+        begun.set()
+        proceed.wait()
+        return "charged"
+
+    async def handle(call):
+        return call.text or await call.step("charge", charge)
+
+    def handle_plain(call):
+        return call.text or call.step("charge", charge)
+
+    agent = await world.serving(handle_plain if plain else handle, concurrency=1)
+    user = await world.user()
+    answer = await user.call(agent.address, "")
+    await asyncio.to_thread(begun.wait)
+    await answer.cancel()
+    proceed.set()
+    await (await user.call(agent.address, "the slot is free")).text()
+    await world.command("tasks", "retry", answer.id)
+    assert (await (await user.attach(answer.id)).text(), charges) == ("charged", [1])
+
+
+async def test_clean_up_that_a_deploy_has_reworded_runs_once(world):
+    janitor = await world.serving(lambda call: call.text, "janitor")
+    children = []
+
+    async def handle(call):
+        request = "free the room" if children else "release"
+        children.append(await call.call(janitor.address, request, after_end=True))
+        await call.step("hold", str)
+        await call.ask("Book?", key="book")
+
+    agent = await world.serving(handle)
+    await replying(await (await world.user()).call(agent.address, ""), "yes")
+    assert await (await agent.attach(children[1].id)).text() == "free the room"
+    with pytest.raises(aether.AetherError, match="another clean-up"):
+        await (await agent.attach(children[0].id)).text()
