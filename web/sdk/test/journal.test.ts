@@ -142,6 +142,50 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
     assert.deepEqual([await answer.text(), log.includes("new")], ["CLIENT_TIMEOUT", false]);
   });
 
+  test("hands a step over between two tries, and keeps their count", async () => {
+    const tries = new Log<string>();
+    const handler = (worker: string) => async (call: Call) => {
+      const decline = (): Promise<never> => {
+        if (worker === "old") void old.close();
+        tries.add(worker);
+        return Promise.reject(new Error("declined"));
+      };
+      await call.write(await call.step({ name: "card", attempts: 2, backoffMs: 1000 }, decline).catch(codeOf));
+    };
+    const old: Session = await serve("handover", handler("old"));
+    const answer: Answer = await user.call("tb::demo::handover", "");
+    await tries.first(1);
+    await serve("handover", handler("new"));
+    assert.deepEqual([await answer.text(), tries.items], ["CLIENT_STEP_FAILED", ["old", "new"]]);
+  });
+
+  test("starts no compensation while a function ignores its time limit", async () => {
+    const [log, proceed] = [[] as string[], deferred<void>()];
+    const answer: Answer = await start("overrun", async (call) => {
+      await call.step({ name: "charge", timeoutMs: 1 }, () => proceed.promise.then(() => log.push("charge"))).catch(codeOf);
+      setTimeout(proceed.resolve, 200);
+      await call.step("refund", () => log.push("refund"));
+    });
+    assert.deepEqual([await answer.text(), log], ["", ["charge", "refund"]]);
+  });
+
+  test("keeps a step that has ended after Stop for a retry", async () => {
+    const charges = new Log<number>();
+    const handler = async (call: Call): Promise<void> => {
+      if (call.text) return;
+      await call.step("charge", async (step) => {
+        charges.add(call.attempt);
+        if (call.attempt === 1) await once(step.signal, "abort");
+      });
+    };
+    const answer: Answer = await start("stopped", handler, { concurrency: 1 });
+    await charges.first(1);
+    await answer.cancel();
+    await (await user.call("tb::demo::stopped", "the slot is free")).text();
+    await user.retryTask(answer.id);
+    assert.deepEqual([await answer.text(), charges.items], ["", [1]]);
+  });
+
   test("stores the steps that a handler does not wait for", async () => {
     const log: string[] = [];
     const answer: Answer = await start("careless", async (call) => {

@@ -115,6 +115,7 @@ export class Log {
   }
 
   append(whole: Entry, attached: Attached = {}): void {
+    if (whole.kind === Kind.BEGIN && ["step", "child"].includes(typeOf(whole.id))) whole.position = this.order.entries.length;
     const { parts, last } = split(whole);
     for (const entry of parts) this.unstored.push({ entry, showing: this.order.showing?.label ?? "" });
     this.order.apply(whole);
@@ -137,6 +138,15 @@ export class Log {
     if (events.length > 0) await run.request({ case: "appendTaskEvents", value: { ...place, events } }, "appendTaskEvents");
     for (const change of state) await storeChange(run, change, {});
     if (step) await run.request({ case: "saveStep", value: { ...place, step } }, "callDone");
+  }
+
+  /** Offers the gateway the steps that have succeeded after Stop, for a retry of the call. If that fails, they count as interrupted. */
+  async storeLate(): Promise<void> {
+    const batch: Unstored[] = this.#nextBatch().filter(fitsEndedCall);
+    if (!batch.some((item) => item.step)) return;
+    const { change, digest } = this.#encode(batch);
+    const value = { ...this.run.fence, seq: this.#confirmed.seq + 1n, digest, change, late: true };
+    await this.run.host.rpc.request({ case: "writeJournal", value }, "callDone", needsJournal).catch((): void => undefined);
   }
 
   async #write(): Promise<void> {
@@ -164,7 +174,7 @@ export class Log {
     return [...this.unstored];
   }
 
-  async #send(batch: Unstored[]): Promise<void> {
+  #encode(batch: Unstored[]): { steps: CallStep[]; change: Uint8Array; encodedRecord: Uint8Array; digest: Uint8Array } {
     const [run, confirmed] = [this.run, this.#confirmed];
     const record = create(JournalRecordSchema, { entries: batch.map((item) => item.entry) });
     const steps: CallStep[] = batch.flatMap((item) => item.step ?? []);
@@ -173,6 +183,12 @@ export class Log {
     const change: Uint8Array = toBinary(JournalChangeSchema, create(JournalChangeSchema, fields));
     const encodedRecord: Uint8Array = toBinary(JournalRecordSchema, record);
     const digest: Uint8Array = sha256.create().update(confirmed.digest).update(`${run.fence.turn} `).update(encodedRecord).digest().slice(0, 16);
+    return { steps, change, encodedRecord, digest };
+  }
+
+  async #send(batch: Unstored[]): Promise<void> {
+    const [run, confirmed] = [this.run, this.#confirmed];
+    const { steps, change, encodedRecord, digest } = this.#encode(batch);
     const { offset } = run.output;
     const room: number = run.host.rpc.maxPayload + frameRoom;
     for (let part: number = 0; part * room < change.length; part++) {
@@ -189,6 +205,12 @@ export class Log {
     confirmed.records.push(encodedRecord);
     for (const step of steps) confirmed.keep(step);
   }
+}
+
+/** An ended call takes no output, state or file. Its end may have caused a failure. */
+function fitsEndedCall({ entry: { kind, id, result }, step, state = [] }: Unstored): boolean {
+  if (kind !== Kind.RESULT || typeOf(id) !== "step") return true;
+  return !result?.failed && !result?.wrote && state.length === 0 && step?.files.length === 0;
 }
 
 function ignoreUnsupported(e: unknown): undefined {

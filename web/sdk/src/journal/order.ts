@@ -44,11 +44,14 @@ export class Order {
   readonly repeats = new Map<string, number>();
   /** The failures before the tail that the next RETRY voids. */
   readonly reopened = new Set<string>();
+  /** The last TRY of each step that has no result yet. */
+  readonly tries = new Map<string, Entry>();
 
   apply(entry: Entry): void {
     const { kind } = entry;
     if (kind === Kind.CUT) this.#diverge(entry);
     else if (kind === Kind.REOPEN) this.reopened.add(entry.id);
+    else if (kind === Kind.TRY) this.tries.set(entry.id, entry);
     else if (kind === Kind.RETRY) this.#retry(entry);
     else if (kind !== Kind.RESULT) this.entries.push(entry);
     if (kind === Kind.BEGIN) this.#begin(entry);
@@ -78,7 +81,10 @@ export class Order {
   }
 
   #close({ kind, id, result }: Entry): void {
-    if (result) this.results.set(id, result);
+    if (result) {
+      this.results.set(id, result);
+      this.tries.delete(id);
+    }
     if (this.showing?.id === id) this.showing = undefined;
     if (kind === Kind.RESULT) return;
     const wasLoose: boolean = this.loose.delete(id);
@@ -132,6 +138,7 @@ export class Order {
       return;
     }
     this.attempt = retry.attempt;
+    this.tries.clear();
     this.strikes = 0;
     this.staleChildren = this.#unsettledChildren(removed);
   }

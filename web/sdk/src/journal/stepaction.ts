@@ -23,10 +23,9 @@ import type { Action, Operation } from "./operation.js";
 import { diverged } from "./operation.js";
 import type { Result } from "./order.js";
 import { Kind, newEntry, newResult, stepCodes } from "./order.js";
+import { graceMs } from "./work.js";
 
 export const maxBackoffMs: number = 60_000;
-/** How long a function that ignores its time limit keeps the call on its worker. JavaScript cannot stop it. */
-const graceMs: number = 10_000;
 
 type Encoded = Omit<WireContent, "files">;
 
@@ -68,14 +67,19 @@ export class StepAction implements Action {
   }
 
   async perform(signal: AbortSignal, operation: Operation): Promise<Result> {
-    const { run, clock, seed } = this.engine;
+    const { run, clock, seed, order, work } = this.engine;
     const { name, attempts = 1, backoffMs = 500 } = this.options;
     const key: string = seed ? stepKey(seed, name) : releasedStepKey(run.fence.taskId, name);
     this.#startedAt = clock.now();
+    const earlier = order.tries.get(operation.id);
+    if (earlier) {
+      this.#tries = earlier.position;
+      await work.rest(operation, Math.max(Number(earlier.atMs - this.engine.nowMs()), 0), signal);
+    }
     for (;;) {
       await run.holder.confirm();
       signal.throwIfAborted();
-      const isLast: boolean = ++this.#tries === attempts;
+      const isLast: boolean = ++this.#tries >= attempts;
       const scope: Branch = run.life.branch(signal);
       const step: StepRun = new StepRun(run.output, name, key, scope.signal);
       const tried = await this.#try(step, scope, operation, isLast).then((value) => ({ value }), (error: unknown) => ({ error }));
@@ -86,8 +90,17 @@ export class StepAction implements Action {
       const { dropped, delayMs } = nextAttemptOf(tried.error);
       if (isLast || dropped || delayMs > maxBackoffMs) return this.#storeFailure(operation, codeOf(tried.error), tried.error);
       const longestMs: number = Math.min(backoffMs * 2 ** (this.#tries - 1), maxBackoffMs);
-      await sleep(clock, Math.max((longestMs * (1 + clock.random())) / 2, delayMs), signal);
+      const pauseMs: number = Math.ceil(Math.max((longestMs * (1 + clock.random())) / 2, delayMs));
+      await this.#storeTry(operation, pauseMs);
+      await work.rest(operation, pauseMs, signal);
     }
+  }
+
+  async #storeTry({ id }: Operation, pauseMs: number): Promise<void> {
+    const { engine } = this;
+    if (!engine.ordered) return;
+    engine.log.append(newEntry({ kind: Kind.TRY, id, position: this.#tries, atMs: engine.nowMs() + BigInt(pauseMs) }));
+    await engine.log.flush();
   }
 
   /** Waits for the function, unless the step must end without it. */
@@ -96,7 +109,7 @@ export class StepAction implements Action {
     const { timeoutMs } = this.options;
     const leftBehind: Deferred<never> = deferred();
     const waiting: Branch = this.patience.branch();
-    const grace = (): Promise<void> => sleep(clock, graceMs, waiting.signal);
+    const grace = (): Promise<void> => work.overrun(sleep(clock, graceMs, waiting.signal));
     const abandoned = (): void => void grace().then(() => leftBehind.reject(step.signal.reason));
     const expire = (): void => {
       scope.abort(new AetherError("CLIENT_TIMEOUT", `the try took more than ${timeoutMs} ms`));

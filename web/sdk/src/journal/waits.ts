@@ -105,13 +105,19 @@ export class Waits {
     return [...this.engine.open.values()].some((operation) => isTimer(operation.id) && !operation.isNew && this.#due(operation) <= this.engine.nowMs());
   }
 
+  /** Returns the time until the first `call.timeout` passes. */
+  msToLimit(): number {
+    const limits: Operation[] = [...this.timers].filter(({ id }) => typeOf(id) === "timeout");
+    return Math.max(Math.min(...limits.map((limit) => Number(this.#due(limit) - this.engine.nowMs()))), 0);
+  }
+
   /** Starts a release if the handler can only wait. */
   consider(): void {
     const { work, open, ordered, clock } = this.engine;
     const wait: Wait | undefined = this.#nextWait();
     const overdue: boolean = wait !== undefined && (!ordered || clock.now() > wait.since + patienceMs);
     work.admit(!this.draining && !overdue && !(this.catchingUp.size > 0 && this.hasMissedTimer()));
-    if (work.busy) return;
+    if (work.busy && !(this.draining && work.rests)) return;
     if (work.stalled.size > 0 && !this.draining) {
       work.checkStalled();
       return;

@@ -1,3 +1,4 @@
+import { sleep } from "../clock.js";
 import { AetherError, is } from "../errors.js";
 import type { Deferred } from "../events.js";
 import { deferred } from "../events.js";
@@ -7,6 +8,9 @@ import { diverged, failure } from "./operation.js";
 import type { Entry, Result } from "./order.js";
 import { isTimer, Kind, newResult, typeOf } from "./order.js";
 import { marginMs } from "./replay.js";
+
+/** How long the call waits for a function that ignores its time limit. JavaScript cannot stop it. */
+export const graceMs: number = 30_000;
 
 /** After a divergence, the results of inserted steps go before the outcomes of earlier runs. */
 const ranks = { inserted: 0, loose: 1, new: 2 } as const;
@@ -23,6 +27,8 @@ export class Work {
   /** What an earlier run has abandoned, with the time by which this one must do so. */
   readonly stalled = new Map<Operation, number>();
   readonly #busy = new Set<object>();
+  readonly #resting = new Set<object>();
+  readonly #overrunning = new Set<Promise<void>>();
   #idle: Deferred<void> | undefined;
   #admitting: boolean = true;
   readonly #held = new Set<Operation>();
@@ -36,6 +42,11 @@ export class Work {
   /** Some work keeps the call on its worker. */
   get busy(): boolean {
     return this.#busy.size > 0;
+  }
+
+  /** All work waits between two tries, which another worker can do too. */
+  get rests(): boolean {
+    return this.#resting.size === this.#busy.size;
   }
 
   add(operation: Operation): void {
@@ -101,6 +112,32 @@ export class Work {
     return work.finally(() => this.vacate(work));
   }
 
+  /** Waits between two tries of a step. */
+  async rest(operation: Operation, ms: number, signal: AbortSignal): Promise<void> {
+    const { engine } = this;
+    if (engine.ordered) this.#resting.add(operation); // only the order stores the tries
+    engine.nudge();
+    await sleep(engine.clock, ms, signal);
+    await engine.waits.releasing;
+    this.#resting.delete(operation);
+  }
+
+  /** Holds back new steps and children until `ended`, so that no compensation overtakes a function that ignores its time limit. */
+  async overrun(ended: Promise<void>): Promise<void> {
+    this.#overrunning.add(ended);
+    await ended;
+    this.#overrunning.delete(ended);
+  }
+
+  /** It leaves an operation half of the time until the next time limit. */
+  async #awaitOverruns(signal: AbortSignal): Promise<void> {
+    const { run, clock, waits } = this.engine;
+    const waiting = run.life.branch(signal);
+    await Promise.race([Promise.all(this.#overrunning), sleep(clock, Math.min(waits.msToLimit() / 2, graceMs), waiting.signal)]);
+    waiting.abort(null);
+    waiting.done();
+  }
+
   async idle(): Promise<void> {
     if (!this.busy) return;
     this.#idle ??= deferred();
@@ -115,6 +152,7 @@ export class Work {
     let result: Result;
     try {
       if (action.hasEffect && !this.#isImplied(operation)) await this.engine.log.flush();
+      if (this.#overrunning.size > 0 && ["step", "child"].includes(typeOf(operation.id))) await this.#awaitOverruns(branch.signal);
       branch.signal.throwIfAborted();
       result = (await action.perform?.(branch.signal, operation)) ?? newResult();
     } catch (e) {
