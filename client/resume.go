@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -16,6 +17,8 @@ import (
 
 // partRoom is what a part of a journal's write holds beyond the largest payload.
 const partRoom = 32 << 10
+
+const lateWriteTimeout = 10 * time.Second
 
 // resumption joins the turn of a resumable call to the journal's engine, whose host it is.
 type resumption struct {
@@ -58,6 +61,9 @@ func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.Ta
 		err = errors.New(op.GetReason()) // no failure in its chain is tried again
 	}
 	end := r.Close(err, s.ctx.Err() != nil)
+	if r.turn.ctx.Err() != nil {
+		r.storeLate(s.ctx)
+	}
 	r.turn.call.out.repair(func(*journal.Transcript) []journal.Piece { return end.Repair })
 	if end.Release != nil {
 		return end.Release, true
@@ -67,6 +73,22 @@ func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.Ta
 	}
 	op.Final = op.GetFinal() || end.Final
 	return op, false
+}
+
+// storeLate offers the gateway the steps that have succeeded after Stop, for a retry of the call. If that
+// fails, they count as interrupted.
+func (r *resumption) storeLate(ctx context.Context) {
+	write := r.LateWrite()
+	if write == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, lateWriteTimeout)
+	defer cancel()
+	_, _ = r.turn.call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
+		request := proto.CloneOf(write)
+		request.RequestId = id
+		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_WriteJournal{WriteJournal: request}}
+	})
 }
 
 // end stores the rest of the journal, and applies the turn's last operation.

@@ -110,7 +110,15 @@ func (s *stepRun) load(result *journal.Result) error {
 
 func (s *stepRun) perform(ctx context.Context) (*journal.Result, error) {
 	backoff := delay.Exponential{First: cmp.Or(s.Backoff, defaultStepBackoff), Max: maxStepBackoff, Jitter: 0.5}
+	var pause time.Duration
+	s.tries, pause = s.run.EarlierTries(s.op)
 	for s.began = time.Now(); ; {
+		if pause > 0 {
+			slept := s.run.Backoff(ctx, s.op, pause)
+			if !slept {
+				return nil, journal.ErrInterrupted
+			}
+		}
 		err := s.run.turn.confirm(ctx)
 		if err != nil {
 			return nil, s.abort(ctx, err)
@@ -131,9 +139,10 @@ func (s *stepRun) perform(ctx context.Context) (*journal.Result, error) {
 			return s.storeFailure(failure)
 		}
 		s.discard()
-		slept := s.run.Backoff(ctx, s.op, max(backoff.Delay(s.tries-1), hint))
-		if !slept {
-			return nil, journal.ErrInterrupted
+		pause = max(backoff.Delay(s.tries-1), hint)
+		err = s.run.StoreTry(s.op, s.tries, pause)
+		if err != nil {
+			return nil, err
 		}
 	}
 }

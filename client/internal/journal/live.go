@@ -9,17 +9,26 @@ import (
 // advanceLive does the next thing in a run that has caught up. It reports whether it has handed out an outcome.
 func (r *Run) advanceLive() bool {
 	r.fireTimer()
+	missed := slices.ContainsFunc(r.open, func(op *Operation) bool { return op.Type == Sleep && !op.New && op.result != nil })
+	r.waits.overslept = r.waits.overslept || missed && len(r.open) > 1
 	next, result := r.nextOutcome()
 	if next != nil && !r.waitForReaction() {
 		r.hand(next, result)
 		return true
 	}
+	if r.waits.overslept && next == nil && !missed {
+		r.waits.overslept = r.waitForReaction()
+	}
 	r.startOperations()
-	if next == nil {
+	if next == nil && !r.holdsWork() {
 		r.considerRelease()
 	}
 	return false
 }
+
+// holdsWork reports whether new work must wait for a sleep that may race it. Such a sleep is due, or belongs
+// to a branch that is still starting, and a crash must not lose its begin.
+func (r *Run) holdsWork() bool { return r.waits.overslept || r.ordered && r.branches.starting > 0 }
 
 func (r *Run) findLoose(op *Operation) {
 	op.loose, op.looseRank = nil, r.order.looseIndex(op.ID)
@@ -77,7 +86,7 @@ func (r *Run) startOperations() {
 	expired := slices.ContainsFunc(r.open, func(op *Operation) bool {
 		return op.Type == Timeout && op.loose == nil && r.dueMS(op) <= r.nowMS()
 	})
-	admits := r.admitsWork() && !expired
+	admits := r.admitsWork() && !expired && !r.holdsWork()
 	for _, op := range r.open {
 		if op.phase != idle || op.Perform == nil || op.loose != nil || op.isCancelled() || r.resultOf(op) != nil {
 			continue

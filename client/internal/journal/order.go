@@ -22,6 +22,7 @@ const (
 	kindRetry   = aetherv1.JournalEntry_KIND_RETRY
 	kindPart    = aetherv1.JournalEntry_KIND_PART
 	kindReopen  = aetherv1.JournalEntry_KIND_REOPEN
+	kindTry     = aetherv1.JournalEntry_KIND_TRY
 )
 
 // The error codes of steps that did not simply fail.
@@ -41,15 +42,19 @@ type order struct {
 	loose   []*entry // the outcomes that have lost their place, oldest first
 	showing *entry   // the SHOW of the question that takes a reply
 
-	stale    map[string]bool // the children that the gateway must start again if they have failed
-	reopened map[string]bool // the failures before the tail that the next RETRY voids
-	repeats  map[string]int  // by step, after RETRY_AFTER
+	stale    map[string]bool   // the children that the gateway must start again if they have failed
+	reopened map[string]bool   // the failures before the tail that the next RETRY voids
+	repeats  map[string]int    // by step, after RETRY_AFTER
+	tries    map[string]*entry // the last TRY of each step that has no result yet
 	attempt  int32
 	strikes  int // the divergences in a row that have cost a question its reply
 }
 
 func newOrder() *order {
-	return &order{begins: map[string]*entry{}, results: map[string]*Result{}, reopened: map[string]bool{}, repeats: map[string]int{}, attempt: 1}
+	return &order{
+		begins: map[string]*entry{}, results: map[string]*Result{}, reopened: map[string]bool{}, repeats: map[string]int{},
+		tries: map[string]*entry{}, attempt: 1,
+	}
 }
 
 func (o *order) apply(e *entry) {
@@ -79,6 +84,8 @@ func (o *order) apply(e *entry) {
 		}
 	case kindReopen:
 		o.reopened[e.GetId()] = true
+	case kindTry:
+		o.tries[e.GetId()] = e
 	case kindRetry:
 		o.retry(e)
 	}
@@ -87,6 +94,7 @@ func (o *order) apply(e *entry) {
 func (o *order) close(e *entry) {
 	if e.GetResult() != nil {
 		o.results[e.GetId()] = e.GetResult()
+		delete(o.tries, e.GetId())
 	}
 	if o.showing.GetId() == e.GetId() {
 		o.showing = nil
@@ -198,6 +206,7 @@ func (o *order) retry(retry *entry) {
 		return
 	}
 	o.attempt, o.strikes = retry.GetAttempt(), 0
+	clear(o.tries)
 	o.stale = o.unsettledChildren(removed)
 }
 

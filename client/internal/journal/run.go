@@ -108,7 +108,7 @@ func (r *Run) Start(ctx context.Context) error {
 		}
 	}
 	r.update(func() {
-		if attempt := int32(r.Assignment.GetAttempt()); attempt > r.order.attempt {
+		if attempt := r.Assignment.GetAttempt(); attempt > r.order.attempt {
 			r.append(&entry{Kind: kindRetry, Attempt: attempt, AtMs: r.nowMS()})
 		}
 		if len(r.order.entries) > 0 {
@@ -210,6 +210,22 @@ func (r *Run) StoreStep(op *Operation, result *Result, step *aetherv1.CallStep, 
 	return r.flush()
 }
 
+// StoreTry stores that a step has failed a number of tries, and the time until its next one.
+func (r *Run) StoreTry(op *Operation, tries int, backoff time.Duration) error {
+	r.mu.Lock()
+	r.append(&entry{Kind: kindTry, Id: op.ID, Position: uint32(tries), AtMs: r.nowMS() + backoff.Milliseconds()})
+	r.mu.Unlock()
+	return r.flush()
+}
+
+// EarlierTries returns the tries that a step has failed in earlier runs, and what is left of its backoff.
+func (r *Run) EarlierTries(op *Operation) (tries int, backoff time.Duration) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	last := r.order.tries[op.ID]
+	return int(last.GetPosition()), milliseconds(max(last.GetAtMs()-r.nowMS(), 0))
+}
+
 // flush stores all entries, or fails the attempt. The lock is not held.
 func (r *Run) flush() error {
 	err := r.log.flush()
@@ -229,6 +245,9 @@ func (r *Run) append(e *entry) { r.appendItem(unstored{entry: e}) }
 func (r *Run) appendItem(item unstored) {
 	if !r.ordered {
 		return
+	}
+	if t := typeOf(item.entry.GetId()); item.entry.GetKind() == kindBegin && (t == Step || t == Child) {
+		item.entry.Position = uint32(len(r.order.entries))
 	}
 	before := r.order.showing.GetLabel()
 	r.order.apply(item.entry)

@@ -25,6 +25,8 @@ type waits struct {
 	yielding bool // the gateway asks for the slot
 	deadlock bool // and needs it
 	warned   bool
+	// overslept: the handler has not acted on a sleep of an earlier run that is due, and that may win a race.
+	overslept bool
 
 	release *aetherv1.TaskOperation // the turn's last operation, once the call is released
 	waiter  *Operation              // the question or sleep for which it was released, or nil
