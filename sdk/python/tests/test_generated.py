@@ -122,6 +122,18 @@ class Trial:
                 await answer.reply(f"{reply}={len(self.replies)}")
                 self.replies.append(reply)
 
+    async def watch(self, conversation: asyncio.Task[str]) -> str:
+        """A call hangs if it makes no progress for two minutes. A busy machine only slows it."""
+        seen = -1
+        while not conversation.done():
+            progress = len(self.effects) + len(self.children) + len(self.replies)
+            if progress == seen:
+                conversation.cancel()
+                return "it hangs"
+            seen = progress
+            await asyncio.wait([conversation], timeout=120)
+        return conversation.result()
+
     async def run(self, user: aether.Client) -> str:
         """Returns the rule that the call has broken, or ""."""
         blocks, leaf = blocks_of(self.program + self.deployed), None
@@ -130,9 +142,7 @@ class Trial:
         serving = asyncio.create_task(self.serve())
         answer = await user.call(self.world.agent_address(self.name), "")
         try:
-            error = await asyncio.wait_for(self.converse(answer), 120)
-        except TimeoutError:
-            error = "it hangs"
+            error = await self.watch(asyncio.create_task(self.converse(answer)))
         finally:
             self.faults.put_nowait("end")
             await serving

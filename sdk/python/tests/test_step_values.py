@@ -57,6 +57,27 @@ async def test_declared_type_keeps_integer_keys(world):
     assert runs == [{1: "a"}] * 2
 
 
+async def test_result_keeps_the_classes_that_its_annotation_does_not_name(world):
+    class Suite(Stay, frozen=True):
+        rooms: int
+
+    def vague() -> dict:
+        return {"amount": decimal.Decimal("1.10")}
+
+    def subclass() -> Stay:
+        return Suite(nights=(), rooms=3)
+
+    functions = vague, subclass, lambda: [Suite(nights=(), rooms=2), {"on": datetime.date.min}]
+    runs = []
+
+    async def handle(call):
+        runs.append([await call.step(function.__name__, function) for function in functions])
+        await call.sleep(0)
+
+    await complete(world, handle)
+    assert runs == [[function() for function in functions]] * 2
+
+
 class Status(enum.StrEnum):
     PAID = "paid"
 
@@ -104,6 +125,10 @@ async def test_replay_repeats_what_a_step_has_changed_in_its_arguments(world, pl
 async def test_changes_of_concurrent_steps_and_of_the_handler_each_count_once(world):
     runs = []
 
+    def charge():
+        if len(runs) == 1:
+            raise aether.RetryAfter(0.001)
+
     async def handle(call):
         order, noted = {"total": 100, "notes": []}, asyncio.Event()
 
@@ -119,7 +144,7 @@ async def test_changes_of_concurrent_steps_and_of_the_handler_each_count_once(wo
 
         await asyncio.gather(*(call.step(str(n), discount, order, n) for n in (20, 5)), note())
         runs.append(repr(order))
-        await call.sleep(0)
+        await call.step("charge", charge)
 
     await complete(world, handle)
     assert runs == [repr({"total": 75, "notes": ["handler", 20, 5]})] * 2

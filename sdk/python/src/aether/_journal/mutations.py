@@ -212,8 +212,8 @@ def _encode(value: Any) -> Any:
         return [kind.__name__, *map(_encode, value)]
     if isinstance(value, enum.Enum):
         return ["enum", class_name(kind), _encode(value.value)]
-    media_type, data = _BY_CLASS.encode(value, _MAX_BYTES)
-    return [media_type, data.decode("latin-1"), _BY_CLASS.details(media_type, value).decode()]
+    media_type, data, details = _BY_CLASS.encode(value, _MAX_BYTES, detailed=True)
+    return [media_type, data.decode("latin-1"), details.decode()]
 
 
 def _decode(stored: Any) -> Any:

@@ -44,8 +44,9 @@ class Order:
         """The SHOW of the question that takes a reply."""
         self.stale_children: set[str] = set()
         """The children of earlier attempts that the gateway must start again if they failed."""
-        self.revised = False
-        """A CUT or a RETRY may have removed entries."""
+        self.displaced: set[str] = set()
+        """The operations whose RESULT followed entries that a CUT or a RETRY has removed."""
+        self._result_places: dict[str, int] = {}
         self.attempt = 1
         self.strikes = 0
         """The divergences in a row that have cost a question its reply."""
@@ -57,7 +58,6 @@ class Order:
 
     def apply(self, entry: Entry) -> None:
         kind = entry.kind
-        self.revised = self.revised or kind in (CUT, RETRY)
         if kind == CUT:
             cost_a_reply = self._cut(entry.position, entry.at_ms)
             self.strikes += cost_a_reply
@@ -76,6 +76,9 @@ class Order:
             self.showing = entry
         elif kind in (END, ABANDON, RESULT):
             self._close(entry)
+        elif kind in (CUT, RETRY):
+            kept = len(self.entries)
+            self.displaced |= {op_id for op_id, at in self._result_places.items() if at > kept}
 
     def is_distinct(self, question_id: str) -> bool:
         """Whether a question has a key or data that no other question of the call has."""
@@ -98,6 +101,8 @@ class Order:
         if self.showing and self.showing.id == entry.id:
             self.showing = None
         if entry.kind == RESULT:
+            self._result_places[entry.id] = len(self.entries)
+            self.displaced.discard(entry.id)
             return
         was_loose = self.loose.pop(entry.id, None)
         if type_of(entry.id) == "ask" and not was_loose:

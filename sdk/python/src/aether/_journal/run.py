@@ -46,6 +46,8 @@ class Run:
         """The handler has returned or raised."""
         self.last_end = ""
         """The operation whose result the handler got last."""
+        self.last_outcome = ""
+        """The same with abandons, except that of a met time limit, which the handler never sees."""
         self.waits = Waits(self)
         self.log = Log(hold, shared.cache, self.waits.drain)
         self.order = self.log.order
@@ -64,7 +66,7 @@ class Run:
         self._aborted = False
         self._reacting = True
         """The handler has not been quiet since its last outcome."""
-        self.outcomes = 0
+        self._outcomes = 0
         self._marked = 0
         """The size of the output at the last WRITE."""
         self._write_wait_ms = 0
@@ -159,7 +161,7 @@ class Run:
             self.failures.note_begin()
         operation.new = operation.id not in self.order.begins
         if kind == "ask":
-            entry.position = self.outcomes
+            entry.position = self._outcomes
             entry.output.CopyFrom(self.transcript.mark())
             if self.replay and self.replay.is_misplaced(entry):
                 self._diverge("asks a question at another point")
@@ -218,9 +220,11 @@ class Run:
         operation.abandoned = abandoned
         if not abandoned:
             self.last_end = operation.id
+        if not abandoned or type_of(operation.id) != "timeout":
+            self.last_outcome = operation.id
         self.mutations.review()
         operation.deliver()
-        self.outcomes += 1
+        self._outcomes += 1
         self._reacting = True
         self._stir()
 
@@ -248,7 +252,7 @@ class Run:
         elif self.replay and completing:  # An error amid a replay must not cost the order.
             self._diverge("returns early")
         await self.work.finish(completing=completing)
-        if not self.replay or self.outcomes:
+        if not self.replay or self._outcomes:
             self.transcript.settle()
         if not completing or self.transcript.diverged:
             await self.log.prepare_end()

@@ -80,7 +80,7 @@ class StepOperation(Operation):
         self._in_thread = False
         self._storing = False
         self._before: list[Container] = []
-        self._outcomes_before = run.outcomes
+        self._outcome_before = run.last_outcome
         self._mutates = False
         self._concurrent = False
         """The handler got other outcomes while the stored step ran."""
@@ -118,7 +118,7 @@ class StepOperation(Operation):
             return
         # They may be those of another branch, which is late or takes another path in this run.
         is_late = self.context.get(identity.thread) is None and native.is_busy(run.hold)
-        is_doubtful = is_late or (self._concurrent and run.order.revised)
+        is_doubtful = is_late or (self._concurrent and self.id in run.order.displaced)
         repeated = not is_doubtful and run.mutations.repeat(lacking)
         if not repeated:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
@@ -126,7 +126,7 @@ class StepOperation(Operation):
     def _add_mutations(self, result: pb.JournalResult) -> None:
         run, before, self._before = self._run, self._before, []
         mutations = run.mutations.since(before)
-        concurrent = run.outcomes != self._outcomes_before
+        concurrent = run.last_outcome != self._outcome_before
         if mutations is None and not concurrent:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
         elif mutations:
@@ -265,8 +265,8 @@ class StepOperation(Operation):
     async def _store_value(self, step: Step, value: object) -> pb.JournalResult:
         hold = self._run.hold
         try:
-            media_type, data = self._codec.encode(value, content_limit(hold.connection))
-            details = self._codec.details(media_type, value) if self._run.ordered else b""
+            limit, ordered = content_limit(hold.connection), self._run.ordered
+            media_type, data, details = self._codec.encode(value, limit, detailed=ordered)
             self._value = self._codec.decode(media_type, data, details)
             media_type, data, files = await hold.files.spill(media_type, data, "", hold.call_id)
         except Exception as error:

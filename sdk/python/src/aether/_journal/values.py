@@ -1,5 +1,6 @@
 """Encodes the results of steps. Pydantic converts those that are neither JSON nor bytes."""
 
+import contextlib
 import dataclasses
 import datetime
 import decimal
@@ -20,6 +21,7 @@ from .details import describe, restore
 
 _TYPED = "application/vnd.aether.typed+json"
 _MASKED = b'"**********"'
+_CONTAINERS = (dict, list, tuple)
 SCALARS = (datetime.date, datetime.time, datetime.timedelta, decimal.Decimal, uuid.UUID, enum.Enum)
 
 
@@ -30,8 +32,8 @@ class Codec:
         self._function = function
         self._declared = declared
 
-    def encode(self, value: object, limit: int) -> tuple[str, bytes]:
-        """Returns the media type and the bytes."""
+    def encode(self, value: object, limit: int, *, detailed: bool) -> tuple[str, bytes, bytes]:
+        """Returns the media type, the bytes and, if the call can store them, the details."""
         reason = "the result has a type"
         if self._declared is None:
             try:
@@ -39,41 +41,90 @@ class Codec:
             except InvalidArgument as error:
                 reason = error.message
             else:
-                return media_type, check.payload("the result", data, limit)
+                return media_type, check.payload("the result", data, limit), b""
         kind, media_type = self._type(), _TYPED
         if kind is None:
             name = class_name(type(value))
-            kind, media_type = find_class(name), f'{_TYPED}; class="{name}"'
+            kind, media_type = self._find(name), f'{_TYPED}; class="{name}"'
+        untyped = InvalidArgument(f"{reason}; annotate the function's result, or pass its type")
         if kind is None:
-            raise InvalidArgument(f"{reason}; annotate the function's result, or pass its type")
-        adapter = _adapter(kind)
-        value = adapter.validate_python(value)
-        data = adapter.dump_json(value, by_alias=True, round_trip=True)
-        if _MASKED in data and adapter.validate_json(data) != value:
-            raise InvalidArgument("the result has a secret, which Pydantic does not store")
-        return media_type, check.payload("the result", data, limit)
-
-    def details(self, media_type: str, value: object) -> bytes:
-        """Returns what `decode` needs beside the encoded value."""
-        described = describe(value) if media_type.startswith(_TYPED) else None
-        return json.dumps(described, separators=(",", ":")).encode() if described else b""
+            raise untyped
+        is_guessed = media_type != _TYPED and kind in _CONTAINERS
+        try:
+            data, details = self._encode_as(kind, value, detailed=detailed)
+        except ValueError:
+            if is_guessed:
+                raise untyped from None
+            raise
+        if is_guessed and self.decode(media_type, data, details) != value:
+            raise untyped
+        return media_type, check.payload("the result", data, limit), details
 
     def decode(self, media_type: str, data: bytes, details: bytes = b"") -> Any:
         if media_type == JSON and self._declared is None:
             return json.loads(data)
         if media_type != JSON and not media_type.startswith(_TYPED):
             return data
-        kind = self._type() or find_class(media_type.partition("class=")[2].strip('"'))
+        kind = self._type() or self._find(media_type.partition("class=")[2].strip('"'))
         if kind is None:
             raise InvalidArgument("the stored result has a type that the step no longer declares")
         value = _adapter(kind).validate_json(data)
-        return restore(value, json.loads(details)) if details else value
+        return restore(value, json.loads(details), self._decode_member) if details else value
+
+    def _encode_as(self, kind: Any, value: object, *, detailed: bool) -> tuple[bytes, bytes]:
+        adapter = _adapter(kind)
+        value = adapter.validate_python(value)
+        data = adapter.dump_json(value, by_alias=True, round_trip=True)
+        decoded = adapter.validate_json(data)
+        if _MASKED in data and decoded != value:
+            raise InvalidArgument("the result has a secret, which Pydantic does not store")
+        details = describe(value, decoded, self._encode_member) if detailed else None
+        return data, json.dumps(details, separators=(",", ":")).encode() if details else b""
+
+    def _encode_member(self, value: object) -> list[str] | None:
+        """Encodes a value by its own class, because the declared type does not bring that back."""
+        name = class_name(type(value))
+        if type(value) in _CONTAINERS or self._find(name) is not type(value):
+            return None
+        try:
+            data, details = self._encode_as(type(value), value, detailed=True)
+        except (TypeError, RuntimeError):  # Pydantic knows only its base, as of a pandas Timestamp.
+            return None
+        return [name, data.decode(), details.decode()]
+
+    def _decode_member(self, stored: list[str]) -> object:
+        name, data, details = stored
+        kind = self._find(name)
+        if kind is None:
+            raise InvalidArgument(f"the program no longer has the class {name}")
+        return Codec(self._function, kind).decode(_TYPED, data.encode(), details.encode())
+
+    def _find(self, name: str) -> type | None:
+        """As `find_class`. It also finds a local class that the function's closure has."""
+        if "<locals>" not in name:
+            return find_class(name)
+        for cell in getattr(self._function, "__closure__", None) or ():
+            with contextlib.suppress(ValueError):  # The variable has no value yet.
+                held = cell.cell_contents
+                kind = held if isinstance(held, type) else type(held)
+                if class_name(kind) == name and _is_data(kind):
+                    return kind
+        return None
 
     def _type(self) -> Any:
         return self._declared if self._declared is not None else _annotation(self._function)
 
 
 def _adapter(kind: Any) -> Any:
+    return _class_adapter(kind) if isinstance(kind, type) else _new_adapter(kind)
+
+
+@functools.lru_cache(maxsize=128)
+def _class_adapter(kind: type) -> Any:
+    return _new_adapter(kind)
+
+
+def _new_adapter(kind: Any) -> Any:
     try:
         from pydantic import TypeAdapter
     except ImportError:
@@ -115,7 +166,9 @@ def find_class(name: str) -> type | None:
     found: Any = sys.modules.get(module)
     for part in path.split("."):
         found = getattr(found, "__dict__", {}).get(part)
-    if not isinstance(found, type):
-        return None
-    is_record = dataclasses.is_dataclass(found) or hasattr(found, "model_validate_json")
-    return found if is_record or issubclass(found, SCALARS) else None
+    return found if isinstance(found, type) and _is_data(found) else None
+
+
+def _is_data(kind: type) -> bool:
+    is_record = dataclasses.is_dataclass(kind) or hasattr(kind, "model_validate_json")
+    return is_record or kind in _CONTAINERS or issubclass(kind, SCALARS)
