@@ -72,6 +72,10 @@ func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.Ta
 		op = insteadOf(op, engineError(end.Failure))
 	}
 	op.Final = op.GetFinal() || end.Final
+	if end.Replayed && !op.GetFinal() {
+		const note = "; the step was not run again, because the handler went on after this failure in an earlier attempt"
+		op.Reason = diagnostic.Clean(op.GetReason()+note, diagnostic.MaxReason)
+	}
 	return op, false
 }
 

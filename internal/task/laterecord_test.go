@@ -61,7 +61,7 @@ func TestOnlyTheLastWorkerStoresAStepAfterStop(t *testing.T) {
 		r.writeJournal(r.frameOf(1, charge), wireerr.TurnEnded)
 		r.writeJournal(late(1, writingChange("charge")), wireerr.InvalidArgument)
 		r.writeJournal(late(2, charge), wireerr.TurnEnded)
-		s.wantCode(s.a.Tasks.WriteJournal(t.Context(), person("alice"), late(1, charge)), wireerr.TurnEnded)
+		s.wantCode(s.a.Tasks.WriteJournal(s.t.Context(), person("alice"), late(1, charge)), wireerr.TurnEnded)
 		r.writeJournal(late(1, charge), "")
 		time.Sleep(6 * time.Minute)
 		r.writeJournal(late(2, charge), wireerr.TurnEnded)

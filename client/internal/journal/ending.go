@@ -62,6 +62,8 @@ type Ending struct {
 	Failure error
 	// Final reports that a further attempt would fail alike.
 	Final bool
+	// Replayed reports that the handler has returned the failure of a step in an earlier attempt.
+	Replayed bool
 }
 
 // Close ends a run whose handler has returned a result, and whose context has ended. It waits for the steps
@@ -129,6 +131,9 @@ func (r *Run) conclude(result error) (end Ending) {
 		r.show()
 	case result != nil:
 		end.Release, end.Final = r.prepareRetry(result)
+		end.Replayed = slices.ContainsFunc(r.failures.all, func(f *failure) bool {
+			return f.op.Type == Step && r.order.inherited[f.op.ID] != nil && errors.Is(result, f.err)
+		})
 	}
 	return end
 }

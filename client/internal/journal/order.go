@@ -42,12 +42,13 @@ type order struct {
 	loose   []*entry // the outcomes that have lost their place, oldest first
 	showing *entry   // the SHOW of the question that takes a reply
 
-	stale    map[string]bool   // the children that the gateway must start again if they have failed
-	reopened map[string]bool   // the failures before the tail that the next RETRY voids
-	repeats  map[string]int    // by step, after RETRY_AFTER
-	tries    map[string]*entry // the last TRY of each step that has no result yet
-	attempt  int32
-	strikes  int // the divergences in a row that have cost a question its reply
+	stale     map[string]bool    // the children that the gateway must start again if they have failed
+	reopened  map[string]bool    // the failures before the tail that the next RETRY voids
+	repeats   map[string]int     // by step, after RETRY_AFTER
+	tries     map[string]*entry  // the last TRY of each step that has no result yet
+	inherited map[string]*Result // the results of earlier attempts
+	attempt   int32
+	strikes   int // the divergences in a row that have cost a question its reply
 }
 
 func newOrder() *order {
@@ -207,6 +208,7 @@ func (o *order) retry(retry *entry) {
 	}
 	o.attempt, o.strikes = retry.GetAttempt(), 0
 	clear(o.tries)
+	o.inherited = maps.Clone(o.results)
 	o.stale = o.unsettledChildren(removed)
 }
 

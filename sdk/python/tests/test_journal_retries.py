@@ -156,8 +156,12 @@ async def test_second_attempt(world, booking, expected):
     shop.address = (await world.serving(lambda call: shop.do(call.text), "bank")).address
     agent = await world.serving(handle, attempts=2)
     answer = await (await world.user()).call(agent.address, "")
-    with contextlib.suppress(aether.CallFailed):
+    reason = ""
+    try:
         await answer.text()
+    except aether.CallFailed as failure:
+        reason = failure.message
+    assert ("the step was not run again" in reason) == expected.endswith("failed")
     assert sorted([*shop.done, answer.status]) == sorted(expected.split())
 
 

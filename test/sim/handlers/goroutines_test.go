@@ -248,7 +248,7 @@ func TestNewAttemptRepeatsTheFailureOfAGoroutineUnlessItWasHandled(t *testing.T)
 					return all.Wait()
 				}, client.ServeAttempts(2))
 				if c.compensates {
-					s.wantFailure(answer, "flaky", c.effects)
+					s.wantFailure(answer, "flaky; the step was not run again", c.effects)
 				} else {
 					s.want(answer, "", c.effects)
 				}

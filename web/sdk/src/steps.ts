@@ -81,6 +81,11 @@ export class Steps {
     return this.#causes(error).some(({ stored }) => stored.code === stepCodes.unstorable);
   }
 
+  /** Whether a handler has thrown the failure of a step in an earlier attempt. */
+  isReplayed(error: unknown): boolean {
+    return this.#causes(error).some(({ id }) => this.engine.order.inherited.has(id));
+  }
+
   /** Returns the sleep before a step runs again, if its `retryAfter` has left the handler. */
   async repeat(error: unknown): Promise<TaskOperation | undefined> {
     const { engine } = this;

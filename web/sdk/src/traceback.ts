@@ -8,12 +8,14 @@ import { diagnostic } from "./text.js";
 /** The errors of one traceback, and the bytes of each one's message and of its frames. */
 const maxErrors: number = 5;
 const maxPart: number = 1536;
+const notRunAgain: string = "the step was not run again, because the handler went on after this failure in an earlier attempt";
 
 /** The fields of the FAIL for an error. */
-export function describeFailure(error: unknown): Pick<Operation, "reason" | "failure"> {
+export function describeFailure(error: unknown, { replayed = false }: { replayed?: boolean } = {}): Pick<Operation, "reason" | "failure"> {
   // The caller's own error says that a call has failed, so a step or a child adds no code.
   const passedOn: boolean = is(error, AetherError) && ["CLIENT_CALL_FAILED", "CLIENT_STEP_FAILED"].includes(error.code);
-  return { reason: passedOn ? messageOf(error) : reasonOf(error), failure: { traceback: tracebackOf(error), chosen: isDrop(error) } };
+  const cause: string = passedOn ? messageOf(error) : reasonOf(error);
+  return { reason: replayed ? diagnostic(`${cause}; ${notRunAgain}`) : cause, failure: { traceback: tracebackOf(error), chosen: isDrop(error) } };
 }
 
 function tracebackOf(thrown: unknown): string {

@@ -104,7 +104,7 @@ export class Turn implements Holder {
     let failure: { error: unknown } | undefined = rejected ?? (question === undefined ? thrown : undefined);
     if (!sleep && run.output.incomplete("")) failure ??= { error: invalid("the output ends inside a surrogate pair") };
     try {
-      if (failure) await this.operate({ ...last, ...fail, ...describeFailure(failure.error) });
+      if (failure) await this.operate({ ...last, ...fail, ...describeFailure(failure.error, { replayed: !fail.final && run.steps?.isReplayed(failure.error) === true }) });
       else if (sleep) await this.operate({ ...last, ...sleep });
       else if (question === undefined) await this.operate({ ...last, op: Op.COMPLETE });
       else await this.operate({ ...last, op: Op.WAIT_FOR, reason: question, waitSpec: { reason: WaitReason.INPUT } });

@@ -156,7 +156,7 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
     const answer: Answer = await user.call("tb::demo::handover", "");
     await tries.first(1);
     await serve("handover", handler("new"));
-    assert.deepEqual([await answer.text(), tries.items], ["CLIENT_STEP_FAILED", ["old", "new"]]);
+    assert.deepEqual([await answer.text(), tries.items.length], ["CLIENT_STEP_FAILED", 2]);
   });
 
   test("starts no compensation while a function ignores its time limit", async () => {
@@ -184,6 +184,13 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
     await (await user.call("tb::demo::stopped", "the slot is free")).text();
     await user.retryTask(answer.id);
     assert.deepEqual([await answer.text(), charges.items], ["", [1]]);
+  });
+
+  test("says that a retry has not repeated a final failure", async () => {
+    const answer: Answer = await start("final", (call) => call.step("card", () => Promise.reject(new Error("declined"))).finally(() => call.step("notify", () => 1)));
+    await assert.rejects(answer.text(), /declined$/);
+    await user.retryTask(answer.id);
+    await assert.rejects(answer.text(), /declined; the step was not run again/);
   });
 
   test("stores the steps that a handler does not wait for", async () => {

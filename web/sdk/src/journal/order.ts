@@ -37,6 +37,8 @@ export class Order {
   showing: Entry | undefined;
   /** The children of earlier attempts that the gateway must start again if they have failed. */
   staleChildren = new Set<string>();
+  /** The operations whose result is from an earlier attempt. */
+  inherited = new Set<string>();
   attempt: number = 1;
   /** The divergences in a row that have cost a question its reply. */
   strikes: number = 0;
@@ -139,6 +141,7 @@ export class Order {
     }
     this.attempt = retry.attempt;
     this.tries.clear();
+    this.inherited = new Set(this.results.keys());
     this.strikes = 0;
     this.staleChildren = this.#unsettledChildren(removed);
   }

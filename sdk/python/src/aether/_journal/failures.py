@@ -57,10 +57,14 @@ class Failures:
             elif id(failure.error) not in passing:
                 del self._unhandled[op_id]
 
+    def within(self, error: BaseException) -> set[str]:
+        """Returns the operations whose exception is an error, or one of its causes."""
+        causes = _causes(error)
+        return {op_id for op_id, cause in self._errors.items() if id(cause) in causes}
+
     def behind(self, error: BaseException) -> list[str]:
         """Returns the operations whose failures may have made the handler raise an error."""
-        causes = _causes(error)
-        raised = {op_id for op_id, cause in self._errors.items() if id(cause) in causes}
+        raised = self.within(error)
         collected = {op_id for op_id, failure in self._unhandled.items() if failure.is_collected()}
         if raised and raised.isdisjoint(collected):
             collected.clear()  # The handler has tolerated them, and failed at another operation.

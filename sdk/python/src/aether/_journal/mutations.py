@@ -145,7 +145,8 @@ def _member(container: Any, key: Any) -> object:
 def _arguments_of(function: Function) -> dict[Any, Any]:
     target, arguments = function.target, function.arguments
     while isinstance(target, functools.partial):
-        target, arguments = target.func, (*target.args, *target.keywords.values(), *arguments)
+        arguments = (*target.args, *target.keywords.values(), *arguments)
+        target = target.func
     return {"self": getattr(target, "__self__", None)} | dict(enumerate(arguments))
 
 

@@ -47,6 +47,8 @@ class Order:
         self.displaced: set[str] = set()
         """The operations whose RESULT followed entries that a CUT or a RETRY has removed."""
         self._result_places: dict[str, int] = {}
+        self.inherited: set[str] = set()
+        """The operations whose result is from an earlier attempt."""
         self.attempt = 1
         self.strikes = 0
         """The divergences in a row that have cost a question its reply."""
@@ -151,6 +153,7 @@ class Order:
         else:
             self.attempt, self.strikes = retry.attempt, 0
             self.tries.clear()
+            self.inherited = set(self.results)
             self.stale_children = self._unsettled_children(rest)
 
     def _is_repeatable(self, op_id: str, retry: Entry) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any, TypeVar, cast
 
 from .. import proto as pb
+from .._base import checks as check
 from .._base import threads
 from .._messages.failure import leaves
 from .._messages.message import RetryAfter
@@ -91,6 +92,16 @@ class Steps:
     def is_final(self, error: BaseException) -> bool:
         """Whether a handler has failed at a result that no attempt could store."""
         return any(stored.code == UNSTORABLE for stored in self._causes(error).values())
+
+    def explain(self, error: BaseException, reason: str) -> str:
+        """Completes the reason of an attempt that has only replayed a step's final failure."""
+        replayed = self._run.failures.within(error) & self._run.order.inherited
+        if not any(type_of(op_id) == "step" for op_id in replayed):
+            return reason
+        return check.diagnostic(
+            f"{reason}; the step was not run again, "
+            "because the handler went on after this failure in an earlier attempt"
+        )
 
     async def repeat(self, error: BaseException) -> pb.TaskOperation | None:
         """Prepares the retry of what has made the handler fail.

@@ -208,6 +208,8 @@ class Turn:
         failure = _settled(settlement_of(error, self.call.attempt, self.call))
         describe_failure(failure, error)
         failure.final |= steps is not None and steps.is_final(error)
+        if steps is not None and not failure.final:
+            failure.reason = steps.explain(error, failure.reason)
         return failure
 
     async def _invoke(self, handler: CallHandler) -> None:
