@@ -159,6 +159,14 @@ func (ch *child) create(ctx context.Context, r *aetherv1.CreateTaskRequest, ordi
 
 // change cancels a call or replies to it, and does that once for a resumable parent. ch may be nil.
 func (ch *child) change(ctx context.Context, kind journal.Type, send func(context.Context) error) error {
+	if ch == nil {
+		return send(ctx)
+	}
+	return ch.request(ctx, &journal.Operation{Type: kind, Name: ch.creation}, send)
+}
+
+// request is change for any operation. That gets an id only if the journal has it.
+func (ch *child) request(ctx context.Context, op *journal.Operation, send func(context.Context) error) error {
 	if ch == nil || !ch.parent.turn.resumption.ordered() || ch.parent.currentStep(ctx) != nil {
 		return send(ctx)
 	}
@@ -166,7 +174,7 @@ func (ch *child) change(ctx context.Context, kind journal.Type, send func(contex
 	if run.ctx.Err() != nil && !ch.parent.Released() { // after a release, the next run still needs the child
 		return send(ctx)
 	}
-	_, err := run.request(ctx, &journal.Operation{Type: kind, Name: ch.creation}, func(ctx context.Context) ([]byte, error) {
+	_, err := run.request(ctx, op, func(ctx context.Context) ([]byte, error) {
 		return nil, send(ctx)
 	})
 	return err

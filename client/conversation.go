@@ -34,6 +34,8 @@ type ChatMessage struct {
 	QuestionToken string
 	// Status is that of the message's call.
 	Status TaskStatus
+	// Unread reports that the caller sent it to the running call, and that the handler has not read it.
+	Unread bool
 }
 
 // CallRecord is one call of a conversation.
@@ -94,7 +96,7 @@ func (call *Call) History(ctx context.Context) ([]ChatMessage, error) {
 	current := 0
 	for _, r := range slices.Backward(calls) {
 		for _, m := range withoutActivity(r.Messages) {
-			if m.Role == RoleCaller {
+			if m.Role == RoleCaller && !m.Unread {
 				current = len(history)
 			}
 			history = append(history, m)
@@ -105,7 +107,7 @@ func (call *Call) History(ctx context.Context) ([]ChatMessage, error) {
 
 // FinishedHistory is [Call.History] as a strict model accepts it: the roles alternate. It leaves
 // out the earlier calls that failed, are unfinished or gave no output, and a reply after which its
-// call wrote nothing. It joins adjacent messages of one role, such as output and a question.
+// call wrote nothing, and unread messages. It joins adjacent messages of one role, such as output and a question.
 func (call *Call) FinishedHistory(ctx context.Context) ([]ChatMessage, error) {
 	history, err := call.History(ctx)
 	return finished(history, call.ID), err
@@ -113,6 +115,7 @@ func (call *Call) FinishedHistory(ctx context.Context) ([]ChatMessage, error) {
 
 func finished(history []ChatMessage, current string) (kept []ChatMessage) {
 	isOutput := func(m ChatMessage) bool { return m.Role == RoleAgent && !m.Question }
+	history = slices.DeleteFunc(history, func(m ChatMessage) bool { return m.Unread })
 	for len(history) > 0 {
 		n := 1
 		for n < len(history) && history[n].CallID == history[0].CallID {
@@ -129,7 +132,8 @@ func finished(history []ChatMessage, current string) (kept []ChatMessage) {
 		for _, m := range messages {
 			if n := len(kept); n > 0 && kept[n-1].Role == m.Role {
 				before := kept[n-1]
-				if before.Text != "" && m.Text != "" {
+				interrupted := isOutput(before) && isOutput(m) // by an unread message
+				if before.Text != "" && m.Text != "" && !interrupted {
 					before.Text += "\n\n"
 				}
 				m.Text, m.Parts, kept = before.Text+m.Text, slices.Concat(before.Parts, m.Parts), kept[:n-1]
@@ -162,11 +166,12 @@ func (c *Client) conversation(ctx context.Context, q *aetherv1.ConversationQuery
 
 func newCallRecord(entry *aetherv1.ConversationEntry, events []AnswerEvent) CallRecord {
 	r := CallRecord{Task: newTask(entry.GetTask()), Truncated: entry.GetTruncated()}
-	for _, e := range events {
+	for i, e := range events {
 		m := ChatMessage{CallID: r.Task.ID, Role: RoleAgent, Status: r.Task.Status}
 		switch n := len(r.Messages); {
 		case e.Kind == EventInput:
 			m.Role, m.Text = RoleCaller, textOf(e.MediaType, e.Data)
+			m.Unread = i > 0 && entry.GetEvents()[i-1].GetUnread() // the request is the first
 			if e.MediaType != "" || len(e.Files) > 0 {
 				m.Parts = []AnswerEvent{e}
 			}

@@ -281,6 +281,10 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.answer(f.Conversation.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_Journal:
 		l.answer(f.Journal.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_CallbackAddress:
+		l.answer(f.CallbackAddress.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_InputPage:
+		l.answer(f.InputPage.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_JournalPage:
 		l.answer(f.JournalPage.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_CallDone:

@@ -28,6 +28,7 @@ type resumption struct {
 	ctx     context.Context // the handler's
 	cancel  context.CancelCauseFunc
 	changes stateChanges
+	inputs  inputPositions
 
 	mu    sync.Mutex
 	steps map[string]bool // all of the call, by name: whether this run has used it

@@ -43,6 +43,7 @@ const (
 // serveMode is what the gateway stores about a handler.
 type serveMode struct {
 	resumable bool
+	messages  bool
 	whenBusy  aetherv1.WhenBusy
 }
 
@@ -96,6 +97,8 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	switch {
 	case handler == nil:
 		return refused(CodeInvalidArgument, "the handler is nil")
+	case s.messages && !s.resumable:
+		return refused(CodeInvalidArgument, "ServeMessages needs ServeResumable")
 	case s.whenBusy < 0:
 		return checkWhenBusy(s.whenBusy)
 	case s.concurrency < 1 || s.concurrency > maxCallConcurrency:
@@ -258,7 +261,7 @@ func (sv *serving) extension() string {
 func (sv *serving) capacity() *aetherv1.ServeCalls {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
-	r := &aetherv1.ServeCalls{Resumable: sv.mode.resumable, Journal: sv.mode.resumable, WhenBusy: sv.mode.whenBusy}
+	r := &aetherv1.ServeCalls{Resumable: sv.mode.resumable, Journal: sv.mode.resumable, WhenBusy: sv.mode.whenBusy, Messages: sv.mode.messages}
 	if s := sv.server; s != nil {
 		n := min(s.lingering(), s.concurrency)
 		r.Concurrency, r.Lingering, r.MaxAttempts = uint32(s.concurrency-n), uint32(n), uint32(s.attempts)

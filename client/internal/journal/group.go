@@ -29,11 +29,15 @@ func (r *Run) First(names []string, body func(name string) error, stop func(winn
 
 // Limit runs body with a context that ends when a stored timer is due.
 func (r *Run) Limit(ctx context.Context, key string, durationMS int64, body func(context.Context)) {
+	r.limit(ctx, &Operation{Type: Timeout, Name: key, DurationMS: durationMS}, body)
+}
+
+func (r *Run) limit(ctx context.Context, timer *Operation, body func(context.Context)) {
 	b := r.currentBranch()
 	limited, expire := context.WithCancelCause(ctx)
 	defer expire(nil)
 	needed, met := context.WithCancel(context.Background())
-	timer := &Operation{Type: Timeout, Name: key, DurationMS: durationMS, onEnd: func() { expire(context.DeadlineExceeded) }}
+	timer.onEnd = func() { expire(context.DeadlineExceeded) }
 	r.yieldTimer(b, timer)
 	r.update(func() { r.begin(needed, b, timer) })
 	defer func() {

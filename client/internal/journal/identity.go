@@ -33,6 +33,12 @@ const (
 	Timeout Type = "timeout"
 	Get     Type = "get"
 	Put     Type = "put"
+	// Callback gets the URL of a callback, and Receive its next body.
+	Callback Type = "callback"
+	Receive  Type = "receive"
+	// Messages reads the messages of the caller, and Send adds one to a child.
+	Messages Type = "messages"
+	Send     Type = "send"
 	// Wait is a question or a sleep of a call without an order. Its name is its WaitSpec.key.
 	Wait Type = "wait"
 	// race is the decision of [Run.First].
@@ -42,15 +48,17 @@ const (
 func (t Type) isTimer() bool { return t == Sleep || t == Timeout }
 
 // commits reports whether a begin makes all earlier failures final.
-func (t Type) commits() bool { return t == Step || t == Child || t == Ask || t == Put || t == Reply }
+func (t Type) commits() bool {
+	return t == Step || t == Child || t == Ask || t == Put || t == Reply || t == Send || t == Receive
+}
 
 // hasEffect reports whether an operation starts only when the entries before it are stored.
 func (t Type) hasEffect() bool {
-	return t == Step || t == Child || t == Put || t == Cancel || t == Reply
+	return t == Step || t == Child || t == Put || t == Cancel || t == Reply || t == Send
 }
 
 // keepsWorker reports whether the call stays on its worker while an operation is performed.
-func (t Type) keepsWorker() bool { return t.hasEffect() || t == Get }
+func (t Type) keepsWorker() bool { return t.hasEffect() || t == Get || t == Callback || t == Messages }
 
 // countsInSequence reports whether equal operations never come from different branches.
 func (t Type) countsInSequence() bool { return t == Step || t == Read || t == Cancel || t == Reply }

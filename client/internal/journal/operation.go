@@ -58,6 +58,9 @@ type Operation struct {
 
 	wait      *aetherv1.TaskOperation // with which it wants to end the turn
 	waitSince time.Time
+
+	receiving    *receiving // of a receive
+	needsReceive bool       // it is a time limit that does not fire until its branch has begun a receive
 }
 
 type phase int
@@ -124,6 +127,8 @@ func (r *Run) begin(ctx context.Context, b *branch, op *Operation) (stored *Resu
 	switch {
 	case op.Type.isTimer():
 		op.begin.AtMs = r.nowMS()
+	case op.Type == Receive:
+		r.noteReceive(b)
 	case op.Type == Ask:
 		op.begin.Position, op.begin.Output = r.position, r.Transcript.mark()
 		r.checkPlace(op)

@@ -147,7 +147,7 @@ func (o *order) cut(position int, atMS int64) (costReply bool) {
 	o.entries, o.loose = o.entries[:position], nil
 	for _, e := range rest {
 		switch t := typeOf(e.GetId()); {
-		case e.GetKind() == kindAbandon && (t.isTimer() || t == Ask || t == Get):
+		case e.GetKind() == kindAbandon && (t.isTimer() || t == Ask || t == Get || t == Receive || t == Messages):
 			o.restartTimer(e.GetId(), atMS)
 		case isOutcome(e):
 			o.loose = append(o.loose, e)

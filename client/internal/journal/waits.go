@@ -29,7 +29,7 @@ type waits struct {
 	overslept bool
 
 	release *aetherv1.TaskOperation // the turn's last operation, once the call is released
-	waiter  *Operation              // the question or sleep for which it was released, or nil
+	waiter  *Operation              // the question, sleep or receive for which it was released, or nil
 }
 
 // ReturnCall returns the operation that lets another run continue a call at once.
@@ -110,7 +110,7 @@ func (r *Run) firstTimer() (first *Operation) {
 // fireTimer ends the first timer if it is due, and otherwise sets the alarm for it.
 func (r *Run) fireTimer() {
 	timer := r.firstTimer()
-	if timer == nil {
+	if timer == nil || timer.needsReceive {
 		return
 	}
 	due := r.dueMS(timer)
@@ -119,15 +119,16 @@ func (r *Run) fireTimer() {
 	releases := timer.New && timer.Type == Sleep && timer.DurationMS > 0 && r.onlySleeps() && (r.branches.running == 0 || r.branches.hasStrays)
 	if !waiting && !releases {
 		timer.result = &Result{AtMs: due, Failed: timer.Type == Timeout}
+		r.rereadCallbacks()
 	}
 }
 
 func (r *Run) onlySleeps() (sleeps bool) {
 	for _, op := range r.open {
-		if op.Perform != nil {
+		if op.Perform != nil && op.Type != Receive {
 			return false
 		}
-		sleeps = sleeps || op.Type == Sleep
+		sleeps = sleeps || op.Type == Sleep || op.Type == Receive
 	}
 	return sleeps
 }
@@ -180,7 +181,13 @@ func (r *Run) considerRelease() {
 		r.fail(Diverged(fmt.Sprintf(advice, question.wait.GetReason())))
 		return
 	}
-	r.release(r.propose(question))
+	wait := r.propose(question)
+	callbacks, receive := r.awaitedCallbacks()
+	wait.WaitSpec.Callbacks = callbacks
+	if question == nil && receive != nil && r.onlySleeps() {
+		r.waits.waiter = receive
+	}
+	r.release(wait)
 }
 
 // quietAt returns when the branches have had time to begin their next operations.
@@ -228,6 +235,9 @@ func (r *Run) propose(question *Operation) *aetherv1.TaskOperation {
 		delayMS = min(max(r.dueMS(timer)-r.nowMS(), 1), MaxWait.Milliseconds())
 	}
 	if question == nil && len(children) == 0 {
+		if timer == nil {
+			return hibernation("callback", MaxWait.Milliseconds())
+		}
 		r.waits.waiter = timer
 		// With this key, a worker without the order knows that the sleep is over.
 		return hibernation(fmt.Sprintf("%s:%d", timer.Type, max(timer.begin.GetDurationMs(), 1)), delayMS)
@@ -263,7 +273,7 @@ func (r *Run) show() {
 func (r *Run) Rejected(op *aetherv1.TaskOperation, failure *Result) bool {
 	r.mu.Lock()
 	waiter := r.waits.waiter
-	storable := op == r.waits.release && waiter != nil && (waiter.Type == Ask || waiter.Type == Sleep)
+	storable := op == r.waits.release && waiter != nil && (waiter.Type == Ask || waiter.Type == Sleep || waiter.Type == Receive)
 	if storable {
 		r.append(&entry{Kind: kindResult, Id: waiter.ID, Result: failure})
 	}
