@@ -3,12 +3,14 @@ import type { Content } from "./content.js";
 import { textOf } from "./content.js";
 import { needsApps } from "./create.js";
 import { AetherError } from "./errors.js";
+import { journalExtension } from "./extensions.js";
 import type { Cursor, Feeds } from "./feeds.js";
 import type { FilesOptions, StoredFile } from "./files.js";
 import { Files } from "./files.js";
 import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind, TaskOperation_OpType as Op, TaskQuery_OpType as Query, TaskStatus } from "./gen/aether/v1/task_pb.js";
+import { randomId } from "./ids.js";
 import { invalid } from "./options.js";
 import type { Question } from "./question.js";
 import { InputRequired, questionOf } from "./question.js";
@@ -42,6 +44,10 @@ export interface AnswerEvent {
   readonly by?: string;
   /** Of an input event that selects a choice: the comment that came with it. */
   readonly note?: string;
+  /** Of an input event: it is a further message of the caller, and no reply. */
+  readonly interjected?: boolean;
+  /** Of such an event: the handler has not read it. */
+  readonly unread?: boolean;
   /** Of output that follows a reset again: the `seq` at which it first ended. */
   readonly originSeq?: number;
   /** The attachments of an input event, or the file of a data event from `writeFile`, whose `data` is then only a placeholder. */
@@ -72,6 +78,7 @@ export function eventOf(e: StoredEvent, files?: Files): AnswerEvent {
     timestamp: new Date(Number(e.atMs)),
     ...(asks && { question: Number(e.seq), asked: questionOf(e) }),
     ...(files && e.files.length > 0 && { files: files.wrap(e.files) }),
+    ...(e.interjected && { interjected: true, unread: e.unread }),
     ...(e.note && { note: e.note }),
     ...(e.by !== "" && { by: e.by }),
     ...(e.originSeq > 0n && { originSeq: Number(e.originSeq) }),
@@ -218,6 +225,18 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     if (typeof questionToken !== "string") throw invalid("questionToken is not a string");
     this.feeds.dropEarly(this.cursor.early); // it would end at the question
     await this.#files.reply({ taskId: this.id, question: BigInt(question), questionToken, endUser: this.#endUser }, content, { ...options, taskId: this.id });
+  }
+
+  /**
+   * Adds a message to the open call, for its handler's `call.messages()`. It answers no question. It throws ERR_INVALID_ARGUMENT if the
+   * call has ended, or if its handler lacks the option `messages`. A message that repeats `key` and the content has no effect.
+   */
+  async send(content: Content, options: CallOptions & FilesOptions & { key?: string } = {}): Promise<void> {
+    const key: string = options.key || randomId();
+    await this.#files.attach(content, { ...options, taskId: this.id }, (input) => {
+      const value = { taskId: this.id, key, endUser: this.#endUser, message: { kind: Kind.INPUT, ...input } };
+      return this.rpc.request({ case: "sendToCall", value }, "callDone", { ...options, extension: journalExtension });
+    });
   }
 
   /** Returns the id of the event after which this reader attached, if that is a question; otherwise 0. */

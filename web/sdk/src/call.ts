@@ -9,6 +9,8 @@ import type { Attachment, FileOptions, StoredFile, WireContent } from "./files.j
 import { TaskStatus } from "./gen/aether/v1/task_pb.js";
 import type { ChatMessage } from "./history.js";
 import { readConversation, readHistory } from "./history.js";
+import type { Callback } from "./input.js";
+import { Inputs } from "./input.js";
 import { ask, sleep, timeout } from "./journal/pauses.js";
 import { never } from "./lifetime.js";
 import { invalid } from "./options.js";
@@ -71,6 +73,7 @@ export class Call extends ActivityWriter {
   readonly signal: AbortSignal;
   readonly #run: Run;
   #children: Children | undefined;
+  #inputs: Inputs | undefined;
 
   /** @internal */
   constructor(run: Run, content: WireContent) {
@@ -177,6 +180,21 @@ export class Call extends ActivityWriter {
    */
   async timeout<T>(ms: number, work: (signal: AbortSignal) => T, options: WaitOptions = {}): Promise<Awaited<T>> {
     return await timeout(this.#run.durable("timeout").engine, ms, work, options);
+  }
+
+  /**
+   * Returns a URL to which another system can POST, and a way to wait for that. The same name gives the same callback, in each
+   * run and attempt of this call. It throws ERR_NOT_IMPLEMENTED if the gateway lacks `http.public_url`.
+   */
+  callback(name: string): Promise<Callback> {
+    this.#inputs ??= new Inputs(this.#run);
+    return this.#inputs.callback(name);
+  }
+
+  /** Returns what the caller has added with `answer.send` since the last time, oldest first. It does not wait for a message, and needs the option `messages` of `serve`. */
+  messages(): Promise<Reply[]> {
+    this.#inputs ??= new Inputs(this.#run);
+    return this.#inputs.messages();
   }
 
   /**

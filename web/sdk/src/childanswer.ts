@@ -4,12 +4,14 @@ import { Answer } from "./answer.js";
 import type { CallOptions } from "./calls.js";
 import type { Child } from "./children.js";
 import type { Content } from "./content.js";
+import { encodeContent } from "./content.js";
 import { AetherError } from "./errors.js";
 import type { Cursor } from "./feeds.js";
 import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
 import { TaskEventBatchSchema } from "./gen/aether/v1/call_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind } from "./gen/aether/v1/task_pb.js";
+import { digest } from "./journal/digests.js";
 import type { Engine } from "./journal/engine.js";
 import { Reads } from "./journal/reads.js";
 import type { Branch } from "./lifetime.js";
@@ -110,6 +112,16 @@ export class ChildAnswer extends Answer {
   override async reply(content: Content, options: Parameters<Answer["reply"]>[1] = {}): Promise<void> {
     await this.#change("reply", options, (own) => super.reply(content, { ...options, ...own }));
     this.#child.settled = false;
+  }
+
+  override async send(content: Content, options: Parameters<Answer["send"]>[1] = {}): Promise<void> {
+    if (this.#run.released) return never();
+    const engine: Engine | undefined = this.#run.engineOutsideSteps;
+    if (!engine?.ordered || engine.over) return super.send(content, options);
+    const encoded = encodeContent(content, this.#run.host.rpc.maxContent);
+    const id: string = engine.numbers.take(`send:${digest(this.#child.creation, encoded.mediaType, encoded.data)}`);
+    // With this key, a run that repeats the request after a crash adds no second message.
+    await engine.request(id, (signal) => super.send(encoded, { ...options, key: options.key || id, signal }), options.signal);
   }
 
   override async cancel(options: CallOptions = {}): Promise<void> {

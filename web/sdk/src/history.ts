@@ -30,6 +30,8 @@ export interface ChatMessage {
   questionId?: number;
   /** The question, with its data and choices. */
   asked?: Question;
+  /** The caller sent it to the running call, and the handler has not read it. */
+  unread?: boolean;
   /** The data events and named outputs, or the caller's data. */
   parts: AnswerEvent[];
   /** The files of the parts, if they have any. */
@@ -95,6 +97,7 @@ function recordOf(entry: ConversationEntry, files: Files): CallRecord {
     if (e.kind === "input") {
       const m: ChatMessage = add("caller", textOf(e.mediaType, e.data), false);
       if (e.mediaType !== "" || e.files) m.parts.push(e);
+      if (e.unread) m.unread = true;
     } else if (e.kind === "status") {
       Object.assign(add("agent", e.reason, true), { questionId: e.seq, asked: e.asked });
     } else {
@@ -122,8 +125,8 @@ export async function readHistory(rpc: Rpc, taskId: string, finished: boolean, s
 /** Joins the messages of calls, without the last request or reply of the call `current`. */
 export function historyOf(calls: readonly CallRecord[], current: string, finished: boolean): ChatMessage[] {
   const messages: ChatMessage[] = calls.flatMap(({ task, messages: all }: CallRecord): ChatMessage[] => {
-    const own: ChatMessage[] = all.flatMap(withoutActivity);
-    if (task.taskId === current) return own.slice(0, Math.max(own.findLastIndex((m: ChatMessage): boolean => m.role === "caller"), 0));
+    const own: ChatMessage[] = all.filter((m: ChatMessage): boolean => !(finished && m.unread)).flatMap(withoutActivity);
+    if (task.taskId === current) return own.slice(0, Math.max(own.findLastIndex((m: ChatMessage): boolean => m.role === "caller" && !m.unread), 0));
     if (!finished) return own;
     const answered: boolean = task.status === TaskStatus.COMPLETED && own.some((m: ChatMessage): boolean => m.role === "agent" && !m.question);
     return answered ? own.slice(0, own.findLastIndex((m: ChatMessage): boolean => m.role === "agent") + 1) : [];
@@ -143,8 +146,9 @@ function alternating(messages: ChatMessage[]): ChatMessage[] {
   const joined: ChatMessage[] = [];
   for (const m of messages) {
     const last: ChatMessage | undefined = joined.at(-1);
+    const interrupted: boolean = m.role === "agent" && !m.question && !last?.question; // by an unread message
     if (last?.role !== m.role) joined.push(m);
-    else joined[joined.length - 1] = { ...m, text: [last.text, m.text].filter(Boolean).join("\n\n"), parts: [...last.parts, ...m.parts] };
+    else joined[joined.length - 1] = { ...m, text: [last.text, m.text].filter(Boolean).join(interrupted ? "" : "\n\n"), parts: [...last.parts, ...m.parts] };
   }
   return joined.map(withFiles);
 }

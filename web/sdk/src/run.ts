@@ -40,6 +40,8 @@ export interface Mode {
   resumable: boolean;
   /** False for a handler that names each operation, and so needs no order. */
   ordered: boolean;
+  /** The option of `serve`. */
+  messages?: boolean;
 }
 
 /** How a handler has ended. It has no field if the handler returned. */
@@ -62,6 +64,7 @@ export class Run {
   /** Identifies the turn in a request. */
   readonly fence: { taskId: string; turn: bigint };
   readonly resumable: boolean;
+  readonly readsMessages: boolean;
   /** Only a resumable call has these two. */
   readonly engine: Engine | undefined;
   readonly steps: Steps | undefined;
@@ -78,12 +81,13 @@ export class Run {
   constructor(
     readonly host: Host,
     readonly assignment: TaskAssignment,
-    { resumable, ordered }: Mode,
+    { resumable, ordered, messages = false }: Mode,
     readonly holder: Holder,
   ) {
     this.fence = { taskId: assignment.taskId, turn: assignment.turn };
     this.output = new Output(host.rpc, assignment.taskId, assignment.turn);
     this.resumable = resumable;
+    this.readsMessages = messages;
     if (resumable && assignment.call?.resumable) {
       this.engine = new Engine(this, ordered);
       this.steps = new Steps(this.engine);

@@ -30,6 +30,8 @@ export interface ServeOptions {
    * one whose question its sender could have answered. It has no effect in a browser, or with a gateway before 0.4.0.
    */
   keepState?: boolean;
+  /** With `resumable`: the handler reads `call.messages()`, so callers may use `answer.send`. It has no effect in a browser. */
+  messages?: boolean;
   /** False for an adapter that names each operation, and so needs no order. @internal */
   ordered?: boolean;
 }
@@ -65,13 +67,14 @@ export class Serving {
     private readonly failed: (reason: unknown) => void,
   ) {}
 
-  async serve(handler: CallHandler, { concurrency = 16, attempts = 1, resumable = false, ordered = true, keepState = false, whenBusy }: ServeOptions): Promise<CallServer> {
+  async serve(handler: CallHandler, { concurrency = 16, attempts = 1, resumable = false, ordered = true, keepState = false, messages = false, whenBusy }: ServeOptions): Promise<CallServer> {
     if (typeof handler !== "function") throw invalid("the handler is not a function");
     if (!(Number.isInteger(concurrency) && concurrency >= 1 && concurrency <= 1024)) throw invalid("concurrency must be 1 to 1024");
     if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
+    if (messages && !(resumable && ordered)) throw invalid("messages needs the option resumable, and does not work in a framework adapter");
     if (keepState && !resumable) throw invalid("keepState needs the option resumable");
     if (this.#server) throw invalid("the session already serves calls");
-    const server: Server = { handler, concurrency, maxAttempts: attempts, resumable, ordered, keepState, whenBusy: wireWhenBusy(whenBusy) };
+    const server: Server = { handler, concurrency, maxAttempts: attempts, resumable, ordered, keepState, messages, whenBusy: wireWhenBusy(whenBusy) };
     this.#server = server;
     this.#declared = server;
     try {
@@ -208,10 +211,10 @@ export class Serving {
   private announce(): Promise<unknown> {
     const send = (): Promise<unknown> => {
       const lingering: number = this.lingering();
-      const { resumable = false, keepState = false, whenBusy = 0 } = this.#declared ?? {};
+      const { resumable = false, keepState = false, messages = false, whenBusy = 0 } = this.#declared ?? {};
       // Without AsyncLocalStorage, the SDK cannot tell the handler's operations from those inside its steps.
       const journal: boolean = resumable && this.host.rpc.journal && !(this.host.context instanceof SyncStorage);
-      const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0, resumable, journal, keepState: keepState && journal, whenBusy };
+      const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0, resumable, journal, keepState: keepState && journal, messages: messages && journal, whenBusy };
       return this.host.rpc.request({ case: "serveCalls", value }, "serveCalls", { patient: true, ...needsApps(resumable || whenBusy) });
     };
     this.#announcing = this.#announcing.then(send, send);

@@ -69,7 +69,7 @@ async function* chunksOf(turn: Promise<Turn>, address: string, signal: AbortSign
         continue;
       }
       fold.add(await linked(e));
-      if (e.kind === "input" && ++replies === index) yield start();
+      if (e.kind === "input" && !e.interjected && ++replies === index) yield start();
       if (replies >= index) yield* writer.write(fold.answer("running").parts);
     }
   } catch (e) {

@@ -45,6 +45,11 @@ export class Fold {
   }
 
   add(e: LinkedEvent): void {
+    // A message to the running call begins no new pair, because a stream does not have it. One that the agent has read joins the request.
+    if (e.interjected) {
+      if (!e.unread) this.#last.request.push(...inputParts(e));
+      return;
+    }
     const pending = this.#pending;
     this.#pending = undefined;
     if (e.asked) {

@@ -75,7 +75,8 @@ export function requestedCall(userMessageId: string): string | undefined {
 
 /** The number of a call's replies. */
 export function repliesOf(call: CallRecord): number {
-  return call.messages.filter((m: ChatMessage): boolean => m.role === "caller").length - 1;
+  const interjections: number = call.events?.filter((e) => e.interjected).length ?? 0;
+  return call.messages.filter((m: ChatMessage): boolean => m.role === "caller").length - interjections - 1;
 }
 
 /** The part of a data event, or of a request that is not plain text. */

@@ -186,7 +186,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
       await this.refresh(chatId, shown);
       return delivered ? turn : undefined;
     }
-    const expired: boolean = call.task.status === TaskStatus.COMPLETED && !call.events?.some((e) => e.kind === "input" && e.seq > (questionId ?? 0));
+    const expired: boolean = call.task.status === TaskStatus.COMPLETED && !call.events?.some((e) => e.kind === "input" && !e.interjected && e.seq > (questionId ?? 0));
     const superseded: boolean = !openQuestion(call) && (await this.#stored.last(chatId))?.task.taskId !== callId;
     if (expired || superseded || stopped.includes(call.task.status)) return undefined;
     // A pause has no id. Its reply must not answer a question that the call has asked since.

@@ -218,7 +218,7 @@ export class Engine {
   interrupt(operation: Operation): void {
     this.#forget(operation);
     if (this.run.released || typeOf(operation.id) === "timeout") return;
-    if (["ask", "sleep", "wait"].includes(typeOf(operation.id))) this.run.giveUp();
+    if (["ask", "sleep", "wait", "receive"].includes(typeOf(operation.id))) this.run.giveUp();
     else operation.outcome.reject(this.run.life.signal.reason);
   }
 

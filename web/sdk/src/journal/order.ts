@@ -11,7 +11,7 @@ export { Kind };
 export const stepCodes = { failed: "CLIENT_STEP_FAILED", retryAfter: "RETRY_AFTER", drop: "DROP", unstorable: "UNSTORABLE" } as const;
 
 /** The operations whose begin makes all earlier failures final. */
-const committing: readonly string[] = ["step", "child", "ask", "put", "reply"];
+const committing: readonly string[] = ["step", "child", "ask", "put", "reply", "send", "receive"];
 
 export const newEntry = (fields: MessageInitShape<typeof JournalEntrySchema>): Entry => create(JournalEntrySchema, fields);
 export const newResult = (fields: MessageInitShape<typeof JournalResultSchema> = {}): Result => create(JournalResultSchema, fields);
@@ -103,7 +103,7 @@ export class Order {
     const outcomes: Entry[] = this.entries.splice(position).filter(isOutcome);
     this.loose = new Map([...outcomes, ...this.loose.values()].map((entry) => [entry.id, entry]));
     for (const { kind, id } of this.loose.values()) {
-      if (kind !== Kind.ABANDON || !["sleep", "timeout", "ask", "get"].includes(typeOf(id))) continue;
+      if (kind !== Kind.ABANDON || !["sleep", "timeout", "ask", "get", "receive", "messages"].includes(typeOf(id))) continue;
       this.loose.delete(id);
       this.#restartTimer(id, atMs);
     }

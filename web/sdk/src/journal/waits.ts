@@ -1,4 +1,4 @@
-// Releases the worker of a resumable call: for a question, a timer, a child or a shutdown.
+// Releases the worker of a resumable call: for a question, a timer, a callback, a child or a shutdown.
 import { toBinary } from "@bufbuild/protobuf";
 import type { CallJournal, EndedWait } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
@@ -9,6 +9,7 @@ import type { Engine } from "./engine.js";
 import type { Operation } from "./operation.js";
 import { diverged, failure } from "./operation.js";
 import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
+import type { Receive } from "./receive.js";
 
 export const maxWaitMs: number = 365 * 86_400_000;
 /** How long other branches may start new work while a question waits to be shown. */
@@ -27,8 +28,8 @@ interface Wait {
 }
 
 /** Returns the operation with which an ordered call sleeps. */
-export function hibernation(delayMs: bigint, key: string = "timer"): TaskOperation {
-  return { op: Op.WAIT_FOR, waitSpec: { reason: WaitReason.HIBERNATION, key, ordered: true, timeoutMs: delayMs || 1n } };
+export function hibernation(delayMs: bigint, key: string = "timer", callbacks: Record<string, number> = {}): TaskOperation {
+  return { op: Op.WAIT_FOR, waitSpec: { reason: WaitReason.HIBERNATION, key, ordered: true, timeoutMs: delayMs || 1n, callbacks } };
 }
 
 /**
@@ -37,6 +38,7 @@ export function hibernation(delayMs: bigint, key: string = "timer"): TaskOperati
  */
 export class Waits {
   readonly timers = new Set<Operation>();
+  readonly receives = new Map<Operation, Receive>();
   /** The reads of children that may have ended while the call had no worker. */
   readonly catchingUp = new Set<Operation>();
   draining: boolean = false;
@@ -96,8 +98,13 @@ export class Waits {
     const due: bigint = this.#due(timer);
     // Even the shortest sleep releases the worker.
     const releases: boolean = timer.isNew && typeOf(timer.id) === "sleep" && timer.begin.durationMs > 0n && this.#onlySleeps();
-    if (due > engine.nowMs()) engine.wakeIn(Number(due - engine.nowMs()));
-    else if (!releases && (timer.isNew || this.catchingUp.size === 0)) engine.work.end(timer, newResult({ atMs: due, failed: typeOf(timer.id) === "timeout" }));
+    if (due > engine.nowMs()) {
+      engine.wakeIn(Number(due - engine.nowMs()));
+      return;
+    }
+    // A callback may have come in time.
+    const caughtUp: boolean[] = [...this.receives.values()].map((receive) => receive.catchUp(due));
+    if (!releases && !caughtUp.includes(false) && (timer.isNew || this.catchingUp.size === 0)) engine.work.end(timer, newResult({ atMs: due, failed: typeOf(timer.id) === "timeout" }));
   }
 
   /** Whether a timer of an earlier run is due, and the handler has not got it. Work that it would have prevented must not start. */
@@ -116,7 +123,7 @@ export class Waits {
     const { work, open, ordered, clock } = this.engine;
     const wait: Wait | undefined = this.#nextWait();
     const overdue: boolean = wait !== undefined && (!ordered || clock.now() > wait.since + patienceMs);
-    work.admit(!this.draining && !overdue && !(this.catchingUp.size > 0 && this.hasMissedTimer()));
+    work.admit(!this.draining && !overdue && !(this.catchingUp.size + this.receives.size > 0 && this.hasMissedTimer()));
     if (work.busy && !(this.draining && work.rests)) return;
     if (work.stalled.size > 0 && !this.draining) {
       work.checkStalled();
@@ -143,12 +150,13 @@ export class Waits {
     return first;
   }
 
+  /** Returns the operations for which a call hibernates. */
   #sleeps(): Operation[] {
-    return [...this.timers].filter((timer) => typeOf(timer.id) === "sleep");
+    return [...this.timers].filter((timer) => typeOf(timer.id) === "sleep").concat([...this.receives.keys()]);
   }
 
   #onlySleeps(): boolean {
-    return !this.engine.work.busy && this.timers.size === this.engine.open.size && this.#sleeps().length > 0;
+    return !this.engine.work.busy && this.timers.size + this.receives.size === this.engine.open.size && this.#sleeps().length > 0;
   }
 
   /** Returns the children that the handler is reading, except those that ask. */
@@ -199,12 +207,16 @@ export class Waits {
     const { ordered, order, run } = this.engine;
     const [timer, children] = [this.#firstTimer(), this.#children()];
     const delayMs: bigint = timer && ordered ? BigInt(Math.min(Math.max(Number(this.#due(timer) - this.engine.nowMs()), 1), maxWaitMs)) : 0n;
+    // Of two waits for one callback, the lower position counts.
+    const receives: Receive[] = [...this.receives.values()].sort((a, b) => b.position - a.position);
+    const callbacks: Record<string, number> = Object.fromEntries(receives.map(({ callback, position }) => [callback, position]));
     // With this key, a worker without the order knows that the sleep is over.
-    if (!wait && timer && children.length === 0) return hibernation(delayMs, `${typeOf(timer.id)}:${timer.begin.durationMs || 1n}`);
+    if (!wait && timer && children.length === 0) return hibernation(delayMs, `${typeOf(timer.id)}:${timer.begin.durationMs || 1n}`, callbacks);
+    if (!wait && receives.length > 0 && children.length === 0) return hibernation(BigInt(maxWaitMs), "callback", callbacks);
     const showing: string = wait && order.showing?.id === wait.id ? order.showing.label : "";
     // The parents above a call cannot pass a reply down to it while it is awake.
     const childWakes: boolean = children.length > 0 && (!wait || (showing !== "" && !run.assignment.call?.parentId));
-    const waitSpec: WaitSpec = { reason: WaitReason.DEPENDENCY, ...wait?.spec, ordered, wakeAfterMs: delayMs, showing, ...(childWakes && { dependsOn: children, wakeOnAny: true }) };
+    const waitSpec: WaitSpec = { reason: WaitReason.DEPENDENCY, ...wait?.spec, ordered, wakeAfterMs: delayMs, showing, callbacks, ...(childWakes && { dependsOn: children, wakeOnAny: true }) };
     return { op: Op.WAIT_FOR, reason: wait?.text ?? "", waitSpec };
   }
 

@@ -81,7 +81,7 @@ export class Work {
   }
 
   remove(operation: Operation): void {
-    for (const waiting of [this.#inserted, this.#held, this.#abandoned, this.stalled, this.engine.waits.timers]) waiting.delete(operation);
+    for (const waiting of [this.#inserted, this.#held, this.#abandoned, this.stalled, this.engine.waits.timers, this.engine.waits.receives]) waiting.delete(operation);
     this.#ended = this.#ended.filter((ended) => ended.operation !== operation);
   }
 

@@ -1,0 +1,61 @@
+import { toBinary } from "@bufbuild/protobuf";
+import { sleep } from "../clock.js";
+import { journalExtension } from "../extensions.js";
+import { StoredEventSchema } from "../gen/aether/v1/task_pb.js";
+import { never } from "../lifetime.js";
+import type { Engine } from "./engine.js";
+import type { Action, Operation } from "./operation.js";
+import type { Result } from "./order.js";
+import { newResult } from "./order.js";
+
+/** The time between two reads while other branches keep the call on its worker. */
+const pollMs: number = 1000;
+
+/** Waits for the body of a callback at one position. That consumes nothing, so a cancellation loses no body. */
+export class Receive implements Action {
+  readonly passive: boolean = true;
+  /** It has missed no body that came before this time. */
+  #readMs: number = 0;
+  #readAgain: (() => void) | undefined;
+
+  constructor(
+    private readonly engine: Engine,
+    readonly callback: string,
+    readonly position: number,
+  ) {}
+
+  /** Returns whether it has read since a time. Otherwise it reads again at once. */
+  catchUp(dueMs: bigint): boolean {
+    if (this.#readMs < dueMs) this.#readAgain?.();
+    return this.#readMs >= dueMs;
+  }
+
+  async perform(signal: AbortSignal, operation: Operation): Promise<Result> {
+    const { engine } = this;
+    const { run, work } = engine;
+    engine.waits.receives.set(operation, this);
+    work.occupy(operation); // until the first read: a body that is there needs no release
+    try {
+      do {
+        const beganMs: number = Number(engine.nowMs());
+        const value = { ...run.fence, callback: this.callback, after: this.position };
+        const [body] = (await run.request({ case: "readInput", value }, "inputPage", { extension: journalExtension, signal })).inputs;
+        if (body) return newResult({ data: toBinary(StoredEventSchema, body), atMs: body.atMs });
+        this.#readMs = beganMs;
+        work.vacate(operation);
+        await this.#pause(signal);
+      } while (!engine.closed && engine.open.has(operation.id));
+      return never();
+    } finally {
+      this.#readMs = Number.POSITIVE_INFINITY;
+    }
+  }
+
+  async #pause(signal: AbortSignal): Promise<void> {
+    const pause = this.engine.run.life.branch(signal);
+    this.#readAgain = (): void => pause.abort(null);
+    await sleep(this.engine.clock, pollMs, pause.signal);
+    pause.done();
+    signal.throwIfAborted();
+  }
+}
