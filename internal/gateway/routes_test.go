@@ -30,3 +30,21 @@ func TestDirectConnectionsAreNeverLessEncryptedThanRedis(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyDevGuessesTheURLOfCallbacks(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		mode            config.Mode
+		publicURL, want string
+	}{
+		{config.Dev, "", "http://localhost"},
+		{config.Serve, "", ""},
+		{config.Serve, "https://agents.example/", "https://agents.example"},
+	} {
+		cfg := &config.Config{Mode: c.mode}
+		cfg.HTTP.PublicURL = c.publicURL
+		if got := newFrontend(cfg, "http://localhost", newWeb(cfg)).CallbackBase(); got != c.want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}

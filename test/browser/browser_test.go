@@ -127,20 +127,26 @@ func bundle(tb testing.TB) (dir string) {
 	return dir
 }
 
-// scenarios starts `node --test` and returns the lines that it prints. It fails the
-// test if the process does. Both end with the test.
+// scenarios is runScenarios for the file that the environment selects.
 func scenarios(tb testing.TB, env ...string) (lines <-chan string) {
 	tb.Helper()
-	only := os.Getenv(onlyVariable)
-	if only == "" {
-		only = "."
-	}
 	which := "scenarios/all.mjs"
 	if pictures := os.Getenv(picturesVariable); pictures != "" {
 		which, env = "scenarios/pictures.mjs", append(env, "PICTURES="+pictures)
 	}
 	if os.Getenv(loadedVariable) != "" {
 		which = "scenarios/loaded.mjs"
+	}
+	return runScenarios(tb, which, env...)
+}
+
+// runScenarios starts `node --test` and returns the lines that it prints. It fails the
+// test if the process does. Both end with the test.
+func runScenarios(tb testing.TB, which string, env ...string) (lines <-chan string) {
+	tb.Helper()
+	only := os.Getenv(onlyVariable)
+	if only == "" {
+		only = "."
 	}
 	cmd := exec.Command("node", "--test", "--test-reporter=./harness/report.mjs", "--test-name-pattern="+only, which)
 	cmd.Env = append(os.Environ(), append(env, "SHOTS="+shots(tb), fmt.Sprint("PATIENCE=", patience.Milliseconds()))...)

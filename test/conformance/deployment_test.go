@@ -41,6 +41,7 @@ func startDev(t *testing.T, settings ...string) *deployment {
 func startCluster(t *testing.T, settings ...string) *deployment {
 	d := newDeployment(t, "AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL="+testservices.NewVirtualHost(t).URL(),
 		"AETHER_POSTGRES_URL="+testservices.Postgres(t).URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL())
+	d.env = append(d.env, "AETHER_HTTP_PUBLIC_URL="+publicURL)
 	d.env = append(d.env, settings...)
 	runGateway(t, d.env, "migrate", "up")
 	d.startGateway(t, "a", "serve")

@@ -72,9 +72,10 @@ type Frame struct {
 	// Units makes "write" pass the first Units code units of Text, one per write.
 	Units int `json:"units,omitempty"`
 
-	// Resumable and WhenBusy are options of "serve". WhenBusy and the next three are options of "call".
+	// Resumable, Messages and WhenBusy are options of "serve". WhenBusy and the next three are options of "call".
 	// EndUser also applies to "attach", "questions" and the commands about conversations.
 	Resumable  bool   `json:"resumable,omitempty"`
+	Messages   bool   `json:"messages,omitempty"`
 	WhenBusy   string `json:"whenBusy,omitempty"`
 	Replaces   string `json:"replaces,omitempty"`
 	DeadlineMs int    `json:"deadlineMs,omitempty"`
@@ -97,7 +98,11 @@ type Frame struct {
 	//	call      calls To with Text and the options of the command "call". It writes the child's text.
 	//	          Kind is empty for a child, "relay" for a relayed child whose text is read but not
 	//	          written, "detached" for a detached child that is not read, and "plain" for the client's call.
+	//	          It first sends each of Texts to the child.
 	//	remember  appends Text to the value of Key in the call's state, and writes the new value.
+	//	receive   emits "callback" (the URL of the callback Name as Text), and writes its next body. If DelayMs
+	//	          is set, it writes "expired" after that time instead.
+	//	messages  writes the new messages in brackets, with commas between them.
 	//
 	// The scenarios of the journal need the following too. Python has them in its own suite, so its driver
 	// does not. The Text of "serve", if any, replaces {version} in each request.

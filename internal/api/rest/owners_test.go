@@ -28,6 +28,7 @@ func TestOtherUsersAndEndUsersGetNothing(t *testing.T) {
 			other.Get(path + "/events").Want(404)
 			other.With("Last-Event-ID", end.ID).Get(path + "/events").Want(404)
 			other.Post(path+"/cancel", "").Want(404)
+			other.Post(path+"/messages", `{"text":"hi"}`).Want(404)
 			other.Post(replyPath(asking), `{"text":"reject"}`).Want(404)
 			other.Post("calls", say("hi", `"context_id":"c","replaces":"`+asking.At("id")+`"`)).Want(404, "error.field=replaces")
 			other.Get("questions").Want(200, "questions.#=0")
@@ -36,6 +37,7 @@ func TestOtherUsersAndEndUsersGetNothing(t *testing.T) {
 			other.Do("PATCH", "conversations/c", `{"title":"x"}`).Want(404)
 			other.Do("DELETE", "conversations/c", "").Want(204)
 		}
+		owner.Post(path+"/messages", `{"text":"hi"}`).Want(204)
 		owner.Post(replyPath(asking), `{"text":"approve"}`).Want(200, "text=Checked. Done: approve.")
 		owner.Do("DELETE", "conversations/c", "").Want(204)
 	}

@@ -32,14 +32,16 @@ type Shop struct {
 	Ctx context.Context
 	// Proceed lets one handler continue that waits.
 	Proceed chan struct{}
-	t       *testing.T
-	options *gateway.Options
+	// Callbacks gets the path of the callback of each call that says "pay".
+	Callbacks chan string
+	t         *testing.T
+	options   *gateway.Options
 }
 
 // Start starts a gateway that stops with the test.
 func Start(t *testing.T, routes func(*httpapi.Frontend) http.Handler, options ...gatewaytest.Option) *Shop {
 	t.Helper()
-	s := &Shop{t: t, Proceed: make(chan struct{}, 4)}
+	s := &Shop{t: t, Proceed: make(chan struct{}, 4), Callbacks: make(chan string, 4)}
 	patient := httpapi.Options{ReadTimeout: testtier.HangGuard, EndTimeout: testtier.HangGuard}
 	frontend, base := gatewaytest.WithFrontend(t, patient, func(f *httpapi.Frontend) http.Handler {
 		s.Frontend = f
@@ -77,13 +79,15 @@ func (s *Shop) Connect(identity client.Identity, token string) *client.Client {
 	return c
 }
 
-// Serve connects the agent, which has no card. It is resumable, and gives a call two attempts.
+// Serve connects the agent, which has no card. It is resumable, takes messages, and gives a call two attempts.
 func (s *Shop) Serve() *Shop {
 	s.t.Helper()
 	var serving sync.WaitGroup
 	s.t.Cleanup(serving.Wait)
 	agent := s.Connect(client.Agent("shop", "billing", "1"), s.AgentToken("shop", "billing"))
-	serving.Go(func() { _ = agent.Serve(s.Ctx, s.answer, client.ServeResumable(), client.ServeAttempts(2)) })
+	serving.Go(func() {
+		_ = agent.Serve(s.Ctx, s.answer, client.ServeResumable(), client.ServeMessages(), client.ServeAttempts(2))
+	})
 	return s
 }
 
@@ -101,6 +105,8 @@ func (s *Shop) answer(ctx context.Context, call *client.Call) error {
 			fmt.Fprintf(call, "Done: %s.", reply.Text)
 		}
 		return err
+	case "pay":
+		return s.pay(ctx, call)
 	case "twice":
 		_, err := call.Ask(ctx, "First?")
 		if err == nil {
@@ -142,6 +148,31 @@ func (s *Shop) answer(ctx context.Context, call *client.Call) error {
 		return err
 	}
 	return nil
+}
+
+// pay describes the body of a callback, and then repeats the caller's messages.
+func (s *Shop) pay(ctx context.Context, call *client.Call) error {
+	payment, err := call.Callback(ctx, "payment")
+	if err != nil {
+		return err
+	}
+	_, err = client.RunStep(ctx, call, "checkout", func(context.Context, *client.Call) (bool, error) {
+		s.Callbacks <- strings.TrimPrefix(payment.URL, s.URL)
+		return true, nil
+	})
+	if err != nil {
+		return err
+	}
+	body, err := payment.Wait(ctx)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(call, "%d bytes of %s", len(body.Data), body.MediaType)
+	messages, err := call.Messages(ctx)
+	for _, m := range messages {
+		fmt.Fprintf(call, "; %s", m.Text)
+	}
+	return err
 }
 
 // ServiceToken returns a token of the service web for a pattern of specifiers.

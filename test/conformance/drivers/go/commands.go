@@ -63,6 +63,9 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 		if f.Scripted {
 			handler = p.scriptHandler(f.Text)
 		}
+		if f.Messages {
+			opts = append(opts, client.ServeMessages())
+		}
 		if f.Resumable {
 			opts = append(opts, client.ServeResumable())
 		}
@@ -83,6 +86,8 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 			return frame{}, p.answer(f).ReplyTo(ctx, uint64(f.Number), f.Text)
 		}
 		return frame{}, p.answer(f).Reply(ctx, f.Text)
+	case "sendToCall":
+		return frame{}, p.answer(f).Send(ctx, f.Text)
 	case "cancelCall":
 		return frame{}, p.answer(f).Cancel(ctx)
 	case "conversation":
@@ -287,6 +292,9 @@ func (p *peer) read(ctx context.Context, a *client.Answer, until int64) (frame, 
 
 func transcript(messages []client.ChatMessage, err error) (result frame, _ error) {
 	for _, m := range messages {
+		if m.Unread {
+			m.Role = "unread"
+		}
 		result.Texts = append(result.Texts, string(m.Role)+":"+m.Text)
 	}
 	return result, err

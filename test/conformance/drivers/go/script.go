@@ -74,6 +74,15 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		}
 		value := string(old) + f.Text
 		return value, call.State().Put(ctx, f.Key, []byte(value))
+	case "receive":
+		return p.receiveBody(ctx, call, f)
+	case "messages":
+		messages, err := call.Messages(ctx)
+		var texts []string
+		for _, m := range messages {
+			texts = append(texts, m.Text)
+		}
+		return "[" + strings.Join(texts, ",") + "]", err
 	case "fill":
 		return "", call.State().Put(ctx, f.Key, make([]byte, f.Number))
 	case "measure":
@@ -98,6 +107,23 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		return p.try(ctx, call, f)
 	}
 	return "", fmt.Errorf("unknown action %q", f.Op)
+}
+
+func (p *performer) receiveBody(ctx context.Context, call *client.Call, f frame) (string, error) {
+	callback, err := call.Callback(ctx, f.Name)
+	if err != nil {
+		return "", err
+	}
+	p.emit(frame{Event: "callback", Text: callback.URL})
+	if f.DelayMs == 0 {
+		body, err := callback.Wait(ctx)
+		return body.Text, err
+	}
+	body, err := callback.WaitTimeout(ctx, time.Duration(f.DelayMs)*time.Millisecond)
+	if errors.Is(err, context.DeadlineExceeded) {
+		return "expired", nil
+	}
+	return body.Text, err
 }
 
 func (p *performer) step(ctx context.Context, call *client.Call, f frame) (string, error) {
@@ -168,6 +194,11 @@ func (p *peer) callFrom(ctx context.Context, call *client.Call, f frame) (string
 	answer, err := start(ctx, f.To, f.Text, opts...)
 	if err != nil || f.Kind == "detached" {
 		return "", err
+	}
+	for _, message := range f.Texts {
+		if err := answer.Send(ctx, message); err != nil {
+			return "", err
+		}
 	}
 	var text string
 	read := func(ctx context.Context) (err error) {

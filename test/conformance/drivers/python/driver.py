@@ -149,6 +149,10 @@ class Peer:
                 return await call.sleep(f.delayMs / 1000)
             case "call":
                 return await self.call_from(call, f)
+            case "receive":
+                return await self.receive_body(call, f)
+            case "messages":
+                return f"[{','.join(message.text for message in await call.messages())}]"
             case "remember":
                 value = (await call.state.get(f.key) or b"").decode() + f.text
                 await call.state.put(f.key, value)
@@ -161,11 +165,21 @@ class Peer:
         await self.perform(call, f.script)
         return f.text
 
+    async def receive_body(self, call, f):
+        callback = await call.callback(f.name)
+        self.emit("callback", text=callback.url)
+        try:
+            return (await callback.wait(f.delayMs / 1000 if f.delayMs else None)).text
+        except TimeoutError:
+            return "expired"
+
     async def call_from(self, call, f):
         if f.kind == "plain":
             return await (await self.client.call(f.to, f.text, **f.call_options())).text()
         relay, detached = f.kind == "relay", f.kind == "detached"
         answer = await call.call(f.to, f.text, relay=relay, detached=detached, **f.call_options())
+        for message in f.texts or ():
+            await answer.send(message)
         text = "" if detached else await answer.text()
         return "" if relay else text
 
@@ -235,7 +249,9 @@ class Peer:
                 await client.report(task_id=f.task, **options)
 
             case "serve":
-                options = f.options(resumable="resumable", when_busy="whenBusy")
+                options = f.options(
+                    resumable="resumable", messages="messages", when_busy="whenBusy"
+                )
                 handler = self.on_script if f.scripted else self.on_call
                 client.serve(handler, concurrency=f.concurrency, **options)
             case "call":
@@ -245,6 +261,8 @@ class Peer:
                 return self.keep(await client.attach(f.task, **options))
             case "read":
                 return await self.read(self.answers[f.task], f.number)
+            case "sendToCall":
+                await self.answers[f.task].send(f.text)
             case "answer":
                 await self.answers[f.task].reply(f.text, **f.options(question="number"))
             case "cancelCall":
@@ -339,7 +357,7 @@ def summary(c):
 
 
 def transcript(messages):
-    return {"texts": [f"{message.role}:{message.text}" for message in messages]}
+    return {"texts": [f"{'unread' if m.unread else m.role}:{m.text}" for m in messages]}
 
 
 async def run(peer, f):

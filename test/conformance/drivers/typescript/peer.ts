@@ -28,7 +28,7 @@ function taskResult(info: TaskInfo): Result {
 }
 
 function transcript(messages: ChatMessage[]): Result {
-  return { texts: messages.map((m: ChatMessage): string => `${m.role}:${m.text}`) };
+  return { texts: messages.map((m: ChatMessage): string => `${m.unread ? "unread" : m.role}:${m.text}`) };
 }
 
 /** Ends a handler as its "finish" command says. */
@@ -93,7 +93,7 @@ export class Peer {
 
       case "serve": {
         const handler = (call: Call): Promise<void> => (c.scripted ? this.onScript(call, c.text) : this.onCall(call));
-        await session.serve(handler, given({ concurrency: c.concurrency, resumable: c.resumable, whenBusy: c.whenBusy }));
+        await session.serve(handler, given({ concurrency: c.concurrency, resumable: c.resumable, messages: c.messages, whenBusy: c.whenBusy }));
         return;
       }
       case "call":
@@ -102,6 +102,8 @@ export class Peer {
         return this.keep(await session.attach(c.task, given({ afterSeq: c.number, endUser: c.endUser })));
       case "read":
         return this.read(answer, c.number);
+      case "sendToCall":
+        return answer.send(c.text);
       case "answer":
         return answer.reply(c.text, given({ question: c.number }));
       case "cancelCall":

@@ -1,4 +1,4 @@
-import type { Answer, Call, Session, Step } from "@aether-gateway/sdk";
+import type { Answer, Call, Callback, Session, Step } from "@aether-gateway/sdk";
 import { AetherError } from "@aether-gateway/sdk";
 import type { Command, Result } from "./frame.js";
 import { callOptions, complete, decode, given } from "./frame.js";
@@ -48,6 +48,10 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
       await call.state.put(c.key, value);
       return value;
     }
+    case "receive":
+      return receive(call, c, stage);
+    case "messages":
+      return `[${(await call.messages()).map(({ text }): string => text).join(",")}]`;
     case "fill":
       await call.state.put(c.key, new Uint8Array(c.number));
       return "";
@@ -72,6 +76,17 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
       return tryScript(call, c, stage);
     default:
       throw new Error(`unknown action ${c.op}`);
+  }
+}
+
+async function receive(call: Call, c: Command, stage: Stage): Promise<string> {
+  const callback: Callback = await call.callback(c.name);
+  stage.emit("callback", { text: callback.url });
+  try {
+    return (await callback.wait(given({ timeoutMs: c.delayMs }))).text;
+  } catch (error: unknown) {
+    if (error instanceof AetherError && error.code === "CLIENT_TIMEOUT") return "expired";
+    throw error;
   }
 }
 
@@ -114,6 +129,7 @@ async function callFrom(call: Call, c: Command, session: Session): Promise<strin
   const [relay, detached] = [c.kind === "relay", c.kind === "detached"];
   const answer: Answer = await call.call(c.to, c.text, { ...callOptions(c), relay, detached });
   if (detached) return "";
+  for (const message of c.texts ?? []) await answer.send(message);
   const text: string = await (c.delayMs ? call.timeout(c.delayMs, (signal: AbortSignal): Promise<string> => answer.text({ signal })) : answer.text());
   return relay ? "" : text;
 }
