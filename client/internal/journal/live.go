@@ -11,6 +11,7 @@ func (r *Run) advanceLive() bool {
 	r.fireTimer()
 	missed := slices.ContainsFunc(r.open, func(op *Operation) bool { return op.Type == Sleep && !op.New && op.result != nil })
 	r.waits.overslept = r.waits.overslept || missed && len(r.open) > 1
+	r.preferBodies()
 	next, result := r.nextOutcome()
 	if next != nil && !r.waitForReaction() {
 		r.hand(next, result)

@@ -64,6 +64,21 @@ func (r *Run) rereadCallbacks() {
 	}
 }
 
+// preferBodies puts the timers of this run behind the bodies that the handler has not got. The worker's clock
+// is too rough to call such a body late.
+func (r *Run) preferBodies() {
+	for _, receive := range r.open {
+		if receive.Type != Receive || receive.result == nil {
+			continue
+		}
+		for _, timer := range r.open {
+			if timer.Type.isTimer() && timer.New && timer.result != nil {
+				timer.result.AtMs = max(timer.result.GetAtMs(), receive.result.GetAtMs()+1)
+			}
+		}
+	}
+}
+
 // awaitedCallbacks returns the WaitSpec.callbacks of the open receives, and one of those or nil.
 func (r *Run) awaitedCallbacks() (positions map[string]uint32, receive *Operation) {
 	positions = map[string]uint32{}

@@ -8,6 +8,7 @@ import urllib.request
 import pytest
 
 import aether
+from aether._journal.run import Run
 from world import asked, forever, until
 
 DAY = 86400
@@ -109,7 +110,7 @@ async def test_body_ends_a_race_with_another_branch(shop, world, other):
 
 
 @pytest.mark.parametrize(("in_time", "expected"), [(True, "paid"), (False, "late paid")])
-async def test_time_of_the_post_decides_and_not_that_of_the_worker(shop, in_time, expected):
+async def test_wait_without_time_gets_a_stored_body_and_loses_no_later_one(shop, in_time, expected):
     posted = asyncio.Event()
 
     async def handle(call, callback):
@@ -124,9 +125,26 @@ async def test_time_of_the_post_decides_and_not_that_of_the_worker(shop, in_time
         posted.set()
         await hibernated(answer)
     await post(url, "paid")
-    await asyncio.sleep(0.1)  # The worker knows the gateway's clock only roughly.
     posted.set()
     assert await answer.text() == expected
+
+
+async def test_bodies_that_came_in_time_count_although_the_worker_is_late(shop, monkeypatch):
+    async def handle(call, callback):
+        async with call.timeout(DAY):
+            while (await callback.wait()).text != "paid":
+                pass
+        return await call.step("ship", str, "shipped")
+
+    answer, url = await shop.start(handle)
+    await hibernated(answer)
+    await shop.agent.close()
+    for body in ("pending", "paid"):
+        await post(url, body)
+    now_ms = Run.now_ms
+    monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 2 * DAY * 1000)
+    await shop.serve(handle)
+    assert await answer.text() == "shipped"
 
 
 async def test_new_attempt_keeps_the_url_and_the_body_and_does_not_pay_twice(shop):

@@ -15,7 +15,7 @@ const pollMs: number = 1000;
 export class Receive implements Action {
   readonly passive: boolean = true;
   /** It has missed no body that came before this time. */
-  #readMs: number = 0;
+  #readMs: bigint = 0n;
   #readAgain: (() => void) | undefined;
 
   constructor(
@@ -24,8 +24,10 @@ export class Receive implements Action {
     readonly position: number,
   ) {}
 
-  /** Returns whether it has read since a time. Otherwise it reads again at once. */
-  catchUp(dueMs: bigint): boolean {
+  /** Returns whether a timer may fire. If a body may precede that, it reads again at once. */
+  catchUp({ result }: Operation, timer: Operation, dueMs: bigint): boolean {
+    // The worker's clock is too rough to call a body late that meets a timer of this run.
+    if (result) return !timer.isNew && result.atMs > dueMs;
     if (this.#readMs < dueMs) this.#readAgain?.();
     return this.#readMs >= dueMs;
   }
@@ -35,20 +37,16 @@ export class Receive implements Action {
     const { run, work } = engine;
     engine.waits.receives.set(operation, this);
     work.occupy(operation); // until the first read: a body that is there needs no release
-    try {
-      do {
-        const beganMs: number = Number(engine.nowMs());
-        const value = { ...run.fence, callback: this.callback, after: this.position };
-        const [body] = (await run.request({ case: "readInput", value }, "inputPage", { extension: journalExtension, signal })).inputs;
-        if (body) return newResult({ data: toBinary(StoredEventSchema, body), atMs: body.atMs });
-        this.#readMs = beganMs;
-        work.vacate(operation);
-        await this.#pause(signal);
-      } while (!engine.closed && engine.open.has(operation.id));
-      return never();
-    } finally {
-      this.#readMs = Number.POSITIVE_INFINITY;
-    }
+    do {
+      const beganMs: bigint = engine.nowMs();
+      const value = { ...run.fence, callback: this.callback, after: this.position };
+      const [body] = (await run.request({ case: "readInput", value }, "inputPage", { extension: journalExtension, signal })).inputs;
+      if (body) return newResult({ data: toBinary(StoredEventSchema, body), atMs: body.atMs });
+      this.#readMs = beganMs;
+      work.vacate(operation);
+      await this.#pause(signal);
+    } while (!engine.closed && engine.open.has(operation.id));
+    return never();
   }
 
   async #pause(signal: AbortSignal): Promise<void> {

@@ -103,7 +103,7 @@ export class Waits {
       return;
     }
     // A callback may have come in time.
-    const caughtUp: boolean[] = [...this.receives.values()].map((receive) => receive.catchUp(due));
+    const caughtUp: boolean[] = [...this.receives].map(([operation, receive]) => receive.catchUp(operation, timer, due));
     if (!releases && !caughtUp.includes(false) && (timer.isNew || this.catchingUp.size === 0)) engine.work.end(timer, newResult({ atMs: due, failed: typeOf(timer.id) === "timeout" }));
   }
 

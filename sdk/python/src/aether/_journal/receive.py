@@ -2,7 +2,6 @@
 
 import asyncio
 import contextvars
-import math
 from typing import TYPE_CHECKING
 
 from .. import proto as pb
@@ -27,12 +26,15 @@ class Receive(Operation):
         self.position = position
         self._run = run
         self._url = url
-        self._read_ms = 0.0
+        self._read_ms = 0
         """It has missed no body that came before this time."""
         self._read_again = asyncio.Event()
 
-    def catch_up(self, due_ms: int) -> bool:
-        """Returns whether it has read since a time. Otherwise it reads again at once."""
+    def catch_up(self, timer: Operation, due_ms: int) -> bool:
+        """Returns whether a timer may fire. If a body may precede that, it reads again at once."""
+        if self.result is not None:
+            # The worker's clock is too rough to call a body late that meets a timer of this run.
+            return not timer.new and self.result.at_ms > due_ms
         if self._read_ms < due_ms:
             self._read_again.set()
         return self._read_ms >= due_ms
@@ -42,18 +44,15 @@ class Receive(Operation):
         assert task is not None
         run.waits.receives[self.id] = self
         run.work.occupy(task)  # Until the first read: a body that is there needs no release.
-        try:
+        body = await self._read()
+        if body is None and run.rehearsal and run.rehearsal.post:
+            await run.rehearsal.post(f"{run.hold.call_id} {self.id}", self.callback, self._url)
             body = await self._read()
-            if body is None and run.rehearsal and run.rehearsal.post:
-                await run.rehearsal.post(f"{run.hold.call_id} {self.id}", self.callback, self._url)
-                body = await self._read()
-            while body is None:
-                run.work.vacate(task)
-                await self._pause()
-                body = await self._read()
-            return pb.JournalResult(data=body.SerializeToString(), at_ms=body.at_ms)
-        finally:
-            self._read_ms = math.inf
+        while body is None:
+            run.work.vacate(task)
+            await self._pause()
+            body = await self._read()
+        return pb.JournalResult(data=body.SerializeToString(), at_ms=body.at_ms)
 
     async def _read(self) -> pb.StoredEvent | None:
         began_ms = self._run.now_ms()

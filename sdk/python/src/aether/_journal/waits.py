@@ -116,7 +116,7 @@ class Waits:
             return
         if timer.new and type_of(timer.id) == "sleep" and self._only_sleeps():
             return  # Even the shortest sleep releases the worker.
-        caught_up = [receive.catch_up(due) for receive in self.receives.values()]
+        caught_up = [receive.catch_up(timer, due) for receive in self.receives.values()]
         if not all(caught_up):
             return  # A callback may have come in time.
         if timer.new or not self.catching_up:
