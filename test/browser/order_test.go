@@ -47,10 +47,14 @@ func TestAnOrderSurvivesAKillBetweenEachTwoInterfaces(t *testing.T) {
 	killBoth()
 	startBoth()
 
-	server := httptest.NewServer((&control{gateways: map[string]*gateway{"b": b}}).handler())
+	gateways := map[string]*gateway{"b": b, "alone": b} // the harness asks the latter for tokens
+	server := httptest.NewServer((&control{gateways: gateways}).handler())
 	t.Cleanup(server.Close)
 	for line := range runScenarios(t, "scenarios/order.mjs", "CONTROL="+server.URL) {
 		tell(t, line)
+	}
+	if t.Failed() {
+		return
 	}
 	callbackURL := within(t, payments)
 	killBoth()

@@ -41,7 +41,6 @@ func startDev(t *testing.T, settings ...string) *deployment {
 func startCluster(t *testing.T, settings ...string) *deployment {
 	d := newDeployment(t, "AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL="+testservices.NewVirtualHost(t).URL(),
 		"AETHER_POSTGRES_URL="+testservices.Postgres(t).URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL())
-	d.env = append(d.env, "AETHER_HTTP_PUBLIC_URL="+publicURL)
 	d.env = append(d.env, settings...)
 	runGateway(t, d.env, "migrate", "up")
 	d.startGateway(t, "a", "serve")
@@ -52,6 +51,7 @@ func startCluster(t *testing.T, settings ...string) *deployment {
 func (d *deployment) startGateway(t *testing.T, name string, args ...string) {
 	g := &gateway{name: name, env: append(slices.Clone(d.env), "AETHER_INSTANCE_ID="+name)}
 	g.grpc, g.http = testservices.FreeAddr(t), testservices.FreeAddr(t)
+	g.env = append(g.env, "AETHER_HTTP_PUBLIC_URL=http://"+g.http)
 	g.args = slices.Concat([]string{testservices.Gateway(t)}, args, []string{"--grpc-addr", g.grpc, "--http-addr", g.http})
 	d.gateways = append(d.gateways, g)
 	g.start(t)

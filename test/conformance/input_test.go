@@ -5,18 +5,14 @@ import (
 	"strings"
 )
 
-// publicURL is the http.public_url of the clusters. A test puts a gateway's address in its place, as a balancer would.
-const publicURL = "http://localhost"
-
 const hourMs = 3_600_000
 
 // receive waits for the callback of a script, without a time limit if that is 0.
 func receive(limitMs int) Frame { return Frame{Op: "receive", Name: "payment", DelayMs: limitMs} }
 
-// post sends a body to the URL of a callback, at the deployment's last gateway.
+// post sends a body to the URL of a callback.
 func (w *world) post(url, body string, status int) {
 	w.Helper()
-	url = strings.Replace(url, publicURL, "http://"+w.deployment.gateways[len(w.deployment.gateways)-1].http, 1)
 	request, err := http.NewRequestWithContext(w.Context(), http.MethodPost, url, strings.NewReader(body))
 	must(w.T, err)
 	response, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(request)
