@@ -8,12 +8,12 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// emptyTables deletes all rows except the schema's version. The replica role fires no triggers.
+// emptyTables deletes all rows except those that the migrations write. The replica role fires no triggers.
 const emptyTables = `do $$
 declare name text;
 begin
 	set local session_replication_role = replica;
-	for name in select tablename from pg_tables where schemaname = 'public' and tablename <> 'gateway_schema_version' loop
+	for name in select tablename from pg_tables where schemaname = 'public' and tablename not in ('gateway_schema_version', 'callback_key') loop
 		execute format('delete from %I', name);
 	end loop;
 end $$`
