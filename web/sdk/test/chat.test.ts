@@ -86,7 +86,7 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
   /** Serves an agent, and returns a function that opens a window of its user with the stored history. */
   async function serve(name: string, handler: CallHandler, resumable: boolean = false): Promise<() => Promise<Chat>> {
     const agent = await site.agent(name);
-    await agent.serve(handler, { attempts: 2, resumable });
+    await agent.serve(handler, { attempts: 2, resumable, messages: resumable });
     return async (): Promise<Chat> => {
       const transport = new AetherChatTransport({ session: await site.user(name), to: agent.address });
       return new Chat(transport, await transport.history("chat"));
@@ -114,6 +114,23 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     await resumed;
     await late.resumeStream();
     for (const c of [chat, reloaded, late]) assert.deepEqual([c.status, c.lines], ["ready", ["count", "one two (completed)"]]);
+  });
+
+  test("a message to the open call joins its request, and does not hide the answer to a reply", async () => {
+    const id = deferred<string>();
+    const plan: CallHandler = async (call) => {
+      id.resolve(call.id);
+      const reply = await call.ask("Where?");
+      await call.write([reply, ...(await call.messages())].map(({ text }) => text).join(" "));
+    };
+    const open = await serve("traveller", plan, true);
+    const chat = await open();
+    await chat.sendMessage({ text: "trip" });
+    const answer = await (await site.user("traveller")).attach(await id.promise);
+    await answer.send("by train");
+    await chat.sendMessage({ text: "Oslo" });
+    const rest: string[] = ["Where? (waiting_input)", "Oslo", "Oslo by train (completed)"];
+    assert.deepEqual([chat.lines, (await open()).lines], [["trip", ...rest], ["trip|by train", ...rest]]);
   });
 
   test("cancel from another window aborts the handler and ends the stream", async () => {
