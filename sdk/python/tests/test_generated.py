@@ -148,7 +148,7 @@ class Trial:
             await serving
             if leaf is not None:
                 await leaf.close(0)
-        if error and error != "planned":
+        if error and error.partition("; the step was not run again")[0] != "planned":
             named = self.changes and "CLIENT_DIVERGED" in error
             return self.check_replies() if named else f"error: {error}"
         verdict = self.check_replies() or self.check_steps() or self.check_last_run()
