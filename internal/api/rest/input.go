@@ -76,11 +76,16 @@ func (p parameter) check(values []string) error {
 }
 
 // decode checks a request's body against the schema of a type from [newRegistry], and returns it.
-func decode[T any](r *request) (body T, err error) {
+// It ignores the members that only a response has, so that a client can send a response back.
+func decode[T any](r *request, readOnly ...string) (body T, err error) {
 	var generic any
 	encoded, err := httpapi.ReadJSON(r.Request, &generic)
 	if err != nil {
 		return body, err
+	}
+	members, _ := generic.(map[string]any)
+	for _, name := range readOnly {
+		delete(members, name)
 	}
 	var result huma.ValidateResult
 	huma.Validate(bodySchemas(), schemaOf(bodySchemas(), body), huma.NewPathBuffer(nil, 0), huma.ModeWriteToServer, generic, &result)

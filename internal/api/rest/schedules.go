@@ -40,7 +40,7 @@ type scheduleList struct {
 }
 
 func (r *request) putSchedule() error {
-	body, err := decode[ScheduleDefinition](r)
+	body, err := decode[ScheduleDefinition](r, "name", "paused_reason", "next", "last_call_id", "skipped", "expires_at")
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ func TestSchedulesBelongToTheirOwner(t *testing.T) {
 	ann := service.With("Aether-End-User", "ann")
 	body := `{"every":3600,"call":` + say("hi", `"context_id":"c","deadline":1.5,"when_busy":"queue","files":[{"base64":"AP8="}]`) + "}"
 	created := ann.Do("PUT", "schedules/a", body).Want(200, "next.#=3", "call.text=hi", "call.deadline=1.5", "call.when_busy=queue", "call.metadata=")
+	ann.Do("PUT", "schedules/a", string(created.JSON)).Want(200, "next.0="+created.At("next.0"), "call.files.#=1")
 	sameFile := say("hi", `"files":[{"uri":"`+created.At("call.files.0.uri")+`"}]`)
 	ann.Do("PUT", "schedules/b", `{"cron":"0 8 * * *","paused":true,"call":`+sameFile+"}").Want(200, "paused=true", "next.#=0")
 	for _, other := range []httpapitest.Client{service, service.With("Aether-End-User", "bob"), s.User("ann")} {
@@ -46,6 +47,7 @@ func TestABadScheduleNamesItsField(t *testing.T) {
 		`"cron":"* * * * *","timezone":"Mars"`:  "timezone",
 		`"every":60,"timezone":"UTC"`:           "timezone",
 		`"every":59`:                            "every",
+		`"every":9000000`:                       "every",
 		`"at":"tomorrow"`:                       "at",
 		`"at":"1970-01-01T00:00:00Z"`:           "at",
 		`"at":"2999-01-01T00:00:00Z"`:           "at",

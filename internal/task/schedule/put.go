@@ -95,8 +95,8 @@ func (x *Schedule) setTimes(d Definition, isPerson bool, now time.Time) (err err
 	default:
 		x.Expires = time.Time{}
 	}
-	if d.Timing.AtMS != 0 && x.expiredAt(x.Next) {
-		return wireerr.InvalidField("at", "the schedule of a user or an end user expires after %d days", personalLifetime/(24*time.Hour))
+	if x.expiredAt(x.Next) && !d.Paused {
+		return wireerr.InvalidField(d.Timing.field(), "the schedule of a user or an end user expires after %d days, which is before its next time", personalLifetime/(24*time.Hour))
 	}
 	x.Paused = ""
 	if d.Paused {

@@ -15,8 +15,8 @@ import (
 // The bounds of [Timing.Every], in seconds. The lower one is also the step of a cron expression.
 const minEvery, maxEvery = 60, 365 * 24 * 3600
 
-// cronParser reads the five fields of a crontab.
-var cronParser = cron.MustNewParser(cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow | cron.DowOrDom | cron.StepWildcard)
+// cronParser reads the five fields of a crontab, and forms such as L for the last day of a month.
+var cronParser = cron.MustNewParser(cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow | cron.DowOrDom | cron.StepWildcard | cron.Extended)
 
 // Timing says when a schedule fires. One of Cron, Every and AtMS is set.
 type Timing struct {
@@ -37,6 +37,17 @@ func (t Timing) String() string {
 		return fmt.Sprint("every ", time.Duration(t.Every)*time.Second)
 	}
 	return "at " + time.UnixMilli(t.AtMS).UTC().Format(time.RFC3339)
+}
+
+// field returns the name of the member that a caller has set.
+func (t Timing) field() string {
+	switch {
+	case t.Cron != "":
+		return "cron"
+	case t.Every != 0:
+		return "every"
+	}
+	return "at"
 }
 
 // first checks a timing, and returns its first time after now.
