@@ -272,7 +272,10 @@ class Answer:
                     if overtaken := self._position is not None and taken != self._taken:
                         break
         if error := self._outcome(Event._decode(batch.status)):
-            raise error
+            try:
+                raise error
+            finally:
+                del error  # Its traceback refers to this frame, and so to the answer's text.
 
     @property
     def partial_text(self) -> str:

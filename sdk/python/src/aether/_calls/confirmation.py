@@ -24,6 +24,8 @@ class Confirmation:
 
     async def renew_if_stale(self, ask: Callable[[], Awaitable[None]]) -> None:
         """Calls `ask`, which raises if the turn has ended. Concurrent callers share a request."""
+        if self._age.elapsed() < _TRUST_FOR:
+            return
         async with self._asking:
             if self._age.elapsed() < _TRUST_FOR:
                 return

@@ -27,6 +27,7 @@ log = logging.getLogger("aether")
 _METHOD = "/aether.v1.AetherGateway/Connect"
 _MISSED_HEARTBEATS = 3
 _MAX_PIECES = 32
+_GATHER_FROM, _GATHER_PAUSES, _GATHER_PAUSE = 4, 4, 0.001
 _DRAIN_TIMEOUT = 30.0
 """How long the client listens to a draining gateway that named no time."""
 
@@ -295,12 +296,27 @@ class Link:
             for message in batch.pack(frames) if self._batches else frames:
                 if not await _write(self._stream, message):
                     return
-            if frames:
-                continue
-            if self._half_close:
-                await self._stream.done_writing()
+            if not frames:
+                if self._half_close:
+                    await self._stream.done_writing()
+                    return
+                await self._wake.wait()
+            await self._gather()
+
+    async def _gather(self) -> None:
+        """Lets requests join those in the outbox while many more await their responses.
+
+        gRPC hands over one message at a time. If a busy client answered each at once, its requests
+        would share neither a message nor a commit, and so would their responses.
+        """
+        for _ in range(_GATHER_PAUSES):
+            queued = len(self._outbox)
+            in_flight = len(self._responses) - queued
+            if not queued or in_flight < max(_GATHER_FROM, queued):
                 return
-            await self._wake.wait()
+            await asyncio.sleep(_GATHER_PAUSE)
+            if len(self._outbox) == queued:
+                return
 
     async def _watch(self) -> None:
         # Counting intervals, not time, keeps a blocked event loop from blaming the gateway.

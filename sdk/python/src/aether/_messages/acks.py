@@ -91,6 +91,8 @@ class AckLog:
 
         Nacks and releases go first, so that a cumulative ack never covers an unprocessed delivery.
         """
+        if not (self._nacks or self._released or self._acked or self.closing):
+            return []
         frames = [pb.DeliveryAck(nack=some) for some in _chunks(self._nacks, _NACKS_PER_FRAME)]
         frames += (pb.DeliveryAck(released=ids) for ids in _chunks(self._released, _IDS_PER_FRAME))
         if self._acked:

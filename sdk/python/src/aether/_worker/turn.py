@@ -2,6 +2,7 @@
 
 import asyncio
 import math
+import weakref
 from collections.abc import Awaitable, Callable
 from typing import TypeAlias
 
@@ -47,7 +48,7 @@ class Turn:
         on_linger: Callable[["Turn"], None],
     ) -> None:
         call = assignment.call
-        self._hold = hold = Hold(connection, assignment, self.end)
+        self._hold = hold = Hold(connection, assignment, _weakly(self.end))
         self._run = run = Run(hold, shared, assignment) if call.resumable else None
         first_run = not call.replay and assignment.attempt <= 1 and not call.HasField("input")
         self._children = Children(hold, feeds, run, first_run=first_run)
@@ -152,6 +153,7 @@ class Turn:
         finally:
             pump.cancel()
             self._handling.cancel()
+            self._handling = None  # The traceback of its cancellation refers to this turn.
             if self._run is not None:
                 self._run.abort()
 
@@ -184,15 +186,14 @@ class Turn:
         except BaseException as error:
             if self._connection.is_interruption(error):
                 raise
-            raised = leaves(error)
             if self.call.cancelled:
                 return _failure(check.describe(error))
-            if not all(isinstance(leaf, NeedsInput) for leaf in raised):
+            if not all(isinstance(leaf, NeedsInput) for leaf in leaves(error)):
                 return await self._settle(error)
             if self._run is not None:
                 return _failure(InvalidArgument(USE_ASK))
             spec = pb.WaitSpec(reason=pb.WAIT_REASON_INPUT)
-            outcome = wait_for(spec, check.diagnostic(raised[0]))
+            outcome = wait_for(spec, check.diagnostic(leaves(error)[0]))
         try:
             self.output.handler.require_whole_characters()
         except InvalidArgument as error:
@@ -263,6 +264,17 @@ class Turn:
         except (TurnEnded, NotFound):
             return False
         return True
+
+
+def _weakly(method: Callable[[], None]) -> Callable[[], None]:
+    """Avoids a cycle, which would keep a call's payload until Python's next full collection."""
+    reference = weakref.WeakMethod(method)
+
+    def call() -> None:
+        if alive := reference():
+            alive()
+
+    return call
 
 
 def _failure(reason: object, replaced: pb.TaskOperation | None = None) -> pb.TaskOperation:

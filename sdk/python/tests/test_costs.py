@@ -1,0 +1,78 @@
+"""What calls cost a process: memory, and messages on its stream."""
+
+import asyncio
+import contextlib
+import gc
+import weakref
+
+import pytest
+
+import aether
+from aether import proto as pb
+from aether._connection import link
+from world import forever
+
+
+@pytest.fixture
+def no_collector():
+    gc.disable()
+    yield
+    gc.enable()
+
+
+@pytest.mark.parametrize("resumable", [False, True])
+@pytest.mark.parametrize("end", ["complete", "cancel"])
+async def test_ended_call_is_freed_without_the_collector(world, no_collector, resumable, end):
+    agent, user = await world.agent(), await world.user()
+    started, freed = asyncio.Event(), asyncio.Event()
+
+    @agent.serve(resumable=resumable)
+    async def handle(call):
+        weakref.finalize(call, freed.set)
+        started.set()
+        if end == "cancel":
+            await forever()
+
+    answer = await user.call(agent.address, "request")
+    await started.wait()
+    if end == "cancel":
+        await answer.cancel()
+    with contextlib.suppress(aether.CallCancelled):
+        await answer.text()
+    await freed.wait()
+
+
+class Silent:
+    """A stream that never responds, and an owner without frames."""
+
+    def __init__(self):
+        self.sizes = asyncio.Queue()
+
+    async def write(self, message):
+        self.sizes.put_nowait(len(pb.UpstreamMessage.FromString(message).batch) or 1)
+
+    def outgoing(self, _):
+        return []
+
+
+@pytest.mark.parametrize(("in_flight", "sizes"), [(1, [1, 1, 1]), (20, [3])])
+async def test_only_a_busy_link_gathers_requests(monkeypatch, in_flight, sizes):
+    stream, pause_ends, sleep = Silent(), asyncio.Event(), asyncio.sleep
+    monkeypatch.setattr(link.Session, "_decode", lambda *_: None)
+    monkeypatch.setattr(asyncio, "sleep", lambda s: pause_ends.wait() if s else sleep(0))
+    connected = link.Link(None, stream, None, pb.ConnectionAck(batch=True), None)
+
+    def request():
+        return connected.spawn(connected.ask(pb.UpstreamMessage(task_query=pb.TaskQuery())))
+
+    tasks = [request() for _ in range(in_flight)]
+    tasks.append(connected.spawn(connected._write(stream)))
+    assert await stream.sizes.get() == in_flight
+    for _ in range(3):
+        tasks.append(request())
+        for _ in range(5):
+            await sleep(0)
+    pause_ends.set()
+    assert [await stream.sizes.get() for _ in sizes] == sizes
+    connected.fail(aether.Closed("the test has ended"))
+    await asyncio.wait(tasks)
