@@ -79,11 +79,11 @@ func (k *calling) connected(ctx context.Context, system string) (outcome, error)
 func (k *calling) close() error { return nil }
 
 // whileServing runs measure while the agent serves calls.
-func whileServing(ctx context.Context, agent *client.Client, concurrency int, handler client.CallHandler, measure func(context.Context) error) error {
+func whileServing(ctx context.Context, agent *client.Client, concurrency int, handler client.CallHandler, measure func(context.Context) error, options ...client.ServeOption) error {
 	ctx, cancel := context.WithCancel(ctx)
 	served := make(chan error)
 	go func() {
-		err := agent.Serve(ctx, handler, client.ServeConcurrency(concurrency))
+		err := agent.Serve(ctx, handler, append(options, client.ServeConcurrency(concurrency))...)
 		cancel()
 		served <- err
 	}()

@@ -17,6 +17,7 @@ import (
 // "ready grpc=ADDR" when they serve.
 type child struct {
 	addr  string
+	http  string // the address of a gateway's HTTP port
 	pid   int
 	lines chan string // its output
 	done  chan struct{}
@@ -86,6 +87,7 @@ func awaitReady(ctx context.Context, c *child) error {
 	if err != nil {
 		return err
 	}
+	_, c.http, _ = strings.Cut(line, " http=")
 	for word := range strings.FieldsSeq(line) {
 		if addr, ok := strings.CutPrefix(word, "grpc="); ok {
 			c.addr = addr

@@ -1,5 +1,7 @@
 package main
 
+import "slices"
+
 const (
 	// defaultPath is the name of the cells of this file in the flag -cells.
 	defaultPath = "durable"
@@ -15,7 +17,15 @@ var durableWorks = []pythonWork{
 	{"default-steps", "%d calls of ten empty steps, 32 at a time", 480, "call", []string{nameRestate, nameDBOS}, []float64{2, 4}},
 	{"children", "a call with 100 children, p50 of %d", 15, "call", []string{nameRestate}, []float64{1.5}},
 	{"turn", "a LangGraph chat turn, p50 of %d", 60, "turn", []string{nameCheckpointer}, []float64{0.6}},
-	{"turns", "%d LangGraph chat turns, 16 at a time", 160, "turn", []string{nameCheckpointer}, []float64{1}},
+	manyTurns,
+}
+
+var manyTurns = pythonWork{"turns", "%d LangGraph chat turns, 16 at a time", 160, "turn", []string{nameCheckpointer}, []float64{1}}
+
+var durableNames = append(namesOf(durableWorks), cellFarTurns, cellEarlyTurn, cellLateTurn, cellRest)
+
+func durableCells(o options) []cell {
+	return slices.Concat(pythonCells(o, durableWorks, nameRabbitMQ), chatScaleCells(o), []cell{restCell(o)})
 }
 
 const aboutDurable = "Resumable calls from Python to a pool on `serve`, five in each conversation. Every system syncs before it answers. " +

@@ -40,7 +40,7 @@ func (o *options) wants(chosen []string, name string) bool {
 func parseFlags(args []string) (options, error) {
 	var o options
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
-	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 25 minutes")
+	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 35 minutes")
 	set.BoolVar(&o.quick, "quick", false, "run all cells, with few samples: about 6 minutes")
 	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file")
 	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 2, with -full 3, with -quick 1; at least 3 against JetStream at full size)")
@@ -57,7 +57,7 @@ func parseFlags(args []string) (options, error) {
 	set.IntVar(&o.mute, "mute", 0, "sessions that do not read (default 100, with -quick 20)")
 	set.IntVar(&o.churn, "churn", 0, "identities that connect and disconnect (default 5000, with -full 20000, with -quick 500)")
 	set.IntVar(&o.shrink, "shrink", 0, "divide the sizes of the Python, JetStream, stalled and offline cells by this; only full size has targets (default 1, with -quick 50)")
-	cells := set.String("cells", "", "a comma-separated subset of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream from Go, "+fromPython+" the six from Python, and "+defaultPath+" the six with durable runtimes")
+	cells := set.String("cells", "", "a comma-separated subset of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream from Go, "+fromPython+" the six from Python, and "+defaultPath+" those of default calls and chat turns")
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
 	set.StringVar(&o.profile, "cpuprofile-gateway", "", "write CPU and heap profiles of the gateways, and CPU profiles of the clients, to this directory")
 	set.StringVar(&o.json, "json", "", "also write the report to this file, as JSON")
@@ -95,7 +95,7 @@ func parseFlags(args []string) (options, error) {
 		o.cells = append(o.cells, namesOf(pythonWorks)...)
 	}
 	if slices.Contains(o.cells, defaultPath) {
-		o.cells = append(o.cells, namesOf(durableWorks)...)
+		o.cells = append(o.cells, durableNames...)
 	}
 	if slices.Contains(o.cells, versusJetStream) {
 		o.cells = append(o.cells, versusNames...)

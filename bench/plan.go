@@ -105,7 +105,7 @@ var usual = []string{cellOne, cellMany, cellPaced}
 var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellFleet, cellReturn, cellReturn10x}
 
 // every lists all cells.
-var every = slices.Concat(namesOf(durableWorks), namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry}, usual, []string{
+var every = slices.Concat(durableNames, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry}, usual, []string{
 	cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStrangers, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys,
 }, memoryNames)
 
@@ -137,7 +137,7 @@ func plan(o options) []cell {
 		tasksCell(), callsCell(), answersCell(), startsCell(), keysCell(),
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
-	cells = slices.Concat(pythonCells(o, durableWorks, nameRabbitMQ), pythonCells(o, pythonWorks, nameRabbitMQ, nameEmbedded),
+	cells = slices.Concat(durableCells(o), pythonCells(o, pythonWorks, nameRabbitMQ, nameEmbedded),
 		versusCells(o), offlineCells(o), []cell{expiryCell(o)}, cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
 	names := o.cells
 	all := o.everything() && len(names) == 0
@@ -186,6 +186,8 @@ func (o *outcome) brief() string {
 	switch {
 	case len(o.Tokens) > 0:
 		return fmt.Sprintf("token p50 %v, p99 %v", micros(percentile(o.Tokens, 0.5)), micros(percentile(o.Tokens, 0.99)))
+	case len(o.BySDK) > 0:
+		return fmt.Sprintf("p50 %v by HTTP, %v by the SDK", micros(percentile(o.RoundTrips, 0.5)), micros(percentile(o.BySDK, 0.5)))
 	case o.Streamed > 0:
 		return fmt.Sprintf("p50 %v, %.0f MB/s", micros(percentile(o.RoundTrips, 0.5)), o.Streamed/1e6)
 	case o.Tasks > 0:

@@ -24,6 +24,8 @@ const (
 	ofLimit = 0.8
 	// otherProcesses is the role for the rest of the machine's CPU time.
 	otherProcesses = "other processes"
+	// roleDatabase is the role of PostgreSQL's processes.
+	roleDatabase = "PostgreSQL"
 	// pythonTimeout bounds one measurement.
 	pythonTimeout = 3 * time.Minute
 )
@@ -115,7 +117,7 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 		Nanoseconds time.Duration
 		Count       uint64
 	}
-	before, machine := usageOf(cpu), machineTime()
+	before, machine := usageOf(slices.Concat(cpu, d.databaseProcesses())), machineTime()
 	_, err := d.stopwatch(ctx, d.system, w.name)(func() error {
 		line, err := last.nextLine(ctx, pythonTimeout)
 		if err != nil {
@@ -123,7 +125,7 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 		}
 		return json.Unmarshal([]byte(line), &result)
 	})
-	used, rest := before.since(cpu), machineTime()-machine
+	used, rest := before.since(slices.Concat(cpu, d.databaseProcesses())), machineTime()-machine
 	for _, own := range used {
 		rest -= own
 	}
@@ -156,7 +158,7 @@ const aboutPython = "The caller and the agent are two Python processes, with the
 	"On JetStream a call is a message with an id in a work queue, and each token and the answer's end is a stored message. JetStream does not sync, and checks no permissions. " +
 	"The limit is a bare gRPC relay in Python, which batches frames and syncs each request to SQLite. A target against JetStream is also met at 0.8 of the limit. " +
 	"With a claim, the agent first confirms the call, as it does on the gateway. " +
-	"DBOS runs its workflows in the caller's process, on the same PostgreSQL setup as the gateway. The other processes are mainly PostgreSQL and RabbitMQ."
+	"DBOS runs its workflows in the caller's process, on the same PostgreSQL setup as the gateway. The other processes are mainly RabbitMQ, Redis and the kernel."
 
 // python returns the figures of the Python cells.
 func (r *report) python(works []pythonWork) (rows []row) {
@@ -180,7 +182,7 @@ func (r *report) python(works []pythonWork) (rows []row) {
 				}
 			}
 			rows = append(rows, own...)
-			for _, role := range []string{"caller", "agent", "server"} {
+			for _, role := range []string{"caller", "agent", "server", roleDatabase} {
 				ours, theirs := r.rounds(work.name, b.system, perMessage(role)), r.rounds(work.name, first, perMessage(role))
 				w := compare("  CPU per "+work.unit+": "+role, "µs", ours, baselineTitles[first], theirs)
 				w.Ratio = compare("", "", theirs, "", ours).Ratio

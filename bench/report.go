@@ -44,6 +44,8 @@ func bounds(relay, raw []float64) []float64 {
 func (r *report) sections() []section {
 	all := []section{
 		{"Default calls and chat turns", aboutDurable, r.python(durableWorks)},
+		{"Chat turns at scale", aboutChatScale, r.chatScale()},
+		{"Calls by HTTP", aboutRest, r.restCalls()},
 		{"Calls from Python", aboutPython, r.python(pythonWorks)},
 		{"Against NATS JetStream", aboutVersus, r.againstJetStream()},
 		{"Ten times the size", aboutTenfold, r.tenfold()},

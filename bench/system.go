@@ -56,6 +56,8 @@ type outcome struct {
 	// RoundTrips are the times of small HTTP calls, and Streamed is the bytes per second of downloads.
 	RoundTrips []time.Duration
 	Streamed   float64
+	// BySDK are the times of the same calls as RoundTrips, by the Go SDK.
+	BySDK []time.Duration
 	// Granted and Ungranted messages were stored in a second, under a grant and not.
 	Granted, Ungranted float64
 	// Tasks were created, assigned, run and completed in a second.

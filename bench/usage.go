@@ -1,14 +1,14 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
 	"os"
-	"strconv"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
-// tick is the unit of the kernel's CPU times.
+// tick is the unit of /proc/stat.
 const tick = 10 * time.Millisecond
 
 // usage is the CPU time that processes have used, by role.
@@ -33,33 +33,23 @@ func (u usage) since(list []process) map[string]time.Duration {
 	return used
 }
 
-// cpuTime returns the CPU time, user and system, that a process has used. The
-// kernel counts it in ticks of 10 ms.
+// cpuTime returns the CPU time, user and system, that a process has used.
 func cpuTime(pid int) (time.Duration, error) {
-	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	if err != nil {
-		return 0, err
-	}
-	return parseStat(b)
+	const schedulerClock = 2 // the clock's id is that of clock_getcpuclockid(3)
+	var used unix.Timespec
+	err := unix.ClockGettime(int32(^pid<<3|schedulerClock), &used)
+	return time.Duration(used.Nano()), err
 }
 
-// parseStat reads the 14th and 15th field of a stat file. The second, the
-// name in brackets, may hold spaces and brackets.
-func parseStat(b []byte) (time.Duration, error) {
-	const afterName, user, system = 2, 13, 14 // counted from 0
-	fields := bytes.Fields(b[bytes.LastIndexByte(b, ')')+1:])
-	if len(fields) <= system-afterName {
-		return 0, fmt.Errorf("bench: a stat file has %d fields", len(fields))
+// databaseProcesses returns the current processes of a deployment's PostgreSQL, if it has one.
+func (d *deployment) databaseProcesses() (list []process) {
+	if d.services == nil {
+		return nil
 	}
-	var sum time.Duration
-	for _, i := range []int{user, system} {
-		n, err := strconv.ParseInt(string(fields[i-afterName]), 10, 64)
-		if err != nil {
-			return 0, err
-		}
-		sum += time.Duration(n) * tick
+	for _, pid := range d.services.database.PIDs() {
+		list = append(list, process{roleDatabase, func() int { return pid }})
 	}
-	return sum, nil
+	return list
 }
 
 // machineTime returns the CPU time that all processes and interrupts have used, or 0 if it is unknown.

@@ -4,26 +4,23 @@ import (
 	"os"
 	"testing"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
-func TestParseStat(t *testing.T) {
+func TestCPUTimeAgreesWithTheOwnClock(t *testing.T) {
 	t.Parallel()
-	stat := "42 (a name (with) 7 8 9) S 1 42 42 0 -1 4194304 500 0 0 0 250 150 0 0 20 0 9 0 100 0 0"
-	if got, err := parseStat([]byte(stat)); err != nil || got != 4*time.Second {
-		t.Errorf("%v, %v", got, err)
-	}
-	for _, bad := range []string{"", "1 (x) S 1", "1 (x) S 1 42 42 0 -1 4194304 500 0 0 0 a b 0"} {
-		if _, err := parseStat([]byte(bad)); err == nil {
-			t.Errorf("%q is taken", bad)
+	own := func() time.Duration {
+		var used unix.Timespec
+		if err := unix.ClockGettime(unix.CLOCK_PROCESS_CPUTIME_ID, &used); err != nil {
+			t.Fatal(err)
 		}
+		return time.Duration(used.Nano())
 	}
-	if _, err := cpuTime(os.Getpid()); err != nil {
-		t.Error(err)
+	const unaccounted = 100 * time.Millisecond // of threads that are running
+	before := own()
+	got, err := cpuTime(os.Getpid())
+	if after := own(); err != nil || got <= 0 || got < before-unaccounted || got > after+unaccounted {
+		t.Errorf("got %v (%v), want %v to %v", got, err, before, after)
 	}
-}
-
-func FuzzParseStat(f *testing.F) {
-	f.Add([]byte("42 (a) S 1 42 42 0 -1 4194304 500 0 0 0 250 150 0 0 20 0 9 0 100 0 0"))
-	f.Add([]byte(") "))
-	f.Fuzz(func(_ *testing.T, b []byte) { _, _ = parseStat(b) })
 }

@@ -12,7 +12,8 @@ import workloads
 CHILDREN = 100
 TURNS = 5
 TURNS_AT_ONCE = 16
-CHAT_CELLS = ("turn", "turns")
+TURNS_AROUND = 20
+CHAT_CELLS = ("turn", "turns", "long-chat")
 
 
 class Caller(Protocol):
@@ -54,7 +55,27 @@ def _chat_answer(turn: int) -> str:
     return "".join(chat_tokens(turn))
 
 
+async def _long_chat(caller: Caller, middle: int) -> workloads.Result:
+    """Measures the turns before and after one turn of a conversation."""
+
+    async def converse(conversation: str, turns: range) -> None:
+        for turn in turns:
+            answer = await caller.converse(conversation, str(turn))
+            if answer != _chat_answer(turn):
+                raise ValueError(f"the answer of turn {turn} is {answer!r}")
+
+    around = min(TURNS_AROUND, middle)
+    measured = range(middle - around + 1, middle + around + 1)
+    await converse("warm-up", range(1, len(measured) + 1))
+    await converse("long", range(1, measured.start))
+    print("begin", flush=True)
+    began = time.monotonic_ns()
+    await converse("long", measured)
+    return {"nanoseconds": time.monotonic_ns() - began, "count": len(measured)}
+
+
 CELLS = {
+    "long-chat": _long_chat,
     "default-calls": functools.partial(_measure, at_once=workloads.CALLS_AT_ONCE),
     "default-latency": functools.partial(_measure, at_once=1),
     "default-steps": functools.partial(_measure, at_once=workloads.CALLS_AT_ONCE),

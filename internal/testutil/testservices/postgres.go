@@ -143,6 +143,13 @@ func (d *Database) URL() string { return d.cluster.url(d.name) }
 // Port returns the server's port on 127.0.0.1.
 func (d *Database) Port() int { return d.cluster.port }
 
+// PIDs returns the server's current processes.
+func (d *Database) PIDs() []int {
+	c := d.ownCluster()
+	defer c.mu.Unlock()
+	return append(children(c.server.pid), c.server.pid)
+}
+
 // Kill ends the server and its child processes with SIGKILL. The data is kept.
 func (d *Database) Kill() {
 	d.tb.Helper()
