@@ -17,11 +17,17 @@ const MessageList = ""
 // ErrCallEnded rejects a new input for a call that has ended.
 var ErrCallEnded = errors.New("store: the call has ended")
 
+// ErrInputKey rejects an input whose key belongs to one with other content.
+var ErrInputKey = errors.New("store: another input has that key")
+
+// InputKeyBytes is the length of the key in a [CallInput.Digest].
+const InputKeyBytes = 32
+
 // CallInput is the body of a callback, or a message of the caller. It is deleted with the events of its call.
 type CallInput struct {
 	// List identifies the callback, or is [MessageList].
 	List string
-	// Digest is unique in the list. Reads omit it.
+	// Digest begins with a key that is unique in the list. Any further bytes describe the content. Reads omit it.
 	Digest []byte
 	// Data is in the encoding of package input.
 	Data []byte
@@ -45,7 +51,7 @@ type InputQuery struct {
 // CallInputs stores the input into running calls. Its methods are safe to retry.
 type CallInputs interface {
 	// AddCallInput appends an input to its list, unless that has its digest. It fails with
-	// [ErrNotFound], and for a new input with [ErrCallEnded] or [ErrFull].
+	// [ErrNotFound], and for a new input with [ErrInputKey], [ErrCallEnded] or [ErrFull].
 	AddCallInput(ctx context.Context, call *Task, in CallInput) error
 	// CallInputs returns inputs, oldest first.
 	CallInputs(ctx context.Context, q InputQuery) ([]CallInput, error)

@@ -47,7 +47,7 @@ func (s *Service) VerifyCallback(ctx context.Context, token string) (input.Callb
 }
 
 // PostCallback stores a body for a verified callback, and wakes the call if it waits for that. It is
-// ERR_TURN_ENDED if the call has ended or is deleted.
+// ERR_TURN_ENDED if the call is deleted, or has ended without that body.
 func (s *Service) PostCallback(ctx context.Context, to input.Callback, mediaType string, body []byte) *wireerr.Error {
 	err := s.postCallback(ctx, to, &aetherv1.StoredEvent{
 		Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: body, AtMs: s.o.Now().UnixMilli(),
@@ -63,7 +63,7 @@ func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aet
 	if err != nil {
 		return err
 	}
-	if t.State.Over() || !s.o.Exists(t.Workspace) {
+	if !s.o.Exists(t.Workspace) {
 		return store.ErrCallEnded
 	}
 	const noKey = "" // equal bodies are one

@@ -147,8 +147,12 @@ func (r *request) sendMessage() error {
 	if err != nil {
 		return err
 	}
+	if len(in.Data)+len(in.Files) == 0 {
+		return wireerr.InvalidField("text", "the message is empty")
+	}
 	in.Key = r.text(messageKeyParam)
 	err = r.caller.Send(r.Context(), r.text(callParam), in)
+	err = httpapi.InField(err, messageKeyParam.name, wireerr.KeyReused)
 	switch {
 	case errors.Is(err, task.ErrNoMessages):
 		return httpapi.InField(err, callParam.name, wireerr.InvalidArgument)

@@ -36,7 +36,8 @@ func TestOnlyAPostWithTheWholeTokenContinuesACall(t *testing.T) {
 	if strings.Contains(string(shown), anns[2]) || strings.Contains(string(shown), "secret") {
 		t.Errorf("the caller got the token or the body: %s", shown)
 	}
-	provider.Post(path, "secret").Want(410)
+	provider.Post(path, "secret").Want(200)
+	provider.Post(path, "late").Want(410)
 	ann.Do("DELETE", "conversations/c", "").Want(204)
 	provider.Post(path, "later").Want(410)
 }
@@ -50,6 +51,8 @@ func TestAMessageAnswersNoQuestionAndStaysUnread(t *testing.T) {
 	keyed := ann.With("Idempotency-Key", "k")
 	keyed.Post(call+"/messages", approve).Want(204)
 	keyed.Post(call+"/messages", approve).Want(204)
+	keyed.Post(call+"/messages", `{"text":"other"}`).Want(409, "error.code=ERR_KEY_REUSED")
+	ann.Post(call+"/messages", `{"text":""}`).Want(400, "error.field=text")
 	boss.Post(call+"/messages", approve).Want(404)
 	ann.Post(call+"/messages", `{"txt":"hi"}`).Want(400, "error.field=txt")
 	ann.Get("conversations/c").Want(200, "calls.0.question.id="+asking.At("question.id"),

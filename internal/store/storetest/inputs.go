@@ -27,6 +27,12 @@ func inputsAreOrderedAndBounded(t *testing.T, b *fixture) {
 	add(open, "payment", "x", nil)
 	add(open, "payment", string(make([]byte, store.MaxInputBytes-2*size)), store.ErrFull)
 	add(ended, "payment", "x", store.ErrCallEnded)
+	for content, want := range []error{nil, store.ErrInputKey} {
+		in := store.CallInput{List: "keyed", Digest: append(make([]byte, store.InputKeyBytes), byte(content)), Data: []byte("x")}
+		if err := b.s.AddCallInput(ctx, &open, in); !errors.Is(err, want) {
+			t.Errorf("content %d under one key: got %v, want %v", content, err, want)
+		}
+	}
 	b.succeeds(b.s.MarkMessagesRead(ctx, "a", 2))
 
 	for q, want := range map[store.InputQuery]string{

@@ -11,8 +11,9 @@ const (
 	seqOfLastRow = `(select seq from task_events where task_id = $1 order by seq desc limit 1)`
 
 	lockCallEnd   = `select ended_at from tasks where id = $1`
-	measureInputs = `select count(*), coalesce(max(bytes), 0), count(*) filter (where digest = $3)` + inInputList
-	insertInput   = `insert into call_inputs (task_id, list, position, workspace, digest, sent_seq, read_seq, bytes, size, data)
+	measureInputs = `select count(*), coalesce(max(bytes), 0), count(*) filter (where digest = $3),
+		count(*) filter (where substr(digest, 1, $4) = $5)` + inInputList
+	insertInput = `insert into call_inputs (task_id, list, position, workspace, digest, sent_seq, read_seq, bytes, size, data)
 		values ($1, $2, $3, $4, $5, ` + seqOfLastRow + `, 0, $6, $7, $8)`
 	setMessageBytes = `update tasks set message_bytes = $2 where id = $1`
 
@@ -27,7 +28,7 @@ const (
 // AddCallInput implements [store.CallInputs]. The lock of the call orders the inputs, and excludes its end and its deletion.
 func (t *Tables) AddCallInput(ctx context.Context, call *store.Task, in store.CallInput) error {
 	return t.db.Transact(ctx, "store the input of a call", func(w Writer) error {
-		var endedAt, count, bytes, equals int64
+		var endedAt, count, bytes, equals, sameKeys int64
 		found, err := one(w, lockCallEnd+t.o.ForUpdate, []any{call.ID}, &endedAt)
 		if err != nil {
 			return err
@@ -35,10 +36,13 @@ func (t *Tables) AddCallInput(ctx context.Context, call *store.Task, in store.Ca
 		if !found {
 			return store.ErrNotFound
 		}
-		_, err = one(w, measureInputs, []any{call.ID, in.List, in.Digest}, &count, &bytes, &equals)
+		key := in.Digest[:min(len(in.Digest), store.InputKeyBytes)]
+		_, err = one(w, measureInputs, []any{call.ID, in.List, in.Digest, store.InputKeyBytes, key}, &count, &bytes, &equals, &sameKeys)
 		switch {
 		case err != nil || equals > 0:
 			return err
+		case sameKeys > 0:
+			return store.ErrInputKey
 		case endedAt != 0:
 			return store.ErrCallEnded
 		case count >= store.MaxInputs || bytes+in.Size() > store.MaxInputBytes:

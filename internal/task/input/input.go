@@ -14,6 +14,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -29,23 +30,35 @@ type Stored struct {
 	SentSeq, ReadSeq int64
 }
 
-// Add appends an input, unless the list has one with the same key and data. A full list is ERR_CALL_LIMIT.
+// Add appends an input, unless the list has one with the same key and content. Without a key, the content is
+// the key. A key with other content is ERR_KEY_REUSED, and a full list is ERR_CALL_LIMIT.
 func (l Lists) Add(ctx context.Context, call *store.Task, list, key string, e *aetherv1.StoredEvent) error {
 	data, err := proto.Marshal(e)
 	if err != nil {
 		return err
 	}
-	digest := sha256.New()
-	fmt.Fprintf(digest, "%q", key)
-	digest.Write(e.GetData())
-	err = l.Store.AddCallInput(ctx, call, store.CallInput{List: list, Digest: digest.Sum(nil), Data: data})
+	err = l.Store.AddCallInput(ctx, call, store.CallInput{List: list, Digest: digestOf(key, e), Data: data})
 	switch {
+	case errors.Is(err, store.ErrInputKey):
+		return wireerr.New(wireerr.KeyReused, "the key belongs to a message with other content")
 	case !errors.Is(err, store.ErrFull):
 		return err
 	case list == store.MessageList:
 		return wireerr.New(wireerr.CallLimit, "a call takes at most %d messages, of %d bytes together", store.MaxInputs, store.MaxInputBytes)
 	}
 	return wireerr.New(wireerr.CallLimit, "a callback takes at most %d different bodies, of %d bytes together", store.MaxInputs, store.MaxInputBytes)
+}
+
+// digestOf returns the [store.CallInput.Digest] of an input. A file that is uploaded again does not change it.
+func digestOf(key string, e *aetherv1.StoredEvent) []byte {
+	content := sha256.New()
+	fmt.Fprintf(content, "%q", file.Fingerprint(file.Encode(e.GetFiles())))
+	content.Write(e.GetData())
+	if key == "" {
+		return content.Sum(nil)
+	}
+	hashedKey := sha256.Sum256([]byte(key))
+	return content.Sum(hashedKey[:])
 }
 
 // Read answers a worker's request. The call must have been read for this request.

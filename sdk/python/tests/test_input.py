@@ -265,3 +265,9 @@ async def test_mistakes_name_their_cause(shop):
 
     answer, _ = await shop.start(handle)
     assert await answer.text() == "<Callback 'payment'>"
+
+
+@pytest.mark.parametrize(("declared", "used"), [("ISO-8859-1", "latin-1"), ("unknown", "utf-8")])
+def test_body_follows_its_charset(declared, used):
+    body = aether.CallbackBody('"Müller"'.encode(used), f"text/plain; charset={declared}", None)
+    assert (body.text, body.json()) == ('"Müller"', "Müller")

@@ -20,7 +20,7 @@ import type { Run } from "./run.js";
 
 /** The body of a POST to a callback. */
 export interface CallbackBody {
-  /** `data` as UTF-8, whatever its media type. */
+  /** `data` in the charset of its media type, or else as UTF-8. */
   readonly text: string;
   readonly data: Uint8Array;
   /** The request's Content-Type, or "". */
@@ -109,8 +109,16 @@ export class Inputs {
       if ((this.#bodies.get(name) ?? 0) !== position) continue; // another branch has got it
       this.#bodies.set(name, position + 1);
       const { data, mediaType, atMs } = fromBinary(StoredEventSchema, result.data.slice());
-      const text: string = new TextDecoder().decode(data);
+      const text: string = decoderOf(mediaType).decode(data);
       return { text, data, mediaType, timestamp: new Date(Number(atMs)), json: (): unknown => JSON.parse(text) };
     }
+  }
+}
+
+function decoderOf(mediaType: string): TextDecoder {
+  try {
+    return new TextDecoder(/;\s*charset="?([^";\s]+)/i.exec(mediaType)?.[1]);
+  } catch {
+    return new TextDecoder(); // the charset is unknown
   }
 }

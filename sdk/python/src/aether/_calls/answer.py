@@ -343,6 +343,7 @@ class Answer:
 
         Args:
             key: An idempotency key. A message that repeats it and the content has no effect.
+                With other content, the error has the code `ERR_KEY_REUSED`.
 
         Raises:
             InvalidArgument: The call has ended, or its handler lacks `serve(messages=True)`.

@@ -2,6 +2,7 @@
 
 import collections
 import dataclasses
+import email.message
 import json
 from collections.abc import Awaitable
 from datetime import datetime
@@ -36,12 +37,17 @@ class CallbackBody:
 
     @property
     def text(self) -> str:
-        """`data` as UTF-8, whatever its media type."""
-        return self.data.decode(errors="replace")
+        """`data` in the charset of its media type, or else as UTF-8."""
+        headers = email.message.Message()
+        headers["Content-Type"] = self.media_type
+        try:
+            return self.data.decode(headers.get_content_charset("utf-8"), "replace")
+        except (LookupError, ValueError):
+            return self.data.decode(errors="replace")
 
     def json(self) -> Any:
-        """Parses `data` as JSON."""
-        return json.loads(self.data)
+        """Parses `text` as JSON."""
+        return json.loads(self.text.removeprefix("\ufeff"))
 
 
 class Callback:
