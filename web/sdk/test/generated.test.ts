@@ -85,7 +85,7 @@ class Trial implements Outside {
     const error: string = await this.#converse(answer, AbortSignal.timeout(120_000));
     this.#faults.add("end");
     await Promise.all([serving, leaf.close({ timeoutMs: 0 })]);
-    if (error && error !== "planned") return this.#deploy && error.includes("CLIENT_DIVERGED") ? this.#checkReplies() : `error: ${error}`;
+    if (error && error.split("; the step was not run again")[0] !== "planned") return this.#deploy && error.includes("CLIENT_DIVERGED") ? this.#checkReplies() : `error: ${error}`;
     return this.#checkReplies() || this.#checkSteps() || this.#checkLastRun() || this.#checkOutput(await user.attach(answer.id));
   }
 
