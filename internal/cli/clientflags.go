@@ -120,7 +120,7 @@ func (f *clientFlags) principal(token, near string) (principal, error) {
 	}
 	in, err := auth.Inspect(noContext, token, nil)
 	if err != nil {
-		return principal{}, fmt.Errorf("cannot parse the token: %w", err)
+		return principal{}, fmt.Errorf("cannot parse the token: %w; with an API key, specify the identity with --as", err)
 	}
 	c := in.Claims
 	if c.Kind == "" && c.Subject != "" {
