@@ -55,6 +55,7 @@ class Chat:
 
     def __init__(self, stage: Stage, agent: Any) -> None:
         self.stage, self.agent = stage, agent
+        self.context_id = uuid.uuid4().hex
         self._script: list[Response | str] = []
         self._last: Response | str = ""
         self._stalled = asyncio.Event()
@@ -145,7 +146,7 @@ class Served(Chat):
     answer: aether.Answer
 
     async def start(self, **options: Any) -> "Served":
-        self._options, self.context_id = options, uuid.uuid4().hex
+        self._options = options
         self.user = await self.stage.world.user()
         await self.deploy(self.agent)
         return self

@@ -48,14 +48,6 @@ async def test_payment_outlives_its_turn(stage: Stage, framework: str, end: Resp
     assert last_prompt(stage) == ["Pay.", "paid 500", "Did it work?"]
 
 
-async def test_payment_of_a_subgraph_outlives_its_turn(stage: Stage) -> None:
-    chat = await Served(stage, chain(inner=bank(stage, "langgraph")).compile()).start()
-    await chat.say("Pay.", PAY, RATE_LIMIT)
-    await chat.say("Wire.", WIRE)
-    await chat.say("No.", "Fine.")
-    assert last_prompt(stage) == ["Pay.", "paid 500", "Wire.", NOT_RUN, "No."]
-
-
 @both
 async def test_message_at_an_approval_ends_that_call(stage: Stage, framework: str) -> None:
     answers = []

@@ -111,12 +111,11 @@ class Chat:
         stored = self._stored.items()
         return [self._form.decode(data) for key, data in stored if author_of(key) == call_id]
 
-    def extend(self, messages: Sequence[Any]) -> None:
-        """Adds to the earlier messages."""
-        for message in messages:
-            key = f"{self._run}:extra {len(self._earlier)}"
-            self._decoded[key] = _Decoded(self._form.encode(message), self._form)
-            self._earlier[key] = self._decoded[key].data
+    def append(self, message: Any, request_of: str = "") -> None:
+        """Adds an earlier message. A request gives way to its call's turn, if that is retried."""
+        key = f"{request_of}:0" if request_of else f"{self._run}:extra {len(self._earlier)}"
+        self._decoded[key] = _Decoded(self._form.encode(message), self._form)
+        self._earlier[key] = self._decoded[key].data
 
     def revise(self, messages: Sequence[Any]) -> list[Any]:
         """Takes the framework's whole list. Returns the messages after the last earlier one."""

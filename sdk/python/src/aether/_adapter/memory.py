@@ -122,7 +122,9 @@ class Memory:
             if (name, call_id) in has_turn:
                 chats[name] = _without_turn(chats[name], call_id)
             has_turn.add((name, call_id))
-            apply(chats.setdefault(name, {}), call_id, self.records.read(call_id, record))
+            change = self.records.read(call_id, record)
+            has_turn.update((name, author_of(key)) for key in change["added"])
+            apply(chats.setdefault(name, {}), call_id, change)
         return chats
 
 

@@ -6,35 +6,41 @@ import hashlib
 import json
 from typing import Any
 
+from .._calls.event import Event, text_of
 from .._messages.message import Drop
 from .._worker.call import Call
 from .content import Attachment, interpret
+
+CONTENT = "request"
+"""The name of an attachment that is the content of its request."""
 
 MAX_ATTACHED = 32 << 20
 """The bytes of one request's files. They become part of the state, which holds 64 MiB."""
 
 
-async def read_request(call: Call) -> list[str | Attachment]:
+async def read_request(request: Call | Event, limit: int = MAX_ATTACHED) -> list[str | Attachment]:
     """Returns the content and the files, as text or as attachments that models can read."""
-    files = call.files
-    if sum(file.size for file in files) > MAX_ATTACHED:
-        raise Drop(f"the agent accepts at most {MAX_ATTACHED >> 20} MiB of files in a request")
+    files = request.files
+    if sum(file.size for file in files) > limit:
+        raise Drop(f"the agent accepts at most {limit >> 20} MiB of files in a request")
     parts: list[str | Attachment] = []
     # An A2A request repeats its files in the content.
-    if call.media_type == "application/a2a+json":
-        others = (p for p in call.json()["message"]["parts"] if not files or "raw" not in p)
+    if request.media_type == "application/a2a+json":
+        others = (p for p in request.json()["message"]["parts"] if not files or "raw" not in p)
         parts += [await _read_a2a_part(part) for part in others]
-    elif not files or (call.data and hashlib.sha256(call.data).hexdigest() != files[0].sha256):
-        parts.append(await _read_content(call))
+    elif not files or (
+        request.data and hashlib.sha256(request.data).hexdigest() != files[0].sha256
+    ):
+        parts.append(await _read_content(request))
     for file in files:
         parts.append(await _read_file(file.name, file.media_type, await file.read()))
     return parts
 
 
-async def _read_content(call: Call) -> str | Attachment:
-    if not call.media_type:
-        return call.text
-    return _for_model(await asyncio.to_thread(interpret, "request", call.media_type, call.data))
+async def _read_content(request: Call | Event) -> str | Attachment:
+    if not request.media_type:
+        return text_of("", request.data)
+    return _for_model(await asyncio.to_thread(interpret, CONTENT, request.media_type, request.data))
 
 
 async def _read_a2a_part(part: dict[str, Any]) -> str | Attachment:

@@ -1,47 +1,143 @@
 """The messages that the caller has seen, and that no call has stored in the state."""
 
 import contextlib
-from collections.abc import Callable, Iterable
+import dataclasses
+from collections.abc import AsyncGenerator, Callable, Iterable
 from typing import Any
 
 from .. import proto as pb
-from .._calls.conversation import ChatMessage, read_conversation
+from .._calls.conversation import CallRecord, ChatMessage, read_entries
+from .._messages.message import Drop
+from .._worker.call import Call
+from ..errors import NotFound
 from .answer import SEPARATOR
 from .chat import Chat
+from .content import Attachment
 from .memory import Memory
+from .records import Records
+from .request import read_request
 
 _GIVEN_HISTORY = "aether.history"
 """The metadata key of a call that has no conversation, and brings its earlier messages."""
-_SEARCHED_CALLS = 4
+_PAGE, _SEARCHED_CALLS = 4, 20
+_MAX_ATTACHED = 4 << 20
+"""The bytes of the files of all stopped requests. The model learns only the names of others."""
+_JOINED = "joined requests"
+"""The record with the texts that precede the call's own request, in the same message."""
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Unstored:
+    parts: list[str | Attachment]
+    by_agent: bool = False
+    request_of: str = ""
+    """The call that was stopped before its agent stored this request."""
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Intake:
+    """What a request passes on its way to the model. Stop must not be a way around that."""
+
+    mapped: bool = False
+    """The option `input`. It needs a running call, so a stopped request is forgotten."""
+    guarded: bool = False
+    """Hooks, which may check only the newest message. A stopped request becomes part of that."""
 
 
 async def unstored_messages(
-    memory: Memory, chat: Chat, said: Callable[[Any], str]
-) -> list[ChatMessage]:
-    """Returns the history that came with a call, or the text that Stop has just cut off.
+    memory: Memory, chat: Chat, said: Callable[[Any], str], intake: Intake
+) -> list[Unstored]:
+    """Returns the history that came with a call, or what Stop has just cut off.
 
     Args:
         said: Returns the text of an assistant's message, and "" for any other.
     """
-    call, segments = memory.records.call, memory.records.segments
-    if any(segment.call_id == call.id for segment in segments):
+    records, call = memory.records, memory.records.call
+    if any(segment.call_id == call.id for segment in records.segments):
         return []
     if _GIVEN_HISTORY in call.metadata and not call.context_id:
-        return [message for message in await call.history() if message.text]
-    if not segments or segments[-1].final:
-        return []
-    last = segments[-1].call_id
-    query = pb.ConversationQuery(task_id=call.id, limit=_SEARCHED_CALLS)
-    calls: Any = read_conversation(call._hold.connection, query)
-    async with contextlib.aclosing(calls):
+        return [Unstored([m.text], m.role == "agent") for m in await call.history() if m.text]
+    cut, stopped = await _find_stopped(records)
+    found = []
+    if cut:
+        shown = (m.text for m in cut.messages if m.role == "agent" and not m.question)
+        if rest := _after("".join(shown), map(said, chat.turn_of(cut.task.id))):
+            found.append(Unstored([rest], by_agent=True))
+    if intake.mapped:
+        return found
+    requests = []
+    room = _MAX_ATTACHED
+    for request in stopped:
+        requests.append(Unstored(await _read(request, room), request_of=request.call_id))
+        room = max(room - sum(file.size for file in request.files), 0)
+    if not intake.guarded:
+        return found + requests
+    parts = (part for request in requests for part in request.parts)
+    records.put(_JOINED, [p if isinstance(p, str) else _omitted(p.name) for p in parts] or None)
+    return found
+
+
+async def read_prompt(records: Records) -> list[str | Attachment]:
+    """Returns the call's request, after the stopped ones that must pass the agent's guards."""
+    joined, parts = records.get(_JOINED) or [], await read_request(records.call)
+    if joined and parts and isinstance(parts[0], str):
+        return [SEPARATOR.join([*joined, parts[0]]), *parts[1:]]
+    return [*joined, *parts]
+
+
+async def _find_stopped(records: Records) -> tuple[CallRecord | None, list[ChatMessage]]:
+    """Returns the last stored call if it was cancelled, and the unstored requests before this."""
+    segments = records.segments
+    unfinished = segments[-1].call_id if segments and not segments[-1].final else ""
+    cut, collecting = None, records.follows_stopped
+    requests: list[ChatMessage] = []
+    if not unfinished and not collecting:
+        return cut, requests
+    stored = {segment.call_id for segment in segments}
+    async with contextlib.aclosing(_earlier_calls(records.call)) as calls:
         async for record in calls:
-            if record.task.id == last and record.task.status == "cancelled":
-                shown = (m.text for m in record.messages if m.role == "agent" and not m.question)
-                rest = _after("".join(shown), map(said, chat.turn_of(last)))
-                return [ChatMessage(last, "agent", rest)] if rest else []
-            if record.task.id <= last:
+            collecting = collecting and record.task.id not in stored and _is_unanswered(record)
+            if collecting:
+                requests.insert(0, record.messages[0])
+            elif record.task.id == unfinished and record.task.status == "cancelled":
+                cut = record
+            if not collecting and (not unfinished or record.task.id <= unfinished):
                 break
-    return []
+    return cut, requests
+
+
+async def _earlier_calls(call: Call) -> AsyncGenerator[CallRecord, None]:
+    """Yields the recent calls of the conversation that have the same target, newest first."""
+    query = pb.ConversationQuery(task_id=call.id, limit=_PAGE)
+    target, searched = "", 0
+    async with contextlib.aclosing(read_entries(call._hold.connection, query)) as entries:
+        async for entry in entries:
+            if entry.task.task_id == call.id:
+                target = entry.task.target_topic
+            elif entry.task.target_topic == target:
+                yield CallRecord._decode(entry, call._hold.files)
+            searched += 1
+            if searched > _SEARCHED_CALLS:
+                return
+
+
+def _is_unanswered(record: CallRecord) -> bool:
+    """A call that failed after its start has stored its request, unless the agent refused it."""
+    task = record.task
+    stopped = task.status == "cancelled" or (task.status == "failed" and task.started is None)
+    return stopped and len(record.messages) == 1
+
+
+async def _read(request: ChatMessage, room: int) -> list[str | Attachment]:
+    if request.parts:
+        # A request that nobody can read must not fail the next call.
+        with contextlib.suppress(Drop, NotFound, LookupError, TypeError, ValueError):
+            return await read_request(request.parts[0], room)
+    return [request.text, *(_omitted(file.name) for file in request.files)]
+
+
+def _omitted(name: str) -> str:
+    return f"The file {name!r} was attached to a request that was stopped, and you cannot read it."
 
 
 def _after(shown: str, stored: Iterable[str]) -> str:

@@ -1,8 +1,9 @@
 """Conversations: the calls of one caller with one context id."""
 
+import contextlib
 import dataclasses
 import functools
-from collections.abc import AsyncIterator
+from collections.abc import AsyncGenerator, AsyncIterator
 from datetime import datetime
 from typing import Any, Generic, Literal, Self, TypeVar
 
@@ -12,6 +13,7 @@ from .._base.time import from_milliseconds
 from .._connection.connection import Connection
 from .._connection.query import pages, query
 from .._connection.session import APPS, CALLS
+from ..errors import NotFound
 from .activity import ACTIVITY
 from .event import Event, text_of
 from .files import Files, StoredFile
@@ -147,6 +149,14 @@ async def read_conversation(
     connection: Connection, request: pb.ConversationQuery
 ) -> AsyncIterator[CallRecord]:
     """Yields the calls of a conversation, newest first."""
+    files = Files(connection, request.end_user)
+    async for entry in read_entries(connection, request):
+        yield CallRecord._decode(entry, files)
+
+
+async def read_entries(
+    connection: Connection, request: pb.ConversationQuery
+) -> AsyncGenerator[pb.ConversationEntry, None]:
     frame = pb.UpstreamMessage(conversation_query=request)
     files, room = Files(connection, request.end_user), _MAX_FETCHED
     async for page in pages(connection, frame, APPS if request.end_user else CALLS):
@@ -154,8 +164,9 @@ async def read_conversation(
             for event in (entry.request, *entry.events):
                 if event.files and event.files[0].content and event.files[0].size <= room:
                     room -= event.files[0].size
-                    await files.fetch(event)
-            yield CallRecord._decode(entry, files)
+                    with contextlib.suppress(NotFound):  # Lost content stays a placeholder.
+                        await files.fetch(event)
+            yield entry
 
 
 async def read_history(connection: Connection, call_id: str, finished: bool) -> list[ChatMessage]:

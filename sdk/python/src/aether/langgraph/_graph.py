@@ -1,32 +1,28 @@
 """Answers one call with a graph."""
 
-import base64
 import contextlib
 import contextvars
 from typing import Any
 
-from langchain_core.messages import HumanMessage
 from langchain_core.runnables import RunnableConfig
 from langchain_core.runnables.config import merge_configs
 from langgraph.channels import LastValue
 from langgraph.graph.state import CompiledStateGraph
 from langgraph.types import Command, StateSnapshot
 
-from .._adapter.answer import SEPARATOR
-from .._adapter.content import Attachment
 from .._adapter.memory import Memory
 from .._adapter.opentools import ALL
 from .._adapter.questions import APPROVE, DENY, Questions
 from .._adapter.records import Records
 from .._adapter.released import take_old_records
-from .._adapter.request import read_request
 from .._adapter.segments import Cache
 from .._adapter.serving import resolve
+from .._adapter.unstored import Intake, read_prompt
 from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
 from ._interrupts import Interrupts
-from ._messages import chat_of
+from ._messages import chat_of, human_message
 from ._nodes import NodeCall, Nodes
 from ._nodesaver import NodeSaver
 from ._options import Graph, GraphSource, Options, open_graph
@@ -45,6 +41,8 @@ _EARLIER = "earlier"
 _WAITING = "waiting"
 """The record with the `_next_nodes` at the call's last question."""
 _THREAD = "thread"
+_HOOKS = (".before_agent", ".before_model", "pre_model_hook")
+"""End the names of the nodes in which LangChain's agents check a request."""
 
 
 async def answer(
@@ -64,7 +62,7 @@ async def answer(
         if store is None:
             store = Store(client, call, shared=options.get("shared_store", False))
         saver = NodeSaver(memory, graph, thread, nodes)
-        await saver.open(old_records, nodes.finished)
+        await saver.open(old_records, nodes.finished, _intake(graph, options))
         prepared = with_whole_values(graph).copy({"store": store, "checkpointer": saver})
         result = await _run(prepared, config, options, nodes, saver)
     await saver.finish()
@@ -122,7 +120,7 @@ async def _run(
 
     if (state.metadata or {}).get(CALL) != call.id:
         mapped = "input" in options
-        request = await (resolve(options["input"], inner) if mapped else _input(graph, call))
+        request = await (resolve(options["input"], inner) if mapped else _input(graph, records))
         records.put(_EARLIER, _earlier(graph, state, request, of_other_calls))
         state = await advance(request)
     earlier = records.get(_EARLIER)
@@ -165,7 +163,13 @@ def _earlier(graph: Graph, state: StateSnapshot, request: object, known: list[st
     return mark_earlier(stored) + mark_earlier(chat_of(request) or [])
 
 
-async def _input(graph: Graph, call: Call) -> object:
+def _intake(graph: Graph, options: Options) -> Intake:
+    has_hooks = any(name.endswith(_HOOKS) for name in graph.nodes)
+    return Intake(mapped="input" in options or not _takes_messages(graph), guarded=has_hooks)
+
+
+async def _input(graph: Graph, records: Records) -> object:
+    call = records.call
     if not _takes_messages(graph):
         try:
             if (value := call.json()) is not None:
@@ -175,26 +179,13 @@ async def _input(graph: Graph, call: Call) -> object:
         raise Drop(
             "the graph takes no `messages`, so it needs a JSON request or the option `input`"
         )
-    parts = await read_request(call)
-    texts = [part for part in parts if isinstance(part, str)]
-    content: Any = SEPARATOR.join(texts) if len(texts) == len(parts) else list(map(_block, parts))
-    return {"messages": [HumanMessage(content, id=call.id)]}
+    return {"messages": [human_message(await read_prompt(records), call.id)]}
 
 
 def _takes_messages(graph: Graph) -> bool:
     if isinstance(graph, CompiledStateGraph):
         return "messages" in graph.builder.schemas[graph.builder.input_schema]
     return "messages" in graph.channels
-
-
-def _block(part: str | Attachment) -> dict[str, Any]:
-    if isinstance(part, str):
-        return {"type": "text", "text": part}
-    kind = part.media_type.partition("/")[0]
-    block = {"base64": base64.b64encode(part.data).decode(), "mime_type": part.media_type}
-    if kind in ("image", "audio", "video"):
-        return {"type": kind, **block}
-    return {"type": "file", **block, "extras": {"filename": part.name}}
 
 
 async def _pass_breakpoint(graph: Graph, state: StateSnapshot, questions: Questions) -> None:

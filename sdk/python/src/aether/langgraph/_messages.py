@@ -1,12 +1,32 @@
-"""Finds the messages in a graph's states and updates."""
+"""Builds a request's message, and finds the messages in a graph's states and updates."""
 
+import base64
 import dataclasses
 from collections.abc import Iterator
 from typing import Any
 
-from langchain_core.messages import BaseMessage, convert_to_messages
+from langchain_core.messages import BaseMessage, HumanMessage, convert_to_messages
 from langgraph.types import Command
 from pydantic import BaseModel
+
+from .._adapter.answer import SEPARATOR
+from .._adapter.content import Attachment
+
+
+def human_message(parts: list[str | Attachment], message_id: str) -> HumanMessage:
+    texts = [part for part in parts if isinstance(part, str)]
+    content: Any = SEPARATOR.join(texts) if len(texts) == len(parts) else list(map(_block, parts))
+    return HumanMessage(content, id=message_id)
+
+
+def _block(part: str | Attachment) -> dict[str, Any]:
+    if isinstance(part, str):
+        return {"type": "text", "text": part}
+    kind = part.media_type.partition("/")[0]
+    block = {"base64": base64.b64encode(part.data).decode(), "mime_type": part.media_type}
+    if kind in ("image", "audio", "video"):
+        return {"type": kind, **block}
+    return {"type": "file", **block, "extras": {"filename": part.name}}
 
 
 def as_message(item: Any) -> BaseMessage | None:

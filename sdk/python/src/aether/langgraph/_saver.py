@@ -199,10 +199,8 @@ class Saver(BaseCheckpointSaver[int]):
         if not config["configurable"]["checkpoint_ns"]:
             paths = self._paths(_thread(config["configurable"]["thread_id"]))
             nested = [path for path in paths if not path.startswith(_namespace(config))]
-            # A subgraph with a memory of its own has no task id in its namespace.
-            self._delete(
-                [p for p in nested if ":" in self._records.get(CHECKPOINTS + p)["namespace"]]
-            )
+            namespaces = {p: self._records.get(CHECKPOINTS + p)["namespace"] for p in nested}
+            self._delete([path for path in nested if not has_memory(namespaces[path])])
 
     def _keep_only(self, config: RunnableConfig) -> None:
         """A delta channel also needs the checkpoints back to its last snapshot."""
@@ -215,10 +213,6 @@ class Saver(BaseCheckpointSaver[int]):
                 break
             path = f"{_namespace(config)}{record['parent']}"
         self._delete([other for other in self._paths(_namespace(config)) if other not in kept])
-
-    def _subgraph_records(self, config: RunnableConfig) -> dict[str, Any]:
-        names = self._records.names(CHECKPOINTS) + self._records.names(WRITES)
-        return {name: self._records.get(name) for name in names if _namespace(config) not in name}
 
     def _delete_checkpoint(self, config: RunnableConfig) -> None:
         self._delete([_path(config)])
@@ -255,6 +249,11 @@ class Saver(BaseCheckpointSaver[int]):
 
 def namespace_of(config: RunnableConfig) -> str:
     return str(config["configurable"].get("checkpoint_ns", ""))
+
+
+def has_memory(namespace: str) -> bool:
+    """Whether a subgraph has `checkpointer=True`. Any other has a task id in its namespace."""
+    return bool(namespace) and ":" not in namespace
 
 
 def _answered(earlier: dict[str, bool], writes: dict[str, Any]) -> dict[str, bool]:

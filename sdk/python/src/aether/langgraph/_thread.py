@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 import ormsgpack
-from langchain_core.messages import AIMessage, BaseMessage, HumanMessage
+from langchain_core.messages import AIMessage, BaseMessage
 from langchain_core.runnables import RunnableConfig
 from langgraph.channels import BinaryOperatorAggregate, DeltaChannel
 from langgraph.checkpoint.base import (
@@ -13,16 +13,16 @@ from langgraph.checkpoint.base import (
     CheckpointTuple,
     empty_checkpoint,
 )
-from langgraph.constants import START
 
 from .._adapter.chat import Chat
 from .._adapter.memory import Memory
 from .._adapter.opentools import OpenTools
 from .._adapter.records import digest
-from .._adapter.unstored import unstored_messages
-from ._messages import as_message, is_spoken
+from .._adapter.unstored import Intake, unstored_messages
+from ._messages import as_message, human_message, is_spoken
 from ._options import Graph
-from ._saver import CHECKPOINTS, DELTA_COUNTERS, WRITES, Saver, namespace_of
+from ._saver import CHECKPOINTS, DELTA_COUNTERS, WRITES, Saver, has_memory, namespace_of
+from ._subgraphs import OF_SUBGRAPH, TRIGGERS, Subgraphs, take_input_unless_begun
 from ._unfinished import Progress
 from ._values import id_of
 
@@ -30,10 +30,8 @@ CALL = "aether_call"
 """The metadata key of the call that wrote a checkpoint."""
 
 # The names of values in the memory.
-_CHANNEL, _STEP, _SUBGRAPHS = "channel ", "step", "subgraphs"
+_CHANNEL, _STEP = "channel ", "step"
 
-_TRIGGERS = (START, "branch:", "__pregel_tasks")
-"""These channels select the next nodes, so no other call gets them."""
 _CHECKPOINT_FORMAT = 4
 
 
@@ -60,26 +58,39 @@ class ThreadSaver(Saver):
         self._channels = graph.channels
         self.thread = thread
         self._progress = Progress(self._call_id, OpenTools(memory.records))
+        self._subgraphs = Subgraphs(memory, self._values, self._progress)
         self._state: dict[str, Any] = {}
         self._turns: dict[str, list[Any]] = {}
         self._remembered: dict[str, Any] = {}
         """The encoded values that the memory has got from this call, or given to it."""
 
-    async def open(self, old_records: Mapping[str, bytes], steps: set[str]) -> None:
+    async def open(self, old_records: Mapping[str, bytes], steps: set[str], intake: Intake) -> None:
         """Continues from the call's own checkpoint, or builds one from the memory."""
         values = self.memory.values()
         if old_records:
             values |= await self._adopt(old_records, steps)
         own = await self.aget_tuple(self.thread)
         if own is None:
-            await self._begin(values)
+            await self._begin(values, intake)
             return
         self._remembered = self._plain_values(self._encode_state(own.checkpoint["channel_values"]))
         listed = [saved async for saved in self.alist(self.thread)]
         for saved in sorted(listed, key=lambda s: (namespace_of(s.config), s.checkpoint["id"])):
-            namespace = namespace_of(saved.config)
-            self._progress.add_checkpoint(namespace, saved.checkpoint["channel_values"])
+            namespace, state = namespace_of(saved.config), saved.checkpoint["channel_values"]
+            if has_memory(namespace):
+                if saved.metadata.get("parents", {}).get("") != own.checkpoint["id"]:
+                    continue  # It has run in an earlier step or call.
+                self._subgraphs.encode(namespace, state, self._state, self._turns)
+            self._progress.add_checkpoint(namespace, state)
             self._progress.add_writes(namespace, [w[1:] for w in saved.pending_writes or ()])
+        if not old_records:
+            self._subgraphs.resume()
+
+    async def aget_tuple(self, config: RunnableConfig) -> CheckpointTuple | None:
+        saved = await super().aget_tuple(config)
+        if saved is not None:
+            take_input_unless_begun(config, saved)
+        return saved
 
     def earlier_messages(self) -> list[Any]:
         """Returns those of the other calls, in the chat that has the answer."""
@@ -89,14 +100,15 @@ class ThreadSaver(Saver):
         return messages[: len(messages) - len(self._turns["messages"])]
 
     def remember_progress(self) -> None:
-        for name, turn in self._progress.close(self._turns).items():
+        for name, turn in self._progress.close("", self._turns).items():
             self._chat(name).set_turn(turn)
+        self._subgraphs.remember()
+        self._progress.forget_answered_tools()
 
     async def finish(self) -> None:
         for name, turn in self._turns.items():
             self._chat(name).set_turn(turn)
-        if subgraphs := self._subgraph_records(self.thread):
-            self.memory.set_value(_SUBGRAPHS, subgraphs)
+        self._subgraphs.remember()
         await self.memory.finish()
 
     def _put(
@@ -104,8 +116,10 @@ class ThreadSaver(Saver):
     ) -> RunnableConfig:
         namespace = namespace_of(config)
         if namespace:
-            self._progress.add_checkpoint(namespace, checkpoint["channel_values"])
-            return super()._put(config, checkpoint, metadata)
+            state = checkpoint["channel_values"]
+            self._progress.add_checkpoint(namespace, state)
+            values = self._subgraphs.encode(namespace, state, self._state, self._turns)
+            return self._put_encoded(config, checkpoint, metadata, values)
         values = self._encode_state(checkpoint["channel_values"])
         self._progress.add_checkpoint("", self._state)
         current = self._plain_values(values) | {_STEP: metadata.get("step")}
@@ -141,11 +155,12 @@ class ThreadSaver(Saver):
 
     def _decode_channel(self, name: str, encoded: Any) -> Any:
         if isinstance(encoded, dict) and "turn" in encoded:
-            return [*self._chat(name).earlier(), *map(self._values.decode, encoded["turn"])]
+            earlier = self._chat(encoded.get("chat", name)).earlier()
+            return [*earlier, *map(self._values.decode, encoded["turn"])]
         return super()._decode_channel(name, encoded)
 
     def _plain_values(self, encoded: Mapping[str, Any]) -> dict[str, Any]:
-        names = (n for n in encoded if n not in self._turns and not n.startswith(_TRIGGERS))
+        names = (n for n in encoded if n not in self._turns and not n.startswith(TRIGGERS))
         return {_CHANNEL + name: encoded[name] for name in names}
 
     def _is_chat(self, name: str, value: object) -> bool:
@@ -159,12 +174,12 @@ class ThreadSaver(Saver):
     def _chat(self, name: str) -> Chat:
         return self.memory.chat(name, self._values.messages)
 
-    async def _begin(self, values: dict[str, Any]) -> None:
-        for name, record in values.get(_SUBGRAPHS, {}).items():
-            self._records.put(name, record)
+    async def _begin(self, values: dict[str, Any], intake: Intake) -> None:
+        self._subgraphs.begin(values)
         if self._is_chat("messages", []):
-            await self._add_unstored(self._chat("messages"))
-        chats = {name: self._chat(name).earlier() for name in self.memory.chat_names()}
+            await self._add_unstored(self._chat("messages"), intake)
+        names = (name for name in self.memory.chat_names() if not name.startswith(OF_SUBGRAPH))
+        chats = {name: self._chat(name).earlier() for name in names}
         state = {name: messages for name, messages in chats.items() if messages}
         self._remembered = {n: value for n, value in values.items() if n.startswith(_CHANNEL)}
         for name, value in self._remembered.items():
@@ -176,10 +191,13 @@ class ThreadSaver(Saver):
             step = values.get(_STEP, -1)
             self._put(self.thread, checkpoint, {"source": "loop", "step": step, "parents": {}})
 
-    async def _add_unstored(self, chat: Chat) -> None:
-        for index, message in enumerate(await unstored_messages(self.memory, chat, _said)):
-            kind = AIMessage if message.role == "agent" else HumanMessage
-            chat.extend([kind(message.text, id=digest(self._call_id, index))])
+    async def _add_unstored(self, chat: Chat, intake: Intake) -> None:
+        for index, found in enumerate(await unstored_messages(self.memory, chat, _said, intake)):
+            message_id = found.request_of or digest(self._call_id, index)
+            if found.by_agent:
+                chat.append(AIMessage(str(found.parts[0]), id=message_id))
+            else:
+                chat.append(human_message(found.parts, message_id), found.request_of)
 
     async def _adopt(self, old_records: Mapping[str, bytes], steps: set[str]) -> dict[str, Any]:
         """Converts the checkpoints of release 0.3.0. Returns the values for a new call."""

@@ -20,29 +20,39 @@ class Progress:
         self._values: dict[str, Mapping[str, Any]] = {}
         """Those of the last checkpoint, by namespace."""
         self._writes: dict[str, list[tuple[str, Any]]] = {}
+        self._open_ids: set[str] = set()
 
     def add_checkpoint(self, namespace: str, values: Mapping[str, Any]) -> None:
-        for inner in [n for n in self._values if not namespace or n.startswith(namespace + "|")]:
+        for inner in [n for n in self._values if _is_inside(n, namespace)]:
             del self._values[inner], self._writes[inner]
         self._values[namespace], self._writes[namespace] = values, []
 
     def add_writes(self, namespace: str, writes: Sequence[tuple[str, Any]]) -> None:
         self._writes.get(namespace, []).extend(writes)
 
-    def close(self, turns: Mapping[str, list[Any]]) -> dict[str, list[Any]]:
-        """Extends the own messages of each chat, and gives each tool call a result."""
-        open_ids: set[str] = set()
-        closed = {name: self._close_chat(name, own, open_ids) for name, own in turns.items()}
-        self._open_tools.keep_only(open_ids)
-        return closed
+    def is_running(self, namespace: str) -> bool:
+        return namespace in self._values
 
-    def _close_chat(self, name: str, own: list[Any], open_ids: set[str]) -> list[Any]:
+    def close(self, namespace: str, turns: Mapping[str, list[Any]]) -> Mapping[str, list[Any]]:
+        """Extends the own messages of a graph's chats, and gives each tool call a result."""
+        if not self.is_running(namespace):
+            return turns
+        return {name: self._close_chat(namespace, name, own) for name, own in turns.items()}
+
+    def forget_answered_tools(self) -> None:
+        """Follows the `close` of all graphs."""
+        self._open_tools.keep_only(self._open_ids)
+        self._open_ids = set()
+
+    def _close_chat(self, outer: str, name: str, own: list[Any]) -> list[Any]:
         turn = list(own)
         results: dict[str | None, object] = {}
-        known = set(map(id_of, self._values[""].get(name, ()))) - {None}
-        for namespace, values in sorted(self._values.items()):
-            if namespace:
-                inner = values.get(name)
+        namespaces = [outer, *sorted(n for n in self._values if _is_inside(n, outer))]
+        has_news = len(namespaces) > 1 or self._writes[outer]
+        known = set(map(id_of, self._values[outer].get(name, ()) if has_news else ())) - {None}
+        for namespace in namespaces:
+            if namespace != outer:
+                inner = self._values[namespace].get(name)
                 inner = inner if isinstance(inner, list) else []
                 shared = [index for index, message in enumerate(inner) if id_of(message) in known]
                 if not shared:
@@ -54,7 +64,7 @@ class Progress:
                 results |= {_answered_by(m): m for _, m in written if id_of(m) not in known}
 
         def result_of(response: Any, use: Mapping[str, Any]) -> Any:
-            open_ids.add(use["id"])
+            self._open_ids.add(use["id"])
             return self._as_result(response, use, results.get(use["id"]))
 
         return list(_with_results(turn, result_of))
@@ -63,12 +73,17 @@ class Progress:
         text = self._open_tools.result_of(use["id"])
         if isinstance(response, dict):
             return written or {"role": "tool", "tool_call_id": use["id"], "content": text}
+        # The chats of a graph and of its subgraph must have the same id, or they would both count.
+        own_id = id_of(written) or digest(self._call_id, id_of(response), use["id"])
         result = as_message(written) if written else None
         result = result or ToolMessage(
             text, tool_call_id=use["id"], name=use["name"], status="error"
         )
-        own_id = result.id or digest(self._call_id, id_of(response), use["id"])
         return result.model_copy(update={"id": own_id})
+
+
+def _is_inside(namespace: str, outer: str) -> bool:
+    return namespace.startswith(outer + "|") if outer else bool(namespace)
 
 
 def _with_results(turn: list[Any], result_of: Callable[[Any, Any], Any]) -> Iterator[Any]:

@@ -11,7 +11,7 @@ from types import UnionType
 from typing import Any, Union, Unpack, get_args, get_origin
 
 try:
-    from pydantic_ai import Agent, AgentRunResult, BinaryContent, Tool
+    from pydantic_ai import Agent, AgentRunResult, Tool
     from pydantic_ai.capabilities import ReinjectSystemPrompt
     from pydantic_ai.durable_exec import replay_scope
     from pydantic_ai.exceptions import ToolFailed
@@ -27,7 +27,6 @@ from .._adapter.deps import DepsGuard
 from .._adapter.memory import Memory
 from .._adapter.questions import Questions
 from .._adapter.records import Records
-from .._adapter.request import read_request
 from .._adapter.segments import Cache
 from .._adapter.serving import (
     AdapterOptions,
@@ -36,6 +35,7 @@ from .._adapter.serving import (
     resolve,
     run_until_stopped,
 )
+from .._adapter.unstored import Intake, read_prompt
 from .._client import Client
 from .._connection.card import Card
 from .._worker.call import Call
@@ -43,7 +43,7 @@ from ..errors import CallFailed, InvalidArgument
 from ._approvals import Approvals
 from ._bookmark import bookmark, skip_to
 from ._durability import NAME, Durability, Journal, running
-from ._history import History
+from ._history import History, user_content
 from ._models import with_fallbacks
 from ._previews import Previews
 from ._reporter import Reporter
@@ -117,8 +117,12 @@ async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: 
     if (ended := records.get(_ANSWER)) is not None:
         skip_to(call, ended["bookmark"])
         return ended["bytes"] if "bytes" in ended else json.loads(ended["json"])
-    history = await History.open(Memory(records))
-    prompt = await resolve(options.get("input", _prompt), call)
+    intake = Intake(mapped="input" in options, guarded=_has_hooks(agent))
+    history = await History.open(Memory(records), intake)
+    if intake.mapped:
+        prompt = await resolve(options["input"], call)
+    else:
+        prompt = user_content(await read_prompt(records))
     deps = await resolve(options.get("deps"), call)
     guard = DepsGuard(records, deps, "deps")
     guard.require_changes()
@@ -165,13 +169,17 @@ def _speaks(agent: Agent[Any, Any]) -> bool:
     return str in (get_args(kinds) if is_union else accepted) and not agent._output_validators
 
 
-async def _prompt(call: Call) -> object:
-    parts: list[str | BinaryContent] = []
-    for part in await read_request(call):
-        if isinstance(part, str):
-            parts.append(part)
-            continue
-        if any(file.name == part.name for file in call.files):  # Models get no identifier.
-            parts.append(f"The file {part.name!r}:")
-        parts.append(BinaryContent(part.data, media_type=part.media_type, identifier=part.name))
-    return parts[0] if len(parts) == 1 and isinstance(parts[0], str) else parts
+def _has_hooks(agent: Agent[Any, Any]) -> bool:
+    """Whether the author has added a capability, which may check a request."""
+    return not _capability_types(agent) <= _default_capability_types()
+
+
+@functools.cache
+def _default_capability_types() -> set[type]:
+    return _capability_types(Agent())
+
+
+def _capability_types(agent: Agent[Any, Any]) -> set[type]:
+    types: set[type] = set()
+    agent.root_capability.apply(lambda capability: types.add(type(capability)))
+    return types

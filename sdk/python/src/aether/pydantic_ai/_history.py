@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from typing import Any
 
 from pydantic_ai.messages import (
+    BinaryContent,
     ModelMessage,
     ModelMessagesTypeAdapter,
     ModelRequest,
@@ -17,9 +18,11 @@ from pydantic_ai.messages import (
 )
 
 from .._adapter.chat import Format
+from .._adapter.content import Attachment
 from .._adapter.memory import Memory
 from .._adapter.opentools import OpenTools
-from .._adapter.unstored import unstored_messages
+from .._adapter.request import CONTENT
+from .._adapter.unstored import Intake, unstored_messages
 from ._released import read_old_conversation
 
 _FORMAT = Format(
@@ -27,6 +30,7 @@ _FORMAT = Format(
     decode=lambda data: ModelMessagesTypeAdapter.validate_json(data)[0],
 )
 _MESSAGES, _RESULT, _CONVERSATION = "messages", "result of ", "conversation"
+_LACKS_START = "lacks start"
 
 
 class History:
@@ -36,7 +40,7 @@ class History:
         self.records = memory.records
         self.conversation_id = conversation_id
         self.lacks_start = False
-        """The caller has given the earlier messages, or the first call was erased."""
+        """The caller has given the earlier messages, or the first call was stopped or erased."""
         self._memory = memory
         self._chat = memory.chat(_MESSAGES, _FORMAT)
         self._open_tools = OpenTools(self.records)
@@ -46,7 +50,7 @@ class History:
         """The position and the request from which each part was loaded, by the part's `id`."""
 
     @classmethod
-    async def open(cls, memory: Memory) -> "History":
+    async def open(cls, memory: Memory, intake: Intake) -> "History":
         call_id, stored_id = memory.records.call.id, memory.value(_CONVERSATION)
         old = await read_old_conversation(memory.records)
         if old:
@@ -55,12 +59,17 @@ class History:
         history = cls(memory, stored_id or (old.conversation_id if old else call_id))
         if not stored_id:
             memory.set_value(_CONVERSATION, history.conversation_id)
-        for message in await unstored_messages(memory, history._chat, _said):
-            if message.role == "agent":
-                history._chat.extend([ModelResponse([TextPart(message.text)])])
+        for found in await unstored_messages(memory, history._chat, _said, intake):
+            if found.by_agent:
+                history._chat.append(ModelResponse([TextPart(str(found.parts[0]))]))
             else:
-                history._chat.extend([ModelRequest([UserPromptPart(message.text)])])
-        history.lacks_start = not stored_id and not old and bool(history._chat.earlier())
+                request = ModelRequest([UserPromptPart(user_content(found.parts))])
+                history._chat.append(request, found.request_of)
+        if not stored_id and not old and history._chat.earlier():
+            memory.set_value(_LACKS_START, True)
+            history.lacks_start = True
+        else:
+            history.lacks_start = bool(memory.value(_LACKS_START))
         return history
 
     def earlier(self) -> list[ModelMessage]:
@@ -154,6 +163,18 @@ class History:
             timestamp=response.timestamp,
             outcome="interrupted",
         )
+
+
+def user_content(request: list[str | Attachment]) -> str | list[str | BinaryContent]:
+    parts: list[str | BinaryContent] = []
+    for part in request:
+        if isinstance(part, str):
+            parts.append(part)
+            continue
+        if part.name not in ("", CONTENT):  # Models get no identifier.
+            parts.append(f"The file {part.name!r}:")
+        parts.append(BinaryContent(part.data, media_type=part.media_type, identifier=part.name))
+    return parts[0] if len(parts) == 1 and isinstance(parts[0], str) else parts
 
 
 def _system_parts(message: ModelMessage) -> list[SystemPromptPart]:
