@@ -7,7 +7,7 @@ import type { Content } from "./content.js";
 import { textOf } from "./content.js";
 import type { Attachment, FileOptions, StoredFile, WireContent } from "./files.js";
 import { TaskStatus } from "./gen/aether/v1/task_pb.js";
-import type { ChatMessage } from "./history.js";
+import type { ChatMessage, ConversationPage } from "./history.js";
 import { readConversation, readHistory } from "./history.js";
 import type { Callback } from "./input.js";
 import { Inputs } from "./input.js";
@@ -207,10 +207,9 @@ export class Call extends ActivityWriter {
     return this.#children.call(to, content, options);
   }
 
-  /** Returns the messages of the last calls, of which this one is the first. @internal */
-  static async recentMessages(call: Call, limit: number): Promise<ChatMessage[]> {
-    const { calls } = await call.#read((signal: AbortSignal) => readConversation(call.#run.host.rpc, { taskId: call.id, limit }, { signal }));
-    return calls.flatMap((record) => record.messages);
+  /** Reads a page of a call and the earlier calls of its conversation. @internal */
+  static conversationPage(call: Call, page: { limit: number; pageToken: string }): Promise<ConversationPage> {
+    return call.#read((signal: AbortSignal) => readConversation(call.#run.host.rpc, { taskId: call.id, ...page }, { signal }));
   }
 
   /** Runs a handler, and then relays the rest of its children. @internal */

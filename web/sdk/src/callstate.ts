@@ -66,14 +66,14 @@ export class CallState {
   }
 
   /** Lists stored entries whose values never change. If they still begin with `known`, it reads only the others. @internal */
-  async reload(prefix: string, known: StateEntry[]): Promise<StateEntry[]> {
+  async reload(prefix: string, known: StateEntry[]): Promise<{ entries: StateEntry[]; followsStopped: boolean }> {
     const entries: StateEntry[] = [...known];
     for (;;) {
       const check = entries.length > 0 && entries.length === known.length && { knownSha256: sha256(known.map(({ key }) => `${key}\0`).join("")) };
       const page: CallStateResponse = await this.#fetch({ op: Op.LIST, key: prefix, after: entries.at(-1)?.key ?? "", ...check }, {});
       if (check && !page.known) return this.reload(prefix, []);
       entries.push(...page.entries);
-      if (!page.more) return entries;
+      if (!page.more) return { entries, followsStopped: page.followsStopped };
     }
   }
 

@@ -83,6 +83,33 @@ describe("the memory of an agent of the AI SDK", { concurrency: 6, timeout: 1_20
     assert.deepEqual(bank.prompts, control.prompts);
   });
 
+  test("has the texts that two Stops in a row have cut off", async () => {
+    const bank = new Bank([stalls("One"), stalls("Two"), "Yes."]);
+    await serve("stops", bank);
+    for (const text of ["One", "Two"]) {
+      const answer: Answer = await ask("stops", "count");
+      for await (const event of answer) if (event.text.includes(text)) break;
+      await answer.cancel();
+    }
+    await say("stops", "done?");
+    assert.deepEqual(linesOf(bank), ["count", "One", "count", "Two", "done?"]);
+  });
+
+  test("has the requests that were stopped in the queue, each once", async () => {
+    const bank = new Bank([stalls("I have"), "Yes.", "Bye."]);
+    await serve("queue", bank);
+    const running: Answer = await ask("queue", "pay");
+    for await (const event of running) if (event.text.includes("I have")) break;
+    const stopped: string[] = ["a", "b", "c", "d"];
+    for (const text of stopped) await (await ask("queue", text)).cancel();
+    await (await ask("queue", "read", { files: [new File(["%PDF-"], "a.pdf")] })).cancel();
+    await (await ask("another", "secret", { contextId: "queue" })).cancel();
+    await running.cancel();
+    await say("queue", "there?");
+    await say("queue", "thanks");
+    assert.deepEqual(linesOf(bank), ["pay", "I have", ...stopped, "read", "file", "there?", "Yes.", "thanks"]);
+  });
+
   test("calls the outcome of an approved tool unknown if Stop interrupts it", async () => {
     const [bank, paying] = [new Bank([[500, 600], "Perhaps."]), deferred<void>()];
     bank.receipt = () => new Promise(() => paying.resolve());

@@ -43,6 +43,8 @@ export class Memory {
     private readonly chunkBytes: number,
     others: StateEntry[],
     ownKeys: string[],
+    /** The previous call was cancelled or has failed. */
+    readonly followsStopped: boolean = false,
   ) {
     const position: number = Number(others.at(-1)?.key.split("/")[1] ?? 0) + 1;
     this.#ownKeys = new Set(ownKeys);
@@ -53,10 +55,10 @@ export class Memory {
   static async load(call: Call, cache: MemoryCache, chunkBytes: number): Promise<Memory> {
     if (call.contextId === "") return new Memory(call, chunkBytes, [], []);
     const conversation: string = JSON.stringify([call.user, call.endUser, call.contextId]);
-    const entries: StateEntry[] = await call.state.reload(prefix, cache.take(conversation) ?? []);
+    const { entries, followsStopped } = await call.state.reload(prefix, cache.take(conversation) ?? []);
     const others: StateEntry[] = entries.filter(({ key }) => callOf(key) !== call.id);
     cache.put(conversation, others, others.reduce((sum, { value }) => sum + entryCost + value.length, entryCost));
-    return new Memory(call, chunkBytes, others, entries.map(({ key }) => key).filter((key) => callOf(key) === call.id));
+    return new Memory(call, chunkBytes, others, entries.map(({ key }) => key).filter((key) => callOf(key) === call.id), followsStopped);
   }
 
   /** Makes these the messages of this call. No other step may be running. */

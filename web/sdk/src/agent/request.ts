@@ -11,6 +11,7 @@ const maxAttached: number = 32 << 20;
 /** The binary types that models accept. */
 const readable: RegExp = /^(?:application\/pdf|image\/(?:png|jpeg|gif|webp)|(?:audio|video)\/[^;]+)/;
 
+type Request = Pick<Call, "mediaType" | "data" | "text" | "files">;
 type Part = TextPart | FilePart;
 
 const textPart = (text: string): TextPart => ({ type: "text", text });
@@ -42,7 +43,7 @@ function partOf(filename: string, declaredType: string, data: Uint8Array, headin
 }
 
 /** Returns the content without the files, which an A2A request repeats in it. */
-function contentParts({ mediaType, data, text, files }: Call): Part[] {
+function contentParts({ mediaType, data, text, files }: Request): Part[] {
   if (mediaType === "") return text === "" && files.length > 0 ? [] : [textPart(text)];
   if (mediaType === "application/a2a+json") {
     const { message } = JSON.parse(textOf("", data)) as { message: { parts: { text?: string; url?: string; data?: unknown }[] } };
@@ -51,15 +52,15 @@ function contentParts({ mediaType, data, text, files }: Call): Part[] {
   return [partOf("request", mediaType, data, "")];
 }
 
-export async function readRequest(call: Call): Promise<UserContent> {
-  const size: number = call.files.reduce((sum: number, file: StoredFile): number => sum + file.size, 0);
-  if (size > maxAttached) throw drop(`the agent accepts at most ${maxAttached >> 20} MiB of files in a request`);
+export async function readRequest(request: Request, limit: number = maxAttached): Promise<UserContent> {
+  const size: number = request.files.reduce((sum: number, file: StoredFile): number => sum + file.size, 0);
+  if (size > limit) throw drop(`the agent accepts at most ${limit >> 20} MiB of files in a request`);
   const fileParts: Part[] = [];
   let contentIsFile: boolean = false;
-  for (const file of call.files) {
+  for (const file of request.files) {
     const data: Uint8Array = await file.bytes();
-    contentIsFile ||= data.length === call.data.length && data.every((byte: number, i: number): boolean => byte === call.data[i]);
+    contentIsFile ||= data.length === request.data.length && data.every((byte: number, i: number): boolean => byte === request.data[i]);
     fileParts.push(partOf(file.name, file.mediaType, data, `The file '${file.name}':\n`));
   }
-  return contentIsFile ? fileParts : [...contentParts(call), ...fileParts];
+  return contentIsFile ? fileParts : [...contentParts(request), ...fileParts];
 }

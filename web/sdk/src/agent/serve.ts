@@ -7,12 +7,14 @@ import { invalid } from "../options.js";
 import { encodeQuestion } from "../question.js";
 import type { CallServer, ServeOptions } from "../serve.js";
 import type { Session } from "../session.js";
+import { decode, encode } from "./codec.js";
 import type { MemoryCache } from "./memory.js";
 import { Memory } from "./memory.js";
-import { closeToolCalls, notRun, outputAfter, unstoredMessages } from "./messages.js";
+import { closeToolCalls, notRun, outputAfter } from "./messages.js";
 import { ModelSteps } from "./model.js";
 import { readRequest } from "./request.js";
 import { ToolSteps } from "./tools.js";
+import { unstoredMessages } from "./unstored.js";
 
 const maxCacheBytes: number = 64 << 20;
 
@@ -74,12 +76,12 @@ class AgentRun {
     const { call, memory } = this;
     const history: ModelMessage[] = memory.exchanges.flatMap((exchange) => exchange.messages);
     const request: ModelMessage = { role: "user", content };
-    const unstored = await call.step("request", async (): Promise<unknown> => {
-      const messages: ModelMessage[] = await unstoredMessages(call, memory.exchanges.at(-1));
+    const unstored = await call.step("request", async (): Promise<Uint8Array> => {
+      const messages: ModelMessage[] = await unstoredMessages(call, memory, { mapsInput: this.options.input !== undefined });
       await memory.save([...messages, request]);
-      return messages;
+      return encode(messages);
     });
-    this.#messages.push(...(unstored as ModelMessage[]), request);
+    this.#messages.push(...decode<ModelMessage[]>(unstored), request);
     for (;;) {
       const result: Result = await this.#advance(history);
       const requests = (await result.content).filter((part) => part.type === "tool-approval-request").filter((part) => !part.isAutomatic);

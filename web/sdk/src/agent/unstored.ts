@@ -1,0 +1,90 @@
+// The messages that the caller has seen, and that no call has stored.
+import type { ModelMessage, UserContent } from "ai";
+import { Call } from "../call.js";
+import { TaskStatus } from "../gen/aether/v1/task_pb.js";
+import type { CallRecord, ChatMessage } from "../history.js";
+import type { Exchange, Memory } from "./memory.js";
+import { partsOf } from "./messages.js";
+import { readRequest } from "./request.js";
+
+/** The metadata key of a call that has no conversation, and brings its earlier messages. */
+const givenHistory: string = "aether.history";
+const pageCalls: number = 4;
+const searchedPages: number = 5;
+/** The bytes of the files of all stopped requests. The model learns only the names of further ones. */
+const maxAttached: number = 4 << 20;
+
+/**
+ * Returns the history that came with a call, or what Stop has just cut off. The option `input` needs a running call,
+ * and Stop must not be a way around it, so an agent that has it forgets a request that never started.
+ */
+export async function unstoredMessages(call: Call, memory: Memory, { mapsInput }: { mapsInput: boolean }): Promise<ModelMessage[]> {
+  if (call.contextId === "" && givenHistory in call.metadata) {
+    const given: ChatMessage[] = (await call.history()).filter(({ text }) => text !== "");
+    return given.map(({ role, text }) => ({ role: role === "caller" ? "user" : "assistant", content: text }));
+  }
+  const last: Exchange | undefined = memory.exchanges.at(-1);
+  const unfinished: Exchange | undefined = last?.messages.at(-1)?.role === "assistant" ? undefined : last;
+  let collecting: boolean = memory.followsStopped && !mapsInput;
+  if (!unfinished && !collecting) return [];
+  const stored = new Set(memory.exchanges.map(({ callId }) => callId));
+  const messages: ModelMessage[] = [];
+  let room: number = maxAttached;
+  for await (const record of earlierCalls(call)) {
+    const { taskId, status } = record.task;
+    collecting &&= !stored.has(taskId) && isUnanswered(record);
+    if (collecting) {
+      const request = record.messages[0] as ChatMessage;
+      messages.unshift({ role: "user", content: await contentOf(request, room) });
+      for (const file of request.files ?? []) room = Math.max(room - file.size, 0);
+    } else if (taskId === unfinished?.callId && status === TaskStatus.CANCELLED) {
+      messages.unshift(...cutOff(record, unfinished));
+    }
+    if (!collecting && (!unfinished || taskId <= unfinished.callId)) break;
+  }
+  return messages;
+}
+
+/** Yields the recent calls of the conversation that have the same target, newest first. */
+async function* earlierCalls(call: Call): AsyncGenerator<CallRecord> {
+  let target: string = "";
+  let pageToken: string = "";
+  for (let page: number = 0; page < searchedPages; page++) {
+    const { calls, nextPageToken } = await Call.conversationPage(call, { limit: pageCalls, pageToken });
+    for (const record of calls) {
+      if (record.task.taskId === call.id) target = record.task.targetTopic;
+      else if (record.task.targetTopic === target) yield record;
+    }
+    if (nextPageToken === "") return;
+    pageToken = nextPageToken;
+  }
+}
+
+/** A call that failed after its start has stored its request, unless the agent refused it. */
+function isUnanswered({ task, messages }: CallRecord): boolean {
+  const stopped: boolean = task.status === TaskStatus.CANCELLED || (task.status === TaskStatus.FAILED && !task.startedAt);
+  return stopped && messages.length === 1;
+}
+
+async function contentOf({ text, parts: [part], files = [] }: ChatMessage, room: number): Promise<UserContent> {
+  if (!part) return text;
+  try {
+    return await readRequest({ mediaType: part.mediaType, data: part.data, text, files: [...files] }, room);
+  } catch {
+    // A request that nobody can read must not fail the next call.
+    return [text, ...files.map(({ name }) => `The file '${name}' was attached to a request that was stopped, and you cannot read it.`)].join("\n\n");
+  }
+}
+
+/** Returns the text that follows a call's stored texts, or nothing if the agent has changed one. */
+function cutOff(record: CallRecord, { messages }: Exchange): ModelMessage[] {
+  let rest: string = record.messages.flatMap((m) => (m.role === "agent" && !m.question ? m.text : [])).join("");
+  // What precedes its request belongs to earlier calls.
+  const own: ModelMessage[] = messages.slice(messages.findLastIndex(({ role }) => role === "user"));
+  for (const part of partsOf(own.filter(({ role }) => role === "assistant"))) {
+    if (part.type !== "text") continue;
+    if (!rest.includes(part.text)) return [];
+    rest = rest.slice(rest.indexOf(part.text) + part.text.length);
+  }
+  return rest.trim() === "" ? [] : [{ role: "assistant", content: rest.trim() }];
+}
