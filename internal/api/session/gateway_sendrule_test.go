@@ -27,6 +27,7 @@ var notSends = map[protoreflect.Name]string{
 	"save_step": onlyStores, "void_output": onlyStores, "conversation_op": onlyStores, "call_state_op": onlyStores,
 
 	"open_journal": onlyReads, "read_steps": onlyReads, "write_journal": onlyStores, "repair_output": onlyStores,
+	"read_input": onlyReads, "open_callback": "lets others continue only its own call",
 
 	"proxy_http_response": inHTTPCall, "proxy_http_body_chunk": inHTTPCall, "proxy_http_control": inHTTPCall,
 
@@ -50,7 +51,9 @@ const (
 func TestEveryFrameThatReachesAnAgentIsCheckedAsASend(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	target, a := gatewaytest.DialTaskAgent(t, g, "echo", "1"), gatewaytest.DialTaskAgent(t, g, "a", "1")
+	target, init := gatewaytest.DialTaskAgent(t, g, "echo", "1"), gatewaytest.AgentInit("w", "a", "1")
+	init.Extensions = append([]*aetherv1.ExtensionDeclaration{{Uri: "urn:aether:journal"}}, appExtensions...)
+	a := &gatewaytest.TaskClient{Peer: gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "a"), init), Name: "ag::w::a::1"}
 	create := func() *aetherv1.CreateTaskRequest {
 		return &aetherv1.CreateTaskRequest{
 			RequestId: "id", TaskType: "job", Workspace: "w", AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: target.Name,
@@ -58,11 +61,15 @@ func TestEveryFrameThatReachesAnAgentIsCheckedAsASend(t *testing.T) {
 	}
 	id := a.Create(create()).GetTaskId()
 	a.Op(aetherv1.TaskOperation_OP_TYPE_CANCEL, id)
+	call := create()
+	call.TaskType, call.Call = "", &aetherv1.CallRequest{}
+	callID := a.Create(call).GetTaskId()
 	addRuleTo(t, g, &adminv1.Rule{Effect: "deny", Principal: a.Name, Action: "send", Address: target.Name})
 	sends := map[protoreflect.Name]protoreflect.ProtoMessage{
 		"send":               gatewaytest.Chat(target.Name, "hi", "id"),
 		"create_task":        create(),
 		"task_op":            &aetherv1.TaskOperation{RequestId: "id", Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: id},
+		"send_to_call":       &aetherv1.SendToCall{RequestId: "id", TaskId: callID, Message: &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, Data: []byte("hi")}},
 		"progress":           &aetherv1.ProgressReport{RequestId: "id", State: "running", Recipient: target.Name},
 		"proxy_http_request": &aetherv1.ProxyHttpRequest{RequestId: "id", TargetTopic: target.Name, Method: "GET", Path: "/"},
 	}

@@ -38,9 +38,9 @@ var taskIndexes = []struct {
 	query
 }{
 	{"tasks_pkey", "one task", query{"Task", []any{"id"}}},
-	{"tasks_by_key", "the task with an idempotency key", query{"ExistingTask", []any{&store.Task{}}}},
+	{"tasks_by_key", "the task with an idempotency key", query{"ExistingTask", []any{&store.Task{IdempotencyKey: "k"}}}},
 	{"tasks_by_token", "the task of a launched worker's token", query{"TaskByToken", []any{"hash"}}},
-	{"tasks_one_launch", "the active launch of an identity", query{"ExistingTask", []any{&store.Task{}}}},
+	{"tasks_one_launch", "the active launch of an identity", query{"ExistingTask", []any{&store.Task{Launch: "a"}}}},
 	{"tasks_pool_calls", "the next calls for a pool, by caller", query{"NextCalls", []any{store.CallSelection{CallQueue: store.CallQueue{Pool: store.Pool{Workspace: "w", Implementation: "i"}}, Wanted: 1}}}},
 	{"tasks_target_calls", "the next calls for an identity, by caller", query{"NextCalls", []any{store.CallSelection{CallQueue: store.CallQueue{Target: "t"}, Wanted: 1}}}},
 	{"tasks_pool_queue", "the pools with a queue, and their tasks that are not calls", query{"QueuedPools", []any{store.Pool{}, 1}}},
