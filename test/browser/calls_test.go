@@ -33,6 +33,8 @@ func (a *actor) serve(ctx context.Context, does string) {
 		handler, option = approve, client.ServeResumable()
 	case "approve tool":
 		handler, option = approveTool, client.ServeResumable()
+	case "confirm":
+		handler, option = confirm, client.ServeResumable()
 	case "plan":
 		handler, option = a.plan, client.ServeResumable()
 	case "repeat":
@@ -77,6 +79,23 @@ func approveTool(ctx context.Context, call *client.Call) error {
 		return err
 	}
 	_, err := call.Ask(ctx, "Send it?", client.AskData(map[string]any{"tool_call": tool}), client.AskChoices("approve", "deny"), client.AskApprovers(call.Text))
+	return err
+}
+
+// confirm asks the user whom the request names, and writes the outcome and the body of a request from useChat.
+// Its question to "nobody" expires.
+func confirm(ctx context.Context, call *client.Call) error {
+	options := []client.AskOption{client.AskApprovers(call.Text)}
+	if call.Text == "nobody" {
+		options = append(options, client.AskTimeout(2*time.Second))
+	}
+	reply, err := call.Ask(ctx, "Is it right?", options...)
+	if client.CodeOf(err) == client.CodeQuestionExpired {
+		reply.Text = "no reply"
+	} else if err != nil {
+		return err
+	}
+	_, err = call.WriteString("I got " + reply.Text + ". " + call.Metadata["ai.body"])
 	return err
 }
 

@@ -75,6 +75,10 @@ globalThis.page = {
   sessionId: () => session?.sessionId,
   send: (to, text, options) => outcome(session.send(to, text, options)),
   switchWorkspace: (workspace) => outcome(session.switchWorkspace(workspace)),
+  /** Answers the user's open questions, and attaches a small file. */
+  async replyWithFile(text, name) {
+    for await (const question of session.questions()) await question.reply(text, { files: [new File(['a'], name)] });
+  },
   close: () => outcome(session.close()),
 };
 for (const m of kept) show(m.text);

@@ -5,6 +5,7 @@ import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { alone, userToken } from '../harness/control.mjs';
 import { known, long, scenario } from '../harness/scenario.mjs';
+import { Visit } from '../harness/visit.mjs';
 
 /** The page of examples/react-chat. */
 class ReactChat {
@@ -96,4 +97,64 @@ scenario('customers: the React page shows a queued call, replaces an edited one,
   await chat.button('Show earlier messages').click();
   await page.getByText('right').waitFor();
   assert.deepEqual([await page.locator('.user').count(), await chat.button('Show earlier messages').count()], [23, 0]);
+});
+
+scenario('customers: another tab of the React page closes an approval', long, async ({ context, page, name }) => {
+  const agent = await alone.enter(`ag::${name}::mailer::1`, 'approve tool');
+  const chat = await ReactChat.open(page, name, agent);
+  await chat.send(name);
+  await chat.answers(1, 'approval-requested');
+  const other = await ReactChat.open(await context.newPage(), name, agent);
+  await other.button('Deny').click();
+  await chat.answers(1, 'output-denied');
+  await chat.send(name);
+  await chat.answers(2, 'approval-requested');
+});
+
+/** A manager answers the open question with the file proof.txt, and leaves. */
+async function confirmWithFile(context, manager, workspace) {
+  const visit = await Visit.open(await context.newPage(), { user: manager, workspaces: workspace });
+  await visit.connect();
+  await visit.page.evaluate(() => globalThis.page.replyWithFile('yes', 'proof.txt'));
+  await visit.page.evaluate(() => globalThis.page.close());
+}
+
+scenario('customers: the React page sends its body, and outlasts a timeout and a lost file', long, async ({ context, page, name }) => {
+  const [agent, manager] = [await alone.enter(`ag::${name}::clerk::1`, 'confirm'), `${name}-boss`];
+  let chat = await ReactChat.open(page, name, agent);
+  await chat.send('nobody');
+  await page.getByText('I got no reply. {"language":').waitFor();
+  await chat.send(manager);
+  await page.getByText(`Waiting for ${manager}.`).waitFor();
+  await confirmWithFile(context, manager, name);
+  await page.getByText('I got yes.').waitFor();
+
+  await alone.run('users', 'erase', manager, '--yes');
+  chat = await ReactChat.open(page, name, agent);
+  await page.getByText('[proof.txt]').waitFor();
+  await chat.answers(1, 'Is it right?');
+});
+
+scenario('customers: the console outlasts a timeout, Stop at a question, and a lost file', long, async ({ context, page, name }) => {
+  const [agent, manager] = [await alone.enter(`ag::${name}::clerk::1`, 'confirm'), `${name}-boss`];
+  const c = await Console.asUser(page, name, name);
+  const shows = (n, text) => c.get('call').nth(n - 1).getByText(text).first().waitFor();
+  const askManager = async (n) => {
+    await c.type(manager);
+    await page.keyboard.press('Enter');
+    await shows(n, 'Waiting for an approver.');
+  };
+  await c.ask(agent, 'nobody');
+  await shows(1, 'I got no reply.');
+  await askManager(2);
+  await c.button('Stop').click();
+  await shows(2, /^Stopped/);
+  await askManager(3);
+  await confirmWithFile(context, manager, name);
+  await shows(3, 'I got yes.');
+
+  await alone.run('users', 'erase', manager, '--yes');
+  await page.reload();
+  await shows(3, 'proof.txt');
+  await askManager(4);
 });
