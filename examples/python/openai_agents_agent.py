@@ -39,6 +39,11 @@ def tool_call(item: Any) -> dict[str, Any]:
     return {"id": raw.call_id, "name": raw.name, "arguments": json.loads(raw.arguments)}
 
 
+def closed(item: Any, text: str) -> dict[str, Any]:
+    """Returns the result of a tool call that the next call sees if this one gets no further."""
+    return {"type": "function_call_output", "call_id": item.raw_item.call_id, "output": text}
+
+
 async def advance(call: aether.Call, start: Any) -> dict[str, Any]:
     """Runs the agent up to its end or its next approvals."""
     run = agents.Runner.run_streamed(agent, start)
@@ -57,9 +62,8 @@ async def advance(call: aether.Call, start: Any) -> dict[str, Any]:
     except BaseException:
         run.cancel()
         raise
-    if run.interruptions:
-        return {"state": run.to_state().to_json()}
-    return {"history": run.to_input_list()}
+    history = run.to_input_list()
+    return {"history": history, "state": run.to_state().to_json() if run.interruptions else None}
 
 
 async def answer(call: aether.Call) -> None:
@@ -67,22 +71,28 @@ async def answer(call: aether.Call) -> None:
     start: Any = [*history, {"role": "user", "content": call.text}]
     for index in itertools.count():
         result = await call.step(f"run {index}", advance, call, start)
-        if "history" in result:
+        if not result["state"]:
             await call.state.put("history", result["history"])
             return
         start = await agents.RunState.from_json(agent, result["state"])
-        for item in start.get_interruptions():
+        waiting = start.get_interruptions()
+        not_run = [closed(item, "Not run.") for item in waiting]
+        await call.state.put("history", result["history"] + not_run)
+        for item in waiting:
             data = {"tool_call": tool_call(item)}
             reply = await call.ask(f"Run {item.name}?", data=data, choices=["approve", "deny"])
             if reply.text == "approve":
                 start.approve(item)
             else:
                 start.reject(item)
+        unknown = [closed(item, "Outcome unknown.") for item in waiting]
+        await call.state.put("history", result["history"] + unknown)
 
 
 async def main() -> None:
     async with aether.connect() as client:
-        client.serve(answer, resumable=True)
+        # With keep_state, a new message cancels a call whose approval the user has ignored.
+        client.serve(answer, resumable=True, keep_state=True)
         await client.run()
 
 

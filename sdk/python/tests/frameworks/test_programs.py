@@ -76,6 +76,21 @@ async def test_openai_agent_asks_before_its_tool_and_keeps_the_history(world):
         assert [counts["input_tokens"] for counts in usage] == messages
 
 
+async def test_openai_agent_cancels_an_ignored_approval(world):
+    _, env = await mock_model(world)
+    agent = await launch(world, "refunds", "python/openai_agents_agent.py", **env)
+    user = await demo_user(world)
+    ignored = await user.call("tb::demo::refunds", "A7", context_id="chat")
+    await beside(agent, asked(ignored))
+    answer = await user.call("tb::demo::refunds", "B8", context_id="chat")
+    await asked(answer)
+    await answer.reply("approve")
+    assert await answer.text() == "Refunded B8."
+    assert [question async for question in user.questions()] == []
+    usage = [e.json() async for e in await user.attach(answer.id) if e.media_type == aether.USAGE]
+    assert [counts["input_tokens"] for counts in usage] == [4, 6]
+
+
 @pytest.mark.parametrize("name", ["planner.py", "researcher.py"])
 def test_assistant_mentions_the_gateway_in_at_most_five_lines(name):
     code = (EXAMPLES / "assistant" / name).read_text()
