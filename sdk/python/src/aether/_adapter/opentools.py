@@ -6,6 +6,7 @@ from .records import Records
 
 NOT_RUN = "The tool was not run: it has no approval."
 UNKNOWN = "The tool was interrupted, with its outcome unknown. It may have taken effect."
+FINISHED = "The tool has finished, but the turn ended before its result was stored."
 
 ALL = "*"
 """Stands for the id of every open tool call."""
@@ -14,7 +15,7 @@ _APPROVAL = "approval of "
 
 
 class OpenTools:
-    """Only a tool call whose approval is open or denied has certainly not run."""
+    """Only a tool call that a question or a denial holds back has certainly not run."""
 
     def __init__(self, records: Records) -> None:
         self._records = records
@@ -22,12 +23,16 @@ class OpenTools:
     def withhold(self, occasion: str, tool_ids: Iterable[str]) -> None:
         """Notes that tool calls wait for an approval, unless an earlier run has got it."""
         for name in (f"{_APPROVAL}{tool_id}" for tool_id in tool_ids):
-            if self._records.get(name) != {"occasion": occasion, "given": True}:
+            approval = self._records.get(name) or {}
+            if approval != {"occasion": occasion, "given": True} and not approval.get("finished"):
                 self._records.put(name, {"occasion": occasion, "given": False})
 
     def permit(self, occasion: str, tool_id: str) -> None:
         """The caller must store this before the tool runs."""
         self._records.put(f"{_APPROVAL}{tool_id}", {"occasion": occasion, "given": True})
+
+    def finish(self, tool_id: str) -> None:
+        self._records.put(f"{_APPROVAL}{tool_id}", {"given": True, "finished": True})
 
     def keep_only(self, tool_ids: Collection[str]) -> None:
         """Forgets the tool calls that have a result. Some models use their ids again."""
@@ -36,4 +41,6 @@ class OpenTools:
 
     def result_of(self, tool_id: str) -> str:
         approval = self._records.get(_APPROVAL + tool_id) or self._records.get(_APPROVAL + ALL)
+        if approval and approval.get("finished"):
+            return FINISHED
         return NOT_RUN if approval and not approval["given"] else UNKNOWN

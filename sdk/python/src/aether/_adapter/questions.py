@@ -40,6 +40,17 @@ class Questions:
         self.flush = flush
         self._call = records.call
         self._approvers = options.get("approvers")
+        self._cleared: list[tuple[str, str]] = []
+
+    def clear_tool(self, occasion: str, tool_id: str) -> None:
+        """Notes that a tool call now waits only for the other questions of its round."""
+        self._cleared.append((occasion, tool_id))
+
+    def end_round(self) -> None:
+        """Follows the last reply. The caller must store this before the tools run."""
+        for occasion, tool_id in self._cleared:
+            self.open_tools.permit(occasion, tool_id)
+        self._cleared.clear()
 
     async def ask(
         self,
@@ -84,7 +95,7 @@ class Questions:
                 current = f"{occasion} {mistakes}"
             else:
                 if reply.text == APPROVE:
-                    self.open_tools.permit(occasion, approval.tool_call["id"])
+                    self.clear_tool(occasion, approval.tool_call["id"])
                 return decision
 
 

@@ -7,6 +7,7 @@ from typing import Any
 from langchain_core.runnables import RunnableConfig
 from langchain_core.runnables.config import merge_configs
 from langgraph.channels import LastValue
+from langgraph.constants import START
 from langgraph.graph.state import CompiledStateGraph
 from langgraph.types import Command, StateSnapshot
 
@@ -96,7 +97,7 @@ async def _run(
     denials = Denials(records)
     speaker = Speaker(nodes, streams=options.get("stream", True))
     answering = options.get("nodes", () if "output" in options else None)
-    reporter = Reporter(nodes, speaker, answering, state.values)
+    reporter = Reporter(nodes, speaker, answering, state.values, saver.note_finished_tool)
     own: RunnableConfig = {"callbacks": [denials, reporter], "metadata": {CALL: call.id}}
     config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
@@ -171,14 +172,15 @@ def _intake(graph: Graph, options: Options) -> Intake:
 async def _input(graph: Graph, records: Records) -> object:
     call = records.call
     if not _takes_messages(graph):
-        try:
-            if (value := call.json()) is not None:
+        takes_text = _entrypoint_takes_messages(graph)
+        with contextlib.suppress(ValueError):
+            value = call.json()
+            if isinstance(value, dict) or (value is not None and not takes_text):
                 return value
-        except ValueError:
-            pass
-        raise Drop(
-            "the graph takes no `messages`, so it needs a JSON request or the option `input`"
-        )
+        if not takes_text:
+            raise Drop(
+                "the graph takes no `messages`, so it needs a JSON request or the option `input`"
+            )
     return {"messages": [human_message(await read_prompt(records), call.id)]}
 
 
@@ -186,6 +188,12 @@ def _takes_messages(graph: Graph) -> bool:
     if isinstance(graph, CompiledStateGraph):
         return "messages" in graph.builder.schemas[graph.builder.input_schema]
     return "messages" in graph.channels
+
+
+def _entrypoint_takes_messages(graph: Graph) -> bool:
+    schema = getattr(graph.channels.get(START), "UpdateType", None)
+    is_dict = isinstance(schema, type) and issubclass(schema, dict)
+    return is_dict and "messages" in getattr(schema, "__annotations__", ())
 
 
 async def _pass_breakpoint(graph: Graph, state: StateSnapshot, questions: Questions) -> None:

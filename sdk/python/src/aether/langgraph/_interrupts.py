@@ -12,7 +12,11 @@ from .._adapter.questions import Approval, Questions, value_of
 from .._adapter.serving import jsonable
 from .._base.checks import MAX_NAME
 from .._calls.question import MAX_ITEMS
+from ._messages import last_tool_ids
 from ._review import CHOICES, Denials, allowed_by, read_decision
+
+_BEFORE_TOOLS = (".after_model", "post_model_hook")
+"""End the names of the nodes that LangChain's agents run between a response and its tools."""
 
 
 class Interrupts:
@@ -25,11 +29,18 @@ class Interrupts:
 
     async def collect_replies(self, state: StateSnapshot, answered: set[str]) -> dict[str, Any]:
         """Asks about each pending interrupt, and returns the values that resume them, by id."""
-        pending = [(item, values) for item, values in _pending(state) if item.id not in answered]
-        for interrupt, values in pending:
+        pending = [found for found in _pending(state) if found[0].id not in answered]
+        for interrupt, values, node in pending:
             tool_ids = [tool_call["id"] for tool_call in _tool_calls(interrupt, values)]
             self._questions.open_tools.withhold(interrupt.id, tool_ids)
-        return {interrupt.id: await self._reply(interrupt, values) for interrupt, values in pending}
+            if node.endswith(_BEFORE_TOOLS):
+                others = [tool_id for tool_id in last_tool_ids(values) if tool_id not in tool_ids]
+                self._questions.open_tools.withhold(interrupt.id, others)
+                for tool_id in others:
+                    self._questions.clear_tool(interrupt.id, tool_id)
+        replies = {item.id: await self._reply(item, values) for item, values, _ in pending}
+        self._questions.end_round()
+        return replies
 
     async def _reply(self, interrupt: Interrupt[Any], values: Any) -> Any:
         data, tool_calls = jsonable(interrupt.value), _tool_calls(interrupt, values)
@@ -43,7 +54,7 @@ class Interrupts:
             config = {"allowed_decisions": list(allowed_by(interrupt.response_schema))}
             return await self._review(interrupt.id, tool_calls[0], data, config)
         for tool_call in tool_calls:  # The adapter cannot tell what the reply permits.
-            self._questions.open_tools.permit(interrupt.id, tool_call["id"])
+            self._questions.clear_tool(interrupt.id, tool_call["id"])
         return await self._ask(interrupt, data)
 
     async def _ask(self, interrupt: Interrupt[Any], data: Any) -> Any:
@@ -91,7 +102,8 @@ class Interrupts:
         return decision
 
 
-def _pending(state: StateSnapshot) -> Iterator[tuple[Interrupt[Any], Any]]:
+def _pending(state: StateSnapshot) -> Iterator[tuple[Interrupt[Any], Any, str]]:
+    """Yields each interrupt with the values of its graph and the name of its node."""
     unanswered = {interrupt.id for interrupt in state.interrupts}
     for task in state.tasks:
         # After a crash, a subgraph may be ahead of what its parent has stored.
@@ -101,7 +113,7 @@ def _pending(state: StateSnapshot) -> Iterator[tuple[Interrupt[Any], Any]]:
         for interrupt in task.interrupts:
             if interrupt.id in unanswered:
                 unanswered.remove(interrupt.id)
-                yield interrupt, state.values
+                yield interrupt, state.values, task.name
 
 
 def _text_of(data: object) -> str:

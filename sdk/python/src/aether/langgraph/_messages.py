@@ -2,7 +2,7 @@
 
 import base64
 import dataclasses
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from langchain_core.messages import BaseMessage, HumanMessage, convert_to_messages
@@ -55,6 +55,34 @@ def chat_of(value: Any) -> list[BaseMessage] | None:
     if items is None:
         return None
     return list(filter(None, map(as_message, items if isinstance(items, list) else [items])))
+
+
+def last_tool_ids(state: Any) -> list[str]:
+    """Returns the ids of the tool calls in the response with which a state's chat ends."""
+    items = state.get("messages") if isinstance(state, dict) else getattr(state, "messages", None)
+    messages = map(as_message, reversed(items if isinstance(items, list) else []))
+    response = next((m for m in messages if m and m.type != "tool"), None)
+    return [use["id"] for use in getattr(response, "tool_calls", ()) if use["id"]]
+
+
+def last_request(chat: Sequence[BaseMessage]) -> int:
+    """Returns the index of the user's last message, or -1."""
+    return max((i for i, message in enumerate(chat) if message.type == "human"), default=-1)
+
+
+def copies_among(returned: Sequence[BaseMessage], given: Iterable[object]) -> list[BaseMessage]:
+    """Returns the messages with which a node rebuilds its history. Their texts may have changed."""
+    kept = [message for message in returned if message.type not in ("remove", "system")]
+    request = last_request(kept)
+    if request < 0:
+        return []
+    history = [m for m in map(as_message, given) if m and m.type != "system"]
+    if [m.type for m in kept[: len(history)]] == [m.type for m in history]:
+        return kept[: len(history)]
+    if not any(message.type == "remove" for message in returned):
+        return []
+    turn = {(m.type, m.text) for m in history[last_request(history) + 1 :]}
+    return kept[:request] + [m for m in kept[request:] if (m.type, m.text) in turn]
 
 
 def find_messages(value: Any, key: str = "", depth: int = 5) -> Iterator[tuple[str, object]]:

@@ -61,6 +61,8 @@ class Node:
         self.started, self.tries = time.monotonic(), 1
         self.reported: set[str] = set()
         """The fingerprints of its texts, tool calls and tool results."""
+        self.parallel_tools: list[str] = []
+        """The ids of the tool calls in its input, if one may finish long before the node."""
         self.requests = collections.Counter[str]()
         self.awaited_children = 0
         self.last_write: asyncio.Task[None] | None = None

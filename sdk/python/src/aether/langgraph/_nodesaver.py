@@ -11,6 +11,7 @@ from langgraph.graph.state import CompiledStateGraph
 
 from .._adapter.deps import DepsGuard
 from .._adapter.memory import Memory
+from .._adapter.opentools import OpenTools
 from ._nodes import Node, Nodes
 from ._options import Graph
 from ._saver import namespace_of
@@ -46,6 +47,12 @@ class NodeSaver(ThreadSaver):
 
     async def flush(self) -> None:
         async with self._storing:
+            await self._store()
+
+    async def note_finished_tool(self, tool_id: str) -> None:
+        """Leaves out the result, which the tool's node may still redact."""
+        async with self._storing:
+            OpenTools(self._records).finish(tool_id)
             await self._store()
 
     async def stop(self) -> None:

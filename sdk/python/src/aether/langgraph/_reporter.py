@@ -5,7 +5,7 @@ import collections
 import dataclasses
 import functools
 import json
-from collections.abc import Callable, Collection
+from collections.abc import Awaitable, Callable, Collection
 from typing import Any
 from uuid import UUID
 
@@ -19,7 +19,7 @@ from langgraph.errors import ParentCommand
 from .._adapter.records import digest
 from .._adapter.serving import excerpt, jsonable
 from .._calls.event import JSON
-from ._messages import as_message, find_messages, is_spoken
+from ._messages import as_message, copies_among, find_messages, is_spoken, last_tool_ids
 from ._nodes import Node, Nodes, task_id_of
 from ._speech import Speaker, Speech, reasoning_of
 
@@ -60,13 +60,19 @@ class Reporter(BaseCallbackHandler):
     raise_error = True
 
     def __init__(
-        self, nodes: Nodes, speaker: Speaker, answering: Collection[str] | None, state: object
+        self,
+        nodes: Nodes,
+        speaker: Speaker,
+        answering: Collection[str] | None,
+        state: object,
+        note_finished: Callable[[str], Awaitable[None]],
     ) -> None:
         self.loop = asyncio.get_running_loop()
         self._nodes = nodes
         self._answering = answering
         self._runs: dict[UUID | None, _Run] = {}
         self._speaker = speaker
+        self._note_finished = note_finished
         self._stored = _by_identity(state)
         self._internal: set[str] = set()
         """The digests of the texts that got no preview. They appear only if the result has them."""
@@ -92,6 +98,8 @@ class Reporter(BaseCallbackHandler):
             self._nodes.begin(name, task_id_of(metadata), parent.node if parent else None)
         if (own := self._enter(run)) and begins:
             own.given = _by_identity(inputs)
+            tool_ids = last_tool_ids(inputs)
+            own.node.parallel_tools = tool_ids if len(tool_ids) > 1 else []
 
     @_in_loop
     def on_chain_end(self, outputs: Any, **run: Any) -> None:
@@ -108,6 +116,18 @@ class Reporter(BaseCallbackHandler):
     def on_tool_start(self, serialized: Any, input_str: str, **run: Any) -> None:
         if own := self._enter(run):
             own.in_tool = True
+
+    @_in_loop
+    def on_tool_end(self, output: Any, **run: Any) -> None:
+        own = self._runs.get(run["run_id"])
+        succeeded = isinstance(output, ToolMessage) and output.status == "success"
+        if (
+            own
+            and succeeded
+            and not own.node.failed
+            and output.tool_call_id in own.node.parallel_tools
+        ):
+            self._nodes.write(own.node, lambda: self._note_finished(output.tool_call_id))
 
     @_in_loop
     def on_chat_model_start(self, serialized: Any, messages: Any, **run: Any) -> None:
@@ -161,8 +181,12 @@ class Reporter(BaseCallbackHandler):
         # A hand-over returns the whole history, although its own input had none of it.
         outer = [r.given for r in self._runs.values() if r.given and r.node in node.lineage]
         known = collections.ChainMap(run.given, *outer, self._stored)
-        for key, item in find_messages(outputs):
-            message = None if _identity(item) in known else as_message(item)
+        returned = [(key, item, as_message(item)) for key, item in find_messages(outputs)]
+        messages = [message for _, _, message in returned if message]
+        copies = set(map(id, copies_among(messages, run.given.values())))
+        for key, item, message in returned:
+            if _identity(item) in known or id(message) in copies:
+                continue
             if isinstance(message, AIMessage):
                 self._report_response(run, message, private=key not in ("", "messages"))
             elif isinstance(message, ToolMessage) and message.tool_call_id:

@@ -1,6 +1,7 @@
 """Takes a call's answer from the output of its graph."""
 
 import collections
+import logging
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
@@ -10,9 +11,11 @@ from .._adapter.answer import settle
 from .._adapter.records import digest
 from .._adapter.serving import as_output, jsonable, resolve
 from .._worker.call import Call
-from ._messages import chat_of, is_spoken
+from ._messages import chat_of, is_spoken, last_request
 from ._options import Options
 from ._speech import Said
+
+log = logging.getLogger("aether")
 
 
 def mark_earlier(messages: Sequence[BaseMessage]) -> list[str]:
@@ -25,7 +28,7 @@ async def write_result(
 ) -> object:
     """Corrects the main text, and returns the rest of the answer."""
     chat = chat_of(output)
-    new = _new_messages(chat or [], call.id, earlier)
+    new = _new_messages(chat or [], call.id, earlier, said)
     structured = output.get("structured_response") if isinstance(output, dict) else None
     if "nodes" in options or "output" in options:
         has_text = await _settle_chosen(call, said, new, output)
@@ -43,12 +46,16 @@ async def write_result(
     texts = [str(message.text) for message in new if is_spoken(message)]
     if new and new[-1].type == "tool" and structured is None:  # The tool has return_direct.
         texts.append(str(new[-1].text))
-    await settle(call, previews, texts or _among_values(said, output))
+    texts = texts or _among_values(said, output) or _among_messages(said, chat)
+    if said and not chat and not texts and structured is None:
+        # A guard may have deleted the text, so only the author can choose to keep it.
+        log.warning("call %s has no answer: the graph deleted its messages; set `nodes`", call.id)
+    await settle(call, previews, texts)
     return as_output(structured)
 
 
 def _new_messages(
-    chat: list[BaseMessage], request_id: str, earlier: list[str] | None
+    chat: list[BaseMessage], request_id: str, earlier: list[str] | None, said: list[Said]
 ) -> list[BaseMessage]:
     """`earlier` is None for a call that release 0.3.0 began."""
     requests = [i for i, message in enumerate(chat) if message.id == request_id]
@@ -57,15 +64,34 @@ def _new_messages(
     old = collections.Counter(earlier)
     if requests:
         return [m for m in chat[requests[-1] + 1 :] if not m.id or _mark(m) not in old]
-    new = []
-    for message in chat:
+    new, copies = [], _copies(chat, said)
+    for index, message in enumerate(chat):
         # A reducer gives an id to a message of the input that had none.
         mark = _mark(message) if _mark(message) in old else _text_mark(message)
         if old[mark]:
             old[mark] -= 1
-        else:
+        elif index not in copies:
             new.append(message)
     return new
+
+
+def _copies(chat: list[BaseMessage], said: list[Said]) -> set[int]:
+    """Finds earlier turns with new ids: they precede the last request, and no node said them."""
+    own_texts = collections.Counter(s.text_digest for s in said)
+    own_ids = {s.message_id for s in said}
+    request, copies = last_request(chat), set()
+    for index, message in reversed(list(enumerate(chat))):
+        text = digest(str(message.text))
+        if is_spoken(message) and own_texts[text]:
+            own_texts[text] -= 1
+        elif index < request and message.id not in own_ids:
+            copies.add(index)
+    return copies
+
+
+def _among_messages(said: list[Said], chat: list[BaseMessage]) -> list[str]:
+    """Returns the nodes' texts in a chat. One with a reused id stands before its request."""
+    return _among_values(said, [str(message.text) for message in chat if is_spoken(message)])
 
 
 def _mark(message: BaseMessage) -> str:

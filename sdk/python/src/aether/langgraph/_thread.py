@@ -1,12 +1,15 @@
 """Connects the checkpoints of one call with the memory of its conversation."""
 
+import contextlib
+import copy
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 import ormsgpack
 from langchain_core.messages import AIMessage, BaseMessage
 from langchain_core.runnables import RunnableConfig
-from langgraph.channels import BinaryOperatorAggregate, DeltaChannel
+from langgraph._internal._typing import MISSING
+from langgraph.channels import BinaryOperatorAggregate, DeltaChannel, LastValue
 from langgraph.checkpoint.base import (
     Checkpoint,
     CheckpointMetadata,
@@ -33,6 +36,9 @@ CALL = "aether_call"
 _CHANNEL, _STEP = "channel ", "step"
 
 _CHECKPOINT_FORMAT = 4
+
+_LASTING = (BinaryOperatorAggregate, DeltaChannel, LastValue)
+"""The channels whose values outlast a step."""
 
 
 def with_whole_values(graph: Graph) -> Graph:
@@ -102,6 +108,7 @@ class ThreadSaver(Saver):
     def remember_progress(self) -> None:
         for name, turn in self._progress.close("", self._turns).items():
             self._chat(name).set_turn(turn)
+        self._remember_updates()
         self._subgraphs.remember()
         self._progress.forget_answered_tools()
 
@@ -110,6 +117,28 @@ class ThreadSaver(Saver):
             self._chat(name).set_turn(turn)
         self._subgraphs.remember()
         await self.memory.finish()
+
+    def _remember_updates(self) -> None:
+        """Keeps the values of the finished tasks, because later calls see their messages."""
+        for name, updates in self._progress.updates().items():
+            lasts = isinstance(self._channels.get(name), _LASTING)
+            if not lasts or name in self._turns or name.startswith(TRIGGERS):
+                continue
+            # If a reducer rejects the updates, the graph reports that at the end of its step.
+            with contextlib.suppress(Exception):
+                value = self._reduce(name, updates)
+                encoded, key = self._values.encode(value), _CHANNEL + name
+                if not self._is_chat(name, value) and encoded != self._remembered.get(key):
+                    self.memory.set_value(key, encoded)
+                    self._remembered[key] = encoded
+
+    def _reduce(self, name: str, updates: list[Any]) -> Any:
+        """Works on copies, because a reducer may change its arguments."""
+        declared: Any = self._channels[name]
+        value = copy.deepcopy(self._state[name]) if name in self._state else MISSING
+        channel = declared.from_checkpoint(value)
+        channel.update(copy.deepcopy(updates))
+        return channel.get()
 
     def _put(
         self, config: RunnableConfig, checkpoint: Checkpoint, metadata: CheckpointMetadata

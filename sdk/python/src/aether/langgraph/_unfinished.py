@@ -3,9 +3,9 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
-from langchain_core.messages import AIMessage, ToolMessage
+from langchain_core.messages import AIMessage, BaseMessage, ToolMessage
 
-from .._adapter.opentools import OpenTools
+from .._adapter.opentools import FINISHED, OpenTools
 from .._adapter.records import digest
 from ._messages import as_message, find_messages
 from ._values import id_of
@@ -29,6 +29,13 @@ class Progress:
 
     def add_writes(self, namespace: str, writes: Sequence[tuple[str, Any]]) -> None:
         self._writes.get(namespace, []).extend(writes)
+
+    def updates(self) -> dict[str, list[Any]]:
+        """Returns what the graph's finished tasks have written since its checkpoint, by channel."""
+        updates: dict[str, list[Any]] = {}
+        for channel, value in self._writes.get("", ()):
+            updates.setdefault(channel, []).append(value)
+        return updates
 
     def is_running(self, namespace: str) -> bool:
         return namespace in self._values
@@ -62,12 +69,29 @@ class Progress:
             for channel, value in self._writes[namespace]:
                 written = find_messages(value, "messages") if channel == name else ()
                 results |= {_answered_by(m): m for _, m in written if id_of(m) not in known}
+        if not outer:
+            turn += self._added_messages(name, known)
 
         def result_of(response: Any, use: Mapping[str, Any]) -> Any:
             self._open_ids.add(use["id"])
             return self._as_result(response, use, results.get(use["id"]))
 
         return list(_with_results(turn, result_of))
+
+    def _added_messages(self, name: str, known: set[str | None]) -> Iterator[Any]:
+        """Yields the new messages of the graph's finished tasks, except the results of tools."""
+        for position, update in enumerate(self.updates().get(name, ())):
+            items = update if isinstance(update, list) else [update]
+            messages = list(map(as_message, items))
+            if any(message is None or message.type == "remove" for message in messages):
+                continue  # The task rewrites the history.
+            for index, item in enumerate(items):
+                if id_of(item) in known or _answered_by(item):
+                    continue
+                if isinstance(item, BaseMessage) and not item.id:
+                    yield item.model_copy(update={"id": digest(self._call_id, position, index)})
+                else:
+                    yield item
 
     def _as_result(self, response: Any, use: Mapping[str, Any], written: Any) -> Any:
         text = self._open_tools.result_of(use["id"])
@@ -76,8 +100,9 @@ class Progress:
         # The chats of a graph and of its subgraph must have the same id, or they would both count.
         own_id = id_of(written) or digest(self._call_id, id_of(response), use["id"])
         result = as_message(written) if written else None
+        status = "success" if text == FINISHED else "error"
         result = result or ToolMessage(
-            text, tool_call_id=use["id"], name=use["name"], status="error"
+            text, tool_call_id=use["id"], name=use["name"], status=status
         )
         return result.model_copy(update={"id": own_id})
 

@@ -81,6 +81,7 @@ class Approvals(AbstractCapability[Any]):
             data = {**details, "tool_call": _fields(part)}
             reply = await self._questions.ask(occasion, text, data)
             results.calls[part.tool_call_id] = value_of(reply)
+        self._questions.end_round()
         await self._questions.flush()
         return results
 
