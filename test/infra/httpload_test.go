@@ -64,12 +64,13 @@ func TestHTTPLoadKeepsMemoryBounded(t *testing.T) {
 	}
 	must(t, puts.Wait())
 
+	// All streams open before their answers begin. A reader who holds its share of the memory could open no more.
+	d.operator(g).run(0, "agents", "pause", repeater)
 	var stalling errgroup.Group
 	for i := range readers {
 		name := fmt.Sprint("reader", i)
 		answer, err := d.user(name, g).Call(bounded(t), repeater, strings.Repeat("word ", 400))
 		must(t, err)
-		wantAnswer(t, answer, strings.Repeat("word ", 400_000))
 		token := d.token(auth.Claims{Kind: auth.KindUser, User: name})
 		for range streams / readers {
 			stalling.Go(func() error {
@@ -79,6 +80,7 @@ func TestHTTPLoadKeepsMemoryBounded(t *testing.T) {
 		}
 	}
 	must(t, stalling.Wait())
+	d.operator(g).run(0, "agents", "resume", repeater)
 	d.operator(g).run(0, "agents", "resume", counter)
 
 	bob, served := d.token(auth.Claims{Kind: auth.KindUser, User: "bob"}), 0
