@@ -11,6 +11,8 @@ type Account struct {
 	workspaceName    string             // of workspace
 	foreign          map[string]*bucket // other workspaces that the session sent to; at most maxForeign
 	closed           bool
+
+	sharesRounds bool // see [Party.Request]
 }
 
 // maxForeign bounds the workspace buckets that an account caches. At the bound, the account
@@ -128,7 +130,7 @@ func (a *Account) Close() {
 		}
 	}
 	a.l.mu.Unlock()
-	if a.l.o.Counters != nil {
+	if a.l.o.Counters != nil && !a.sharesRounds {
 		a.l.requestRound() // a client that reconnects to another gateway must find its usage there
 	}
 }

@@ -175,6 +175,9 @@ type Party struct {
 	// Resumed exempts the session from the session limits, because its predecessor may still be
 	// counted.
 	Resumed bool
+	// Request marks an HTTP request, which others of its caller often follow at once. Far from the
+	// session limits, these share the regular rounds, instead of each causing two.
+	Request bool
 }
 
 // SessionsError reports that a session limit is reached.
@@ -209,7 +212,11 @@ func (l *Limiter) Open(ctx context.Context, p Party) (*Account, error) {
 		}
 		b := l.acquire(scope, name, rate)
 		b.sessions++
-		if l.o.Counters != nil && (scope != Identity || b.reportedAt.IsZero()) {
+		switch {
+		case l.o.Counters == nil || scope == Identity && !b.reportedAt.IsZero():
+		case p.Request && b.hasAmpleRoom(l.o.Now(), sessionLimit):
+			l.reportSessions(b)
+		default:
 			toReport = append(toReport, b)
 		}
 		return b
@@ -217,6 +224,7 @@ func (l *Limiter) Open(ctx context.Context, p Party) (*Account, error) {
 	a.identity = hold(Identity, p.Identity, l.o.Identity, 0)
 	a.source = hold(Source, p.Source, l.o.sourceRate(p.User), l.o.SourceSessions)
 	a.workspace = hold(Workspace, p.Workspace, l.o.Workspace, l.o.WorkspaceSessions)
+	a.sharesRounds = p.Request && isAmple(l.o.SourceSessions, 0) && isAmple(l.o.WorkspaceSessions, 0)
 	var done chan struct{}
 	if len(toReport) > 0 {
 		done = make(chan struct{})
@@ -235,6 +243,19 @@ func (l *Limiter) Open(ctx context.Context, p Party) (*Account, error) {
 		return nil, err
 	}
 	return a, nil
+}
+
+// isAmple reports whether so many sessions are free under a limit that a count which is one round old suffices.
+func isAmple(limit, sessions int) bool {
+	const margin = 5000
+	return limit <= 0 || limit-sessions >= margin
+}
+
+// hasAmpleRoom reports whether a recent round has shown ample room under a session limit. The caller holds Limiter.mu.
+func (b *bucket) hasAmpleRoom(now time.Time, limit int) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return now.Sub(b.reportedAt) <= roundInterval && isAmple(limit, b.sessions+b.otherSessions)
 }
 
 // awaitRound requests a round, and waits until it closes done or openTimeout passes.
@@ -367,7 +388,7 @@ func (l *Limiter) release(b *bucket, sessions int) {
 	l.idle[b] = struct{}{}
 }
 
-// reportSessions makes the next round report a bucket's lower session count.
+// reportSessions makes the next round report a bucket's changed session count.
 func (l *Limiter) reportSessions(b *bucket) {
 	b.mu.Lock()
 	enqueue := !b.queued

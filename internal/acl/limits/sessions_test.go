@@ -167,3 +167,22 @@ func TestFloodGrowsNothing(t *testing.T) {
 		t.Errorf("throttled by scope: %v", got)
 	}
 }
+
+func TestRequestWaitsForARoundOnlyNearASessionLimit(t *testing.T) {
+	t.Parallel()
+	request := Party{Identity: "i", Source: "s", Request: true}
+	for limit, wantKnown := range map[int]int{10: 1, 10_000: 0} {
+		w := setup(t, 2, Options{SourceSessions: limit})
+		w.open(0, request)
+		elsewhere := w.open(1, request)
+		second := w.open(0, request)
+		if known := second.source.otherSessions; known != wantKnown {
+			t.Errorf("with a limit of %d, a second request knows of %d on other gateways, want %d", limit, known, wantKnown)
+		}
+		w.advance(2 * roundInterval)
+		w.open(1, request)
+		if known := elsewhere.source.otherSessions; known != 2 {
+			t.Errorf("with a limit of %d, the other gateway has learned of %d requests, want 2", limit, known)
+		}
+	}
+}

@@ -129,7 +129,7 @@ func (c *Caller) Dismissed() bool {
 // openAccount counts one more operation as a session.
 func (c *Caller) openAccount(ctx context.Context) *wireerr.Error {
 	account, err := c.s.Limits.Open(ctx, limits.Party{
-		Identity: c.Identity, Source: c.credential.Source(&c.Principal), Workspace: c.Principal.Workspace, User: c.Principal.Kind == acl.User,
+		Identity: c.Identity, Source: c.credential.Source(&c.Principal), Workspace: c.Principal.Workspace, User: c.Principal.Kind == acl.User, Request: true,
 	})
 	if crowd, ok := errors.AsType[*limits.SessionsError](err); ok {
 		return wireerr.New(wireerr.RateLimited, "%v; an open request counts as a session", crowd).After(time.Second)
