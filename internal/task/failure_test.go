@@ -149,8 +149,7 @@ func TestBulkRetrySkipsWhatItWouldHarm(t *testing.T) {
 		root.waitFor(agentA, "payment")
 		plain.start().failWith("outage in a tree")
 		root.failWith("outage in a tree")
-		retry(task.BulkRetry{Cause: "tree"}, map[string]string{"detached": "", "root": "its child to " + agentA + " may run again"})
-		resumable.wantRun("detached")
-		retry(task.BulkRetry{Cause: "tree", NonResumable: true}, map[string]string{"root": ""})
+		retry(task.BulkRetry{Cause: "tree"}, map[string]string{"detached": "it is a detached child", "root": "its child to " + agentA + " may run again"})
+		retry(task.BulkRetry{Cause: "tree", NonResumable: true}, map[string]string{"detached": "it is a detached child", "root": ""})
 	})
 }
