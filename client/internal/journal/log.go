@@ -28,7 +28,7 @@ type unstored struct {
 	showing string
 }
 
-// log reads and writes the records of one turn. Entries wait until somebody needs them stored. It is
+// log reads and writes the records of one turn. Entries wait until the engine needs them stored. It is
 // safe for concurrent use.
 type log struct {
 	host             Host

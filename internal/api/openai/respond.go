@@ -184,6 +184,6 @@ func (c *completion) stopAfterHangUp(ctx context.Context) {
 	}
 	call, err := c.caller.Outline(ctx, c.callID)
 	if err == nil && !call.Settled() {
-		_ = c.caller.Cancel(ctx, c.callID) // nobody is left to get an error
+		_ = c.caller.Cancel(ctx, c.callID) // the client has left, and cannot get an error
 	}
 }

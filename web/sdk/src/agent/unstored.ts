@@ -71,7 +71,7 @@ async function contentOf({ text, parts: [part], files = [] }: ChatMessage, room:
   try {
     return await readRequest({ mediaType: part.mediaType, data: part.data, text, files: [...files] }, room);
   } catch {
-    // A request that nobody can read must not fail the next call.
+    // An unreadable request must not fail the next call.
     return [text, ...files.map(({ name }) => `The file '${name}' was attached to a request that was stopped, and you cannot read it.`)].join("\n\n");
   }
 }

@@ -334,7 +334,7 @@ export class Engine {
     if (!expected) this.#goLive(replay);
     else if (operation && expected.kind === Kind.END) this.#handResult(operation);
     else if (operation?.cancelled && expected.kind === Kind.ABANDON) this.hand(operation, undefined);
-    // If nobody waits for the SDK, the handler may take its time.
+    // If no branch waits for the SDK, the handler may take its time.
     else if (this.open.size > 0) this.#awaitEntry(replay, expected);
   }
 

@@ -34,7 +34,7 @@ interface Unstored extends Attached {
   showing: string;
 }
 
-/** The journal of one turn. Entries wait until somebody needs them stored. */
+/** The journal of one turn. Entries wait until the engine needs them stored. */
 export class Log {
   readonly order: Order = new Order();
   readonly unstored: Unstored[] = [];

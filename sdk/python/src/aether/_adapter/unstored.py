@@ -130,7 +130,7 @@ def _is_unanswered(record: CallRecord) -> bool:
 
 async def _read(request: ChatMessage, room: int) -> list[str | Attachment]:
     if request.parts:
-        # A request that nobody can read must not fail the next call.
+        # An unreadable request must not fail the next call.
         with contextlib.suppress(Drop, NotFound, LookupError, TypeError, ValueError):
             return await read_request(request.parts[0], room)
     return [request.text, *(_omitted(file.name) for file in request.files)]

@@ -146,7 +146,7 @@ class Log:
     async def flush(self, *, inline: bool = False) -> None:
         """Waits until all entries are stored. A rejection also fails the attempt.
 
-        A caller that nobody cancels may write `inline`, which saves a task.
+        A caller that is never cancelled may write `inline`, which saves a task.
         """
         wanted = self._appended
         while self._appended - len(self.unstored) < wanted:
