@@ -33,6 +33,20 @@ class Block:
     code: str
     file_name: str | None
 
+    @property
+    def is_code(self) -> bool:
+        """Whether it is more than a diagram, some output or an installation."""
+        if self.language in ("mermaid", "text"):
+            return False
+        return bool(INSTALLATION.sub("", self.code).strip())
+
+    @property
+    def is_followed(self) -> bool:
+        """Whether a `Reader` saves, runs or checks it."""
+        if self.language == "sh":
+            return bool(RUNNABLE.search(self.code))
+        return bool(self.file_name) or self.language in ("console", "yaml")
+
 
 def parse(page: str) -> list[Block]:
     blocks = []
@@ -64,7 +78,7 @@ class Reader:
         page = re.sub(r"\b8000\b", self._own_port, page)
         self.save_files(page)
         for block in parse(page):
-            if block.language == "sh" and RUNNABLE.search(block.code):
+            if block.language == "sh" and block.is_followed:
                 await self.run(INSTALLATION.sub("", block.code))
             elif block.language == "console":
                 await self.check(block.code)

@@ -46,6 +46,12 @@ def install_node_modules(directory: Path) -> None:
     subprocess.run([modules / ".bin/esbuild", *options, *sources], check=True)
 
 
+def install_go_module(directory: Path) -> None:
+    """Lets `go build` find the SDK in a directory."""
+    for name in "go.mod", "go.sum", "client", "gen", "internal":
+        (directory / name).symlink_to(ROOT / name)
+
+
 def free_address() -> str:
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
@@ -89,6 +95,9 @@ async def terminal(directory: Path, addr: str) -> AsyncIterator[Terminal]:
             AETHER_GRPC_ADDR=addr,
             AETHER_HTTP_ADDR="127.0.0.1:0",
             PYTHONPATH=str(ROOT / "sdk/python/src"),
+            # The configuration of scripts/go.sh, whose packages are already compiled.
+            GOFLAGS="-trimpath",
+            CGO_ENABLED="0",
         ),
         stdin=asyncio.subprocess.PIPE,
         stdout=asyncio.subprocess.PIPE,

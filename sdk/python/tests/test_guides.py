@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from gateway import ROOT
-from page import reader_in
-from shell import install, install_node_modules
+from page import parse, reader_in
+from shell import install, install_go_module, install_node_modules
 
 INDEX = (ROOT / "docs/README.md").read_text()
 GUIDES = {
@@ -25,8 +25,28 @@ I have refunded 40 EUR.
 }
 
 
-def test_guides_are_found() -> None:
+# The code blocks that `Reader` does not run: their number, and the test that does.
+RUN_ELSEWHERE = {
+    "build/frameworks.md": (5, "sdk/python/tests/stories/test_guide_excerpts.py"),
+    "build/python.md": (4, "sdk/python/tests/test_docs.py"),
+    "build/resumable.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
+    "build/sdk-go.md": (5, "docs/sdkgo_test.go"),
+    "integrate/join.md": (1, "test/protocols/a2a/demonstration_test.go"),
+    "integrate/protocol-example.md": (3, "docs/python_test.go"),
+}
+
+
+def test_each_example_runs() -> None:
     assert "calls" in GUIDES
+    left_out = {}
+    for guide in [*ROOT.glob("docs/build/*.md"), *ROOT.glob("docs/integrate/*.md")]:
+        code = [block for block in parse(guide.read_text()) if block.is_code]
+        count = sum(guide.stem not in GUIDES or not block.is_followed for block in code)
+        if count:
+            left_out[f"{guide.parent.name}/{guide.name}"] = count
+    assert left_out == {guide: count for guide, (count, _) in RUN_ELSEWHERE.items()}
+    for guide, (_, test) in RUN_ELSEWHERE.items():
+        assert Path(guide).name in (ROOT / test).read_text()
 
 
 @pytest.mark.parametrize("guide", GUIDES)
@@ -37,6 +57,8 @@ async def test_example(guide: str, program: str, tmp_path: Path) -> None:
     (tmp_path / "examples").symlink_to(ROOT / "examples")
     if "npm ci" in page:
         install_node_modules(tmp_path)
+    if "go build" in page:
+        install_go_module(tmp_path)
     async with reader_in(tmp_path) as reader:
         await reader.follow(INDEX)
         await reader.follow(page + IN_BROWSER.get(guide, ""))
