@@ -13,11 +13,11 @@ from langgraph.func import entrypoint
 from langgraph.graph import START, MessagesState, StateGraph
 from langgraph.graph.message import REMOVE_ALL_MESSAGES
 from langgraph.prebuilt import ToolNode, tools_condition
-from langgraph.types import interrupt
+from langgraph.types import Overwrite, interrupt
 from scripted_model import Response
 from stage import Decide, Stage
 from test_memory import PAY, WIRE, last_prompt
-from test_results import talking
+from test_results import REFUSAL, SECRET, refuse, talking
 
 from aether._adapter.opentools import NOT_RUN, UNKNOWN
 from test_langgraph import chain
@@ -32,6 +32,56 @@ async def test_rebuilt_history_is_no_answer(stage: Stage, kept: int) -> None:
     graph = chain(redact=redact, talk=talking(stage.langchain_model())).compile()
     played = await stage.play(graph, ["Yes.", "A secret.", "Yes."], "One?", "Two?", "A secret?")
     assert played.text == played.seen == "Yes."
+
+
+CLEARINGS = {
+    "all": lambda _: [RemoveMessage(REMOVE_ALL_MESSAGES)],
+    "each": lambda messages: [RemoveMessage(message.id) for message in messages],
+    "summary": lambda _: [RemoveMessage(REMOVE_ALL_MESSAGES), ("user", "A summary.")],
+    "overwrite": lambda _: Overwrite([]),
+}
+
+
+def clearing(kind: str = "all") -> Any:
+    return lambda state: {"messages": CLEARINGS[kind](state["messages"])}
+
+
+@pytest.mark.parametrize("kind", [*CLEARINGS, "nested"])
+async def test_graph_that_clears_its_messages_has_answered(stage: Stage, kind: str) -> None:
+    talk = talking(stage.langchain_model())
+    if kind == "nested":
+        graph = chain(inner=chain(talk=talk, clear=clearing()).compile()).compile()
+    else:
+        graph = chain(talk=talk, clear=clearing(kind)).compile()
+    stage.model.play(["Two."])
+    stream = graph.astream({"messages": ["2"]}, stream_mode="messages", subgraphs=True)
+    control = [m.text async for _, (m, _) in stream if isinstance(m, AIMessage)]
+    played = await stage.play(graph, ["One.", "Two."], "1", "2")
+    assert played.text == played.seen == "".join(control) == "Two."
+
+
+async def test_cleared_answer_keeps_its_guards_text_over_a_question(stage: Stage) -> None:
+    talk, ask = talking(stage.langchain_model()), lambda _: interrupt("Go?") and {}
+    graph = chain(talk=talk, guard=refuse, clear=clearing(), ask=ask).compile()
+    assert (await stage.play(graph, [SECRET], "Cost?", Decide("yes", "yes"))).text == REFUSAL
+
+
+async def test_command_that_clears_the_messages_repeats_no_answer(stage: Stage) -> None:
+    builder = StateGraph(MessagesState).add_node("talk", talking(stage.langchain_model()))
+    builder.add_node("clear", clearing())
+    builder.add_conditional_edges(START, lambda state: state["messages"][-1].text)
+    graph = builder.compile()
+    assert (await stage.play(graph, ["One."], "talk", "clear")).text == ""
+    assert (await stage.play(graph, ["One.", "Two."], "talk", "clear", "talk")).text == "Two."
+
+
+@pytest.mark.parametrize(("removed", "stream"), [(1, True), (2, False)])
+async def test_guard_may_delete_an_answer(stage: Stage, removed: int, stream: bool) -> None:
+    def guard(state: MessagesState) -> Any:
+        return {"messages": CLEARINGS["each"](state["messages"][-removed:])}
+
+    graph = chain(talk=talking(stage.langchain_model()), guard=guard).compile()
+    assert (await stage.play(graph, [SECRET], "Cost?", stream=stream)).text == ""
 
 
 async def test_answer_may_reuse_an_id(stage: Stage) -> None:

@@ -33,7 +33,7 @@ from ._review import Denials
 from ._runtime import default_context, runtime_config
 from ._speech import Speaker
 from ._store import Store
-from ._thread import CALL, with_whole_values
+from ._thread import CALL, CLEARED, with_whole_values
 
 running = contextvars.ContextVar[Nodes | None]("nodes", default=None)
 
@@ -97,7 +97,7 @@ async def _run(
     denials = Denials(records)
     speaker = Speaker(nodes, streams=options.get("stream", True))
     answering = options.get("nodes", () if "output" in options else None)
-    reporter = Reporter(nodes, speaker, answering, state.values, saver.note_finished_tool)
+    reporter = Reporter(graph, nodes, speaker, answering, state.values, saver)
     own: RunnableConfig = {"callbacks": [denials, reporter], "metadata": {CALL: call.id}}
     config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
@@ -116,7 +116,7 @@ async def _run(
                 async for _ in stream:
                     pass
         finally:
-            await saver.stop()
+            await saver.stop(reporter.tools)
         return await graph.aget_state(thread, subgraphs=True)
 
     if (state.metadata or {}).get(CALL) != call.id:
@@ -136,7 +136,8 @@ async def _run(
         replies = await interrupts.collect_replies(state, saver.answered_interrupts())
         await saver.flush()
         state = await advance(Command(resume=replies) if replies else None)
-    return await write_result(call, _output(graph, state), earlier, speaker.said(), options)
+    output, cleared = _output(graph, state), records.get(CLEARED) or []
+    return await write_result(call, output, earlier, cleared, speaker.said(), options)
 
 
 def _next_nodes(state: StateSnapshot) -> dict[str, list[str]]:

@@ -11,6 +11,7 @@ from pydantic import BaseModel
 
 from .._adapter.answer import SEPARATOR
 from .._adapter.content import Attachment
+from ._values import id_of
 
 
 def human_message(parts: list[str | Attachment], message_id: str) -> HumanMessage:
@@ -57,9 +58,9 @@ def chat_of(value: Any) -> list[BaseMessage] | None:
     return list(filter(None, map(as_message, items if isinstance(items, list) else [items])))
 
 
-def last_tool_ids(state: Any) -> list[str]:
+def last_tool_ids(state: Any, key: str = "messages") -> list[str]:
     """Returns the ids of the tool calls in the response with which a state's chat ends."""
-    items = state.get("messages") if isinstance(state, dict) else getattr(state, "messages", None)
+    items = state.get(key) if isinstance(state, dict) else getattr(state, key, None)
     messages = map(as_message, reversed(items if isinstance(items, list) else []))
     response = next((m for m in messages if m and m.type != "tool"), None)
     return [use["id"] for use in getattr(response, "tool_calls", ()) if use["id"]]
@@ -68,6 +69,33 @@ def last_tool_ids(state: Any) -> list[str]:
 def last_request(chat: Sequence[BaseMessage]) -> int:
     """Returns the index of the user's last message, or -1."""
     return max((i for i, message in enumerate(chat) if message.type == "human"), default=-1)
+
+
+def answer_texts(new: Sequence[BaseMessage], *, structured: bool = False) -> list[str]:
+    texts = [str(message.text) for message in new if is_spoken(message)]
+    if new and new[-1].type == "tool" and not structured:  # The tool has return_direct.
+        texts.append(str(new[-1].text))
+    return texts
+
+
+def cleared_answer(before: Any, after: Any, earlier: Sequence[Any]) -> list[str]:
+    """Returns the answer of a chat, if a step has removed all its messages but the instructions.
+
+    Args:
+        earlier: The messages of other calls.
+    """
+    if not isinstance(before, list) or not isinstance(after, list):
+        return []
+    for item in reversed(before):
+        if getattr(item, "type", "") != "system" and _has(after, item):
+            return []
+    chat = chat_of({"messages": [item for item in before if not _has(earlier, item)]}) or []
+    return answer_texts(chat[last_request(chat) + 1 :])
+
+
+def _has(chat: Sequence[Any], item: Any) -> bool:
+    own_id = id_of(item)
+    return any(id_of(other) == own_id if own_id else other == item for other in reversed(chat))
 
 
 def copies_among(returned: Sequence[BaseMessage], given: Iterable[object]) -> list[BaseMessage]:

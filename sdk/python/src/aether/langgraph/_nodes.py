@@ -111,7 +111,7 @@ class Nodes:
             self.write(node, lambda: self._void(earlier))
         if parent:  # A subgraph without checkpoints stores its steps only at its end.
             for other in self._family(parent.task_id):
-                self._release(other)
+                self.release(other)
         self.open[task_id] = node
         self._occupy(node)
         return node
@@ -124,7 +124,7 @@ class Nodes:
                 await previous
             await work()
 
-        self._release(node)
+        self.release(node)
         node.last_write = self.track(asyncio.create_task(in_order(node.last_write)))
 
     async def end(self, task_id: str, channels: set[str]) -> list[Node]:
@@ -206,7 +206,8 @@ class Nodes:
             node.busy = self.track(asyncio.create_task(asyncio.Event().wait()))
             self.run.work.occupy(node.busy)
 
-    def _release(self, node: Node) -> None:
+    def release(self, node: Node) -> None:
+        """Writes the output that would otherwise go with the step."""
         held_back, node.held_back = node.held_back, []
         for work in held_back:
             self.write(node, work)

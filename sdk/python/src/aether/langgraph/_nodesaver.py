@@ -16,6 +16,7 @@ from ._nodes import Node, Nodes
 from ._options import Graph
 from ._saver import namespace_of
 from ._thread import ThreadSaver
+from ._toolnodes import FinishedTool, ToolWatch
 
 _CHECKPOINT_WAIT = 0.05
 """The seconds for which the last running node waits for the checkpoint that usually follows it."""
@@ -34,6 +35,7 @@ class NodeSaver(ThreadSaver):
         self._context: tuple[DepsGuard, dict[str, str]] | None = None
         """With its snapshot after the last node."""
         self._storing = asyncio.Lock()
+        self._has_new_tool = False
         self._ended: list[Node] = []
         """The node whose writes are not stored yet, and its open descendants."""
         self._ending: dict[asyncio.Future[BaseException | None], str] = {}
@@ -55,10 +57,17 @@ class NodeSaver(ThreadSaver):
             OpenTools(self._records).finish(tool_id)
             await self._store()
 
-    async def stop(self) -> None:
+    def keep_finished_tool(self, tool: FinishedTool) -> None:
+        """The next write stores it."""
+        self._progress.add_tool(tool.metadata["langgraph_checkpoint_ns"], tool.id, tool.writes)
+        self._has_new_tool = True
+
+    async def stop(self, tools: ToolWatch) -> None:
         """Follows a run of the graph, which may have failed before its next checkpoint."""
         try:
-            if self._ended and not self._nodes.call.cancelled:
+            if not self._nodes.call.cancelled:
+                await tools.settle()
+            if (self._ended or self._has_new_tool) and not self._nodes.call.cancelled:
                 await self.flush()
         finally:
             await self._nodes.stop()
@@ -104,6 +113,8 @@ class NodeSaver(ThreadSaver):
             error = await asyncio.shield(outcome)
             if error:
                 raise error
+        if namespace:
+            checkpoint, metadata = await self._with_deltas(config, checkpoint, metadata)
         async with self._storing:
             saved = self._put(config, checkpoint, metadata)
             self._compact(saved)
@@ -128,5 +139,6 @@ class NodeSaver(ThreadSaver):
             guard.note_changes(f"the node {self._ended[0].name}", before)
             self._context = guard, guard.snapshot()
         self.remember_progress()
+        self._has_new_tool = False
         await self._nodes.save(self._ended, self._records, last=last)
         self._ended = []

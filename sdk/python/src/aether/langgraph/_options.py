@@ -66,6 +66,18 @@ async def open_graph(
         yield graph
 
 
+def find_subgraph(graph: Graph, namespace: str) -> tuple[Graph | None, bool]:
+    """Returns the subgraph of a namespace, if LangGraph knows it, and whether it is a node."""
+    is_node = False
+    for part in namespace.split("|"):
+        node = graph.nodes.get(part.partition(":")[0])
+        if node is None or not node.subgraphs or not isinstance(node.subgraphs[0], Pregel):
+            return None, False
+        graph = node.subgraphs[0]
+        is_node = node.bound is graph
+    return graph, is_node
+
+
 def _config_parameter(factory: Callable[..., Any]) -> str:
     """Returns the name of the parameter that takes the configuration, or ""."""
     wanted = [

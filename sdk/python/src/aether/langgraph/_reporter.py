@@ -5,7 +5,7 @@ import collections
 import dataclasses
 import functools
 import json
-from collections.abc import Awaitable, Callable, Collection
+from collections.abc import Callable, Collection
 from typing import Any
 from uuid import UUID
 
@@ -21,7 +21,10 @@ from .._adapter.serving import excerpt, jsonable
 from .._calls.event import JSON
 from ._messages import as_message, copies_among, find_messages, is_spoken, last_tool_ids
 from ._nodes import Node, Nodes, task_id_of
+from ._nodesaver import NodeSaver
+from ._options import Graph
 from ._speech import Speaker, Speech, reasoning_of
+from ._toolnodes import FinishedTool, ToolWatch
 
 _ABANDONED = AIMessage("")
 """Stands for the message of a model that neither ended nor failed."""
@@ -61,18 +64,20 @@ class Reporter(BaseCallbackHandler):
 
     def __init__(
         self,
+        graph: Graph,
         nodes: Nodes,
         speaker: Speaker,
         answering: Collection[str] | None,
         state: object,
-        note_finished: Callable[[str], Awaitable[None]],
+        saver: NodeSaver,
     ) -> None:
         self.loop = asyncio.get_running_loop()
         self._nodes = nodes
         self._answering = answering
         self._runs: dict[UUID | None, _Run] = {}
         self._speaker = speaker
-        self._note_finished = note_finished
+        self._saver = saver
+        self.tools = ToolWatch(graph, self._finish_tool)
         self._stored = _by_identity(state)
         self._internal: set[str] = set()
         """The digests of the texts that got no preview. They appear only if the result has them."""
@@ -116,6 +121,8 @@ class Reporter(BaseCallbackHandler):
     def on_tool_start(self, serialized: Any, input_str: str, **run: Any) -> None:
         if own := self._enter(run):
             own.in_tool = True
+            if self.tools.observes(run["metadata"]):
+                own.node.parallel_tools = []
 
     @_in_loop
     def on_tool_end(self, output: Any, **run: Any) -> None:
@@ -127,7 +134,20 @@ class Reporter(BaseCallbackHandler):
             and not own.node.failed
             and output.tool_call_id in own.node.parallel_tools
         ):
-            self._nodes.write(own.node, lambda: self._note_finished(output.tool_call_id))
+            self._nodes.write(own.node, lambda: self._saver.note_finished_tool(output.tool_call_id))
+
+    @_in_loop
+    def _finish_tool(self, tool: FinishedTool) -> None:
+        self._saver.keep_finished_tool(tool)
+        node = self._nodes.find(tool.metadata)
+        if node is None or node.failed or tool.is_last:
+            return
+        self._nodes.write(node, self._saver.flush)
+        for _, item in find_messages(dict(tool.writes)):
+            message = as_message(item)
+            if isinstance(message, ToolMessage) and message.tool_call_id == tool.id:
+                self._report_result(node, message)
+        self._nodes.release(node)
 
     @_in_loop
     def on_chat_model_start(self, serialized: Any, messages: Any, **run: Any) -> None:
@@ -190,11 +210,7 @@ class Reporter(BaseCallbackHandler):
             if isinstance(message, AIMessage):
                 self._report_response(run, message, private=key not in ("", "messages"))
             elif isinstance(message, ToolMessage) and message.tool_call_id:
-                failed = message.status == "error"
-                outcome = (
-                    {"error": message.text} if failed else {"result": excerpt(message.content)}
-                )
-                self._report_result(node, message.tool_call_id, outcome)
+                self._report_result(node, message)
 
     def _report_response(self, run: _Run, message: AIMessage, *, private: bool) -> None:
         node = run.node
@@ -211,7 +227,11 @@ class Reporter(BaseCallbackHandler):
                 fields = use["id"], use["name"], excerpt(use["args"])
                 node.held_back.append(functools.partial(node.writer.tool_call, *fields))
 
-    def _report_result(self, node: Node, tool_id: str, outcome: dict[str, Any]) -> None:
+    def _report_result(self, node: Node, message: ToolMessage) -> None:
+        tool_id, failed = message.tool_call_id, message.status == "error"
+        outcome: dict[str, Any] = (
+            {"error": message.text} if failed else {"result": excerpt(message.content)}
+        )
         new = self._is_new(node, " ".join(outcome), tool_id)
         if new:
             node.held_back.append(lambda: node.writer.tool_result(tool_id, **outcome))

@@ -11,7 +11,7 @@ from .._adapter.answer import settle
 from .._adapter.records import digest
 from .._adapter.serving import as_output, jsonable, resolve
 from .._worker.call import Call
-from ._messages import chat_of, is_spoken, last_request
+from ._messages import answer_texts, chat_of, is_spoken, last_request
 from ._options import Options
 from ._speech import Said
 
@@ -24,9 +24,18 @@ def mark_earlier(messages: Sequence[BaseMessage]) -> list[str]:
 
 
 async def write_result(
-    call: Call, output: Any, earlier: list[str] | None, said: list[Said], options: Options
+    call: Call,
+    output: Any,
+    earlier: list[str] | None,
+    cleared: list[str],
+    said: list[Said],
+    options: Options,
 ) -> object:
-    """Corrects the main text, and returns the rest of the answer."""
+    """Corrects the main text, and returns the rest of the answer.
+
+    Args:
+        cleared: The answer that the graph had when it cleared its messages.
+    """
     chat = chat_of(output)
     new = _new_messages(chat or [], call.id, earlier, said)
     structured = output.get("structured_response") if isinstance(output, dict) else None
@@ -43,12 +52,12 @@ async def write_result(
             return None
         await settle(call, previews, _among_values(said, output))
         return result
-    texts = [str(message.text) for message in new if is_spoken(message)]
-    if new and new[-1].type == "tool" and structured is None:  # The tool has return_direct.
-        texts.append(str(new[-1].text))
+    texts = answer_texts(new, structured=structured is not None)
     texts = texts or _among_values(said, output) or _among_messages(said, chat)
-    if said and not chat and not texts and structured is None:
-        # A guard may have deleted the text, so only the author can choose to keep it.
+    if not texts and cleared and options.get("stream", True):
+        texts = cleared
+    elif not texts and cleared:
+        # A guard may have deleted the text, which nobody has seen. Only the author can tell.
         log.warning("call %s has no answer: the graph deleted its messages; set `nodes`", call.id)
     await settle(call, previews, texts)
     return as_output(structured)

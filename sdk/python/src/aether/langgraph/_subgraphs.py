@@ -95,6 +95,11 @@ class Subgraphs:
                 lasting[key] |= {write: self._records.get(write) for write in writes}
             elif record.get("deltas"):  # Its writes may have a tool call without a result.
                 incomplete.add(key)
+            else:
+                changed = self._progress.changed_values(record["namespace"]).items()
+                lasting[key][name]["values"] |= {
+                    channel: self._values.encode(value) for channel, value in changed
+                }
         return {key: records for key, records in lasting.items() if key not in incomplete}
 
     def _encode_turn(self, chat: str, turn: list[Any]) -> dict[str, Any]:
@@ -131,7 +136,7 @@ def _after_earlier(value: object, chat: Any, turn: list[Any] | None) -> list[Any
     count = len(chat) - len(turn)
     rest = value[count:]
     continues = rest and id_of(rest[0]) and id_of(rest[0]) == id_of(turn[0])
-    unchanged = all(own is other for own, other in zip(value, chat[:count], strict=False))
+    unchanged = value[:count] == chat[:count]
     return rest if continues and unchanged else []
 
 

@@ -1,15 +1,12 @@
 """Connects the checkpoints of one call with the memory of its conversation."""
 
-import contextlib
-import copy
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 import ormsgpack
 from langchain_core.messages import AIMessage, BaseMessage
 from langchain_core.runnables import RunnableConfig
-from langgraph._internal._typing import MISSING
-from langgraph.channels import BinaryOperatorAggregate, DeltaChannel, LastValue
+from langgraph.channels import BinaryOperatorAggregate, DeltaChannel
 from langgraph.checkpoint.base import (
     Checkpoint,
     CheckpointMetadata,
@@ -19,11 +16,10 @@ from langgraph.checkpoint.base import (
 
 from .._adapter.chat import Chat
 from .._adapter.memory import Memory
-from .._adapter.opentools import OpenTools
 from .._adapter.records import digest
 from .._adapter.unstored import Intake, unstored_messages
-from ._messages import as_message, human_message, is_spoken
-from ._options import Graph
+from ._messages import as_message, cleared_answer, human_message, is_spoken
+from ._options import Graph, find_subgraph
 from ._saver import CHECKPOINTS, DELTA_COUNTERS, WRITES, Saver, has_memory, namespace_of
 from ._subgraphs import OF_SUBGRAPH, TRIGGERS, Subgraphs, take_input_unless_begun
 from ._unfinished import Progress
@@ -32,13 +28,13 @@ from ._values import id_of
 CALL = "aether_call"
 """The metadata key of the call that wrote a checkpoint."""
 
+CLEARED = "cleared"
+"""The record with the answer that the graph had when it cleared its messages."""
+
 # The names of values in the memory.
 _CHANNEL, _STEP = "channel ", "step"
 
 _CHECKPOINT_FORMAT = 4
-
-_LASTING = (BinaryOperatorAggregate, DeltaChannel, LastValue)
-"""The channels whose values outlast a step."""
 
 
 def with_whole_values(graph: Graph) -> Graph:
@@ -61,14 +57,17 @@ class ThreadSaver(Saver):
         super().__init__(memory.records, getattr(graph.checkpointer, "serde", None))
         self.memory = memory
         self._call_id = memory.records.call.id
+        self._graph = graph
         self._channels = graph.channels
         self.thread = thread
-        self._progress = Progress(self._call_id, OpenTools(memory.records))
+        self._progress = Progress(graph, memory.records, self._values)
         self._subgraphs = Subgraphs(memory, self._values, self._progress)
         self._state: dict[str, Any] = {}
         self._turns: dict[str, list[Any]] = {}
         self._remembered: dict[str, Any] = {}
         """The encoded values that the memory has got from this call, or given to it."""
+        self._saved: dict[str, Any] = {}
+        """Those of the last checkpoint."""
 
     async def open(self, old_records: Mapping[str, bytes], steps: set[str], intake: Intake) -> None:
         """Continues from the call's own checkpoint, or builds one from the memory."""
@@ -80,6 +79,9 @@ class ThreadSaver(Saver):
             await self._begin(values, intake)
             return
         self._remembered = self._plain_values(self._encode_state(own.checkpoint["channel_values"]))
+        self._saved = dict(self._remembered)
+        tasks = map(self._records.get, self._records.names(WRITES))
+        paths = {task["task"]: task["path"] for task in tasks}
         listed = [saved async for saved in self.alist(self.thread)]
         for saved in sorted(listed, key=lambda s: (namespace_of(s.config), s.checkpoint["id"])):
             namespace, state = namespace_of(saved.config), saved.checkpoint["channel_values"]
@@ -88,7 +90,8 @@ class ThreadSaver(Saver):
                     continue  # It has run in an earlier step or call.
                 self._subgraphs.encode(namespace, state, self._state, self._turns)
             self._progress.add_checkpoint(namespace, state)
-            self._progress.add_writes(namespace, [w[1:] for w in saved.pending_writes or ()])
+            for task, channel, value in saved.pending_writes or ():
+                self._progress.add_writes(namespace, [(channel, value)], task, paths[task])
         if not old_records:
             self._subgraphs.resume()
 
@@ -106,9 +109,13 @@ class ThreadSaver(Saver):
         return messages[: len(messages) - len(self._turns["messages"])]
 
     def remember_progress(self) -> None:
-        for name, turn in self._progress.close("", self._turns).items():
+        # A graph that takes JSON may get its first messages from a subgraph.
+        turns: dict[str, list[Any]] = {"messages": []} if self._is_chat("messages", []) else {}
+        for name, turn in self._progress.close("", turns | self._turns).items():
             self._chat(name).set_turn(turn)
-        self._remember_updates()
+        changed = self._progress.changed_values("").items()
+        encoded = {n: self._values.encode(v) for n, v in changed if not self._is_chat(n, v)}
+        self._remember(self._saved | self._plain_values(encoded))
         self._subgraphs.remember()
         self._progress.forget_answered_tools()
 
@@ -118,44 +125,63 @@ class ThreadSaver(Saver):
         self._subgraphs.remember()
         await self.memory.finish()
 
-    def _remember_updates(self) -> None:
-        """Keeps the values of the finished tasks, because later calls see their messages."""
-        for name, updates in self._progress.updates().items():
-            lasts = isinstance(self._channels.get(name), _LASTING)
-            if not lasts or name in self._turns or name.startswith(TRIGGERS):
-                continue
-            # If a reducer rejects the updates, the graph reports that at the end of its step.
-            with contextlib.suppress(Exception):
-                value = self._reduce(name, updates)
-                encoded, key = self._values.encode(value), _CHANNEL + name
-                if not self._is_chat(name, value) and encoded != self._remembered.get(key):
-                    self.memory.set_value(key, encoded)
-                    self._remembered[key] = encoded
+    def _remember(self, values: dict[str, Any]) -> None:
+        for name in values.keys() | self._remembered.keys():
+            if values.get(name) != self._remembered.get(name):
+                self.memory.set_value(name, values.get(name))
+        self._remembered = values
 
-    def _reduce(self, name: str, updates: list[Any]) -> Any:
-        """Works on copies, because a reducer may change its arguments."""
-        declared: Any = self._channels[name]
-        value = copy.deepcopy(self._state[name]) if name in self._state else MISSING
-        channel = declared.from_checkpoint(value)
-        channel.update(copy.deepcopy(updates))
-        return channel.get()
+    def _advance(self, namespace: str, state: Mapping[str, Any], earlier: list[Any]) -> None:
+        before = self._progress.public_messages(namespace)
+        self._progress.add_checkpoint(namespace, state)
+        self._progress.forget_tools(namespace)
+        after = self._progress.public_messages(namespace)
+        if self._is_chat("messages", []) and (texts := cleared_answer(before, after, earlier)):
+            self._records.put(CLEARED, texts)
+
+    async def _with_deltas(
+        self, config: RunnableConfig, checkpoint: Checkpoint, metadata: CheckpointMetadata
+    ) -> tuple[Checkpoint, CheckpointMetadata]:
+        """Completes a subgraph's checkpoint. A node may run a subgraph that cannot be copied."""
+        deltas = self._deltas(namespace_of(config))
+        if not deltas:
+            return checkpoint, metadata
+        state, versions = dict(checkpoint["channel_values"]), checkpoint["channel_versions"]
+        has_parent = config["configurable"].get("checkpoint_id")
+        parent = await super().aget_tuple(config) if has_parent else None
+        if parent:
+            await self._replay_deltas(parent)
+        for name in deltas.keys() & versions.keys():
+            if name in state:
+                state[name] = deltas[name].from_checkpoint(state[name]).get()
+            elif parent:
+                channel = deltas[name].from_checkpoint(
+                    parent.checkpoint["channel_values"].get(name)
+                )
+                if versions[name] != parent.checkpoint["channel_versions"].get(name):
+                    channel.replay_writes([w for w in parent.pending_writes or () if w[1] == name])
+                state[name] = channel.get()
+        omitted = {n: c for n, c in (metadata.get(DELTA_COUNTERS) or {}).items() if n not in state}
+        return {**checkpoint, "channel_values": state}, {**metadata, DELTA_COUNTERS: omitted}
+
+    def _deltas(self, namespace: str) -> dict[str, DeltaChannel[Any]]:
+        graph = find_subgraph(self._graph, namespace)[0] if namespace else self._graph
+        channels = graph.channels.items() if graph else ()
+        return {name: channel for name, channel in channels if isinstance(channel, DeltaChannel)}
 
     def _put(
         self, config: RunnableConfig, checkpoint: Checkpoint, metadata: CheckpointMetadata
     ) -> RunnableConfig:
-        namespace = namespace_of(config)
+        namespace, earlier = namespace_of(config), self.earlier_messages()
         if namespace:
             state = checkpoint["channel_values"]
-            self._progress.add_checkpoint(namespace, state)
+            self._advance(namespace, state, earlier)
             values = self._subgraphs.encode(namespace, state, self._state, self._turns)
             return self._put_encoded(config, checkpoint, metadata, values)
         values = self._encode_state(checkpoint["channel_values"])
-        self._progress.add_checkpoint("", self._state)
-        current = self._plain_values(values) | {_STEP: metadata.get("step")}
-        for name in current.keys() | self._remembered.keys():
-            if current.get(name) != self._remembered.get(name):
-                self.memory.set_value(name, current.get(name))
-        self._remembered = current
+        self._advance("", self._state, earlier)
+        self._saved = self._plain_values(values) | {_STEP: metadata.get("step")}
+        self._remember(self._saved)
         complete: Any = {key: value for key, value in metadata.items() if key != DELTA_COUNTERS}
         return self._put_encoded(config, checkpoint, complete, values)
 
@@ -163,7 +189,7 @@ class ThreadSaver(Saver):
         self, config: RunnableConfig, writes: Sequence[tuple[str, Any]], task_id: str, path: str
     ) -> None:
         super()._put_writes(config, writes, task_id, path)
-        self._progress.add_writes(namespace_of(config), writes)
+        self._progress.add_writes(namespace_of(config), writes, task_id, path)
 
     def _encode_state(self, values: Mapping[str, Any]) -> dict[str, Any]:
         state = dict(values)
@@ -213,6 +239,7 @@ class ThreadSaver(Saver):
         self._remembered = {n: value for n, value in values.items() if n.startswith(_CHANNEL)}
         for name, value in self._remembered.items():
             state[name.removeprefix(_CHANNEL)] = self._values.decode(value)
+        self._saved = dict(self._remembered)
         if state:
             checkpoint = empty_checkpoint()
             checkpoint["v"], checkpoint["channel_values"] = _CHECKPOINT_FORMAT, state
@@ -254,10 +281,11 @@ class ThreadSaver(Saver):
 
     async def _replay_deltas(self, saved: CheckpointTuple) -> None:
         state = saved.checkpoint["channel_values"]
-        deltas = {n: c for n, c in self._channels.items() if isinstance(c, DeltaChannel)}
-        absent = [name for name in deltas if name not in state]
+        deltas = self._deltas(namespace_of(saved.config))
+        written = deltas.keys() & saved.checkpoint["channel_versions"].keys()
+        absent = [name for name in written if name not in state]
         histories = await self.aget_delta_channel_history(config=saved.config, channels=absent)
-        for name in deltas.keys() & saved.checkpoint["channel_versions"].keys():
+        for name in written:
             history: Any = histories.get(name, {})
             channel = deltas[name].from_checkpoint(state.get(name, history.get("seed")))
             channel.replay_writes(history.get("writes", []))

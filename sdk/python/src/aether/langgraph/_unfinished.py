@@ -1,132 +1,222 @@
-"""Builds the turn that later calls see if a graph stops where it is."""
+"""Builds the state that later calls see if a graph stops where it is.
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+Each finished task counts, and so does each finished tool of a ToolNode. An unfinished subgraph
+counts as if it had returned its own such state.
+"""
+
+import contextlib
+import copy
+import dataclasses
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from langchain_core.messages import AIMessage, BaseMessage, ToolMessage
+from langchain_core.messages import BaseMessage
+from langgraph._internal._typing import MISSING
+from langgraph.channels import BinaryOperatorAggregate, DeltaChannel, LastValue
+from langgraph.checkpoint.base import WRITES_IDX_MAP
 
-from .._adapter.opentools import FINISHED, OpenTools
-from .._adapter.records import digest
-from ._messages import as_message, find_messages
-from ._values import id_of
+from .._adapter.opentools import OpenTools
+from .._adapter.records import Records, digest
+from ._options import Graph, find_subgraph
+from ._turn import Turn
+from ._values import Values, id_of
+
+Writes = Sequence[tuple[str, Any]]
+
+_TOOL = "finished tool "
+"""Begins the name of a record with the writes of a tool whose node has not finished."""
+
+_LASTING = (BinaryOperatorAggregate, DeltaChannel, LastValue)
+"""The channels whose values outlast a step."""
+
+
+@dataclasses.dataclass(slots=True)
+class _Run:
+    """A graph or a subgraph, at its last checkpoint."""
+
+    graph: Graph | None
+    """None if a function builds or selects the subgraph while it runs."""
+    is_node: bool
+    """The subgraph is itself a node, so the graph around it will get its output."""
+    values: Mapping[str, Any]
+    shared: set[str]
+    """The chats that it has got from the graph around it."""
+    writes: list[tuple[str, Any]] = dataclasses.field(default_factory=list)
+    finished: set[str] = dataclasses.field(default_factory=set)
+    """The ids of the tasks that have written, and the names of their nodes."""
 
 
 class Progress:
     """What the running subgraphs and the finished tasks add to the graph's last checkpoint."""
 
-    def __init__(self, call_id: str, open_tools: OpenTools) -> None:
-        self._call_id = call_id
-        self._open_tools = open_tools
-        self._values: dict[str, Mapping[str, Any]] = {}
-        """Those of the last checkpoint, by namespace."""
-        self._writes: dict[str, list[tuple[str, Any]]] = {}
+    def __init__(self, graph: Graph, records: Records, values: Values) -> None:
+        self._graph = graph
+        self._records = records
+        self._values = values
+        self._open_tools = OpenTools(records)
+        self._runs: dict[str, _Run] = {}
+        """By namespace."""
+        self._tools = {name: records.get(name) for name in records.names(_TOOL)}
         self._open_ids: set[str] = set()
+        self._finished_tasks: set[str] = set()
 
     def add_checkpoint(self, namespace: str, values: Mapping[str, Any]) -> None:
-        for inner in [n for n in self._values if _is_inside(n, namespace)]:
-            del self._values[inner], self._writes[inner]
-        self._values[namespace], self._writes[namespace] = values, []
+        for inner in [n for n in self._runs if _is_inside(n, namespace)]:
+            del self._runs[inner]
+        if not namespace:
+            self._runs[""] = _Run(self._graph, is_node=False, values=values, shared=set())
+            return
+        last = self._runs.get(namespace) or _Run(*find_subgraph(self._graph, namespace), {}, set())
+        outer = self._runs.get(self._outer(namespace))
+        for name, chat in outer.values.items() if outer else ():
+            if name not in last.shared and _share_messages(chat, values.get(name)):
+                last.shared.add(name)
+        self._runs[namespace] = _Run(last.graph, last.is_node, values, last.shared)
 
-    def add_writes(self, namespace: str, writes: Sequence[tuple[str, Any]]) -> None:
-        self._writes.get(namespace, []).extend(writes)
+    def add_writes(self, namespace: str, writes: Writes, task_id: str, path: str) -> None:
+        run = self._runs.get(namespace)
+        if run and any(channel not in WRITES_IDX_MAP for channel, _ in writes):
+            run.writes += writes
+            self._finished_tasks.add(task_id)
+            run.finished |= {task_id, path.rpartition(", ")[2]}
 
-    def updates(self) -> dict[str, list[Any]]:
-        """Returns what the graph's finished tasks have written since its checkpoint, by channel."""
-        updates: dict[str, list[Any]] = {}
-        for channel, value in self._writes.get("", ()):
-            updates.setdefault(channel, []).append(value)
-        return updates
+    def add_tool(self, task: str, tool_id: str, writes: Writes) -> None:
+        """`task` is the namespace of the tool's node, which may have ended without the tool."""
+        if task.rpartition(":")[2] in self._finished_tasks:
+            return
+        encoded = [[channel, self._values.encode(value)] for channel, value in writes]
+        name = _TOOL + digest(task, tool_id)
+        self._tools[name] = {"task": task, "writes": encoded}
+        self._records.put(name, self._tools[name])
+
+    def forget_tools(self, namespace: str) -> None:
+        """Follows a new checkpoint, which has the results of their nodes."""
+        for name in [n for n, tool in self._tools.items() if _is_inside(tool["task"], namespace)]:
+            del self._tools[name]
+            self._records.put(name, None)
 
     def is_running(self, namespace: str) -> bool:
-        return namespace in self._values
+        return namespace in self._runs
+
+    def public_messages(self, namespace: str) -> Any:
+        """Returns the checkpoint's `messages`, unless they are the private chat of a subgraph."""
+        run = self._runs.get(namespace)
+        if run is None or not namespace:
+            return run.values.get("messages") if run else None
+        is_public = "messages" in run.shared and self.public_messages(self._outer(namespace))
+        return run.values.get("messages") if is_public else None
+
+    def changed_values(self, namespace: str) -> dict[str, Any]:
+        """Returns the values that differ from the checkpoint, except for chats."""
+        run = self._runs.get(namespace)
+        if run is None:
+            return {}
+        updates: dict[str, list[Any]] = {}
+        for channel, value in self._writes(namespace):
+            updates.setdefault(channel, []).append(value)
+        for inner in self._unfinished(namespace):
+            for channel, value in self._output(inner, run):
+                updates.setdefault(channel, []).append(value)
+        changed = {}
+        for name, values in updates.items():
+            declared: Any = (run.graph or self._graph).channels.get(name)
+            value = run.values.get(name, MISSING)
+            is_chat = _is_chat(name, value) and not isinstance(declared, LastValue)
+            if isinstance(declared, _LASTING) and not is_chat:
+                # If a reducer rejects the updates, the graph reports that at the end of its step.
+                with contextlib.suppress(Exception):
+                    # A reducer may change its arguments.
+                    reducer = declared.from_checkpoint(_copy_of(value))
+                    reducer.update(copy.deepcopy(values))
+                    changed[name] = reducer.get()
+        return changed
 
     def close(self, namespace: str, turns: Mapping[str, list[Any]]) -> Mapping[str, list[Any]]:
         """Extends the own messages of a graph's chats, and gives each tool call a result."""
         if not self.is_running(namespace):
             return turns
-        return {name: self._close_chat(namespace, name, own) for name, own in turns.items()}
+        closed = {}
+        for name, own in turns.items():
+            turn = Turn(self._records.call.id, own, self._runs[namespace].values.get(name, ()))
+            self._extend(turn, namespace, name)
+            closed[name] = list(turn.close(self._outcome_of))
+        return closed
 
     def forget_answered_tools(self) -> None:
         """Follows the `close` of all graphs."""
         self._open_tools.keep_only(self._open_ids)
         self._open_ids = set()
 
-    def _close_chat(self, outer: str, name: str, own: list[Any]) -> list[Any]:
-        turn = list(own)
-        results: dict[str | None, object] = {}
-        namespaces = [outer, *sorted(n for n in self._values if _is_inside(n, outer))]
-        has_news = len(namespaces) > 1 or self._writes[outer]
-        known = set(map(id_of, self._values[outer].get(name, ()) if has_news else ())) - {None}
-        for namespace in namespaces:
-            if namespace != outer:
-                inner = self._values[namespace].get(name)
-                inner = inner if isinstance(inner, list) else []
-                shared = [index for index, message in enumerate(inner) if id_of(message) in known]
-                if not shared:
-                    continue  # The subgraph has a chat of its own.
-                turn += inner[shared[-1] + 1 :]
-                known |= set(map(id_of, inner)) - {None}
-            for channel, value in self._writes[namespace]:
-                written = find_messages(value, "messages") if channel == name else ()
-                results |= {_answered_by(m): m for _, m in written if id_of(m) not in known}
-        if not outer:
-            turn += self._added_messages(name, known)
+    def _outcome_of(self, tool_id: str) -> str:
+        self._open_ids.add(tool_id)
+        return self._open_tools.result_of(tool_id)
 
-        def result_of(response: Any, use: Mapping[str, Any]) -> Any:
-            self._open_ids.add(use["id"])
-            return self._as_result(response, use, results.get(use["id"]))
+    def _extend(self, turn: Turn, namespace: str, name: str) -> None:
+        for channel, update in self._writes(namespace):
+            if channel == name:
+                turn.apply(update)
+        for inner in self._unfinished(namespace):
+            run = self._runs[inner]
+            chat = run.values.get(name, [])
+            if (name in run.shared or run.is_node) and _returns(run, name) and type(chat) is list:
+                turn.take(chat)
+                self._extend(turn, inner, name)
 
-        return list(_with_results(turn, result_of))
+    def _output(self, namespace: str, outer: _Run) -> Iterator[tuple[str, Any]]:
+        """A function that gives a subgraph a private chat is unlikely to return its values."""
+        run = self._runs[namespace]
+        if run.is_node or run.shared:
+            for name, value in {**run.values, **self.changed_values(namespace)}.items():
+                is_new = not _is_chat(name, value) and _differ(value, outer.values.get(name))
+                if is_new and _returns(run, name):
+                    yield name, value
 
-    def _added_messages(self, name: str, known: set[str | None]) -> Iterator[Any]:
-        """Yields the new messages of the graph's finished tasks, except the results of tools."""
-        for position, update in enumerate(self.updates().get(name, ())):
-            items = update if isinstance(update, list) else [update]
-            messages = list(map(as_message, items))
-            if any(message is None or message.type == "remove" for message in messages):
-                continue  # The task rewrites the history.
-            for index, item in enumerate(items):
-                if id_of(item) in known or _answered_by(item):
-                    continue
-                if isinstance(item, BaseMessage) and not item.id:
-                    yield item.model_copy(update={"id": digest(self._call_id, position, index)})
-                else:
-                    yield item
+    def _writes(self, namespace: str) -> Iterator[tuple[str, Any]]:
+        run = self._runs[namespace]
+        yield from run.writes
+        for tool in self._tools.values():
+            own, _, node = tool["task"].rpartition("|")
+            if own == namespace and node.rpartition(":")[2] not in run.finished:
+                yield from ((name, self._values.decode(value)) for name, value in tool["writes"])
 
-    def _as_result(self, response: Any, use: Mapping[str, Any], written: Any) -> Any:
-        text = self._open_tools.result_of(use["id"])
-        if isinstance(response, dict):
-            return written or {"role": "tool", "tool_call_id": use["id"], "content": text}
-        # The chats of a graph and of its subgraph must have the same id, or they would both count.
-        own_id = id_of(written) or digest(self._call_id, id_of(response), use["id"])
-        result = as_message(written) if written else None
-        status = "success" if text == FINISHED else "error"
-        result = result or ToolMessage(
-            text, tool_call_id=use["id"], name=use["name"], status=status
-        )
-        return result.model_copy(update={"id": own_id})
+    def _unfinished(self, outer: str) -> Iterator[str]:
+        """Yields the subgraphs of a graph's unfinished tasks."""
+        for namespace in sorted(n for n in self._runs if n and self._outer(n) == outer):
+            node = namespace.removeprefix(outer).lstrip("|").partition("|")[0]
+            # The namespace of a subgraph with a memory has only the name of its node.
+            if node.rpartition(":")[2] not in self._runs[outer].finished:
+                yield namespace
+
+    def _outer(self, namespace: str) -> str:
+        return max((n for n in self._runs if _is_inside(namespace, n)), key=len, default="")
+
+
+def _returns(run: _Run, name: str) -> bool:
+    names = run.graph.output_channels if run.graph else [name]
+    return not isinstance(names, str) and name in names
 
 
 def _is_inside(namespace: str, outer: str) -> bool:
     return namespace.startswith(outer + "|") if outer else bool(namespace)
 
 
-def _with_results(turn: list[Any], result_of: Callable[[Any, Any], Any]) -> Iterator[Any]:
-    answered_at = {_answered_by(item): index for index, item in enumerate(turn)}
-    missing: list[Any] = []
-    for index, item in enumerate(turn):
-        message = as_message(item)
-        if not isinstance(message, ToolMessage):
-            yield from missing
-            missing = []
-        yield item
-        if isinstance(message, AIMessage):
-            uses: list[Any] = [*message.tool_calls, *message.invalid_tool_calls]
-            unanswered = (u for u in uses if u["id"] and answered_at.get(u["id"], -1) < index)
-            missing = [result_of(item, use) for use in unanswered]
-    yield from missing
+def _is_chat(name: str, value: object) -> bool:
+    has_message = isinstance(value, list) and any(isinstance(v, BaseMessage) for v in value[:1])
+    return name == "messages" or has_message
 
 
-def _answered_by(item: Any) -> str | None:
-    message = as_message(item)
-    return message.tool_call_id if isinstance(message, ToolMessage) else None
+def _share_messages(outer: object, inner: object) -> bool:
+    if not isinstance(outer, list) or not isinstance(inner, list):
+        return False
+    return bool(set(map(id_of, inner)).intersection(map(id_of, outer)) - {None})
+
+
+def _differ(value: object, other: object) -> bool:
+    try:
+        return value is not other and bool(value != other)
+    except Exception:  # Some values, such as arrays, refuse a comparison.
+        return True
+
+
+def _copy_of(value: object) -> object:
+    return value if value is MISSING else copy.deepcopy(value)

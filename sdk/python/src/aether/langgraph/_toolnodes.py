@@ -1,0 +1,130 @@
+"""Observes the single tools of a ToolNode, which writes their results only when all have ended.
+
+A tool's callback does not show the result: the node's wrappers may redact it, or replace an error.
+LangGraph has no public hook after those, so this module wraps two methods of each ToolNode. The
+wrappers do nothing outside a call.
+"""
+
+import asyncio
+import contextvars
+import dataclasses
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from langchain_core.messages import ToolMessage
+from langchain_core.runnables import RunnableBinding, RunnableWithFallbacks
+from langgraph.prebuilt import ToolNode
+from langgraph.pregel import Pregel
+from langgraph.types import Command
+
+from ._messages import last_tool_ids
+from ._options import Graph
+
+_GRACE = 2.0
+"""The seconds for which a graph that has failed or asked waits for the tools that still run."""
+
+_NAMESPACE = "langgraph_checkpoint_ns"
+
+_NAMES = "_aether_nodes"
+"""The attribute of an observed ToolNode with the names of the nodes that it is."""
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class FinishedTool:
+    metadata: dict[str, Any]
+    id: str
+    is_last: bool
+    """All tools of its node have finished, so the node writes their results at once."""
+    writes: list[tuple[str, Any]]
+
+
+class ToolWatch:
+    """Passes on each result of a ToolNode with several tool calls, in the current context."""
+
+    def __init__(self, graph: Graph, finished: Callable[[FinishedTool], None]) -> None:
+        self._loop = asyncio.get_running_loop()
+        self._finished = finished
+        self._running: set[asyncio.Task[Any]] = set()
+        self._open: dict[str, set[str]] = {}
+        """The ids of the unfinished tool calls, by the namespace of their node."""
+        _watch.set(self)
+        for name, tools in _tool_nodes(graph):
+            if not hasattr(tools, _NAMES):
+                setattr(tools, _NAMES, _observe(tools))
+            getattr(tools, _NAMES).add(name)
+
+    def observes(self, metadata: dict[str, Any]) -> bool:
+        return metadata.get(_NAMESPACE) in self._open
+
+    def begin(self, metadata: dict[str, Any], tool_ids: list[str]) -> None:
+        """Precedes each tool of a round, perhaps in a thread."""
+        self._open.setdefault(metadata[_NAMESPACE], set(tool_ids))
+        if asyncio._get_running_loop() is self._loop and (task := asyncio.current_task()):
+            self._running.add(task)
+            task.add_done_callback(self._running.discard)
+
+    def end(self, metadata: dict[str, Any], tool_id: str, writes: list[tuple[str, Any]]) -> None:
+        others = self._open.get(metadata[_NAMESPACE], set())
+        others.discard(tool_id)
+        self._finished(FinishedTool(metadata, tool_id, not others, writes))
+
+    async def settle(self) -> None:
+        """Follows a run. A ToolNode leaves its other tools running if one fails or interrupts."""
+        if self._running:
+            await asyncio.wait(self._running, timeout=_GRACE)
+        self._open.clear()
+
+
+_watch = contextvars.ContextVar[ToolWatch | None]("tool watch", default=None)
+
+
+def _tool_nodes(graph: Graph) -> Iterator[tuple[str, ToolNode]]:
+    for name, node in graph.nodes.items():
+        bound = node.bound
+        while isinstance(bound, RunnableBinding | RunnableWithFallbacks):
+            bound = bound.bound if isinstance(bound, RunnableBinding) else bound.runnable
+        # A subclass may change the results, and another version may lack the methods.
+        if type(bound) is ToolNode and hasattr(bound, "_arun_one"):
+            yield name, bound
+        for inner in node.subgraphs:
+            if isinstance(inner, Pregel):
+                yield from _tool_nodes(inner)
+
+
+def _observe(tools: Any) -> set[str]:
+    """Returns the set for the names of its nodes. Other nodes that run it may change a result."""
+    names: set[str] = set()
+    run, arun, key = tools._run_one, tools._arun_one, tools._messages_key
+
+    def begin(use: Any, input_type: str, runtime: Any) -> Callable[[Any], None] | None:
+        watch, metadata = _watch.get(), runtime.config.get("metadata") or {}
+        if watch is None or input_type != "dict" or metadata.get("langgraph_node") not in names:
+            return None
+        tool_ids = last_tool_ids(runtime.state, key)
+        if len(tool_ids) < 2:
+            return None
+        watch.begin(metadata, tool_ids)
+        return lambda output: watch.end(metadata, use["id"], list(_writes_of(output, key)))
+
+    def run_one(*args: Any) -> Any:
+        finish, output = begin(*args), run(*args)
+        if finish:
+            finish(output)
+        return output
+
+    async def arun_one(*args: Any) -> Any:
+        finish, output = begin(*args), await arun(*args)
+        if finish:
+            finish(output)
+        return output
+
+    tools._run_one, tools._arun_one = run_one, arun_one
+    return names
+
+
+def _writes_of(output: object, key: str) -> Iterator[tuple[str, Any]]:
+    for item in output if isinstance(output, list) else [output]:
+        if isinstance(item, ToolMessage):
+            yield key, [item]
+        elif isinstance(item, Command) and item.graph is None and isinstance(item.update, dict):
+            yield from item.update.items()
