@@ -63,6 +63,7 @@ type stepOutput struct {
 	wrote, ended bool
 	dropped      error // a write has returned it
 	state        stepState
+	copy         *stepCopy
 }
 
 func newOutput(c *Client, task string, turn uint64) *output {
@@ -97,7 +98,8 @@ func (o *output) text(step *stepOutput, name string, p []byte) (int, error) {
 	limit := o.c.payloadLimit()
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if err := o.awaitRoom(step); err != nil {
+	err := o.awaitRoom(step)
+	if err != nil && step.openCopy() == nil {
 		return 0, err
 	}
 	stream := textStream{step, name}
@@ -109,9 +111,29 @@ func (o *output) text(step *stepOutput, name string, p []byte) (int, error) {
 		o.partial[stream] = rest
 	}
 	if len(text) > 0 {
-		o.buffer(o.transcript.Add(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT, Name: name, Data: text, Step: step.writes()}), limit)
+		o.write(step, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT, Name: name, Data: text}, limit)
+	}
+	if err != nil {
+		return 0, err
 	}
 	return len(p), nil
+}
+
+// write copies an event of a step, and buffers it unless the output is closed. The lock is held.
+func (o *output) write(step *stepOutput, e *aetherv1.StoredEvent, limit int) {
+	e.Step = step.writes()
+	step.openCopy().add(e)
+	if o.err == nil {
+		o.buffer(o.transcript.Add(e), limit)
+	}
+}
+
+// openCopy returns the copy of a step that still runs, or nil.
+func (s *stepOutput) openCopy() *stepCopy {
+	if s == nil || s.ended {
+		return nil
+	}
+	return s.copy
 }
 
 // buffer adds what the transcript has returned. It splits and joins text. The lock is held.
@@ -125,10 +147,8 @@ func (o *output) buffer(pieces []journal.Piece, limit int) {
 		case e.GetChildId() != "":
 			o.addText(e, limit)
 		default:
-			for text := e.GetData(); len(text) > 0; {
-				piece, _ := splitIncomplete(text[:min(len(text), max(limit, utf8.UTFMax))])
-				text = text[len(piece):]
-				o.addText(&aetherv1.StoredEvent{Kind: e.GetKind(), Name: e.GetName(), Data: slices.Clip(piece), Step: e.GetStep()}, limit)
+			for piece := range splitText(e, limit) {
+				o.addText(piece, limit)
 			}
 		}
 	}
@@ -178,12 +198,11 @@ func (o *output) whole(step *stepOutput, e *aetherv1.StoredEvent) error {
 	limit := o.c.payloadLimit()
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if err := o.awaitRoom(step); err != nil {
-		return err
+	err := o.awaitRoom(step)
+	if err == nil || step.openCopy() != nil {
+		o.write(step, e, limit)
 	}
-	e.Step = step.writes()
-	o.buffer(o.transcript.Add(e), limit)
-	return nil
+	return err
 }
 
 // skipFile reports whether a replay has skipped the next part, a file, before its upload.

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"slices"
 	"sync"
-	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -17,8 +16,6 @@ import (
 
 // partRoom is what a part of a journal's write holds beyond the largest payload.
 const partRoom = 32 << 10
-
-const lateWriteTimeout = 10 * time.Second
 
 // resumption joins the turn of a resumable call to the journal's engine, whose host it is.
 type resumption struct {
@@ -32,6 +29,7 @@ type resumption struct {
 
 	mu    sync.Mutex
 	steps map[string]bool // all of the call, by name: whether this run has used it
+	late  []lateStep
 }
 
 func newResumption(t *callTurn, a *aetherv1.TaskAssignment) *resumption {
@@ -62,9 +60,7 @@ func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.Ta
 		err = errors.New(op.GetReason()) // no failure in its chain is tried again
 	}
 	end := r.Close(err, s.ctx.Err() != nil)
-	if r.turn.ctx.Err() != nil {
-		r.storeLate(s.ctx)
-	}
+	r.storeLate(s.ctx)
 	r.turn.call.out.repair(func(*journal.Transcript) []journal.Piece { return end.Repair })
 	if end.Release != nil {
 		return end.Release, true
@@ -78,22 +74,6 @@ func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.Ta
 		op.Reason = diagnostic.Clean(op.GetReason()+note, diagnostic.MaxReason)
 	}
 	return op, false
-}
-
-// storeLate offers the gateway the steps that have succeeded after Stop, for a retry of the call. If that
-// fails, they count as interrupted.
-func (r *resumption) storeLate(ctx context.Context) {
-	write := r.LateWrite()
-	if write == nil {
-		return
-	}
-	ctx, cancel := context.WithTimeout(ctx, lateWriteTimeout)
-	defer cancel()
-	_, _ = r.turn.call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
-		request := proto.CloneOf(write)
-		request.RequestId = id
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_WriteJournal{WriteJournal: request}}
-	})
 }
 
 // end stores the rest of the journal, and applies the turn's last operation.
@@ -226,18 +206,24 @@ func (r *resumption) ReadSteps(ctx context.Context, names []string) ([]*aetherv1
 	return frame.GetJournal().GetSteps(), err
 }
 
-func (r *resumption) Write(seq uint64, digest []byte, change *aetherv1.JournalChange, end *aetherv1.TaskOperation) error {
+// writeChange sends a change in parts, each with the fields of header.
+func (r *resumption) writeChange(ctx context.Context, header *aetherv1.WriteJournal, change *aetherv1.JournalChange) error {
 	call := r.turn.call
 	encoded, err := proto.Marshal(change)
 	parts := slices.Collect(slices.Chunk(encoded, call.c.payloadLimit()+partRoom))
 	for i := 0; i < len(parts) && err == nil; i++ {
-		_, err = call.c.journalRequest(r.turn.ctx, func(id string) *aetherv1.UpstreamMessage {
+		_, err = call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_WriteJournal{WriteJournal: &aetherv1.WriteJournal{
-				RequestId: id, TaskId: call.ID, Turn: call.Turn(), Seq: seq, Digest: digest, Offset: call.out.confirmed(),
-				Change: parts[i], Part: uint32(i), More: i+1 < len(parts), End: end,
+				RequestId: id, TaskId: call.ID, Turn: call.Turn(), Change: parts[i], Part: uint32(i), More: i+1 < len(parts),
+				Seq: header.GetSeq(), Digest: header.GetDigest(), Offset: header.GetOffset(), End: header.GetEnd(), Late: header.GetLate(),
 			}}}
 		})
 	}
+	return err
+}
+
+func (r *resumption) Write(seq uint64, digest []byte, change *aetherv1.JournalChange, end *aetherv1.TaskOperation) error {
+	err := r.writeChange(r.turn.ctx, &aetherv1.WriteJournal{Seq: seq, Digest: digest, Offset: r.turn.call.out.confirmed(), End: end}, change)
 	switch {
 	case end != nil:
 	case lostTurn(err):

@@ -56,28 +56,29 @@ func (s State) Items(ctx context.Context, prefix string) iter.Seq2[KeyValue, err
 	})
 }
 
-func (s State) check(key string, value []byte) error {
+func (s State) check(key string, value []byte) *Error {
 	limit := maxStateValue
 	if l, down := s.call.c.connected(); down == nil && !l.supports(extensionJournal) {
 		limit = s.call.c.payloadLimit()
 	}
-	if e := cmp.Or(checkText("the key", key, maxTaskText), checkSize("the value", len(value), limit)); e != nil {
-		return e
-	}
-	return s.call.turn.over()
+	return cmp.Or(checkText("the key", key, maxTaskText), checkSize("the value", len(value), limit))
 }
 
 func (s State) change(ctx context.Context, verb string, change *journal.StateChange) error {
-	err := cmp.Or(requireLabel("the key", change.GetKey()), s.check(change.GetKey(), change.GetValue()))
-	if err != nil {
+	if err := requireLabel("the key", change.GetKey()); err != nil {
 		return err
 	}
-	r := s.call.turn.resumption
-	if !r.ordered() {
-		return s.store(ctx, change)
+	if e := s.check(change.GetKey(), change.GetValue()); e != nil {
+		return e
 	}
-	if step := s.call.currentStep(ctx); step != nil {
-		return r.changes.add(step, change)
+	r, err := s.call.turn.resumption, s.call.turn.over()
+	switch step := s.call.currentStep(ctx); {
+	case r.ordered() && step != nil: // the change counts if the step succeeds after Stop
+		return cmp.Or(err, r.changes.add(step, change))
+	case err != nil:
+		return err
+	case !r.ordered():
+		return s.store(ctx, change)
 	}
 	op := &journal.Operation{Type: journal.Put, Name: journal.Digest(verb, change.GetKey())}
 	_, err = r.request(ctx, op, func(ctx context.Context) ([]byte, error) {
@@ -106,7 +107,10 @@ func (s State) store(ctx context.Context, change *journal.StateChange) error {
 }
 
 func (s State) read(ctx context.Context, verb string, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
-	r, err := s.call.turn.resumption, s.check(request.GetKey(), nil)
+	if e := s.check(request.GetKey(), nil); e != nil {
+		return nil, e
+	}
+	r, err := s.call.turn.resumption, s.call.turn.over()
 	switch {
 	case err != nil:
 		return nil, err

@@ -166,6 +166,9 @@ func (s *stepRun) key() string {
 func (s *stepRun) tryOnce(ctx context.Context) (*aetherv1.CallStep, error) {
 	s.tries++
 	s.try = &stepOutput{name: s.Name}
+	if s.run.ordered() {
+		s.try.copy = &stepCopy{}
+	}
 	inner := *s.call
 	inner.step, inner.StepKey = s.try, s.key()
 	ctx = context.WithValue(ctx, handlerKey{inner.c}, &inner)
@@ -188,6 +191,9 @@ func (s *stepRun) tryOnce(ctx context.Context) (*aetherv1.CallStep, error) {
 	if err == nil && split {
 		err = errors.New("the step's output ends inside a UTF-8 character")
 	}
+	if s.run.stopped() { // the copy has the writes that were dropped
+		return value, err
+	}
 	return value, cmp.Or(s.try.dropped, err)
 }
 
@@ -202,8 +208,12 @@ func (s *stepRun) discard() {
 // storeValue follows the side effect, so only the end of the turn stops it.
 func (s *stepRun) storeValue(value *aetherv1.CallStep) (_ *journal.Result, err error) {
 	t, step := s.run.turn, s.newStep(value.GetMediaType(), value.GetData())
-	step.Files, err = s.call.transfers().spill(t.ctx, &step.MediaType, &step.Data)
-	if err != nil && t.server.ctx.Err() == nil { // otherwise the worker has stopped waiting for the file store
+	if s.run.stopped() {
+		err = context.Cause(t.ctx)
+	} else {
+		step.Files, err = s.call.transfers().spill(t.ctx, &step.MediaType, &step.Data)
+	}
+	if err != nil && t.server.ctx.Err() == nil && !s.run.stopped() { // otherwise the worker has stopped waiting for the file store
 		return s.storeFailure(classify(unstorableError{fmt.Errorf("the step's result cannot be stored: %w", err)}))
 	}
 	if err == nil && s.try.wrote {
@@ -214,6 +224,12 @@ func (s *stepRun) storeValue(value *aetherv1.CallStep) (_ *journal.Result, err e
 		err = s.run.StoreStep(s.op, result, step, func() []*journal.StateChange { return s.run.changes.commit(s.try) })
 	}
 	if err != nil {
+		if lostTurn(err) {
+			s.run.lose()
+		}
+		if s.run.stopped() {
+			s.keepLate(step)
+		}
 		s.discard()
 		return nil, s.abort(s.run.ctx, err)
 	}

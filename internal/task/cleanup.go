@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -15,9 +14,6 @@ import (
 
 // A clean-up is a child with CallParent.after_end. It is stored as a call that waits for its parent.
 
-// lingerNotice is the time in which a worker learns of a call's end, and reports that its handler still runs.
-const lingerNotice = time.Second
-
 // afterParent returns the input for a clean-up whose parent has ended. A step that Stop could not interrupt
 // may still have the effect that the clean-up must undo, so the clean-up waits for it.
 func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine.Input, error) {
@@ -26,7 +22,7 @@ func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine
 		return machine.DependenciesRead{}, err
 	}
 	age := s.o.Now().Sub(parent.EndedAt)
-	if machine.MayLinger(&parent, s.o.Now()) && (age < lingerNotice || s.dispatcher.Lingers(ctx, parent.AssignedTo)) {
+	if machine.MayLinger(&parent, s.o.Now()) && (age < machine.LingerNotice || s.dispatcher.Lingers(ctx, parent.AssignedTo)) {
 		return machine.ParentLingers{}, nil
 	}
 	replaced, err := s.isReplaced(ctx, cleanup)

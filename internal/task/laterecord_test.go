@@ -2,6 +2,7 @@ package task_test
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -45,30 +46,57 @@ func TestNewAttemptKeepsTheOutputOfAStepThatOvertakesIt(t *testing.T) {
 	})
 }
 
+func (r *run) lateFrame(change *aetherv1.JournalChange) *aetherv1.WriteJournal {
+	frame := r.frameOf(1, change)
+	frame.Late, frame.Digest = true, fmt.Appendf(nil, "%16s", change.GetSteps()[0].GetName())
+	return frame
+}
+
+func (r *run) byCaller(op aetherv1.TaskOperation_OpType) {
+	r.t.Helper()
+	r.operate(r.b, person("alice"), &aetherv1.TaskOperation{Op: op, TaskId: r.id}, "")
+}
+
 func TestOnlyTheLastWorkerStoresAStepAfterStop(t *testing.T) {
 	onStage(t, func(s *stage) {
 		r := s.orderedRun()
-		late := func(seq uint64, change *aetherv1.JournalChange) *aetherv1.WriteJournal {
-			frame := r.frameOf(seq, change)
-			frame.Late = true
-			return frame
-		}
-		charge := stepChange("charge")
-		charge.State = nil
-		r.writeJournal(late(1, charge), wireerr.TurnEnded)
-		s.operate(s.b, person("alice"), &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: r.id}, "")
+		charge, foreign, forged := writingChange("charge"), writingChange("charge"), stepChange("charge")
+		foreign.Events[0].Step, forged.Record.Late = "other", &aetherv1.LateOutput{}
+		r.writeJournal(r.frameOf(1, forged), wireerr.InvalidArgument)
+		r.writeJournal(r.frameOf(1, writingChange("hold")), "")
+		r.writeJournal(r.lateFrame(charge), wireerr.TurnEnded)
+		r.byCaller(aetherv1.TaskOperation_OP_TYPE_CANCEL)
 
-		r.writeJournal(r.frameOf(1, charge), wireerr.TurnEnded)
-		r.writeJournal(late(1, writingChange("charge")), wireerr.InvalidArgument)
-		r.writeJournal(late(2, charge), wireerr.TurnEnded)
-		s.wantCode(s.a.Tasks.WriteJournal(s.t.Context(), person("alice"), late(1, charge)), wireerr.TurnEnded)
-		r.writeJournal(late(1, charge), "")
+		r.writeJournal(r.frameOf(2, charge), wireerr.TurnEnded)
+		r.writeJournal(r.lateFrame(foreign), wireerr.InvalidArgument)
+		s.wantCode(s.a.Tasks.WriteJournal(s.t.Context(), person("alice"), r.lateFrame(charge)), wireerr.TurnEnded)
+		r.writeJournal(r.lateFrame(charge), "")
+		r.writeJournal(r.lateFrame(writingChange("hold")), "") // the worker has missed the response
+		s.wantShown(r.id, "hold", 0)
 		time.Sleep(6 * time.Minute)
-		r.writeJournal(late(2, charge), wireerr.TurnEnded)
+		r.writeJournal(r.lateFrame(stepChange("ship")), wireerr.TurnEnded)
 
-		s.operate(s.b, person("alice"), &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: r.id}, "")
-		if steps := s.begin(r.x).journal.GetSteps(); len(steps) != 1 {
-			s.t.Errorf("the retry finds the steps %v", steps)
-		}
+		r.byCaller(aetherv1.TaskOperation_OP_TYPE_RETRY)
+		next := s.begin(r.x)
+		next.openJournal(0, nil)
+		next.wantStored(2, "charge")
+		s.wantShown(r.id, "holdcharge", 1)
+	})
+}
+
+func TestRetryWaitsFiveMinutesForAStoppedHandler(t *testing.T) {
+	onStage(t, func(s *stage) {
+		r := s.orderedRun()
+		r.byCaller(aetherv1.TaskOperation_OP_TYPE_CANCEL)
+		s.wantCode(r.x.Worker.ServeCalls(&aetherv1.ServeCalls{Concurrency: 1, Lingering: 1, Resumable: true, Journal: true}), "")
+		r.byCaller(aetherv1.TaskOperation_OP_TYPE_RETRY)
+		r.byCaller(aetherv1.TaskOperation_OP_TYPE_CANCEL)
+		r.byCaller(aetherv1.TaskOperation_OP_TYPE_RETRY)
+		time.Sleep(4 * time.Minute)
+		s.wantState(r.id, store.TaskQueued)
+		r.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL}, wireerr.TurnEnded)
+		r.writeJournal(r.lateFrame(stepChange("charge")), "")
+		time.Sleep(time.Minute + 2*time.Second)
+		s.begin(r.x).wantStored(1, "charge")
 	})
 }

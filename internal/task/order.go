@@ -115,6 +115,10 @@ func (h heldTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallSt
 	}, err
 }
 
+func (h heldTurn) Attach(ctx context.Context, call *store.Task, output []*aetherv1.StoredEvent) error {
+	return h.s.attachFiles(ctx, h.s.actor(h.caller), call, store.FileOfCall, output...)
+}
+
 func (h heldTurn) AddEvents(ctx context.Context, build func(*taskevent.Journal) ([]store.TaskEvent, error)) error {
 	rejected := h.s.record(ctx, h.caller, h.request, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
 		j, err := h.s.journal(ctx, t.ID)
@@ -175,6 +179,8 @@ func (e endedTurn) Call(ctx context.Context, _ bool) (*store.Task, error) {
 func (endedTurn) Progress(context.Context, *store.Task, bool) (*store.TaskWrite, func(), error) {
 	return nil, nil, nil
 }
+
+func (endedTurn) UsedState() bool { return false }
 
 func (endedTurn) Lost(context.Context) error {
 	return wireerr.New(wireerr.TurnEnded, "the journal lacks an earlier record")

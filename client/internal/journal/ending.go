@@ -99,10 +99,6 @@ func (r *Run) StoreRest(end *aetherv1.TaskOperation) (applied bool, err error) {
 	return false, r.log.flush()
 }
 
-// LateWrite follows Close if the call has ended under the handler. It returns the write of the steps that
-// have succeeded nevertheless, or nil.
-func (r *Run) LateWrite() *aetherv1.WriteJournal { return r.log.lateWrite() }
-
 func (r *Run) conclude(result error) (end Ending) {
 	if fatal := r.failures.fatal; fatal != nil {
 		_, diverged := errors.AsType[Diverged](fatal)

@@ -215,25 +215,6 @@ func (l *log) endWith(end *aetherv1.TaskOperation) bool {
 	return l.write(change, end) == nil
 }
 
-func (l *log) lateWrite() *aetherv1.WriteJournal {
-	l.writing <- struct{}{}
-	defer func() { <-l.writing }()
-	l.mu.Lock()
-	// An ended call takes no output, state or file. Its end may have caused a failure.
-	l.queue = slices.DeleteFunc(l.queue, func(item unstored) bool {
-		e, result := item.entry, item.entry.GetResult()
-		isOfStep := e.GetKind() == kindResult && typeOf(e.GetId()) == Step
-		return isOfStep && (result.GetFailed() || result.GetWrote() || len(item.state)+len(item.step.GetFiles()) > 0)
-	})
-	l.mu.Unlock()
-	change := l.nextChange()
-	encoded, err := proto.Marshal(change)
-	if err != nil || len(change.GetSteps()) == 0 {
-		return nil
-	}
-	return &aetherv1.WriteJournal{TaskId: l.confirmed.call, Turn: l.turn, Seq: l.confirmed.seq + 1, Digest: l.nextDigest(encoded), Change: encoded, Late: true}
-}
-
 func (l *log) nextDigest(content []byte) []byte {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s%d %s", l.confirmed.digest, l.turn, content))
 	return sum[:16]

@@ -123,6 +123,7 @@ func (r *Run) begin(ctx context.Context, b *branch, op *Operation) (stored *Resu
 	}
 	op.New, op.Stale = r.order.begins[op.ID] == nil, r.order.stale[op.ID]
 	op.begin = &entry{Kind: kindBegin, Id: op.ID, Cause: b.cause, WaitMs: r.waitOf(b), Label: op.Label, DurationMs: op.DurationMS}
+	op.begin.Build, op.begin.Turn = build(), r.Assignment.GetTurn()
 	r.activeAt = op.beganAt
 	switch {
 	case op.Type.isTimer():

@@ -104,6 +104,9 @@ func (r *Run) advanceReplay() bool {
 		waiting := r.waitUntil(r.activeAt.Add(overtakeAfter))
 		return !waiting && r.handStored(next, place)
 	}
+	if overtakeAfter == 0 && r.rerunForOrder(r.open[len(r.open)-1]) {
+		return true
+	}
 	if divergeAfter >= margin && r.isReplyAtStake() {
 		divergeAfter += longMargin - margin
 	}
@@ -168,12 +171,7 @@ func (r *Run) patience(expected *entry) (overtake, diverge time.Duration) {
 
 // isReplyAtStake reports whether a run that may only be slow would lose a reply by diverging.
 func (r *Run) isReplyAtStake() bool {
-	if slices.ContainsFunc(r.open, func(op *Operation) bool { return op.New }) {
-		return false
-	}
-	return slices.ContainsFunc(r.order.entries[r.replay.position:], func(e *entry) bool {
-		return e.GetKind() == kindShow && r.order.results[e.GetId()] != nil && !r.order.isDistinct(e.GetId())
-	})
+	return !slices.ContainsFunc(r.open, func(op *Operation) bool { return op.New }) && r.wouldLoseReply()
 }
 
 // awaitsCancellation reports whether the handler's own timer may end an operation, as in an earlier run.
@@ -218,7 +216,10 @@ func (r *Run) checkPlace(question *Operation) {
 	place, inOrder := r.replay.places[keyOf(begin)]
 	switch {
 	case isAlone && !same, !identified && (!same || stored.GetPosition() != begin.GetPosition()):
-		r.diverge("asks a question at another point")
+		r.expected() // it passes what the handler has repeated
+		if !isAlone || !r.rerunForOrder(question) {
+			r.diverge("asks a question at another point")
+		}
 	case contested && inOrder && r.replay.doubtful < 0:
 		r.replay.doubtful = place
 	}

@@ -204,10 +204,15 @@ func (r *Run) StoreStep(op *Operation, result *Result, step *aetherv1.CallStep, 
 		return r.Host.WriteUnordered(&aetherv1.JournalChange{Steps: []*aetherv1.CallStep{step}, State: commit()})
 	}
 	r.mu.Lock()
-	result.AtMs = r.nowMS()
-	r.appendItem(unstored{entry: &entry{Kind: kindResult, Id: op.ID, Result: result}, step: step, state: commit()})
+	r.appendItem(unstored{entry: r.ResultEntry(op.ID, result), step: step, state: commit()})
 	r.mu.Unlock()
 	return r.flush()
+}
+
+// ResultEntry returns the entry of a result that an operation has got just now. It needs no lock.
+func (r *Run) ResultEntry(id string, result *Result) *aetherv1.JournalEntry {
+	result.AtMs = r.nowMS()
+	return &entry{Kind: kindResult, Id: id, Result: result}
 }
 
 // StoreTry stores that a step has failed a number of tries, and the time until its next one.

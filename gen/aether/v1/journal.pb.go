@@ -144,7 +144,10 @@ type JournalEntry struct {
 	// Of a RETRY: the call's attempt.
 	Attempt int32 `protobuf:"varint,11,opt,name=attempt,proto3" json:"attempt,omitempty"`
 	// Of a BEGIN or an ABANDON: the handler had not been quiet since its last outcome.
-	Prompt        bool `protobuf:"varint,12,opt,name=prompt,proto3" json:"prompt,omitempty"`
+	Prompt bool `protobuf:"varint,12,opt,name=prompt,proto3" json:"prompt,omitempty"`
+	// Of a BEGIN, optional: a number that changes with the worker's code, and the turn of the run that has made it.
+	Build         uint32 `protobuf:"fixed32,13,opt,name=build,proto3" json:"build,omitempty"`
+	Turn          uint64 `protobuf:"varint,14,opt,name=turn,proto3" json:"turn,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -261,6 +264,20 @@ func (x *JournalEntry) GetPrompt() bool {
 		return x.Prompt
 	}
 	return false
+}
+
+func (x *JournalEntry) GetBuild() uint32 {
+	if x != nil {
+		return x.Build
+	}
+	return 0
+}
+
+func (x *JournalEntry) GetTurn() uint64 {
+	if x != nil {
+		return x.Turn
+	}
+	return 0
 }
 
 // JournalResult is how an operation ended.
@@ -524,7 +541,9 @@ func (x *OutputMark) GetPieces() uint32 {
 type JournalRecord struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// At most 3 MiB.
-	Entries       []*JournalEntry `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
+	Entries []*JournalEntry `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
+	// The gateway sets it in the stored form of a late write, and never sends it.
+	Late          *LateOutput `protobuf:"bytes,2,opt,name=late,proto3" json:"late,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -566,6 +585,58 @@ func (x *JournalRecord) GetEntries() []*JournalEntry {
 	return nil
 }
 
+func (x *JournalRecord) GetLate() *LateOutput {
+	if x != nil {
+		return x.Late
+	}
+	return nil
+}
+
+// LateOutput is the JournalChange.events of a late write.
+type LateOutput struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Events        []*StoredEvent         `protobuf:"bytes,1,rep,name=events,proto3" json:"events,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LateOutput) Reset() {
+	*x = LateOutput{}
+	mi := &file_aether_v1_journal_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LateOutput) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LateOutput) ProtoMessage() {}
+
+func (x *LateOutput) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_journal_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LateOutput.ProtoReflect.Descriptor instead.
+func (*LateOutput) Descriptor() ([]byte, []int) {
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *LateOutput) GetEvents() []*StoredEvent {
+	if x != nil {
+		return x.Events
+	}
+	return nil
+}
+
 // JournalChange is what one write stores, all or nothing.
 type JournalChange struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -583,7 +654,7 @@ type JournalChange struct {
 
 func (x *JournalChange) Reset() {
 	*x = JournalChange{}
-	mi := &file_aether_v1_journal_proto_msgTypes[5]
+	mi := &file_aether_v1_journal_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -595,7 +666,7 @@ func (x *JournalChange) String() string {
 func (*JournalChange) ProtoMessage() {}
 
 func (x *JournalChange) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[5]
+	mi := &file_aether_v1_journal_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -608,7 +679,7 @@ func (x *JournalChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JournalChange.ProtoReflect.Descriptor instead.
 func (*JournalChange) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *JournalChange) GetRecord() *JournalRecord {
@@ -672,7 +743,9 @@ type WriteJournal struct {
 	// record and showing; the last output is in the operation's events.
 	End *TaskOperation `protobuf:"bytes,10,opt,name=end,proto3" json:"end,omitempty"`
 	// The call was cancelled or has failed in this turn, at most 5 minutes ago, and steps have succeeded
-	// nevertheless. A retry then does not repeat them. The change is one part without state, events and files.
+	// nevertheless. A retry waits for this write, and does not repeat them. The change has one step with its
+	// RESULT, its state and all its output, which readers get when the retry opens the journal. The gateway
+	// replaces seq with the next one, and ignores a step that has a result.
 	Late          bool `protobuf:"varint,11,opt,name=late,proto3" json:"late,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -680,7 +753,7 @@ type WriteJournal struct {
 
 func (x *WriteJournal) Reset() {
 	*x = WriteJournal{}
-	mi := &file_aether_v1_journal_proto_msgTypes[6]
+	mi := &file_aether_v1_journal_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -692,7 +765,7 @@ func (x *WriteJournal) String() string {
 func (*WriteJournal) ProtoMessage() {}
 
 func (x *WriteJournal) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[6]
+	mi := &file_aether_v1_journal_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -705,7 +778,7 @@ func (x *WriteJournal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteJournal.ProtoReflect.Descriptor instead.
 func (*WriteJournal) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *WriteJournal) GetRequestId() string {
@@ -786,7 +859,7 @@ func (x *WriteJournal) GetLate() bool {
 }
 
 // OpenJournal reads the records that the worker lacks. The last page voids the output of the steps
-// that have no result, so the worker reads it before it writes.
+// that have no result and completes that of late steps, so the worker reads it before it writes.
 type OpenJournal struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -801,7 +874,7 @@ type OpenJournal struct {
 
 func (x *OpenJournal) Reset() {
 	*x = OpenJournal{}
-	mi := &file_aether_v1_journal_proto_msgTypes[7]
+	mi := &file_aether_v1_journal_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -813,7 +886,7 @@ func (x *OpenJournal) String() string {
 func (*OpenJournal) ProtoMessage() {}
 
 func (x *OpenJournal) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[7]
+	mi := &file_aether_v1_journal_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -826,7 +899,7 @@ func (x *OpenJournal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenJournal.ProtoReflect.Descriptor instead.
 func (*OpenJournal) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *OpenJournal) GetRequestId() string {
@@ -888,7 +961,7 @@ type JournalPage struct {
 
 func (x *JournalPage) Reset() {
 	*x = JournalPage{}
-	mi := &file_aether_v1_journal_proto_msgTypes[8]
+	mi := &file_aether_v1_journal_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -900,7 +973,7 @@ func (x *JournalPage) String() string {
 func (*JournalPage) ProtoMessage() {}
 
 func (x *JournalPage) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[8]
+	mi := &file_aether_v1_journal_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -913,7 +986,7 @@ func (x *JournalPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JournalPage.ProtoReflect.Descriptor instead.
 func (*JournalPage) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *JournalPage) GetRequestId() string {
@@ -992,7 +1065,7 @@ type OwnOutput struct {
 
 func (x *OwnOutput) Reset() {
 	*x = OwnOutput{}
-	mi := &file_aether_v1_journal_proto_msgTypes[9]
+	mi := &file_aether_v1_journal_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1004,7 +1077,7 @@ func (x *OwnOutput) String() string {
 func (*OwnOutput) ProtoMessage() {}
 
 func (x *OwnOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[9]
+	mi := &file_aether_v1_journal_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1017,7 +1090,7 @@ func (x *OwnOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnOutput.ProtoReflect.Descriptor instead.
 func (*OwnOutput) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *OwnOutput) GetWritten() *WrittenOutput {
@@ -1056,7 +1129,7 @@ type OutputSource struct {
 
 func (x *OutputSource) Reset() {
 	*x = OutputSource{}
-	mi := &file_aether_v1_journal_proto_msgTypes[10]
+	mi := &file_aether_v1_journal_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1068,7 +1141,7 @@ func (x *OutputSource) String() string {
 func (*OutputSource) ProtoMessage() {}
 
 func (x *OutputSource) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[10]
+	mi := &file_aether_v1_journal_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1081,7 +1154,7 @@ func (x *OutputSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutputSource.ProtoReflect.Descriptor instead.
 func (*OutputSource) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *OutputSource) GetStep() string {
@@ -1127,7 +1200,7 @@ type ReadSteps struct {
 
 func (x *ReadSteps) Reset() {
 	*x = ReadSteps{}
-	mi := &file_aether_v1_journal_proto_msgTypes[11]
+	mi := &file_aether_v1_journal_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1139,7 +1212,7 @@ func (x *ReadSteps) String() string {
 func (*ReadSteps) ProtoMessage() {}
 
 func (x *ReadSteps) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[11]
+	mi := &file_aether_v1_journal_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1152,7 +1225,7 @@ func (x *ReadSteps) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadSteps.ProtoReflect.Descriptor instead.
 func (*ReadSteps) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ReadSteps) GetRequestId() string {
@@ -1200,7 +1273,7 @@ type RepairOutput struct {
 
 func (x *RepairOutput) Reset() {
 	*x = RepairOutput{}
-	mi := &file_aether_v1_journal_proto_msgTypes[12]
+	mi := &file_aether_v1_journal_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1212,7 +1285,7 @@ func (x *RepairOutput) String() string {
 func (*RepairOutput) ProtoMessage() {}
 
 func (x *RepairOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[12]
+	mi := &file_aether_v1_journal_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1225,7 +1298,7 @@ func (x *RepairOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepairOutput.ProtoReflect.Descriptor instead.
 func (*RepairOutput) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *RepairOutput) GetRequestId() string {
@@ -1275,7 +1348,7 @@ type JournalChange_StateChange struct {
 
 func (x *JournalChange_StateChange) Reset() {
 	*x = JournalChange_StateChange{}
-	mi := &file_aether_v1_journal_proto_msgTypes[14]
+	mi := &file_aether_v1_journal_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1287,7 +1360,7 @@ func (x *JournalChange_StateChange) String() string {
 func (*JournalChange_StateChange) ProtoMessage() {}
 
 func (x *JournalChange_StateChange) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[14]
+	mi := &file_aether_v1_journal_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1300,7 +1373,7 @@ func (x *JournalChange_StateChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JournalChange_StateChange.ProtoReflect.Descriptor instead.
 func (*JournalChange_StateChange) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{5, 0}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{6, 0}
 }
 
 func (x *JournalChange_StateChange) GetKey() string {
@@ -1328,7 +1401,7 @@ var File_aether_v1_journal_proto protoreflect.FileDescriptor
 
 const file_aether_v1_journal_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/journal.proto\x12\taether.v1\x1a\x1baether/v1/application.proto\x1a\x14aether/v1/task.proto\"\xc5\x04\n" +
+	"\x17aether/v1/journal.proto\x12\taether.v1\x1a\x1baether/v1/application.proto\x1a\x14aether/v1/task.proto\"\xef\x04\n" +
 	"\fJournalEntry\x120\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1c.aether.v1.JournalEntry.KindR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x17\n" +
@@ -1343,7 +1416,9 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\x06result\x18\n" +
 	" \x01(\v2\x18.aether.v1.JournalResultR\x06result\x12\x18\n" +
 	"\aattempt\x18\v \x01(\x05R\aattempt\x12\x16\n" +
-	"\x06prompt\x18\f \x01(\bR\x06prompt\"\xc8\x01\n" +
+	"\x06prompt\x18\f \x01(\bR\x06prompt\x12\x14\n" +
+	"\x05build\x18\r \x01(\aR\x05build\x12\x12\n" +
+	"\x04turn\x18\x0e \x01(\x04R\x04turn\"\xc8\x01\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -1384,9 +1459,13 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"OutputMark\x12\x12\n" +
 	"\x04size\x18\x01 \x01(\x04R\x04size\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\fR\x06digest\x12\x16\n" +
-	"\x06pieces\x18\x03 \x01(\aR\x06pieces\"B\n" +
+	"\x06pieces\x18\x03 \x01(\aR\x06pieces\"m\n" +
 	"\rJournalRecord\x121\n" +
-	"\aentries\x18\x01 \x03(\v2\x17.aether.v1.JournalEntryR\aentries\"\xc1\x02\n" +
+	"\aentries\x18\x01 \x03(\v2\x17.aether.v1.JournalEntryR\aentries\x12)\n" +
+	"\x04late\x18\x02 \x01(\v2\x15.aether.v1.LateOutputR\x04late\"<\n" +
+	"\n" +
+	"LateOutput\x12.\n" +
+	"\x06events\x18\x01 \x03(\v2\x16.aether.v1.StoredEventR\x06events\"\xc1\x02\n" +
 	"\rJournalChange\x120\n" +
 	"\x06record\x18\x01 \x01(\v2\x18.aether.v1.JournalRecordR\x06record\x12)\n" +
 	"\x05steps\x18\x02 \x03(\v2\x13.aether.v1.CallStepR\x05steps\x12:\n" +
@@ -1467,7 +1546,7 @@ func file_aether_v1_journal_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_journal_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_aether_v1_journal_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
+var file_aether_v1_journal_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
 var file_aether_v1_journal_proto_goTypes = []any{
 	(JournalEntry_Kind)(0),            // 0: aether.v1.JournalEntry.Kind
 	(*JournalEntry)(nil),              // 1: aether.v1.JournalEntry
@@ -1475,44 +1554,47 @@ var file_aether_v1_journal_proto_goTypes = []any{
 	(*JournalError)(nil),              // 3: aether.v1.JournalError
 	(*OutputMark)(nil),                // 4: aether.v1.OutputMark
 	(*JournalRecord)(nil),             // 5: aether.v1.JournalRecord
-	(*JournalChange)(nil),             // 6: aether.v1.JournalChange
-	(*WriteJournal)(nil),              // 7: aether.v1.WriteJournal
-	(*OpenJournal)(nil),               // 8: aether.v1.OpenJournal
-	(*JournalPage)(nil),               // 9: aether.v1.JournalPage
-	(*OwnOutput)(nil),                 // 10: aether.v1.OwnOutput
-	(*OutputSource)(nil),              // 11: aether.v1.OutputSource
-	(*ReadSteps)(nil),                 // 12: aether.v1.ReadSteps
-	(*RepairOutput)(nil),              // 13: aether.v1.RepairOutput
-	nil,                               // 14: aether.v1.JournalError.DetailsEntry
-	(*JournalChange_StateChange)(nil), // 15: aether.v1.JournalChange.StateChange
-	(*CallStep)(nil),                  // 16: aether.v1.CallStep
+	(*LateOutput)(nil),                // 6: aether.v1.LateOutput
+	(*JournalChange)(nil),             // 7: aether.v1.JournalChange
+	(*WriteJournal)(nil),              // 8: aether.v1.WriteJournal
+	(*OpenJournal)(nil),               // 9: aether.v1.OpenJournal
+	(*JournalPage)(nil),               // 10: aether.v1.JournalPage
+	(*OwnOutput)(nil),                 // 11: aether.v1.OwnOutput
+	(*OutputSource)(nil),              // 12: aether.v1.OutputSource
+	(*ReadSteps)(nil),                 // 13: aether.v1.ReadSteps
+	(*RepairOutput)(nil),              // 14: aether.v1.RepairOutput
+	nil,                               // 15: aether.v1.JournalError.DetailsEntry
+	(*JournalChange_StateChange)(nil), // 16: aether.v1.JournalChange.StateChange
 	(*StoredEvent)(nil),               // 17: aether.v1.StoredEvent
-	(*TaskOperation)(nil),             // 18: aether.v1.TaskOperation
-	(*WrittenOutput)(nil),             // 19: aether.v1.WrittenOutput
+	(*CallStep)(nil),                  // 18: aether.v1.CallStep
+	(*TaskOperation)(nil),             // 19: aether.v1.TaskOperation
+	(*WrittenOutput)(nil),             // 20: aether.v1.WrittenOutput
 }
 var file_aether_v1_journal_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.JournalEntry.kind:type_name -> aether.v1.JournalEntry.Kind
 	4,  // 1: aether.v1.JournalEntry.output:type_name -> aether.v1.OutputMark
 	2,  // 2: aether.v1.JournalEntry.result:type_name -> aether.v1.JournalResult
 	3,  // 3: aether.v1.JournalResult.error:type_name -> aether.v1.JournalError
-	14, // 4: aether.v1.JournalError.details:type_name -> aether.v1.JournalError.DetailsEntry
+	15, // 4: aether.v1.JournalError.details:type_name -> aether.v1.JournalError.DetailsEntry
 	1,  // 5: aether.v1.JournalRecord.entries:type_name -> aether.v1.JournalEntry
-	5,  // 6: aether.v1.JournalChange.record:type_name -> aether.v1.JournalRecord
-	16, // 7: aether.v1.JournalChange.steps:type_name -> aether.v1.CallStep
-	15, // 8: aether.v1.JournalChange.state:type_name -> aether.v1.JournalChange.StateChange
-	17, // 9: aether.v1.JournalChange.events:type_name -> aether.v1.StoredEvent
-	18, // 10: aether.v1.WriteJournal.end:type_name -> aether.v1.TaskOperation
-	5,  // 11: aether.v1.JournalPage.records:type_name -> aether.v1.JournalRecord
-	17, // 12: aether.v1.JournalPage.closing:type_name -> aether.v1.StoredEvent
-	10, // 13: aether.v1.JournalPage.own:type_name -> aether.v1.OwnOutput
-	11, // 14: aether.v1.JournalPage.sources:type_name -> aether.v1.OutputSource
-	19, // 15: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
-	11, // 16: aether.v1.RepairOutput.restore:type_name -> aether.v1.OutputSource
-	17, // [17:17] is the sub-list for method output_type
-	17, // [17:17] is the sub-list for method input_type
-	17, // [17:17] is the sub-list for extension type_name
-	17, // [17:17] is the sub-list for extension extendee
-	0,  // [0:17] is the sub-list for field type_name
+	6,  // 6: aether.v1.JournalRecord.late:type_name -> aether.v1.LateOutput
+	17, // 7: aether.v1.LateOutput.events:type_name -> aether.v1.StoredEvent
+	5,  // 8: aether.v1.JournalChange.record:type_name -> aether.v1.JournalRecord
+	18, // 9: aether.v1.JournalChange.steps:type_name -> aether.v1.CallStep
+	16, // 10: aether.v1.JournalChange.state:type_name -> aether.v1.JournalChange.StateChange
+	17, // 11: aether.v1.JournalChange.events:type_name -> aether.v1.StoredEvent
+	19, // 12: aether.v1.WriteJournal.end:type_name -> aether.v1.TaskOperation
+	5,  // 13: aether.v1.JournalPage.records:type_name -> aether.v1.JournalRecord
+	17, // 14: aether.v1.JournalPage.closing:type_name -> aether.v1.StoredEvent
+	11, // 15: aether.v1.JournalPage.own:type_name -> aether.v1.OwnOutput
+	12, // 16: aether.v1.JournalPage.sources:type_name -> aether.v1.OutputSource
+	20, // 17: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
+	12, // 18: aether.v1.RepairOutput.restore:type_name -> aether.v1.OutputSource
+	19, // [19:19] is the sub-list for method output_type
+	19, // [19:19] is the sub-list for method input_type
+	19, // [19:19] is the sub-list for extension type_name
+	19, // [19:19] is the sub-list for extension extendee
+	0,  // [0:19] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_journal_proto_init() }
@@ -1528,7 +1610,7 @@ func file_aether_v1_journal_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_journal_proto_rawDesc), len(file_aether_v1_journal_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   15,
+			NumMessages:   16,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -120,7 +120,7 @@ func (d *Dispatcher) Observe(t *store.Task) {
 		ws.confirm(w, t)
 		return
 	}
-	if t.State.Over() || t.AssignedTo == "" {
+	if t.State.Over() || t.AssignedTo == "" || machine.IsHeld(t) {
 		ws.endTurn(t.ID, t.Rev)
 	}
 	ws.vacate(t.ID, t.Rev)

@@ -82,6 +82,8 @@ func (d *Dispatcher) sweepDue(ctx context.Context, overdue time.Duration) error 
 func (d *Dispatcher) due(ctx context.Context, t *store.Task, since time.Time) {
 	in := machine.Deadline{Rev: t.Rev, AcceptingSince: since}
 	switch {
+	case machine.IsHeld(t):
+		in.Lingers = d.Lingers(ctx, t.AssignedTo)
 	case t.Launch != "":
 		in.Worker = d.presenceOf(machine.LaunchedIdentity(t))
 	case t.DisconnectedAt.IsZero(), machine.Suspended(t.State), !d.o.Machine.Extension(t, since, d.o.Now()).IsZero():

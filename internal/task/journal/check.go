@@ -1,7 +1,6 @@
 package journal
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -39,6 +38,9 @@ const (
 	eventsField protowire.Number = 5
 )
 
+// lateField is JournalRecord.late.
+const lateField protowire.Number = 2
+
 func invalid(format string, args ...any) *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, format, args...)
 }
@@ -75,18 +77,12 @@ func checkFrame(r *aetherv1.WriteJournal) error {
 		return invalid("change is empty")
 	case r.GetPart() >= store.MaxStagedParts:
 		return wireerr.New(wireerr.PayloadTooLarge, "a write has at most %d parts", store.MaxStagedParts)
-	case r.GetLate() && (r.GetEnd() != nil || r.GetMore() || r.GetPart() > 0 || r.GetOffset() > 0):
-		return invalid("a late write has one part, and neither end nor offset")
+	case r.GetLate() && (r.GetEnd() != nil || r.GetOffset() > 0):
+		return invalid("a late write has neither end nor offset")
 	case r.GetEnd() != nil:
 		return checkEnd(r)
 	}
 	return nil
-}
-
-// fitsEndedCall reports whether a change leaves the answer, the state and the files of its call as they are.
-func fitsEndedCall(change *aetherv1.JournalChange) bool {
-	hasFile := func(step *aetherv1.CallStep) bool { return len(step.GetFiles()) > 0 }
-	return len(change.GetState())+len(change.GetEvents()) == 0 && !slices.ContainsFunc(change.GetSteps(), hasFile)
 }
 
 // decode parses and validates a change.
@@ -151,9 +147,12 @@ func checkEntries(entries []*aetherv1.JournalEntry) error {
 // and a hundred times as much in memory.
 func checkCounts(encoded []byte) error {
 	var entries, recordBytes, stepFields, eventFields int
+	var hasLate bool
 	fields := eachField(encoded, func(number protowire.Number, value []byte) {
 		if number == recordField {
-			entries += eachField(value, nil)
+			entries += eachField(value, func(number protowire.Number, _ []byte) {
+				hasLate = hasLate || number == lateField
+			})
 			recordBytes += len(value)
 		}
 		if number == eventsField {
@@ -164,6 +163,8 @@ func checkCounts(encoded []byte) error {
 		}
 	})
 	switch {
+	case hasLate:
+		return invalid("only the gateway sets the late output of a record")
 	case recordBytes > maxRecord:
 		return tooLarge("the record", recordBytes, maxRecord)
 	case entries > maxEntries || fields > maxFields:

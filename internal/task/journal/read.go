@@ -70,6 +70,7 @@ func (s *Service) addRecords(ctx context.Context, page *aetherv1.JournalPage, id
 		if err != nil {
 			return err
 		}
+		record.Late = nil
 		page.Records, page.Digest = append(page.Records, record), records[i].Digest
 	}
 	return nil
@@ -83,7 +84,8 @@ func parse(id string, stored *store.JournalRecord) (*aetherv1.JournalRecord, err
 	return record, nil
 }
 
-// completePage voids the output of the steps without a result, and sets the fields of the last page.
+// completePage voids the output of the steps without a result, completes that of late steps,
+// and sets the fields of the last page.
 func (s *Service) completePage(ctx context.Context, turn Turn, call *store.Task, last *store.JournalRecord, page *aetherv1.JournalPage) error {
 	steps, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: call.ID})
 	if err != nil {
@@ -96,8 +98,12 @@ func (s *Service) completePage(ctx context.Context, turn Turn, call *store.Task,
 	if page.GetUnordered() {
 		return nil
 	}
+	late, err := s.lateOutput(ctx, call, *last)
+	if err != nil {
+		return err
+	}
 	return turn.AddEvents(ctx, func(j *taskevent.Journal) ([]store.TaskEvent, error) {
-		events := s.o.Events.Void(j, func(d *store.EventDetail) bool { return d.Step != "" && !succeeded[d.Step] })
+		events := s.o.Events.VoidAndComplete(j, func(d *store.EventDetail) bool { return d.Step != "" && !succeeded[d.Step] }, late)
 		page.Unordered, page.Closing = j.Unordered, nil
 		if closing := j.Closing(last.Showing); closing != nil {
 			page.Closing = taskevent.Wire(closing)

@@ -34,6 +34,8 @@ type Turn interface {
 	UsedState() bool
 	// Step attaches the file of a step, and returns the step's stored form.
 	Step(ctx context.Context, call *store.Task, step *aetherv1.CallStep) (store.CallStep, error)
+	// Attach attaches the files of output that is not appended yet.
+	Attach(ctx context.Context, call *store.Task, output []*aetherv1.StoredEvent) error
 	// AddEvents stores the numbered events that build returns, if any. build runs again after a conflict.
 	AddEvents(ctx context.Context, build func(*taskevent.Journal) ([]store.TaskEvent, error)) error
 	// Append numbers and publishes the worker's output. It does not call commit if all of it is stored already.

@@ -26,6 +26,12 @@ func (s *Service) Write(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 	if err := checkFrame(r); err != nil {
 		return false, err
 	}
+	var last store.JournalRecord
+	if r.GetLate() {
+		if r, last, err = s.placeLate(ctx, turn, r); err != nil {
+			return false, err
+		}
+	}
 	if r.GetMore() {
 		return false, s.stage(ctx, turn, r)
 	}
@@ -44,8 +50,9 @@ func (s *Service) Write(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 	if err != nil {
 		return false, err
 	}
-	if r.GetLate() && !fitsEndedCall(change) {
-		return false, invalid("a late write has no state, events or files")
+	if r.GetLate() {
+		change.Showing = last.Showing
+		return len(change.GetState()) > 0, s.applyLate(ctx, turn, r, change)
 	}
 	if r.GetEnd() != nil {
 		return false, s.end(ctx, turn, r, change)

@@ -53,6 +53,8 @@ type Deadline struct {
 	AcceptingSince time.Time
 	// Worker is the presence of the [LaunchedIdentity]. It is needed for a launch.
 	Worker Presence
+	// Lingers reports that the last worker of a held call still runs a handler whose turn has ended.
+	Lingers bool
 }
 
 func (in Deadline) apply(c *Change) error {
@@ -64,7 +66,10 @@ func (in Deadline) apply(c *Change) error {
 	case !until.IsZero():
 		t.DueAt = until
 		return nil
-	case t.State == store.TaskQueued, t.State.Over(): // a backoff is over
+	case t.State == store.TaskQueued:
+		c.endBackoff(in.Lingers)
+		return nil
+	case t.State.Over():
 		t.DueAt = time.Time{}
 		return nil
 	case Suspended(t.State):

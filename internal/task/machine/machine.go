@@ -69,6 +69,7 @@ func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) 
 	if err := c.ensureGate(); err != nil {
 		return nil, err
 	}
+	c.ensureHold()
 	c.ensureDeadline()
 	if c.Task.Mode == store.TaskStart && c.Task.State == store.TaskQueued {
 		c.Task.Launch = c.Task.Target // it may have released its identity while it waited

@@ -137,6 +137,7 @@ func (c *Change) retry(why string) error {
 	if err := c.move(Retry, why); err != nil || !t.IsCall() {
 		return err
 	}
+	c.holdRetry()
 	if err := c.restartTime(); err != nil || t.Type != TypeA2A {
 		return err
 	}

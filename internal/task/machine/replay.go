@@ -2,7 +2,6 @@ package machine
 
 import (
 	"fmt"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -17,8 +16,6 @@ const (
 	maxLosses = 5
 	// maxRepeated bounds the output that it repeats after resets, in bytes.
 	maxRepeated = 256 << 20
-	// maxLinger is how long the gateway expects a step to run on after the end of its call.
-	maxLinger = 5 * time.Minute
 )
 
 // assignReplay decides whether the next turn of a call runs as resumable. A call that another kind of
@@ -124,20 +121,6 @@ func (m *Machine) MayReplay(a Actor, t *store.Task, turn uint64) error {
 		return err
 	}
 	return notResumable()
-}
-
-// MayLinger reports whether a call has ended under its worker so recently that a step may still run.
-func MayLinger(t *store.Task, now time.Time) bool {
-	return t.State.Over() && t.State != store.TaskCompleted && t.AssignedTo != "" && now.Sub(t.EndedAt) < maxLinger
-}
-
-// MayStoreLate rejects any worker but the one under which a call with a journal has just ended.
-func (m *Machine) MayStoreLate(a Actor, t *store.Task, turn uint64, now time.Time) error {
-	hadTurn := m.Roles(a, t)&Assignee != 0 && t.AssignedTo == a.Identity && uint64(t.Turn) == turn
-	if hadTurn && t.Replay.NeedsJournal() && MayLinger(t, now) {
-		return nil
-	}
-	return m.turnEnded(a, t, turn)
 }
 
 func notResumable() error {

@@ -70,30 +70,63 @@ async def test_compensation_waits_for_a_thread_unless_it_hangs(world, monkeypatc
 
 
 @pytest.mark.parametrize("plain", [False, True], ids=["async", "plain"])
-async def test_retry_keeps_a_step_that_ended_after_stop(world, plain):
+@pytest.mark.parametrize("early", [False, True], ids=["later", "at once"])
+async def test_retry_keeps_a_step_that_ended_after_stop(world, plain, early):
     charges, begun, proceed = [], threading.Event(), threading.Event()
+    receipt = "r" * (2 << 20)
 
-    def charge():
+    def pay():
         charges.append(1)
         begun.set()
         proceed.wait()
-        return "charged"
+
+    async def charge(call):
+        await call.write("Charging. ")
+        await call.state.put("receipt", receipt)
+        with contextlib.suppress(asyncio.CancelledError):
+            await asyncio.to_thread(pay)
+        await asyncio.to_thread(proceed.wait)
+        with contextlib.suppress(aether.TurnEnded):
+            await call.write("Charged. ")
+        return receipt
 
     async def handle(call):
-        return call.text or await call.step("charge", charge)
+        if call.text:
+            return None
+        await call.write("Hello. ")
+        result = await call.step("charge", charge, call)
+        return f"{len(result)} {len(await call.state.get('receipt'))}"
+
+    def charge_plain(call):
+        call.write("Charging. ")
+        call.state.put("receipt", receipt)
+        pay()
+        with contextlib.suppress(aether.TurnEnded):
+            call.write("Charged. ")
+        return receipt
 
     def handle_plain(call):
-        return call.text or call.step("charge", charge)
+        if call.text:
+            return None
+        call.write("Hello. ")
+        result = call.step("charge", charge_plain, call)
+        return f"{len(result)} {len(call.state.get('receipt'))}"
 
-    agent = await world.serving(handle_plain if plain else handle, concurrency=1)
+    agent = await world.serving(handle_plain if plain else handle, concurrency=1 + early)
     user = await world.user()
     answer = await user.call(agent.address, "")
     await asyncio.to_thread(begun.wait)
     await answer.cancel()
+    if early:
+        await world.command("tasks", "retry", answer.id)
+    else:
+        proceed.set()
+    await (await user.call(agent.address, "a slot is free")).text()
     proceed.set()
-    await (await user.call(agent.address, "the slot is free")).text()
-    await world.command("tasks", "retry", answer.id)
-    assert (await (await user.attach(answer.id)).text(), charges) == ("charged", [1])
+    if not early:
+        await world.command("tasks", "retry", answer.id)
+    text = await (await user.attach(answer.id)).text()
+    assert (text, charges) == (f"Hello. Charging. Charged. {2 << 20} {2 << 20}", [1])
 
 
 async def test_clean_up_that_a_deploy_has_reworded_runs_once(world):

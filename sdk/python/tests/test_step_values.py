@@ -150,6 +150,47 @@ async def test_changes_of_concurrent_steps_and_of_the_handler_each_count_once(wo
     assert runs == [repr({"total": 75, "notes": ["handler", 20, 5]})] * 2
 
 
+@pytest.mark.parametrize("plain", [False, True], ids=["async", "plain"])
+async def test_replay_repeats_what_a_step_has_changed_through_its_closure(world, plain):
+    runs = []
+
+    def prepare():
+        items, notes, cart, total = [], {}, Cart(), 0
+        receipt: str
+
+        def add(item):
+            nonlocal total, receipt
+            items.append(item)
+            total, receipt = total + 1, item
+
+        def report():
+            runs.append((items, notes, cart.status, total, receipt))
+
+        return report, {
+            "direct": lambda: items.append("a"),
+            "helper": lambda: add("b"),
+            "default": lambda notes=notes: notes.update(seen=True),
+            "object": lambda: cart.settle(),
+        }
+
+    async def handle(call):
+        report, steps = prepare()
+        for name, function in steps.items():
+            await call.step(name, function)
+        report()
+        await call.sleep(0)
+
+    def handle_plain(call):
+        report, steps = prepare()
+        for name, function in steps.items():
+            call.step(name, function)
+        report()
+        call.sleep(0)
+
+    await complete(world, handle_plain if plain else handle)
+    assert runs == [(["a", "b"], {"seen": True}, Status.PAID, 1, "b")] * 2
+
+
 OUTBOX: dict[str, list[str]] = {"mails": []}
 
 
@@ -159,13 +200,15 @@ async def test_replay_leaves_objects_alone_that_outlive_a_run(world):
     async def handle(call):
         await call.step("global", list.append, OUTBOX["mails"], "mail")
         await call.step("enclosed", queue.append, "job")
+        mails = OUTBOX["mails"]
+        await call.step("closure", lambda: (mails.append("mail 2"), queue.append("job 2")))
         for pending in OUTBOX["mails"], queue:
             sent.extend(pending)
             pending.clear()
         await call.sleep(0)
 
     await complete(world, handle)
-    assert sent == ["mail", "job"]
+    assert sent == ["mail", "mail 2", "job", "job 2"]
 
 
 async def test_change_that_cannot_be_stored_gets_a_warning(world, caplog):

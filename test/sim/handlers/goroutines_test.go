@@ -97,6 +97,41 @@ func TestStepsInAnotherOrderCostNoReply(t *testing.T) {
 	}
 }
 
+func TestQuestionsInALoopOverAMapAreAskedOnce(t *testing.T) {
+	inScene(t, func(s *scene) {
+		answer := s.start(func(ctx context.Context, call *client.Call) error {
+			for name, needsApproval := range map[string]bool{"a": true, "b": false, "c": true, "d": true, "e": false, "f": true, "g": true} {
+				reply, err := client.Reply{Text: "yes"}, error(nil)
+				if needsApproval {
+					reply, err = call.Ask(ctx, name)
+				}
+				if reply.Text == "yes" {
+					err = s.step(ctx, call, name, 0)
+				}
+				if err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		replies := map[string]string{"a": "yes", "c": "no", "d": "yes", "f": "no", "g": "yes"}
+		for range len(replies) {
+			_, err := answer.Text(s.ctx)
+			question := questionOf(err)
+			if question == nil || replies[question.Text] == "" {
+				t.Fatalf("got %v; want one of the questions %v", err, replies)
+			}
+			s.check(answer.Reply(s.ctx, replies[question.Text]))
+			delete(replies, question.Text)
+		}
+		_, err := answer.Text(s.ctx)
+		s.check(err)
+		if got := strings.Join(slices.Sorted(strings.FieldsSeq(s.done())), " "); got != "a b d e g" {
+			t.Errorf("the effects are %q", got)
+		}
+	})
+}
+
 func TestGoroutineThatIsSlowerInAReplayCostsNoReply(t *testing.T) {
 	inScene(t, func(s *scene) {
 		answer := s.start(func(ctx context.Context, call *client.Call) error {

@@ -81,25 +81,35 @@ func TestDeadlineOfAReplayCannotUndoAStoredStep(t *testing.T) {
 }
 
 func TestRetryKeepsAStepThatEndedAfterStop(t *testing.T) {
-	inScene(t, func(s *scene) {
-		answer := s.start(func(ctx context.Context, call *client.Call) error {
-			_, err := client.RunStep(ctx, call, "charge", func(context.Context, *client.Call) (bool, error) {
-				time.Sleep(5 * time.Second)
-				s.note("charge")
-				return true, nil
+	receipt := strings.Repeat("r", 2<<20)
+	for name, pause := range map[string]time.Duration{"at once": 0, "later": 10 * time.Second} {
+		t.Run(name, func(t *testing.T) {
+			inScene(t, func(s *scene) {
+				answer := s.start(func(ctx context.Context, call *client.Call) error {
+					call.WriteString("Hello. ")
+					result, err := client.RunStep(ctx, call, "charge", func(ctx context.Context, step *client.Call) (string, error) {
+						step.WriteString("Charging. ")
+						time.Sleep(5 * time.Second)
+						s.note("charge")
+						step.WriteString("Charged. ")
+						step.State().Put(ctx, "receipt", []byte(receipt))
+						return receipt, nil
+					})
+					stored, _, _ := call.State().Get(ctx, "receipt")
+					fmt.Fprint(call, result == receipt, string(stored) == receipt)
+					return errors.Join(err, s.step(ctx, call, "ship", 0))
+				})
+				time.Sleep(time.Second)
+				s.check(answer.Cancel(s.ctx))
+				time.Sleep(pause)
+				_, err := s.ann.RetryTask(s.ctx, answer.ID)
+				s.check(err)
+				answer, err = s.ann.Attach(s.ctx, answer.ID)
+				s.check(err)
+				s.want(answer, "Hello. Charging. Charged. true true", "charge ship")
 			})
-			return errors.Join(err, s.step(ctx, call, "ship", 0))
 		})
-		time.Sleep(time.Second)
-		s.check(answer.Cancel(s.ctx))
-		time.Sleep(10 * time.Second)
-		_, err := s.ann.RetryTask(s.ctx, answer.ID)
-		s.check(err)
-		time.Sleep(10 * time.Second)
-		if s.done() != "charge ship" {
-			t.Errorf("the effects are %q", s.done())
-		}
-	})
+	}
 }
 
 func TestDeployRunsEachCleanUpOnce(t *testing.T) {

@@ -81,7 +81,10 @@ export class CallState {
     const { engine, step } = this.#run;
     checkLabel("the key", change.key);
     if (change.key === "") throw invalid("the key is empty");
-    if (engine && step?.ended === false) return step.signal.aborted ? step.refuse() : engine.changes.add(step, change);
+    if (engine && step?.ended === false) {
+      if (!step.signal.aborted || step.isLate()) engine.changes.add(step, change);
+      return step.signal.aborted ? step.refuse() : undefined;
+    }
     await this.#operate("put", [change.delete ? "delete" : "put", change.key], options, async (own): Promise<Uint8Array> => {
       engine?.changes.overwrite(change.key);
       await storeChange(this.#run, change, own);

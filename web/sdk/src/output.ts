@@ -12,6 +12,8 @@ import { journalExtension } from "./extensions.js";
 import { LiveWriter } from "./live.js";
 import { invalid } from "./options.js";
 import type { Rpc } from "./rpc.js";
+import type { StepCopy } from "./stepcopy.js";
+import { partOf } from "./stepcopy.js";
 import { byteLength, wellFormed } from "./text.js";
 import type { Destination } from "./transfer.js";
 
@@ -30,7 +32,7 @@ const eventCost: number = 64;
 export type Part = Pick<StoredEvent, "kind" | "name" | "mediaType" | "data" | "step" | "childId" | "childSeq"> & { originSeq?: bigint; files?: FileRef[] };
 
 /** A buffered event. Text stays a string until it is sent, so that joining is cheap. */
-interface Buffered extends Omit<Part, "kind" | "data"> {
+export interface Buffered extends Omit<Part, "kind" | "data"> {
   content: string | Uint8Array;
   size: number;
 }
@@ -93,6 +95,8 @@ export class Output {
   readonly relayed = new Map<string, bigint>();
   /** The steps that have valid output from this turn. An empty text or a failed upload is none. */
   readonly writers = new Set<string>();
+  /** Of the steps that are running, in a call with an order. */
+  readonly copies = new Map<string, StepCopy>();
   readonly #events: (Buffered | Barrier)[] = [];
   readonly #partial = new Map<string, string>(); // by step and output: a high surrogate whose pair is to come
   readonly #waker: Waker = new Waker();
@@ -121,7 +125,7 @@ export class Output {
   text(name: string, text: string, step: string): Promise<void> {
     checkLabel("the output's name", name);
     if (typeof text !== "string") throw invalid("the text is not a string");
-    if (this.#closed) return this.room();
+    if (this.#closed && !this.copies.has(step)) return this.room();
     const key: string = `${step}\0${name}`;
     text = (this.#partial.get(key) ?? "") + text;
     const cut: number = /[\uD800-\uDBFF]/.test(text.slice(-1)) ? text.length - 1 : text.length;
@@ -134,8 +138,9 @@ export class Output {
   }
 
   private write(step: string, piece: Piece): Promise<void> {
-    if (this.#closed) return this.room();
-    if (this.filter && step === "") {
+    if (this.#closed) {
+      if (this.copies.has(step) && (piece.text || piece.part)) piece.write(0);
+    } else if (this.filter && step === "") {
       this.filter.add(piece);
       if (this.#buffered >= maxBuffered) this.filter.blocked(this.room());
     } else {
@@ -184,12 +189,15 @@ export class Output {
     const result: Watched = new Watched((resolve) => resolve(passed.promise));
     result.catch((): void => undefined);
     result.watched = false;
+    const files: FileRef[] = [];
+    const event: Buffered = { name, mediaType: "", content: new Uint8Array(), size: 0, step, childId: "", childSeq: 0n, files };
+    this.copies.get(step)?.add(event);
     const upload = async (signal: AbortSignal): Promise<Buffered[]> => {
       try {
-        const files: FileRef[] = await store({ taskId: this.taskId, signal, patient: true });
+        files.push(...(await store({ taskId: this.taskId, signal, patient: true })));
         this.#buffered += eventCost;
         this.writers.add(step);
-        return [{ name, mediaType: "", content: new Uint8Array(), size: 0, step, childId: "", childSeq: 0n, files }];
+        return [event];
       } catch (e) {
         if (!result.watched) throw e;
         passed.reject(e);
@@ -345,6 +353,9 @@ export class Output {
 
   /** Buffers an event. Text joins the text before it, if both have the same output and source and neither is repeated. */
   private add(event: Buffered): void {
+    const copy: StepCopy | undefined = this.copies.get(event.step);
+    copy?.add(event);
+    if (copy && this.#closed) return;
     this.writers.add(event.step);
     const last: Buffered | Barrier | undefined = this.#events.at(-1);
     if (last && "content" in last && typeof last.content === "string" && typeof event.content === "string" && last.size + event.size <= this.rpc.maxPayload) {
@@ -383,10 +394,9 @@ export class Output {
         carriers.push(event);
         continue;
       }
-      const { content, size: own, ...fields } = event;
-      if (parts.length === maxAppended || (parts.length > 0 && size + own > this.rpc.maxPayload)) break;
-      size += own;
-      parts.push({ ...fields, ...(typeof content === "string" ? { kind: Kind.TEXT, data: new TextEncoder().encode(content) } : { kind: Kind.DATA, data: content }) });
+      if (parts.length === maxAppended || (parts.length > 0 && size + event.size > this.rpc.maxPayload)) break;
+      size += event.size;
+      parts.push(partOf(event));
     }
     this.#events.splice(0, parts.length + carriers.length);
     this.#buffered -= size + parts.length * eventCost;

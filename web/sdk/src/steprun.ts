@@ -33,6 +33,8 @@ export class StepRun extends ActivityWriter implements Step {
     readonly name: string,
     readonly key: string,
     readonly signal: AbortSignal,
+    /** Whether the call has ended, and may still take the step's result. Its writes then fail, but count if it succeeds. */
+    readonly isLate: () => boolean,
   ) {
     super();
     this.#output = output;
@@ -48,14 +50,14 @@ export class StepRun extends ActivityWriter implements Step {
   /** Rejects a write. A program need not await one, so the rejection may go unheard. */
   refuse(): Promise<void> {
     const refusal: Deferred<void> = deferred();
-    this.refused = true;
+    this.refused ||= !this.isLate();
     refusal.reject(this.signal.reason);
     return refusal.promise;
   }
 
   #write(write: () => Promise<void>): Promise<void> {
     if (this.ended) throw invalid(`the step "${this.name}" has ended, and cannot write`);
-    if (this.signal.aborted) return this.refuse();
+    if (this.signal.aborted && !this.isLate()) return this.refuse();
     this.wrote = true;
     return write();
   }

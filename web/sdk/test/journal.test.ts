@@ -169,22 +169,33 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
     assert.deepEqual([await answer.text(), log], ["", ["charge", "refund"]]);
   });
 
-  test("keeps a step that has ended after Stop for a retry", async () => {
-    const charges = new Log<number>();
-    const handler = async (call: Call): Promise<void> => {
-      if (call.text) return;
-      await call.step("charge", async (step) => {
-        charges.add(call.attempt);
-        if (call.attempt === 1) await once(step.signal, "abort");
-      });
-    };
-    const answer: Answer = await start("stopped", handler, { concurrency: 1 });
-    await charges.first(1);
-    await answer.cancel();
-    await (await user.call("tb::demo::stopped", "the slot is free")).text();
-    await user.retryTask(answer.id);
-    assert.deepEqual([await answer.text(), charges.items], ["", [1]]);
-  });
+  for (const early of [false, true]) {
+    test(`keeps a step that has ended after Stop for ${early ? "an early" : "a later"} retry`, async () => {
+      const [charges, proceed, receipt] = [new Log<number>(), deferred<void>(), "r".repeat(2 << 20)];
+      const handler = async (call: Call): Promise<void> => {
+        if (call.text) return;
+        await call.write("Hello. ");
+        const result: string = await call.step("charge", async (step) => {
+          await step.write("Charging. ");
+          await call.state.put("receipt", receipt);
+          charges.add(call.attempt);
+          if (call.attempt === 1) await Promise.all([once(step.signal, "abort"), proceed.promise]);
+          void step.write("Charged. ");
+          return receipt;
+        });
+        await call.write(`${result.length} ${(await call.state.get("receipt"))?.length}`);
+      };
+      const answer: Answer = await start(`stopped-${early}`, handler, { concurrency: early ? 3 : 1 });
+      await charges.first(1);
+      await answer.cancel();
+      if (early) await user.retryTask(answer.id);
+      else proceed.resolve();
+      await (await user.call(`tb::demo::stopped-${early}`, "a slot is free")).text();
+      proceed.resolve();
+      if (!early) await user.retryTask(answer.id);
+      assert.deepEqual([await answer.text(), charges.items], [`Hello. Charging. Charged. ${2 << 20} ${2 << 20}`, [1]]);
+    });
+  }
 
   test("says that a retry has not repeated a final failure", async () => {
     const answer: Answer = await start("final", (call) => call.step("card", () => Promise.reject(new Error("declined"))).finally(() => call.step("notify", () => 1)));

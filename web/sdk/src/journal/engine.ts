@@ -236,8 +236,7 @@ export class Engine {
       for (const operation of this.open.values()) if (operation.action.childId && operation.result && !this.replay) this.hand(operation, operation.result);
     }
     await this.work.idle();
-    if (this.over && this.ordered) await this.log.storeLate();
-    if (this.over) return;
+    if (this.over) return this.log.storeLate();
     if (!this.replay || this.#outcomes > 0) this.transcript.settle();
     if (!completing || this.transcript.diverged) await this.log.flush();
   }

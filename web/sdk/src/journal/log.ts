@@ -14,7 +14,7 @@ import type { Run } from "../run.js";
 import { Confirmed, overhead } from "./cache.js";
 import type { StateChange } from "./changes.js";
 import { storeChange } from "./changes.js";
-import type { Entry } from "./order.js";
+import type { Entry, Result } from "./order.js";
 import { Kind, nameOf, newEntry, Order, typeOf } from "./order.js";
 
 const batchBytes: number = 1 << 20;
@@ -34,10 +34,20 @@ interface Unstored extends Attached {
   showing: string;
 }
 
+/** A step that has succeeded, but whose call has ended before the result was stored. */
+interface LateStep {
+  id: string;
+  result: Result;
+  step: CallStep;
+  state: StateChange[];
+  events: Part[];
+}
+
 /** The journal of one turn. Entries wait until the engine needs them stored. */
 export class Log {
   readonly order: Order = new Order();
   readonly unstored: Unstored[] = [];
+  readonly late: LateStep[] = [];
   /** The steps that were read, and that the handler has not reached. */
   readonly steps = new Map<string, CallStep>();
   #confirmed: Confirmed = new Confirmed();
@@ -142,11 +152,26 @@ export class Log {
 
   /** Offers the gateway the steps that have succeeded after Stop, for a retry of the call. If that fails, they count as interrupted. */
   async storeLate(): Promise<void> {
-    const batch: Unstored[] = this.#nextBatch().filter(fitsEndedCall);
-    if (!batch.some((item) => item.step)) return;
-    const { change, digest } = this.#encode(batch);
-    const value = { ...this.run.fence, seq: this.#confirmed.seq + 1n, digest, change, late: true };
-    await this.run.host.rpc.request({ case: "writeJournal", value }, "callDone", needsJournal).catch((): void => undefined);
+    for (const late of this.late.splice(0)) await this.#writeLate(late).catch((): void => undefined);
+  }
+
+  async #writeLate({ id, result, step, state, events }: LateStep): Promise<void> {
+    const { run } = this;
+    if (step.files.length === 0) Object.assign(step, await run.output.files.spill(step, { taskId: run.fence.taskId }));
+    const entry: Entry = newEntry({ kind: Kind.RESULT, id, result: { ...result, size: BigInt(step.data.length) } });
+    const { change, digest } = this.#encode([{ entry, step, state, events, showing: "" }]);
+    for (const part of this.#partsOf(change)) {
+      // The gateway chooses the seq.
+      await run.host.rpc.request({ case: "writeJournal", value: { ...run.fence, ...part, seq: 1n, digest, late: true } }, "callDone", needsJournal);
+    }
+  }
+
+  *#partsOf(change: Uint8Array): Generator<{ change: Uint8Array; part: number; more: boolean }, void> {
+    const room: number = this.run.host.rpc.maxPayload + frameRoom;
+    for (let part: number = 0; part * room < change.length; part++) {
+      const end: number = (part + 1) * room;
+      yield { change: change.subarray(end - room, end), part, more: end < change.length };
+    }
   }
 
   async #write(): Promise<void> {
@@ -190,10 +215,8 @@ export class Log {
     const [run, confirmed] = [this.run, this.#confirmed];
     const { steps, change, encodedRecord, digest } = this.#encode(batch);
     const { offset } = run.output;
-    const room: number = run.host.rpc.maxPayload + frameRoom;
-    for (let part: number = 0; part * room < change.length; part++) {
-      const end: number = (part + 1) * room;
-      const value = { ...run.fence, seq: this.#unread + confirmed.seq + 1n, digest, change: change.subarray(end - room, end), part, more: end < change.length, offset };
+    for (const part of this.#partsOf(change)) {
+      const value = { ...run.fence, ...part, seq: this.#unread + confirmed.seq + 1n, digest, offset };
       const done = await run.request({ case: "writeJournal", value }, "callDone", needsJournal).catch(ignoreUnsupported);
       if (!done) {
         this.#detached = true;
@@ -205,12 +228,6 @@ export class Log {
     confirmed.records.push(encodedRecord);
     for (const step of steps) confirmed.keep(step);
   }
-}
-
-/** An ended call takes no output, state or file. Its end may have caused a failure. */
-function fitsEndedCall({ entry: { kind, id, result }, step, state = [] }: Unstored): boolean {
-  if (kind !== Kind.RESULT || typeOf(id) !== "step") return true;
-  return !result?.failed && !result?.wrote && state.length === 0 && step?.files.length === 0;
 }
 
 function ignoreUnsupported(e: unknown): undefined {

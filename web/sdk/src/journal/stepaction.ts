@@ -11,7 +11,9 @@ import type { JournalError } from "../gen/aether/v1/journal_pb.js";
 import type { Branch, Lifetime } from "../lifetime.js";
 import { invalid } from "../options.js";
 import type { Part } from "../output.js";
+import { lostTurn } from "../responses.js";
 import { drop, nextAttemptOf, retryAfter, steersAttempt } from "../retry.js";
+import { StepCopy } from "../stepcopy.js";
 import type { Step } from "../steprun.js";
 import { StepRun } from "../steprun.js";
 import type { AnyStepOptions } from "../steps.js";
@@ -81,9 +83,12 @@ export class StepAction implements Action {
       signal.throwIfAborted();
       const isLast: boolean = ++this.#tries >= attempts;
       const scope: Branch = run.life.branch(signal);
-      const step: StepRun = new StepRun(run.output, name, key, scope.signal);
+      const step: StepRun = new StepRun(run.output, name, key, scope.signal, (): boolean => this.engine.ordered && this.engine.over);
+      if (this.engine.ordered) run.output.copies.set(name, new StepCopy(run.host.rpc.maxPayload));
       const tried = await this.#try(step, scope, operation, isLast).then((value) => ({ value }), (error: unknown) => ({ error }));
-      if ("value" in tried) return this.#storeValue(operation, step, tried.value);
+      const copy: StepCopy | undefined = run.output.copies.get(name);
+      run.output.copies.delete(name);
+      if ("value" in tried) return this.#storeValue(operation, step, tried.value, copy);
       scope.done();
       await this.#discard(step);
       signal.throwIfAborted();
@@ -151,14 +156,22 @@ export class StepAction implements Action {
     if (step.wrote && !over) await run.output.withdraw({ step: step.name });
   }
 
-  async #storeValue(operation: Operation, step: StepRun, value: unknown): Promise<Result> {
-    const { run, changes, seed } = this.engine;
-    let content: WireContent;
+  async #storeValue(operation: Operation, step: StepRun, value: unknown, copy: StepCopy | undefined): Promise<Result> {
+    const { run, changes, seed, log } = this.engine;
+    let content: WireContent | undefined;
+    const keepIfLate = (): void => {
+      if (!content || !copy || !step.isLate()) return;
+      const events: Part[] = copy.parts();
+      const result: Result = newResult({ wrote: events.length > 0, atMs: this.engine.nowMs() });
+      log.late.push({ id: operation.id, result, step: this.#stepOf(content, false), state: changes.commit(step), events });
+    };
     try {
       const encoded: Encoded = encode(value, run.host.rpc.maxContent);
       this.value = await this.#decode(encoded);
+      content = { ...encoded, files: [] };
       content = await run.output.files.spill(encoded, { taskId: run.fence.taskId, signal: run.life.signal, patient: true });
     } catch (error) {
+      keepIfLate();
       run.life.signal.throwIfAborted();
       await this.#discard(step);
       return this.#storeFailure(operation, stepCodes.unstorable, error);
@@ -173,6 +186,8 @@ export class StepAction implements Action {
       await (step.wrote && seed ? run.output.flushWith(store) : store([]));
       return result;
     } catch (error) {
+      if (lostTurn(error)) run.holder.reject(error);
+      keepIfLate();
       await this.#discard(step);
       throw error;
     } finally {
@@ -192,10 +207,14 @@ export class StepAction implements Action {
     return this.#store(operation, newResult({ failed: true, error: { code, message } }), { mediaType: "", data: new TextEncoder().encode(reason), files: [] });
   }
 
+  #stepOf(content: WireContent, failed: boolean): CallStep {
+    const durationMs: bigint = BigInt(Math.ceil(this.engine.clock.now() - this.#startedAt));
+    return create(CallStepSchema, { ...content, name: this.options.name, failed, tries: this.#tries, durationMs });
+  }
+
   async #store({ id }: Operation, result: Result, content: WireContent | undefined, attached: Attached = {}): Promise<Result> {
-    const { log, ordered, seed, clock } = this.engine;
-    const durationMs: bigint = BigInt(Math.ceil(clock.now() - this.#startedAt));
-    const step: CallStep | undefined = content && create(CallStepSchema, { ...content, name: this.options.name, failed: result.failed, tries: this.#tries, durationMs });
+    const { log, ordered, seed } = this.engine;
+    const step: CallStep | undefined = content && this.#stepOf(content, result.failed);
     result.atMs = this.engine.nowMs();
     if (ordered || (seed && step)) {
       log.append(newEntry({ kind: Kind.RESULT, id, result }), { ...attached, step });

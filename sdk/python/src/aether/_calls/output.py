@@ -16,6 +16,7 @@ from .._connection.connection import Connection
 from .._connection.query import query
 from ..errors import AetherError, InvalidArgument, TurnEnded
 from .live import LiveWriter
+from .stepcopy import StepCopy, split_text
 
 _TEXT, _DATA = pb.StoredEvent.KIND_TEXT, pb.StoredEvent.KIND_DATA
 _MAX_EVENTS = 256
@@ -110,6 +111,17 @@ class Source:
         self.characters = Characters()
         self.open = True
         self.wrote = False
+        self.copy: StepCopy | None = None
+        """It also has what the end of the turn has rejected, in case the step still succeeds."""
+
+    def keep(
+        self, name: str, media_type: str, data: bytes, files: tuple[pb.FileRef, ...] = ()
+    ) -> None:
+        """Notes a write of a whole part, or without a media type of whole characters."""
+        if self.open and (data or media_type):
+            self.wrote = True
+            if self.copy is not None:
+                self.copy.add(name, media_type, data, files)
 
     def require_whole_characters(self) -> None:
         if self.characters.incomplete:
@@ -161,20 +173,24 @@ class Output:
         """The first pieces, which another request is carrying."""
 
     async def text(self, source: Source, name: str, text: str | bytes) -> None:
-        await self._admit(source)
+        try:
+            await self._admit(source)
+        except TurnEnded:
+            source.keep(name, "", source.characters.complete(name, text))
+            raise
         data = source.characters.complete(name, text)
-        start = 0
-        while start < len(data):
-            end = start + max(self._limit, 4)
-            while inside_character(data, end):
-                end -= 1
-            self._offer(Piece(name, "", bytearray(data[start:end]), source.step))
-            start, source.wrote = end, True
+        source.keep(name, "", data)
+        for piece in split_text(bytearray(data), self._limit):
+            self._offer(Piece(name, "", piece, source.step))
 
     async def data(self, source: Source, name: str, media_type: str, data: bytes) -> None:
-        await self._admit(source)
+        try:
+            await self._admit(source)
+        except TurnEnded:
+            source.keep(name, media_type, data)
+            raise
+        source.keep(name, media_type, data)
         self._offer(Piece(name, media_type, bytearray(data), source.step))
-        source.wrote = True
 
     async def file(
         self, source: Source, name: str, upload: Callable[[], Awaitable[pb.FileRef]]
@@ -189,8 +205,8 @@ class Output:
             with own_filter.writing() if own_filter else contextlib.nullcontext():
                 piece.files = (await upload(),)
             await self._admit(source)
+        source.keep(name, piece.media_type, b"", piece.files)
         self._offer(piece)
-        source.wrote = True
 
     def enqueue(self, request: pb.UpstreamMessage) -> None:
         """Sends a request about the output, after the earlier output and before any later one."""
@@ -405,8 +421,3 @@ class Output:
         self._size -= sum(len(piece.data) for piece in batch)
         self._changed.set()
         return batch
-
-
-def inside_character(data: bytes | bytearray, index: int) -> bool:
-    """Whether a byte is inside a character."""
-    return index < len(data) and data[index] & 0xC0 == 0x80

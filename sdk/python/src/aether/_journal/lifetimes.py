@@ -10,6 +10,7 @@ import sys
 import threading
 import types
 from collections.abc import Iterable, Iterator
+from typing import Any
 
 _SDK = __name__.partition(".")[0]
 _MAX_OBJECTS = 10_000
@@ -27,6 +28,24 @@ _RUNNING = (
 )
 """These lead to the variables of running handlers."""
 
+FUNCTIONS = (types.FunctionType, types.MethodType, functools.partial, types.CellType)
+"""Functions, and the variables of their closures."""
+
+
+def parts_of(value: Any) -> dict[Any, Any]:
+    """Returns what one of FUNCTIONS holds, apart from its module. Only a cell can change."""
+    if type(value) is types.CellType:
+        try:
+            return {"cell_contents": value.cell_contents}
+        except ValueError:  # The variable is unbound.
+            return {}
+    if type(value) is types.MethodType:
+        return {"self": value.__self__, "function": value.__func__}
+    if type(value) is functools.partial:
+        return {"function": value.func} | dict(enumerate(value.args)) | value.keywords
+    cells = dict(zip(value.__code__.co_freevars, value.__closure__ or (), strict=True))
+    return cells | dict(enumerate(value.__defaults__ or ())) | (value.__kwdefaults__ or {})
+
 
 @functools.lru_cache(maxsize=1024)
 def is_library(module: str) -> bool:
@@ -42,6 +61,27 @@ class Lifetimes:
         self.handler: object = None
         self._known: dict[int, tuple[object, bool]] = {}
         """It keeps each object, so that no other gets its id."""
+
+    @functools.cached_property
+    def enclosed(self) -> dict[int, object]:
+        """The handler's own variables, by id. They are known to outlive it without a search."""
+        found, pending = {id(self.handler): self.handler}, [self.handler]
+        for value in pending:
+            for part in parts_of(value).values() if type(value) in FUNCTIONS else ():
+                if id(part) not in found:
+                    found[id(part)] = part
+                    pending.append(part)
+        return found
+
+    def is_own(self, function: types.FunctionType) -> bool:
+        """Whether a function belongs to the program, which may be installed like a library."""
+        module = _module_of(function)
+        return not is_library(module) or _package_of(module) in self._packages
+
+    @functools.cached_property
+    def _packages(self) -> set[str]:
+        functions = (f for f in self.enclosed.values() if type(f) is types.FunctionType)
+        return {_package_of(_module_of(function)) for function in functions} - {_SDK}
 
     def outliving(self, objects: Iterable[object]) -> set[int]:
         """Returns the ids of those objects that outlive the run."""
@@ -86,6 +126,11 @@ def _referents(value: object, installed: set[str]) -> list[object]:
     if issubclass(kind, _RUNNING) or _package_of(kind.__module__) == _SDK:
         return []
     return gc.get_referents(value)
+
+
+def _module_of(function: types.FunctionType) -> str:
+    """A decorator copies `__module__`, but not the globals."""
+    return str(function.__globals__.get("__name__"))
 
 
 def _package_of(module: object) -> str:

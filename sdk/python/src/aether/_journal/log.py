@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from .. import proto as pb
 from .._calls.answer import operate
 from .._calls.hold import Hold
+from .._calls.stepcopy import StepCopy
 from .._connection.query import query
 from .._connection.session import APPS, JOURNAL
 from ..errors import AetherError, Unsupported
@@ -34,12 +35,8 @@ class Unstored:
     step: pb.CallStep | None
     state: Sequence[StateChange]
     showing: str
-
-    def fits_ended_call(self) -> bool:
-        """An ended call takes no output, state or file. Its end may have caused a failure."""
-        result, has_file = self.entry.result, self.step and self.step.files
-        is_complete = not (result.failed or result.wrote or self.state or has_file)
-        return is_complete or self.entry.kind != RESULT or type_of(self.entry.id) != "step"
+    output: StepCopy | None = None
+    """Of a step that has succeeded."""
 
 
 class Log:
@@ -126,7 +123,11 @@ class Log:
         return self.steps.pop(name)
 
     def append(
-        self, entry: Entry, step: pb.CallStep | None = None, state: Sequence[StateChange] = ()
+        self,
+        entry: Entry,
+        step: pb.CallStep | None = None,
+        state: Sequence[StateChange] = (),
+        output: StepCopy | None = None,
     ) -> None:
         last = entry
         if entry.kind == BEGIN and type_of(entry.id) in ("step", "child"):
@@ -137,7 +138,7 @@ class Log:
                 self.unstored.append(Unstored(part, None, (), self._showing()))
             self._appended += len(parts)
         self.order.apply(entry)
-        self.unstored.append(Unstored(last, step, state, self._showing()))
+        self.unstored.append(Unstored(last, step, state, self._showing(), output))
         self._appended += 1
 
     def _showing(self) -> str:
@@ -192,12 +193,20 @@ class Log:
 
     async def store_late(self) -> None:
         """Offers the gateway the steps that have succeeded after Stop, for a retry of the call."""
-        batch = [item for item in self._next_batch() if item.fits_ended_call()]
-        if any(item.step for item in batch):
-            frame = self._last_frame(batch)
-            frame.write_journal.late = True
-            with contextlib.suppress(AetherError):  # The steps then count as interrupted.
-                await query(self._hold.connection, frame, idempotent=True, requires=JOURNAL)
+        hold = self._hold
+        whole = [item for item in self.unstored if item.entry.kind != Entry.KIND_PART]
+        entries = list(_join(item.entry for item in self.unstored))
+        for item, entry in zip(whole, entries, strict=True):
+            if item.output is None:
+                continue
+            entry.position = 0
+            change = _change_of([item])
+            change.events.extend(item.output.events(hold.connection.session.max_payload))
+            with contextlib.suppress(AetherError):  # The step then counts as interrupted.
+                for frame in self._frames(change, change.record.SerializeToString()):
+                    request = frame.write_journal
+                    request.task_id, request.turn, request.late = hold.call_id, hold.turn, True
+                    await query(hold.connection, frame, idempotent=True, requires=JOURNAL)
 
     def abort(self) -> None:
         if self._writer is not None:
@@ -297,19 +306,24 @@ class Log:
             self._detached = True
             self._on_detached()
 
-    async def _send_change(self, change: pb.JournalChange) -> None:
-        hold, stored = self._hold, self._stored
-        record, encoded = change.record.SerializeToString(), change.SerializeToString()
-        digest = self._next_digest(record)
-        room = hold.connection.session.max_payload + _FRAME_ROOM
+    def _frames(self, change: pb.JournalChange, record: bytes) -> Iterator[pb.UpstreamMessage]:
+        encoded, digest = change.SerializeToString(), self._next_digest(record)
+        room = self._hold.connection.session.max_payload + _FRAME_ROOM
         for part, start in enumerate(range(0, len(encoded), room)):
             frame = pb.UpstreamMessage()
             request = frame.write_journal
-            request.seq, request.digest, request.offset = stored.seq + 1, digest, hold.output.offset
+            request.seq, request.digest = self._stored.seq + 1, digest
             request.change = encoded[start : start + room]
             request.part, request.more = part, start + room < len(encoded)
+            yield frame
+
+    async def _send_change(self, change: pb.JournalChange) -> None:
+        hold, stored = self._hold, self._stored
+        record = change.record.SerializeToString()
+        for frame in self._frames(change, record):
+            frame.write_journal.offset = hold.output.offset
             await hold.request(frame, JOURNAL)
-        stored.seq, stored.digest = stored.seq + 1, digest
+        stored.seq, stored.digest = stored.seq + 1, frame.write_journal.digest
         stored.records.append(record)
         for step in change.steps:
             stored.keep(step)

@@ -1,4 +1,4 @@
-"""Stores the changes that a step makes to its arguments, and repeats them in a replay.
+"""Stores the changes that a step makes to its arguments and its closure, for a replay.
 
 Each container counts as a mapping: a list by index, a set by member, an object by attribute. A
 mutation is the JSON `[path, key, fingerprint of the old value, new value]`.
@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, cast
 
 from .._base.threads import Function
 from .details import fields_of
-from .lifetimes import Lifetimes, is_library
+from .lifetimes import FUNCTIONS, Lifetimes, is_library, parts_of
 from .values import SCALARS, Codec, class_name, find_class
 
 _MAX_MEMBERS = 5_000
@@ -41,16 +41,17 @@ class _Expected(NamedTuple):
     new: object
 
 
-def snapshot(function: Function) -> list[Container]:
-    """Returns shallow copies of the containers in a function's arguments, the outer ones first."""
+def _snapshot(function: Function, lifetimes: Lifetimes) -> list[Container]:
     found = [Container((), None, _arguments_of(function))]
-    seen: set[int] = set()
+    seen = set(lifetimes.enclosed)
     room = _MAX_MEMBERS
     for outer in found:
         for key, value in outer.members.items():
             if type(value) in _ATOMS or id(value) in seen:
                 continue
             if outer.path and _is_service(outer.value) and _is_service(value):
+                continue
+            if type(value) is types.FunctionType and not lifetimes.is_own(value):
                 continue
             seen.add(id(value))
             members = _members_of(value, room)
@@ -67,6 +68,10 @@ class Mutations:
         self.lifetimes = Lifetimes()
         self._expected: dict[str, list[_Expected]] = {}
         self._repeated: dict[tuple[int, object], object] = {}
+
+    def snapshot(self, function: Function) -> list[Container]:
+        """Returns shallow copies of the containers that a function has, the outer ones first."""
+        return _snapshot(function, self.lifetimes)
 
     def since(self, before: list[Container]) -> list[Mutation] | None:
         """Returns the changes since a snapshot, or None if they cannot be stored."""
@@ -86,7 +91,7 @@ class Mutations:
 
     def expect(self, op_id: str, function: Function, mutations: list[Mutation]) -> bool:
         """Finds the targets of a stored step's mutations. Returns whether they exist."""
-        containers = {container.path: container.value for container in snapshot(function)}
+        containers = {container.path: container.value for container in self.snapshot(function)}
         try:
             self._expected[op_id] = [
                 _Expected(containers[_decode(path)], _decode(key), old, _decode(new))
@@ -147,17 +152,20 @@ def _arguments_of(function: Function) -> dict[Any, Any]:
     while isinstance(target, functools.partial):
         arguments = (*target.args, *target.keywords.values(), *arguments)
         target = target.func
-    return {"self": getattr(target, "__self__", None)} | dict(enumerate(arguments))
+    receiver = getattr(target, "__self__", None)
+    return {"self": receiver} | dict(enumerate(arguments)) | {"function": target}
 
 
 def _is_service(value: object) -> bool:
     """Whether an object is more than data. A chain of those would lead through the program."""
-    return not issubclass(type(value), _CONTAINERS) and not fields_of(value)
+    return not issubclass(type(value), _CONTAINERS + FUNCTIONS) and not fields_of(value)
 
 
 def _members_of(value: Any, limit: float = float("inf")) -> dict[Any, Any] | None:
     """Returns None for a value that is too large, or that is no data of the program."""
     kind = type(value)
+    if kind in FUNCTIONS:
+        return parts_of(value)
     if not issubclass(kind, _CONTAINERS):
         is_plain = kind is types.SimpleNamespace or not is_library(kind.__module__)
         fields = fields_of(value) or (getattr(value, "__dict__", None) if is_plain else None)

@@ -17,7 +17,8 @@ TIMEOUT_ACROSS_RELEASE = (
     "use call.timeout"
 )
 CHANGED_ARGUMENT = (
-    "has a step that changes its argument; a replay skips the step, so return the new value"
+    "has a step that changes its argument or a variable of its closure; "
+    "a replay skips the step, so return the new value"
 )
 NESTED_TIMEOUTS = "nests timeouts of asyncio, so another one can fire in a replay; use call.timeout"
 

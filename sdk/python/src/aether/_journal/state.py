@@ -121,10 +121,11 @@ class CallState:
             await self._operate(f"put:{digest(verb, change.key)}", send)
             return
         await asyncio.sleep(0)  # A loop of writes must not block the event loop.
+        if step.source.open:
+            self._changes.add(step, change)  # It counts if the step succeeds after Stop.
         await self._hold.check()
         if not step.source.open:
             raise TurnEnded(f"the step {step.name!r} has ended")
-        self._changes.add(step, change)
 
     async def _read(self, request: _Op) -> pb.CallStateResponse:
         async def send() -> bytes:

@@ -7,7 +7,8 @@ import zlib
 from collections.abc import Callable, Iterator
 
 from .. import proto as pb
-from .._calls.output import Output, Piece, inside_character
+from .._calls.output import Output, Piece
+from .._calls.stepcopy import inside_character
 from . import identity
 
 

@@ -14,6 +14,7 @@ from .. import proto as pb
 from .._base import checks as check
 from .._base import threads
 from .._calls.files import content_limit
+from .._calls.stepcopy import StepCopy
 from .._calls.taskinfo import MAX_ATTEMPTS
 from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
@@ -21,7 +22,7 @@ from ..errors import Diverged, StepFailed
 from . import identity, native, scope
 from .arguments import Arguments
 from .log import StateChange
-from .mutations import Container, snapshot
+from .mutations import Container
 from .operation import Operation
 from .order import DROP, RESULT, RETRY_AFTER, TRY, UNSTORABLE, Entry, type_of
 from .run import Run
@@ -186,11 +187,13 @@ class StepOperation(Operation):
             self._tries = earlier.position
             await self._run.waits.back_off(max(earlier.at_ms - self._run.now_ms(), 0) / 1000)
         if self._run.ordered:
-            self._before = snapshot(self._function)
+            self._before = self._run.mutations.snapshot(self._function)
         while True:
             tries = self._tries = self._tries + 1
             await self._run.hold.confirm_if_stale()
             step = Step(self._run.hold, options.name)
+            if self._run.ordered:
+                step.source.copy = StepCopy(step.name)
             scope.current.set(step)
             try:
                 value = await self._invoke(step, last=tries >= options.attempts)
@@ -277,8 +280,9 @@ class StepOperation(Operation):
         saved = pb.CallStep(name=step.name, media_type=media_type, data=data, files=files)
         result = pb.JournalResult(wrote=step.source.wrote, size=len(data), data=details)
         try:
-            return await self._store(result, saved, self._changes.commit(step))
+            return await self._store(result, saved, self._changes.commit(step), step.source.copy)
         finally:
+            step.source.copy = None
             self._changes.drop(step)
 
     async def _store_failure(self, stored: pb.JournalError, cause: Exception) -> pb.JournalResult:
@@ -293,6 +297,7 @@ class StepOperation(Operation):
         result: pb.JournalResult,
         saved: pb.CallStep | None,
         state: list[StateChange],
+        output: StepCopy | None = None,
     ) -> pb.JournalResult:
         run = self._run
         if saved is not None:
@@ -301,7 +306,7 @@ class StepOperation(Operation):
         if run.ordered:
             result.at_ms = run.now_ms()
             self._add_mutations(result)
-            run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state)
+            run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state, output)
             await run.log.flush(inline=len(run.open) == 1)  # Concurrent steps share a write.
         elif saved is not None:
             await run.log.save_unordered(saved, state, wrote=result.wrote)

@@ -32,11 +32,12 @@ class JournalChange(_message.Message):
     def __init__(self, record: _Optional[_Union[JournalRecord, _Mapping]] = ..., steps: _Optional[_Iterable[_Union[_application_pb2.CallStep, _Mapping]]] = ..., state: _Optional[_Iterable[_Union[JournalChange.StateChange, _Mapping]]] = ..., showing: _Optional[str] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ...) -> None: ...
 
 class JournalEntry(_message.Message):
-    __slots__ = ["at_ms", "attempt", "cause", "duration_ms", "id", "kind", "label", "output", "position", "prompt", "result", "wait_ms"]
+    __slots__ = ["at_ms", "attempt", "build", "cause", "duration_ms", "id", "kind", "label", "output", "position", "prompt", "result", "turn", "wait_ms"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
     AT_MS_FIELD_NUMBER: _ClassVar[int]
+    BUILD_FIELD_NUMBER: _ClassVar[int]
     CAUSE_FIELD_NUMBER: _ClassVar[int]
     DURATION_MS_FIELD_NUMBER: _ClassVar[int]
     ID_FIELD_NUMBER: _ClassVar[int]
@@ -58,9 +59,11 @@ class JournalEntry(_message.Message):
     POSITION_FIELD_NUMBER: _ClassVar[int]
     PROMPT_FIELD_NUMBER: _ClassVar[int]
     RESULT_FIELD_NUMBER: _ClassVar[int]
+    TURN_FIELD_NUMBER: _ClassVar[int]
     WAIT_MS_FIELD_NUMBER: _ClassVar[int]
     at_ms: int
     attempt: int
+    build: int
     cause: int
     duration_ms: int
     id: str
@@ -70,8 +73,9 @@ class JournalEntry(_message.Message):
     position: int
     prompt: bool
     result: JournalResult
+    turn: int
     wait_ms: int
-    def __init__(self, kind: _Optional[_Union[JournalEntry.Kind, str]] = ..., id: _Optional[str] = ..., wait_ms: _Optional[int] = ..., at_ms: _Optional[int] = ..., duration_ms: _Optional[int] = ..., cause: _Optional[int] = ..., position: _Optional[int] = ..., output: _Optional[_Union[OutputMark, _Mapping]] = ..., label: _Optional[str] = ..., result: _Optional[_Union[JournalResult, _Mapping]] = ..., attempt: _Optional[int] = ..., prompt: bool = ...) -> None: ...
+    def __init__(self, kind: _Optional[_Union[JournalEntry.Kind, str]] = ..., id: _Optional[str] = ..., wait_ms: _Optional[int] = ..., at_ms: _Optional[int] = ..., duration_ms: _Optional[int] = ..., cause: _Optional[int] = ..., position: _Optional[int] = ..., output: _Optional[_Union[OutputMark, _Mapping]] = ..., label: _Optional[str] = ..., result: _Optional[_Union[JournalResult, _Mapping]] = ..., attempt: _Optional[int] = ..., prompt: bool = ..., build: _Optional[int] = ..., turn: _Optional[int] = ...) -> None: ...
 
 class JournalError(_message.Message):
     __slots__ = ["code", "details", "message", "retry_after_ms", "retryable"]
@@ -117,10 +121,12 @@ class JournalPage(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., records: _Optional[_Iterable[_Union[JournalRecord, _Mapping]]] = ..., digest: _Optional[bytes] = ..., more: bool = ..., unordered: bool = ..., closing: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., own: _Optional[_Iterable[_Union[OwnOutput, _Mapping]]] = ..., sources: _Optional[_Iterable[_Union[OutputSource, _Mapping]]] = ...) -> None: ...
 
 class JournalRecord(_message.Message):
-    __slots__ = ["entries"]
+    __slots__ = ["entries", "late"]
     ENTRIES_FIELD_NUMBER: _ClassVar[int]
+    LATE_FIELD_NUMBER: _ClassVar[int]
     entries: _containers.RepeatedCompositeFieldContainer[JournalEntry]
-    def __init__(self, entries: _Optional[_Iterable[_Union[JournalEntry, _Mapping]]] = ...) -> None: ...
+    late: LateOutput
+    def __init__(self, entries: _Optional[_Iterable[_Union[JournalEntry, _Mapping]]] = ..., late: _Optional[_Union[LateOutput, _Mapping]] = ...) -> None: ...
 
 class JournalResult(_message.Message):
     __slots__ = ["at_ms", "data", "error", "failed", "first_seq", "last", "last_seq", "size", "wrote"]
@@ -143,6 +149,12 @@ class JournalResult(_message.Message):
     size: int
     wrote: bool
     def __init__(self, data: _Optional[bytes] = ..., failed: bool = ..., error: _Optional[_Union[JournalError, _Mapping]] = ..., at_ms: _Optional[int] = ..., wrote: bool = ..., size: _Optional[int] = ..., first_seq: _Optional[int] = ..., last_seq: _Optional[int] = ..., last: bool = ...) -> None: ...
+
+class LateOutput(_message.Message):
+    __slots__ = ["events"]
+    EVENTS_FIELD_NUMBER: _ClassVar[int]
+    events: _containers.RepeatedCompositeFieldContainer[_task_pb2.StoredEvent]
+    def __init__(self, events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ...) -> None: ...
 
 class OpenJournal(_message.Message):
     __slots__ = ["after_seq", "digest", "request_id", "task_id", "turn"]

@@ -22,7 +22,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/journal.proto.
  */
 export const file_aether_v1_journal: GenFile = /*@__PURE__*/
-  fileDesc("ChdhZXRoZXIvdjEvam91cm5hbC5wcm90bxIJYWV0aGVyLnYxIugDCgxKb3VybmFsRW50cnkSKgoEa2luZBgBIAEoDjIcLmFldGhlci52MS5Kb3VybmFsRW50cnkuS2luZBIKCgJpZBgCIAEoCRIPCgd3YWl0X21zGAMgASgDEg0KBWF0X21zGAQgASgDEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBWNhdXNlGAYgASgHEhAKCHBvc2l0aW9uGAcgASgNEiUKBm91dHB1dBgIIAEoCzIVLmFldGhlci52MS5PdXRwdXRNYXJrEg0KBWxhYmVsGAkgASgJEigKBnJlc3VsdBgKIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVzdWx0Eg8KB2F0dGVtcHQYCyABKAUSDgoGcHJvbXB0GAwgASgIIsgBCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIOCgpLSU5EX0JFR0lOEAESDAoIS0lORF9FTkQQAhIQCgxLSU5EX0FCQU5ET04QAxIOCgpLSU5EX1dSSVRFEAQSDQoJS0lORF9TSE9XEAUSDwoLS0lORF9SRVNVTFQQBhIMCghLSU5EX0NVVBAHEg4KCktJTkRfUkVUUlkQCBINCglLSU5EX1BBUlQQCRIPCgtLSU5EX1JFT1BFThAKEgwKCEtJTkRfVFJZEAsitAEKDUpvdXJuYWxSZXN1bHQSDAoEZGF0YRgBIAEoDBIOCgZmYWlsZWQYAiABKAgSJgoFZXJyb3IYAyABKAsyFy5hZXRoZXIudjEuSm91cm5hbEVycm9yEg0KBWF0X21zGAQgASgDEg0KBXdyb3RlGAUgASgIEgwKBHNpemUYBiABKAQSEQoJZmlyc3Rfc2VxGAcgASgEEhAKCGxhc3Rfc2VxGAggASgEEgwKBGxhc3QYCSABKAgivwEKDEpvdXJuYWxFcnJvchIMCgRjb2RlGAEgASgJEg8KB21lc3NhZ2UYAiABKAkSEQoJcmV0cnlhYmxlGAMgASgIEhYKDnJldHJ5X2FmdGVyX21zGAQgASgDEjUKB2RldGFpbHMYBSADKAsyJC5hZXRoZXIudjEuSm91cm5hbEVycm9yLkRldGFpbHNFbnRyeRouCgxEZXRhaWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASI6CgpPdXRwdXRNYXJrEgwKBHNpemUYASABKAQSDgoGZGlnZXN0GAIgASgMEg4KBnBpZWNlcxgDIAEoByI5Cg1Kb3VybmFsUmVjb3JkEigKB2VudHJpZXMYASADKAsyFy5hZXRoZXIudjEuSm91cm5hbEVudHJ5IoYCCg1Kb3VybmFsQ2hhbmdlEigKBnJlY29yZBgBIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVjb3JkEiIKBXN0ZXBzGAIgAygLMhMuYWV0aGVyLnYxLkNhbGxTdGVwEjMKBXN0YXRlGAMgAygLMiQuYWV0aGVyLnYxLkpvdXJuYWxDaGFuZ2UuU3RhdGVDaGFuZ2USDwoHc2hvd2luZxgEIAEoCRImCgZldmVudHMYBSADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQaOQoLU3RhdGVDaGFuZ2USCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMEg4KBmRlbGV0ZRgDIAEoCCLPAQoMV3JpdGVKb3VybmFsEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEgsKA3NlcRgEIAEoBBIOCgZkaWdlc3QYBSABKAwSDgoGY2hhbmdlGAYgASgMEgwKBHBhcnQYByABKA0SDAoEbW9yZRgIIAEoCBIOCgZvZmZzZXQYCSABKAQSJQoDZW5kGAogASgLMhguYWV0aGVyLnYxLlRhc2tPcGVyYXRpb24SDAoEbGF0ZRgLIAEoCCJjCgtPcGVuSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIRCglhZnRlcl9zZXEYBCABKAQSDgoGZGlnZXN0GAUgASgMIoYCCgtKb3VybmFsUGFnZRISCgpyZXF1ZXN0X2lkGAEgASgJEhEKCWFmdGVyX3NlcRgCIAEoBBIpCgdyZWNvcmRzGAMgAygLMhguYWV0aGVyLnYxLkpvdXJuYWxSZWNvcmQSDgoGZGlnZXN0GAQgASgMEgwKBG1vcmUYBSABKAgSEQoJdW5vcmRlcmVkGAYgASgIEicKB2Nsb3NpbmcYByABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSIQoDb3duGAggAygLMhQuYWV0aGVyLnYxLk93bk91dHB1dBIoCgdzb3VyY2VzGAkgAygLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZSJhCglPd25PdXRwdXQSKQoHd3JpdHRlbhgBIAEoCzIYLmFldGhlci52MS5Xcml0dGVuT3V0cHV0EhMKC3RleHRfc2hhMjU2GAIgASgMEhQKDHBhcnRzX3NoYTI1NhgDIAEoDCJVCgxPdXRwdXRTb3VyY2USDAoEc3RlcBgBIAEoCRIQCghjaGlsZF9pZBgCIAEoCRIRCgljaGlsZF9zZXEYAyABKAQSEgoKb3duX2JlZm9yZRgEIAEoBCJNCglSZWFkU3RlcHMSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSDQoFbmFtZXMYBCADKAkiewoMUmVwYWlyT3V0cHV0EhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEigKB3Jlc3RvcmUYBCABKAsyFy5hZXRoZXIudjEuT3V0cHV0U291cmNlEg4KBm9mZnNldBgFIAEoBEI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_application, file_aether_v1_task]);
+  fileDesc("ChdhZXRoZXIvdjEvam91cm5hbC5wcm90bxIJYWV0aGVyLnYxIoUECgxKb3VybmFsRW50cnkSKgoEa2luZBgBIAEoDjIcLmFldGhlci52MS5Kb3VybmFsRW50cnkuS2luZBIKCgJpZBgCIAEoCRIPCgd3YWl0X21zGAMgASgDEg0KBWF0X21zGAQgASgDEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBWNhdXNlGAYgASgHEhAKCHBvc2l0aW9uGAcgASgNEiUKBm91dHB1dBgIIAEoCzIVLmFldGhlci52MS5PdXRwdXRNYXJrEg0KBWxhYmVsGAkgASgJEigKBnJlc3VsdBgKIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVzdWx0Eg8KB2F0dGVtcHQYCyABKAUSDgoGcHJvbXB0GAwgASgIEg0KBWJ1aWxkGA0gASgHEgwKBHR1cm4YDiABKAQiyAEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEg4KCktJTkRfQkVHSU4QARIMCghLSU5EX0VORBACEhAKDEtJTkRfQUJBTkRPThADEg4KCktJTkRfV1JJVEUQBBINCglLSU5EX1NIT1cQBRIPCgtLSU5EX1JFU1VMVBAGEgwKCEtJTkRfQ1VUEAcSDgoKS0lORF9SRVRSWRAIEg0KCUtJTkRfUEFSVBAJEg8KC0tJTkRfUkVPUEVOEAoSDAoIS0lORF9UUlkQCyK0AQoNSm91cm5hbFJlc3VsdBIMCgRkYXRhGAEgASgMEg4KBmZhaWxlZBgCIAEoCBImCgVlcnJvchgDIAEoCzIXLmFldGhlci52MS5Kb3VybmFsRXJyb3ISDQoFYXRfbXMYBCABKAMSDQoFd3JvdGUYBSABKAgSDAoEc2l6ZRgGIAEoBBIRCglmaXJzdF9zZXEYByABKAQSEAoIbGFzdF9zZXEYCCABKAQSDAoEbGFzdBgJIAEoCCK/AQoMSm91cm5hbEVycm9yEgwKBGNvZGUYASABKAkSDwoHbWVzc2FnZRgCIAEoCRIRCglyZXRyeWFibGUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMSNQoHZGV0YWlscxgFIAMoCzIkLmFldGhlci52MS5Kb3VybmFsRXJyb3IuRGV0YWlsc0VudHJ5Gi4KDERldGFpbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIjoKCk91dHB1dE1hcmsSDAoEc2l6ZRgBIAEoBBIOCgZkaWdlc3QYAiABKAwSDgoGcGllY2VzGAMgASgHIl4KDUpvdXJuYWxSZWNvcmQSKAoHZW50cmllcxgBIAMoCzIXLmFldGhlci52MS5Kb3VybmFsRW50cnkSIwoEbGF0ZRgCIAEoCzIVLmFldGhlci52MS5MYXRlT3V0cHV0IjQKCkxhdGVPdXRwdXQSJgoGZXZlbnRzGAEgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50IoYCCg1Kb3VybmFsQ2hhbmdlEigKBnJlY29yZBgBIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVjb3JkEiIKBXN0ZXBzGAIgAygLMhMuYWV0aGVyLnYxLkNhbGxTdGVwEjMKBXN0YXRlGAMgAygLMiQuYWV0aGVyLnYxLkpvdXJuYWxDaGFuZ2UuU3RhdGVDaGFuZ2USDwoHc2hvd2luZxgEIAEoCRImCgZldmVudHMYBSADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQaOQoLU3RhdGVDaGFuZ2USCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMEg4KBmRlbGV0ZRgDIAEoCCLPAQoMV3JpdGVKb3VybmFsEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEgsKA3NlcRgEIAEoBBIOCgZkaWdlc3QYBSABKAwSDgoGY2hhbmdlGAYgASgMEgwKBHBhcnQYByABKA0SDAoEbW9yZRgIIAEoCBIOCgZvZmZzZXQYCSABKAQSJQoDZW5kGAogASgLMhguYWV0aGVyLnYxLlRhc2tPcGVyYXRpb24SDAoEbGF0ZRgLIAEoCCJjCgtPcGVuSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIRCglhZnRlcl9zZXEYBCABKAQSDgoGZGlnZXN0GAUgASgMIoYCCgtKb3VybmFsUGFnZRISCgpyZXF1ZXN0X2lkGAEgASgJEhEKCWFmdGVyX3NlcRgCIAEoBBIpCgdyZWNvcmRzGAMgAygLMhguYWV0aGVyLnYxLkpvdXJuYWxSZWNvcmQSDgoGZGlnZXN0GAQgASgMEgwKBG1vcmUYBSABKAgSEQoJdW5vcmRlcmVkGAYgASgIEicKB2Nsb3NpbmcYByABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSIQoDb3duGAggAygLMhQuYWV0aGVyLnYxLk93bk91dHB1dBIoCgdzb3VyY2VzGAkgAygLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZSJhCglPd25PdXRwdXQSKQoHd3JpdHRlbhgBIAEoCzIYLmFldGhlci52MS5Xcml0dGVuT3V0cHV0EhMKC3RleHRfc2hhMjU2GAIgASgMEhQKDHBhcnRzX3NoYTI1NhgDIAEoDCJVCgxPdXRwdXRTb3VyY2USDAoEc3RlcBgBIAEoCRIQCghjaGlsZF9pZBgCIAEoCRIRCgljaGlsZF9zZXEYAyABKAQSEgoKb3duX2JlZm9yZRgEIAEoBCJNCglSZWFkU3RlcHMSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSDQoFbmFtZXMYBCADKAkiewoMUmVwYWlyT3V0cHV0EhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEigKB3Jlc3RvcmUYBCABKAsyFy5hZXRoZXIudjEuT3V0cHV0U291cmNlEg4KBm9mZnNldBgFIAEoBEI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_application, file_aether_v1_task]);
 
 /**
  * JournalEntry is one fact about the runs of a handler.
@@ -111,6 +111,18 @@ export type JournalEntry = Message<"aether.v1.JournalEntry"> & {
    * @generated from field: bool prompt = 12;
    */
   prompt: boolean;
+
+  /**
+   * Of a BEGIN, optional: a number that changes with the worker's code, and the turn of the run that has made it.
+   *
+   * @generated from field: fixed32 build = 13;
+   */
+  build: number;
+
+  /**
+   * @generated from field: uint64 turn = 14;
+   */
+  turn: bigint;
 };
 
 /**
@@ -375,6 +387,13 @@ export type JournalRecord = Message<"aether.v1.JournalRecord"> & {
    * @generated from field: repeated aether.v1.JournalEntry entries = 1;
    */
   entries: JournalEntry[];
+
+  /**
+   * The gateway sets it in the stored form of a late write, and never sends it.
+   *
+   * @generated from field: aether.v1.LateOutput late = 2;
+   */
+  late?: LateOutput | undefined;
 };
 
 /**
@@ -383,6 +402,25 @@ export type JournalRecord = Message<"aether.v1.JournalRecord"> & {
  */
 export const JournalRecordSchema: GenMessage<JournalRecord> = /*@__PURE__*/
   messageDesc(file_aether_v1_journal, 4);
+
+/**
+ * LateOutput is the JournalChange.events of a late write.
+ *
+ * @generated from message aether.v1.LateOutput
+ */
+export type LateOutput = Message<"aether.v1.LateOutput"> & {
+  /**
+   * @generated from field: repeated aether.v1.StoredEvent events = 1;
+   */
+  events: StoredEvent[];
+};
+
+/**
+ * Describes the message aether.v1.LateOutput.
+ * Use `create(LateOutputSchema)` to create a new message.
+ */
+export const LateOutputSchema: GenMessage<LateOutput> = /*@__PURE__*/
+  messageDesc(file_aether_v1_journal, 5);
 
 /**
  * JournalChange is what one write stores, all or nothing.
@@ -427,7 +465,7 @@ export type JournalChange = Message<"aether.v1.JournalChange"> & {
  * Use `create(JournalChangeSchema)` to create a new message.
  */
 export const JournalChangeSchema: GenMessage<JournalChange> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 5);
+  messageDesc(file_aether_v1_journal, 6);
 
 /**
  * StateChange is as a CallStateOperation PUT or DELETE.
@@ -456,7 +494,7 @@ export type JournalChange_StateChange = Message<"aether.v1.JournalChange.StateCh
  * Use `create(JournalChange_StateChangeSchema)` to create a new message.
  */
 export const JournalChange_StateChangeSchema: GenMessage<JournalChange_StateChange> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 5, 0);
+  messageDesc(file_aether_v1_journal, 6, 0);
 
 /**
  * WriteJournal appends a record. The worker keeps one in flight per call. A resent frame has no
@@ -533,7 +571,9 @@ export type WriteJournal = Message<"aether.v1.WriteJournal"> & {
 
   /**
    * The call was cancelled or has failed in this turn, at most 5 minutes ago, and steps have succeeded
-   * nevertheless. A retry then does not repeat them. The change is one part without state, events and files.
+   * nevertheless. A retry waits for this write, and does not repeat them. The change has one step with its
+   * RESULT, its state and all its output, which readers get when the retry opens the journal. The gateway
+   * replaces seq with the next one, and ignores a step that has a result.
    *
    * @generated from field: bool late = 11;
    */
@@ -545,11 +585,11 @@ export type WriteJournal = Message<"aether.v1.WriteJournal"> & {
  * Use `create(WriteJournalSchema)` to create a new message.
  */
 export const WriteJournalSchema: GenMessage<WriteJournal> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 6);
+  messageDesc(file_aether_v1_journal, 7);
 
 /**
  * OpenJournal reads the records that the worker lacks. The last page voids the output of the steps
- * that have no result, so the worker reads it before it writes.
+ * that have no result and completes that of late steps, so the worker reads it before it writes.
  *
  * @generated from message aether.v1.OpenJournal
  */
@@ -587,7 +627,7 @@ export type OpenJournal = Message<"aether.v1.OpenJournal"> & {
  * Use `create(OpenJournalSchema)` to create a new message.
  */
 export const OpenJournalSchema: GenMessage<OpenJournal> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 7);
+  messageDesc(file_aether_v1_journal, 8);
 
 /**
  * JournalPage is about 2 MiB of records.
@@ -658,7 +698,7 @@ export type JournalPage = Message<"aether.v1.JournalPage"> & {
  * Use `create(JournalPageSchema)` to create a new message.
  */
 export const JournalPageSchema: GenMessage<JournalPage> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 8);
+  messageDesc(file_aether_v1_journal, 9);
 
 /**
  * OwnOutput is the valid output of one name that belongs to no step and no child.
@@ -689,7 +729,7 @@ export type OwnOutput = Message<"aether.v1.OwnOutput"> & {
  * Use `create(OwnOutputSchema)` to create a new message.
  */
 export const OwnOutputSchema: GenMessage<OwnOutput> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 9);
+  messageDesc(file_aether_v1_journal, 10);
 
 /**
  * OutputSource is a step or a child that has valid output.
@@ -727,7 +767,7 @@ export type OutputSource = Message<"aether.v1.OutputSource"> & {
  * Use `create(OutputSourceSchema)` to create a new message.
  */
 export const OutputSourceSchema: GenMessage<OutputSource> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 10);
+  messageDesc(file_aether_v1_journal, 11);
 
 /**
  * ReadSteps returns stored steps in a CallJournal: the first that is named, and further ones up to
@@ -764,7 +804,7 @@ export type ReadSteps = Message<"aether.v1.ReadSteps"> & {
  * Use `create(ReadStepsSchema)` to create a new message.
  */
 export const ReadStepsSchema: GenMessage<ReadSteps> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 11);
+  messageDesc(file_aether_v1_journal, 12);
 
 /**
  * RepairOutput makes the valid output that of the current run. The response is a CallDone.
@@ -808,5 +848,5 @@ export type RepairOutput = Message<"aether.v1.RepairOutput"> & {
  * Use `create(RepairOutputSchema)` to create a new message.
  */
 export const RepairOutputSchema: GenMessage<RepairOutput> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 12);
+  messageDesc(file_aether_v1_journal, 13);
 
