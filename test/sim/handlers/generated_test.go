@@ -22,6 +22,7 @@ var (
 	programs  = flag.Int("programs", testtier.Size(40, 2000), "the number of generated programs")
 	firstSeed = flag.Int("programs.seed", 0, "the seed of the first program")
 	shrink    = flag.Bool("programs.shrink", true, "reduce the first program that fails")
+	process   = flag.String("programs.gateway", "", "the path of a gateway program, to run on its gateway dev in real time")
 )
 
 // Each program meets releases, crashes, graceful restarts and new attempts. Every fourth is also changed
@@ -66,14 +67,19 @@ func smallest(t *testing.T, tr *trial) *trial {
 }
 
 func runTrials(t *testing.T, trials []*trial) (failed []*trial) {
-	inScene(t, func(s *scene) {
+	run := func(s *scene) {
 		s.serve("leaf", leaf, client.ServeConcurrency(1024))
 		var all sync.WaitGroup
 		for i, tr := range trials {
 			all.Go(func() { tr.run(s, fmt.Sprint("program", i)) })
 		}
 		all.Wait()
-	})
+	}
+	if *process != "" {
+		onProcess(t, *process, run)
+	} else {
+		inScene(t, run)
+	}
 	return slices.DeleteFunc(slices.Clone(trials), func(tr *trial) bool { return tr.violation == "" })
 }
 
@@ -135,7 +141,7 @@ func (tr *trial) work(ctx context.Context, s *scene, name string) {
 	random := rand.New(rand.NewPCG(uint64(tr.seed), 1))
 	for faults := random.IntN(4); ctx.Err() == nil; faults-- {
 		h := s.Host(name)
-		c := h.MustConnect(client.Options{Identity: agent(name)})
+		c := h.MustConnect(client.Options{Identity: agent(name), WaitForIdentity: time.Minute})
 		go func() { _ = c.Serve(h.Context(), tr.handler(h), client.ServeResumable()) }()
 		if faults == 0 {
 			<-ctx.Done()

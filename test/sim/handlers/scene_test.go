@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -12,7 +13,9 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -34,6 +37,19 @@ func inScene(t *testing.T, test func(*scene)) {
 		defer cancel()
 		s := &scene{World: world.New(t, world.Options{Logger: slog.New(slog.DiscardHandler)}), t: t, ctx: ctx}
 		s.ann = s.Host("ann").MustConnect(client.Options{Identity: client.User("ann", "1")})
+		test(s)
+	})
+}
+
+// onProcess is inScene in real time, on the gateway dev of a program.
+func onProcess(t *testing.T, program string, test func(*scene)) {
+	t.Helper()
+	t.Run("process", func(t *testing.T) {
+		dir, s := t.TempDir(), &scene{t: t, ctx: t.Context()}
+		g := testservices.StartGateway(t, testservices.Command(dir, []string{"AETHER_OPS_ADDR=off"}, program, "dev", "--data-dir", dir))
+		keys, err := auth.LoadKeyFiles(filepath.Join(dir, "aether-dev.hs256"))
+		s.check(err)
+		s.World = world.External(t, g.GRPC, keys.First())
 		test(s)
 	})
 }

@@ -53,6 +53,9 @@ func (h *Host) Context() context.Context { return h.ctx }
 func (h *Host) Alive() bool { return !h.dead.Load() }
 
 func (h *Host) dial(ctx context.Context, name string) (net.Conn, error) {
+	if h.w.external != "" {
+		return h.dialExternal(ctx)
+	}
 	for _, g := range h.w.Gateways {
 		if g.Name != name {
 			continue
@@ -75,10 +78,14 @@ func (h *Host) Connect(ctx context.Context, o client.Options, gateways ...*Gatew
 	if len(gateways) == 0 {
 		gateways = h.w.Gateways
 	}
-	o.Addr, o.Others = gateways[0].addr(), nil
-	for _, g := range gateways[1:] {
-		o.Others = append(o.Others, g.addr())
+	var addrs []string
+	for _, g := range gateways {
+		addrs = append(addrs, g.addr())
 	}
+	if h.w.external != "" {
+		addrs = []string{h.w.external}
+	}
+	o.Addr, o.Others = addrs[0], addrs[1:]
 	if o.Token == "" && o.TokenSource == nil && o.APIKey == "" && o.TaskToken == "" {
 		o.Token = h.w.Token(ClaimsOf(o.Identity))
 	}

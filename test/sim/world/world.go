@@ -50,6 +50,8 @@ type World struct {
 	tune   func(*gateway.Options)
 	key    auth.Key
 	nodes  atomic.Uint32
+	// external is the gateway's address in a world from [External].
+	external string
 	// ending counts the goroutines of processes that have been killed.
 	ending sync.WaitGroup
 
@@ -99,8 +101,7 @@ func New(tb testing.TB, o Options) *World {
 	return w
 }
 
-// close ends all processes. A goroutine that outlives them fails the test, because synctest reports it.
-func (w *World) close() {
+func (w *World) crashHosts() {
 	w.mu.Lock()
 	hosts := w.hosts
 	w.hosts = nil
@@ -108,6 +109,11 @@ func (w *World) close() {
 	for h := range hosts {
 		h.Crash()
 	}
+}
+
+// close ends all processes. A goroutine that outlives them fails the test, because synctest reports it.
+func (w *World) close() {
+	w.crashHosts()
 	w.Log.Hang(false)
 	for _, g := range w.Gateways {
 		g.Kill()
