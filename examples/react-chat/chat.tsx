@@ -72,7 +72,8 @@ function Messages({ chat, transport, firstCursor }: Conversation): ReactNode {
 
 function Message({ message, chat, busy }: { message: CallMessage; chat: Chat<CallMessage>; busy: boolean }): ReactNode {
   const { status, queueReason, approvers, choices } = message.metadata ?? {};
-  const asks = status === "waiting_input" && message.id === chat.lastMessage?.id;
+  // A rejected reply stays in the chat, after its question.
+  const asks = status === "waiting_input" && message.id === chat.messages.findLast(({ role }) => role === "assistant")?.id;
   const edit = (): void => {
     const text = prompt("The new message");
     if (text) void chat.sendMessage({ text, messageId: message.id });

@@ -13,6 +13,10 @@ try {
   await page.getByRole("button", { name: "Send" }).click();
   await page.getByText("Refund 40 EUR?").waitFor();
   await page.reload();
+  await page.getByRole("button", { name: "no" }).waitFor();
+  await page.getByLabel("Message").fill("maybe");
+  await page.getByRole("button", { name: "Send" }).click();
+  await page.getByText("one of the choices").waitFor();
   await page.getByRole("button", { name: "yes" }).click();
   console.log(await page.getByText("I have").textContent());
 } finally {

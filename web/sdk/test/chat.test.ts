@@ -219,6 +219,36 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     for (const c of [chat, await open()]) assert.deepEqual(c.lines, ["mail", "Draft.|Send? (waiting_input)", "yes", "yes (completed)"]);
   });
 
+  test("a message after a rejected reply answers the question while it is open, and is a new call afterwards", async () => {
+    const open = await serve("ivo", async (call) => call.write(`${call.text}: ${(await call.ask("Refund?", { choices: ["yes", "no"] })).text}`), true);
+    const chat = await open();
+    await chat.sendMessage({ text: "40 EUR" });
+    const late = await open();
+    for (const text of ["maybe", "perhaps"]) {
+      await chat.sendMessage({ text });
+      assert.match(String(chat.error), /one of the choices/);
+    }
+    await chat.sendMessage({ text: "yes" });
+    assert.equal(chat.lines.at(-1), "40 EUR: yes (completed)");
+
+    await late.sendMessage({ text: "no" });
+    assert.ok(late.error);
+    await late.sendMessage({ text: "5 EUR" });
+    assert.deepEqual((await open()).lines.slice(3), ["40 EUR: yes (completed)", "5 EUR", "Refund? (waiting_input)"]);
+  });
+
+  test("the text after an expired question is a part of its own", async () => {
+    const ended = deferred<void>();
+    const open = await serve("jo", async (call) => {
+      await call.ask("Pay?", { timeoutMs: 1 }).catch(() => call.write("Too late."));
+      ended.resolve();
+    }, true);
+    const chat = await open();
+    await Promise.all([chat.sendMessage({ text: "go" }), ended.promise]);
+    await chat.resumeStream();
+    for (const c of [chat, await open()]) assert.deepEqual(c.lines, ["go", "Pay?|Too late. (completed)"]);
+  });
+
   test("a failed step resets only its own output, and a sleeping call is running", async () => {
     const released = deferred<unknown>();
     const open = await serve("hal", async (call) => {

@@ -15,6 +15,8 @@ interface Exchange {
   parts: Part[];
   /** Its last question. */
   asked?: Question;
+  /** The text of that question. The output after an expired question does not continue it. */
+  questionPart?: Part;
   usage?: CallMetadata["usage"];
 }
 
@@ -115,7 +117,8 @@ export class Fold {
     this.#last.asked = asked;
     const tool: OpenTool | undefined = toolApprovalOf(asked);
     if (!tool) {
-      this.#last.parts.push({ type: "text", text: asked.text, state: "done" });
+      this.#last.questionPart = { type: "text", text: asked.text, state: "done" };
+      this.#last.parts.push(this.#last.questionPart);
       return;
     }
     this.#pending = { asked, tool };
@@ -132,7 +135,8 @@ export class Fold {
       return;
     }
     const last: Part | undefined = parts.at(-1);
-    if (last?.type === (name || "text") && "text" in last) parts[parts.length - 1] = { ...last, text: last.text + text };
+    const continues: boolean = last?.type === (name || "text") && last !== this.#last.questionPart;
+    if (continues && last && "text" in last) parts[parts.length - 1] = { ...last, text: last.text + text };
     else parts.push(name === "" ? { type: "text", text, state: "done" } : { type: "reasoning", id: String(parts.length), text, state: "done" });
   }
 

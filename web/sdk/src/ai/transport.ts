@@ -82,7 +82,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   }
 
   /**
-   * Makes a call, sends the response to an approval, or replies if the previous message is a question. A reply fails as in `Answer.reply` if another
+   * Makes a call, sends the response to an approval, or replies if the last assistant message is a question. A reply fails as in `Answer.reply` if another
    * window has answered that question. A message at an open approval denies it. The chat's `stop()` ends only the reading.
    */
   async sendMessages(request: Request<M>): Promise<ReadableStream<UIMessageChunk>> {
@@ -156,9 +156,10 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const extras: Record<string, string> = extrasOf(request, message);
     const key: string = JSON.stringify([chatId, message.id]);
     const replaces: string | undefined = replace ? (this.#requests.get(key) ?? requestedCall(message.id)) : undefined;
-    const previous: M | undefined = messages.at(-2);
+    const previous: M | undefined = messages.findLast((m: M): boolean => m.role === "assistant");
     if (previous && !replaces && metadataOf(previous).status === "waiting_input") {
-      const replied: Turn | undefined = await this.reply(chatId, previous, content, files);
+      const followsFailure: boolean = previous !== messages.at(-2);
+      const replied: Turn | undefined = await this.reply(chatId, previous, content, files, followsFailure);
       if (replied && Object.keys(extras).length > 0) this.warn("a reply carries no body or metadata; the handler keeps those of its call");
       if (replied) return replied;
     }
@@ -171,24 +172,27 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     return { answer, index: 0 };
   }
 
-  /** Gives a message to the call whose question the chat shows. Returns undefined if the message needs a new call. */
-  private async reply(chatId: string, shown: M, content: Content, files: Attachment[]): Promise<Turn | undefined> {
+  /**
+   * Gives a message to the call whose question the chat shows. Returns undefined if the message needs a new call.
+   * A closed question makes only the first reply fail. A message that follows a failed one is then a new call.
+   */
+  private async reply(chatId: string, shown: M, content: Content, files: Attachment[], followsFailure: boolean): Promise<Turn | undefined> {
     const { address } = this.options.session;
     const { callId, questionId, questionToken } = metadataOf(shown);
     const call: CallRecord | undefined = await this.#stored.find(chatId, callId);
     const asked: Question | undefined = call?.messages.find((m) => m.questionId === questionId)?.asked;
     if (!call || (asked && !mayReply(asked, address))) return undefined;
     const turn: Turn = { answer: await this.#stored.attach(call), index: repliesOf(call) + 1 };
+    const isOpen: boolean = call.task.status === TaskStatus.WAITING_INPUT && (openQuestion(call)?.id ?? 0) === questionId;
     if (asked && toolApprovalOf(asked) && !asked.choices.includes(content as string)) {
       const text: string | undefined = typeof content === "string" && files.length === 0 ? content : undefined;
-      const isOpen: boolean = openQuestion(call)?.id === asked.id;
       const delivered: boolean = isOpen && (await denyForMessage(turn.answer, asked, address, text));
       await this.refresh(chatId, shown);
       return delivered ? turn : undefined;
     }
     const expired: boolean = call.task.status === TaskStatus.COMPLETED && !call.events?.some((e) => e.kind === "input" && !e.interjected && e.seq > (questionId ?? 0));
     const superseded: boolean = !openQuestion(call) && (await this.#stored.last(chatId))?.task.taskId !== callId;
-    if (expired || superseded || stopped.includes(call.task.status)) return undefined;
+    if (expired || superseded || (followsFailure && !isOpen) || stopped.includes(call.task.status)) return undefined;
     // A pause has no id. Its reply must not answer a question that the call has asked since.
     const paused: boolean = questionId === 0 && !call.messages.at(-1)?.question;
     await turn.answer.reply(content, { question: paused ? undefined : questionId, questionToken, files });
