@@ -40,6 +40,23 @@ def test_script_decides_the_path_and_time_is_skipped(agent_tester, reply, expect
     assert (outcome.text, outcome.json, days, cleanup.parent_status) == expected
 
 
+@pytest.mark.parametrize(
+    ("replies", "error", "message"),
+    [
+        (["yes"], AssertionError, "rejects the reply 'yes' to 'Pay.': .* choices .*decline"),
+        ({"Pay": "pay"}, AssertionError, "asks 'Pay.', which `replies` lacks; it has 'Pay'"),
+        ([None], aether.InvalidArgument, "a list of replies cannot have None"),
+    ],
+)
+def test_wrong_replies_are_explained(agent_tester, replies, error, message):
+    async def pay(call):
+        await call.call(HOTEL, "release", after_end=True)
+        await call.ask("Pay?", choices=["pay", "decline"])
+
+    with pytest.raises(error, match=message):
+        agent_tester.call(pay, replies=replies, children={HOTEL: "ok"})
+
+
 @pytest.mark.parametrize(("replay", "times"), [(True, 3), (False, 1)])
 def test_replay_repeats_a_side_effect_outside_a_step(agent_tester, replay, times):
     outside, inside = [], []

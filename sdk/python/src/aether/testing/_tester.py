@@ -14,7 +14,7 @@ from .._calls.event import Content
 from .._client import Client, connect
 from .._journal.shared import Rehearsal
 from .._worker.call import Call, CallFields
-from ..errors import CallCancelled, CallFailed, InputRequired, InvalidArgument
+from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
 from ._callbacks import Senders
 from ._gateway import DevGateway
 
@@ -112,6 +112,10 @@ class _Play:
         replies = script.get("replies", ())
         if isinstance(replies, str):
             raise InvalidArgument("replies takes a list or a dict")
+        if not isinstance(replies, Mapping) and None in replies:
+            raise InvalidArgument(
+                "a list of replies cannot have None; use a dict by the texts of the questions"
+            )
         if isinstance(script.get("messages"), str):
             raise InvalidArgument("messages takes a list")
         self._by_text = replies if isinstance(replies, Mapping) else {}
@@ -181,13 +185,17 @@ class _Play:
                 self._outcome.cancelled = True
                 return
             except InputRequired as question:
-                await self._reply(answer, question)
+                try:
+                    await self._reply(answer, question)
+                except AssertionError:
+                    await answer.cancel()  # The test waits for the call's clean-ups.
+                    raise
 
     async def _reply(self, answer: Answer, question: InputRequired) -> None:
         text = question.message
         if text not in self._by_text and not self._in_order:
-            await answer.cancel()
-            raise AssertionError(f"the handler asks {text!r}, which `replies` lacks")
+            known = f"; it has {', '.join(map(repr, self._by_text))}" if self._by_text else ""
+            raise AssertionError(f"the handler asks {text!r}, which `replies` lacks{known}")
         reply = self._by_text[text] if text in self._by_text else self._in_order.popleft()
         if reply is None:
             await asyncio.sleep(_POLL)
@@ -199,7 +207,12 @@ class _Play:
         if question.approvers:
             approver = await self._user(question.approvers[0])
             answer = Answer(approver._connection, approver._feeds, answer.id)
-        await answer.reply(reply, question=question.id)
+        try:
+            await answer.reply(reply, question=question.id)
+        except AetherError as error:
+            raise AssertionError(
+                f"the gateway rejects the reply {reply!r} to {text!r}: {error.message}"
+            ) from None
 
     async def _serve(self, address: str, behaviour: Content | Exception | Handler) -> list[Call]:
         """Serves an address, and returns the list of the runs there."""
