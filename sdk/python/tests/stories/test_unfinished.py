@@ -72,7 +72,7 @@ def nest(agent: Any, nesting: str) -> Any:
 
     if nesting == "none":
         return inner
-    if nesting == "twice":
+    if nesting.startswith("twice"):
         return chain(Cart, outer=chain(Cart, inner=inner).compile()).compile()
     node = {"function": delegate, "thread": block, "private memory": consult}.get(nesting, inner)
     return chain(Cart, inner=node).compile()
@@ -82,7 +82,7 @@ def results(stage: Stage) -> list[str]:
     return [text for role, text in stage.model.prompts()[-1] if role in ("system", "tool")]
 
 
-@pytest.mark.parametrize("nesting", ["node", "twice", "function", "memory"])
+@pytest.mark.parametrize("nesting", ["node", "twice", "twice with a memory", "function", "memory"])
 async def test_subgraph_keeps_its_values(stage: Stage, nesting: str) -> None:
     """The control is the same agent without a graph around it."""
     builder = shop(stage, ToolNode([buy]))
@@ -101,17 +101,33 @@ async def test_subgraph_keeps_its_values(stage: Stage, nesting: str) -> None:
     assert results(stage) == ["7 [5, 7]", "bought 5", "bought 7"]
 
 
-async def test_private_subgraph_gives_the_graph_no_values(stage: Stage) -> None:
-    inner, seen = shop(stage, ToolNode([buy])).compile(), []
+@pytest.mark.parametrize("nesting", ["none", "memory"])
+async def test_private_subgraph_gives_the_graph_nothing(stage: Stage, nesting: str) -> None:
+    inner, seen = nest(shop(stage, ToolNode([buy])), nesting), []
 
     async def consult(state: Cart) -> None:
-        seen.append(state.get("last"))
+        seen.append((state.get("last"), [message.text for message in state["messages"]]))
         await inner.ainvoke({"messages": ["Buy."]})
 
     chat = await Served(stage, chain(Cart, consult=consult).compile()).start()
     await chat.say("a", use("buy", amount=5), RATE_LIMIT)
     await chat.say("b", "Yes.")
-    assert seen == [None, None]
+    assert seen == [(None, ["a"]), (None, ["a", "b"])]
+
+
+async def test_function_keeps_the_progress_of_its_second_subgraph(stage: Stage) -> None:
+    first = chain(Cart, note=lambda _: {"last": 1}).compile()
+    second = shop(stage, ToolNode([buy])).compile()
+
+    async def both(state: Cart) -> Any:
+        if len(state["messages"]) == 1:
+            state = await first.ainvoke(state)
+        return await second.ainvoke(state)
+
+    chat = await Served(stage, chain(Cart, both=both).compile()).start()
+    await chat.say("a", use("buy", amount=5), RATE_LIMIT)
+    await chat.say("b", "Yes.")
+    assert results(stage) == ["5 [5]", "bought 5"]
 
 
 @pytest.mark.parametrize("checkpointer", [None, True])
@@ -119,9 +135,15 @@ async def test_finished_subgraph_counts_once(stage: Stage, checkpointer: bool | 
     class Total(MessagesState):
         total: Annotated[int, operator.add]
 
+    def summary(state: Total) -> object:
+        return state["total"], [
+            message.text for message in state["messages"] if message.text != "b"
+        ]
+
     seen = []
-    inner = chain(Total, add=lambda _: {"total": 5}).compile(checkpointer=checkpointer)
-    builder = chain(Total, ask=lambda state: seen.append(state["total"]) or interrupt("Go?"))
+    inner = chain(Total, add=lambda _: {"total": 5, "messages": [("system", "Added.")]})
+    inner = inner.compile(checkpointer=checkpointer)
+    builder = chain(Total, ask=lambda state: seen.append(summary(state)) or interrupt("Go?"))
     builder.add_node("inner", inner).add_edge(START, "inner")
     direct = builder.compile(InMemorySaver())
     await direct.ainvoke({"messages": ["a"]}, THREAD)
@@ -129,7 +151,7 @@ async def test_finished_subgraph_counts_once(stage: Stage, checkpointer: bool | 
     chat = await Served(stage, builder.compile()).start()
     await chat.say("a")
     await chat.say("b")
-    assert seen[-1] == direct.get_state(THREAD).values["total"] == 5
+    assert seen[-1] == summary(direct.get_state(THREAD).values) == (5, ["a", "Added."])
 
 
 @pytest.mark.parametrize("nesting", ["node", "function", "private memory"])

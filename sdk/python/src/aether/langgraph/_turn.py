@@ -33,16 +33,19 @@ class Turn:
         """Takes what a finished task has written to the chat."""
         items = update if isinstance(update, list) else [update]
         messages = [message for message in map(as_message, items) if message]
-        if len(messages) < len(items) or copies_among(messages, self._chat):
-            return  # The task rebuilds the history, so its messages would count twice.
+        if len(messages) < len(items):
+            return  # Only the reducer knows what the update means.
+        # A task that rebuilds the history cannot remove the earlier turns, so its copies are void.
+        copies = set(map(id, copies_among(messages, self._chat)))
+        rebuilds = bool(copies) and any(message.type == "remove" for message in messages)
         known, asked = self._known(), set[str | None]()
         self._replace([item for item in items if not isinstance(item, RemoveMessage)])
         for item, message in zip(items, messages, strict=True):
+            if id(message) in copies and (rebuilds or not message.id):
+                continue
             if message.type == "remove":
-                everything = message.id == REMOVE_ALL_MESSAGES
-                kept = [] if everything else [m for m in self._messages if id_of(m) != message.id]
-                known -= set(map(id_of, self._messages)) - set(map(id_of, kept))
-                self._messages = kept
+                if not rebuilds:
+                    known -= self._remove(message.id)
             elif id_of(item) in known:
                 continue
             elif isinstance(message, ToolMessage) and message.tool_call_id not in asked:
@@ -73,6 +76,13 @@ class Turn:
 
     def _known(self) -> set[str | None]:
         return {*map(id_of, self._chat), *map(id_of, self._messages)} - {None}
+
+    def _remove(self, message_id: str | None) -> set[str | None]:
+        """Returns the ids of the removed messages."""
+        ids = set(map(id_of, self._messages))
+        removed = ids if message_id == REMOVE_ALL_MESSAGES else ids & {message_id}
+        self._messages = [message for message in self._messages if id_of(message) not in removed]
+        return removed
 
     def _replace(self, items: Sequence[Any]) -> None:
         by_id = {id_of(item): item for item in items if id_of(item)}

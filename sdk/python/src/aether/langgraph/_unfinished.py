@@ -114,9 +114,14 @@ class Progress:
         updates: dict[str, list[Any]] = {}
         for channel, value in self._writes(namespace):
             updates.setdefault(channel, []).append(value)
-        for inner in self._unfinished(namespace):
-            for channel, value in self._output(inner, run):
-                updates.setdefault(channel, []).append(value)
+        # A task writes a channel once, however many subgraphs it runs.
+        outputs = {
+            (_task_in(namespace, inner), channel): value
+            for inner in self._unfinished(namespace)
+            for channel, value in self._output(inner, run)
+        }
+        for (_, channel), value in outputs.items():
+            updates.setdefault(channel, []).append(value)
         changed = {}
         for name, values in updates.items():
             declared: Any = (run.graph or self._graph).channels.get(name)
@@ -181,14 +186,14 @@ class Progress:
 
     def _unfinished(self, outer: str) -> Iterator[str]:
         """Yields the subgraphs of a graph's unfinished tasks."""
-        for namespace in sorted(n for n in self._runs if n and self._outer(n) == outer):
-            node = namespace.removeprefix(outer).lstrip("|").partition("|")[0]
-            # The namespace of a subgraph with a memory has only the name of its node.
-            if node.rpartition(":")[2] not in self._runs[outer].finished:
+        for namespace in self._runs:
+            is_child = namespace and self._outer(namespace) == outer
+            if is_child and _task_in(outer, namespace) not in self._runs[outer].finished:
                 yield namespace
 
     def _outer(self, namespace: str) -> str:
-        return max((n for n in self._runs if _is_inside(namespace, n)), key=len, default="")
+        around = (other for other in self._runs if _is_inside(namespace, other))
+        return max(around, key=lambda other: len(_tasks(other)), default="")
 
 
 def _returns(run: _Run, name: str) -> bool:
@@ -196,8 +201,25 @@ def _returns(run: _Run, name: str) -> bool:
     return not isinstance(names, str) and name in names
 
 
+def _tasks(namespace: str) -> list[str]:
+    """A namespace lists NODE:TASK of each level. A number follows for a task's later subgraphs."""
+    return [part for part in namespace.split("|") if part and not part.isdigit()]
+
+
+def _task_in(outer: str, namespace: str) -> str:
+    """Returns the id of the task that runs a subgraph, or its node's name if it has a memory."""
+    return _tasks(namespace)[len(_tasks(outer))].rpartition(":")[2]
+
+
 def _is_inside(namespace: str, outer: str) -> bool:
-    return namespace.startswith(outer + "|") if outer else bool(namespace)
+    if not outer:
+        return bool(namespace)
+    # The namespace of a subgraph with a memory has only the names of the nodes.
+    names = "|".join(task.partition(":")[0] for task in _tasks(outer))
+    for prefix in (f"{outer}|", f"{names}|"):
+        if namespace.startswith(prefix):
+            return not namespace.removeprefix(prefix).partition("|")[0].isdigit()
+    return False
 
 
 def _is_chat(name: str, value: object) -> bool:
