@@ -11,7 +11,14 @@
 //   - deadline.go: deadlines that have passed;
 //   - lifetime.go: calls whose time is up or whose parent has ended, and children that are made again;
 //   - gate.go: the calls of a conversation that queue behind, interrupt or replace each other;
-//   - wait.go: tasks that wait for a reply, a time or other tasks.
+//   - wait.go: tasks that wait for a reply, a time or other tasks;
+//   - question.go and unseen.go: replies, the questions of children, and when a question's time starts;
+//   - input.go: callbacks, and further messages to a call;
+//   - replay.go: the steps and the lost workers of a resumable call;
+//   - cleanup.go and linger.go: the clean-ups and retries that wait for the handler of an ended call;
+//   - keptstate.go: calls that commit their state at each question and at any end;
+//   - lost.go: writes that the database has lost;
+//   - replica.go: the processes that a launcher starts, and their exits.
 //
 // states.go has the table of transitions that all of them use.
 //

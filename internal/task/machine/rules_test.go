@@ -5,13 +5,44 @@ import (
 	"testing"
 	"time"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // ruleTime is when the input of each rule arrives.
 var ruleTime = time.Unix(1_800_000_000, 0)
 
 var ruleWorker = Holder{Identity: "ag::w::shop::1", Session: "session", Gateway: "gateway", Instance: "process"}
+
+// The actors of the rules. The caller has made the call, and the bystander has no role in it.
+var (
+	byWorker    = agentActor(ruleWorker)
+	byCaller    = agentActor(Holder{Identity: "ag::w::boss::1"})
+	byBystander = agentActor(Holder{Identity: "ag::w::other::1"})
+)
+
+func agentActor(h Holder) Actor {
+	at, err := address.Parse(h.Identity)
+	if err != nil {
+		panic(err)
+	}
+	return Actor{Holder: h, Principal: &acl.Principal{Kind: acl.Agent, Address: at, Workspace: "w"}}
+}
+
+// request returns an actor's operation. A worker names the first turn, as the SDKs do.
+func request(by Actor, op aetherv1.TaskOperation_OpType, changes ...func(*aetherv1.TaskOperation)) *Operation {
+	r := &aetherv1.TaskOperation{Op: op}
+	if by.Identity == ruleWorker.Identity {
+		r.Turn = 1
+	}
+	for _, change := range changes {
+		change(r)
+	}
+	return &Operation{By: by, Request: r}
+}
 
 // rule is one row of a table test: a call, an input, and what [Machine.Step] must make of them.
 type rule struct {
@@ -25,7 +56,9 @@ type rule struct {
 	want        store.TaskState
 	nextAttempt bool
 	dueIn       time.Duration // 0: the call has no deadline
-	wantErr     error
+	// A rejected input has one of these: an error of this package, or the code that a client gets.
+	wantErr  error
+	wantCode wireerr.Code
 }
 
 func given(changes ...func(*store.Task)) []func(*store.Task) { return changes }
@@ -42,10 +75,12 @@ func workerAbsent(t *store.Task) {
 func checkRules(t *testing.T, rules []rule) {
 	t.Helper()
 	m := &Machine{Grace: time.Minute, Retention: time.Hour, Random: func() float64 { return 0 }}
+	m.Decide = func(*acl.Principal, address.Address) acl.Decision { return acl.Decision{Allowed: true} }
 	for _, r := range rules {
 		t.Run(r.name, func(t *testing.T) {
 			call := &store.Task{Mode: store.TaskPool, State: r.state, Rev: 1, Attempt: 1, MaxAttempts: 3, ChangedAt: ruleTime.Add(-time.Minute)}
-			call.Owner = "us::ann"
+			call.Workspace, call.Implementation = "w", "shop"
+			call.Creator, call.Owner = byCaller.Identity, byCaller.Identity
 			if r.state != store.TaskQueued {
 				call.Turn, call.AssignedTo, call.Holder = 1, ruleWorker.Identity, ruleWorker.Identity
 				call.HolderSession, call.HolderGateway, call.HolderInstance = ruleWorker.Session, ruleWorker.Gateway, ruleWorker.Instance
@@ -54,6 +89,13 @@ func checkRules(t *testing.T, rules []rule) {
 				change(call)
 			}
 			change, err := m.Step(call, r.input, ruleTime)
+			if r.wantCode != "" {
+				var rejection *wireerr.Error
+				if !errors.As(err, &rejection) || rejection.Code != r.wantCode {
+					t.Errorf("error %v, want %s", err, r.wantCode)
+				}
+				return
+			}
 			if !errors.Is(err, r.wantErr) {
 				t.Fatalf("error %v, want %v", err, r.wantErr)
 			}
