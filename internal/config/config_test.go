@@ -375,7 +375,7 @@ func TestDocumentation(t *testing.T) {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(Markdown(), string(got)); diff != "" {
-		t.Errorf("docs/reference/configuration.md is out of date; run: go test ./internal/config -run TestDocumentation -update\n%s", diff)
+		t.Errorf("docs/reference/configuration.md is out of date; run: scripts/go.sh test ./internal/config -run TestDocumentation -update\n%s", diff)
 	}
 	if got := problemsOf(t, Options{Mode: Serve, File: writeFile(t, Example)}); got != nil {
 		t.Errorf("the documented example: %v", got)

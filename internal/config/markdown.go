@@ -11,7 +11,7 @@ import (
 func Markdown() string {
 	var b strings.Builder
 	b.WriteString("# Configuration\n\n" +
-		"<!-- Generated from the key table in internal/config. Do not edit: run \"go test ./internal/config -run TestDocumentation -update\". -->\n\n" +
+		"<!-- Generated from the key table in internal/config. Do not edit: run \"scripts/go.sh test ./internal/config -run TestDocumentation -update\". -->\n\n" +
 		"The order of precedence is: flag, environment variable, the YAML file given by `--config`, default.\n" +
 		"The key `a.b.c` is `c` in section `b` of section `a` in the file, and `AETHER_A_B_C` in the environment.\n" +
 		"An empty variable counts as unset. A list in a variable is comma-separated.\n\n" +

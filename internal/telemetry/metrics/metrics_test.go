@@ -172,6 +172,6 @@ func TestDocumentation(t *testing.T) {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(Markdown(), string(got)); diff != "" {
-		t.Errorf("docs/reference/metrics.md is out of date; run: go test ./internal/telemetry/metrics -run TestDocumentation -update\n%s", diff)
+		t.Errorf("docs/reference/metrics.md is out of date; run: scripts/go.sh test ./internal/telemetry/metrics -run TestDocumentation -update\n%s", diff)
 	}
 }
