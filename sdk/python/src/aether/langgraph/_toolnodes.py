@@ -6,6 +6,7 @@ wrappers do nothing outside a call.
 """
 
 import asyncio
+import contextlib
 import contextvars
 import dataclasses
 from collections.abc import Callable, Iterator
@@ -19,6 +20,7 @@ from langgraph.types import Command
 
 from ._messages import last_tool_ids
 from ._options import Graph
+from ._replies import Replies
 
 _GRACE = 2.0
 """The seconds for which a graph that has failed or asked waits for the tools that still run."""
@@ -42,6 +44,8 @@ class ToolWatch:
     """Passes on each result of a ToolNode with several tool calls, in the current context."""
 
     def __init__(self, graph: Graph, finished: Callable[[FinishedTool], None]) -> None:
+        self._replies: dict[int, Replies] = {}
+        """By the `id` of the scratchpad, which is new in each run of a node."""
         self._loop = asyncio.get_running_loop()
         self._finished = finished
         self._running: set[asyncio.Task[Any]] = set()
@@ -56,23 +60,33 @@ class ToolWatch:
     def observes(self, metadata: dict[str, Any]) -> bool:
         return metadata.get(_NAMESPACE) in self._open
 
-    def begin(self, metadata: dict[str, Any], tool_ids: list[str]) -> None:
-        """Precedes each tool of a round, perhaps in a thread."""
-        self._open.setdefault(metadata[_NAMESPACE], set(tool_ids))
+    @contextlib.contextmanager
+    def running(
+        self, config: Any, tool_id: str, tool_ids: list[str], key: str
+    ) -> Iterator[Callable[[Any], Any]]:
+        """Surrounds a tool, perhaps in a thread. The block passes its output to the function."""
+        metadata = config["metadata"]
+        others = self._open.setdefault(metadata[_NAMESPACE], set(tool_ids))
         if asyncio._get_running_loop() is self._loop and (task := asyncio.current_task()):
             self._running.add(task)
             task.add_done_callback(self._running.discard)
 
-    def end(self, metadata: dict[str, Any], tool_id: str, writes: list[tuple[str, Any]]) -> None:
-        others = self._open.get(metadata[_NAMESPACE], set())
-        others.discard(tool_id)
-        self._finished(FinishedTool(metadata, tool_id, not others, writes))
+        def finish(output: object) -> object:
+            others.discard(tool_id)
+            writes = list(_writes_of(output, key))
+            self._finished(FinishedTool(metadata, tool_id, not others, writes))
+            return output
+
+        replies = Replies(self._loop, config)
+        with self._replies.setdefault(id(replies.scratchpad), replies).only_for(tool_id, config):
+            yield finish
 
     async def settle(self) -> None:
         """Follows a run. A ToolNode leaves its other tools running if one fails or interrupts."""
         if self._running:
             await asyncio.wait(self._running, timeout=_GRACE)
         self._open.clear()
+        self._replies.clear()
 
 
 _watch = contextvars.ContextVar[ToolWatch | None]("tool watch", default=None)
@@ -96,27 +110,21 @@ def _observe(tools: Any) -> set[str]:
     names: set[str] = set()
     run, arun, key = tools._run_one, tools._arun_one, tools._messages_key
 
-    def begin(use: Any, input_type: str, runtime: Any) -> Callable[[Any], None] | None:
+    def watching(use: Any, input_type: str, runtime: Any) -> contextlib.AbstractContextManager[Any]:
         watch, metadata = _watch.get(), runtime.config.get("metadata") or {}
-        if watch is None or input_type != "dict" or metadata.get("langgraph_node") not in names:
-            return None
-        tool_ids = last_tool_ids(runtime.state, key)
-        if len(tool_ids) < 2:
-            return None
-        watch.begin(metadata, tool_ids)
-        return lambda output: watch.end(metadata, use["id"], list(_writes_of(output, key)))
+        is_node = input_type == "dict" and metadata.get("langgraph_node") in names
+        tool_ids = last_tool_ids(runtime.state, key) if watch and is_node else []
+        if watch is None or len(tool_ids) < 2:
+            return contextlib.nullcontext(lambda output: output)
+        return watch.running(runtime.config, use["id"], tool_ids, key)
 
     def run_one(*args: Any) -> Any:
-        finish, output = begin(*args), run(*args)
-        if finish:
-            finish(output)
-        return output
+        with watching(*args) as finish:
+            return finish(run(*args))
 
     async def arun_one(*args: Any) -> Any:
-        finish, output = begin(*args), await arun(*args)
-        if finish:
-            finish(output)
-        return output
+        with watching(*args) as finish:
+            return finish(await arun(*args))
 
     tools._run_one, tools._arun_one = run_one, arun_one
     return names
