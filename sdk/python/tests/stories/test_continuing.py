@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from chats import RATE_LIMIT, Served, bank, compare
 from langchain.agents import create_agent
-from langchain.agents.middleware import HumanInTheLoopMiddleware, before_model
-from langchain.tools import ToolRuntime
-from pydantic_ai import Agent, FunctionToolset, ModelRetry, RunContext, Tool
+from langchain.agents.middleware import AgentMiddleware, HumanInTheLoopMiddleware, before_model
+from langchain.tools import ToolRuntime, tool
+from pydantic_ai import Agent, FunctionToolset, ModelRetry, RunContext, Tool, UserError
 from pydantic_ai.capabilities import ProcessHistory
 from scripted_model import Response, use
 from stage import Decide, Stage
@@ -91,6 +91,44 @@ async def test_tool_that_a_deploy_moves_runs_once(
 
     await compare(stage, bank(stage, "pydantic_ai"), story)
     assert stage.paid == [500, 900]
+
+
+async def test_graph_that_a_deploy_changes_repeats_no_tool(stage: Stage) -> None:
+    def wire(amount: int) -> str:
+        """Wires an amount."""
+        return stage.pay(amount)
+
+    class Payments(AgentMiddleware):
+        tools = (tool(stage.pay),)
+
+    review = HumanInTheLoopMiddleware({"wire": True}, interrupt_mode="per_call")
+    model, middleware = stage.langchain_model(), [review, Payments()]
+    moved = create_agent(model, [wire], middleware=middleware, system_prompt="Be brief.")
+
+    async def story(chat: Served) -> None:
+        await chat.say("Pay.", PAY, WIRE)
+        await chat.deploy(moved)
+        await chat.reply(APPROVE["langgraph"], "Done.")
+
+    await compare(stage, bank(stage, "langgraph"), story)
+    assert stage.paid == [500, 900]
+
+
+async def test_deploy_that_removes_the_waiting_tool_leaves_the_chat_usable(stage: Stage) -> None:
+    async def story(chat: Served) -> None:
+        await chat.say("Wire.", WIRE)
+        await chat.deploy(Agent(stage.pydantic_model(), tools=[stage.pay]))
+        await chat.reply(APPROVE["pydantic_ai"], "I cannot wire.")
+        await chat.say("Pay.", PAY, "Paid.")
+
+    await compare(stage, bank(stage, "pydantic_ai"), story)
+    assert stage.paid == [500]
+
+
+async def test_toolset_without_an_id_fails_at_the_start(stage: Stage) -> None:
+    agent = Agent(stage.pydantic_model(), toolsets=[FunctionToolset([stage.pay])])
+    with pytest.raises(UserError, match="unique `id`"):
+        await stage.serve(agent)
 
 
 @both

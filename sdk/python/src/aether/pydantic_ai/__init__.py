@@ -45,6 +45,7 @@ from ._bookmark import bookmark, skip_to
 from ._durability import NAME, Durability, Journal, running
 from ._history import History, user_content
 from ._models import with_fallbacks
+from ._outputs import Outputs
 from ._previews import Previews
 from ._reporter import Reporter
 from ._rounds import Rounds
@@ -131,7 +132,8 @@ async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: 
     journal = Journal(history, previews, guard)
     running.set(journal)
     approvals = Approvals(journal, Questions(records, options, history.flush), records)
-    capabilities = [Reporter(journal, previews), approvals, _engine(agent, options)]
+    capabilities = [Reporter(journal, previews), approvals, Outputs(history, guard)]
+    capabilities.append(_engine(agent, options))
     if history.lacks_start:
         capabilities.append(ReinjectSystemPrompt())
     rounds, limits = Rounds(history, journal, previews), options.get("usage_limits")

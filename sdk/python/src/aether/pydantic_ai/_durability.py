@@ -9,7 +9,6 @@ from typing import Any
 
 from pydantic_ai import AgentRun, RunContext, ToolReturnPart
 from pydantic_ai.durable_exec import (
-    JSON_CODEC,
     BaseDurabilityCapability,
     DurabilityEngineSpec,
     DurableOperationId,
@@ -27,6 +26,7 @@ from .._journal.scope import current_step
 from ..errors import StepFailed
 from ._history import History
 from ._previews import Previews
+from ._results import Encoded, Replayed, Results
 from ._usage import Delegates
 
 NAME = "agent"
@@ -81,11 +81,10 @@ class Journal:
     async def tool_step(
         self, name: str, ctx: RunContext[Any], body: Callable[[], Awaitable[Any]]
     ) -> object:
-        executed = False
+        result: Any = None
 
         async def use_tool() -> object:
-            nonlocal executed
-            executed = True
+            nonlocal result
             before = self._deps.snapshot()
             with self._delegates.watching(ctx.usage):
                 result = await body()
@@ -93,18 +92,24 @@ class Journal:
             self._deps.note_changes(f"the tool {ctx.tool_name}", before)
             if part := _as_part(ctx, result):
                 self.history.add_result(part)
-            return result | {_NOTE: {"usage": used}} if used else result
+            typed = result.typed_result() if isinstance(result, Encoded) else None
+            return (
+                {**result, _NOTE: {"usage": used, "typed": typed}} if used or typed else {**result}
+            )
 
         # Pydantic AI's name has the toolset, which a deploy may change.
         step = self._next_name(name if self.old_call else f"tool {ctx.tool_name}", ctx)
-        result = await self._run_with_records(step, use_tool)
-        if _NOTE in result and not executed:
-            self._delegates.restore(ctx.usage, result[_NOTE]["usage"])
-        return result
+        stored = await self._run_with_records(step, use_tool)
+        if result is not None:
+            return result
+        note = stored.get(_NOTE, {})
+        if note.get("usage"):
+            self._delegates.restore(ctx.usage, note["usage"])
+        return Replayed(stored, note["typed"]) if note.get("typed") else stored
 
     async def result_step(self, part: Any, report: Callable[[], Awaitable[None]]) -> None:
         """Stores a tool's result in its last form, which hooks may have changed."""
-        self.history.add_result(part)
+        self.history.add_result(part, final=True)
         step = self._count(f"result of {part.tool_name}", part.tool_call_id, self._round())
         await self._run_with_records(step, report)
 
@@ -198,7 +203,7 @@ class Durability(BaseDurabilityCapability[Any]):
         engine_name="Aether Gateway",
         durable_unit_noun="step",
         durable_container_noun="call",
-        codec=JSON_CODEC,
+        codec=Results(),
     )
 
     @property

@@ -30,6 +30,8 @@ _FORMAT = Format(
     decode=lambda data: ModelMessagesTypeAdapter.validate_json(data)[0],
 )
 _MESSAGES, _RESULT, _CONVERSATION = "messages", "result of ", "conversation"
+_FINAL = "final results"
+"""The record with the ids of the round's tool calls whose results have passed all hooks."""
 _LACKS_START = "lacks start"
 
 
@@ -96,24 +98,32 @@ class History:
     def add_round(self, messages: Sequence[ModelMessage]) -> None:
         """Takes all messages, up to a response whose tools have not run."""
         self._revise(messages)
-        self.records.delete(self.records.names(_RESULT))
+        self.records.delete([_FINAL, *self.records.names(_RESULT)])
         self._open_tools.keep_only(())
         self._pinned = {}
 
     def pin_results_except(self, tools: Collection[str]) -> None:
-        """Keeps the results of the tools that a deploy has renamed or removed since they ran."""
-        names = self.records.names(_RESULT)
+        """Keeps the results of the tools that a deploy has renamed or removed since they ran.
+
+        It also keeps each final result, because a hook may not recognise a replayed value.
+        """
+        names, final = self.records.names(_RESULT), self.records.get(_FINAL) or ()
         parts = [_FORMAT.decode(self.records.get(name)).parts[0] for name in names]
-        self._pinned = {part.tool_call_id: part for part in parts if part.tool_name not in tools}
+        kept = (p for p in parts if p.tool_name not in tools or p.tool_call_id in final)
+        self._pinned = {part.tool_call_id: part for part in kept}
 
     def pinned(self, part: Any) -> Any:
-        """Returns the stored result in place of a complaint about an unknown tool."""
+        """Returns the stored result in place of a replay's own."""
         return self._pinned.get(getattr(part, "tool_call_id", ""), part)
 
-    def add_result(self, part: Any) -> None:
+    def add_result(self, part: Any, *, final: bool = False) -> None:
         if self._own and isinstance(self._own[-1], ModelResponse):
             part = dataclasses.replace(part, timestamp=self._own[-1].timestamp)
             self.records.put(_RESULT + part.tool_call_id, _FORMAT.encode(ModelRequest([part])))
+            if final:
+                self.records.put(
+                    _FINAL, sorted({*(self.records.get(_FINAL) or ()), part.tool_call_id})
+                )
             self._remember()
 
     async def flush(self) -> None:
@@ -122,7 +132,7 @@ class History:
 
     async def finish(self, messages: Sequence[ModelMessage]) -> None:
         self._chat.set_turn(self._chat.revise(self._unmerged(messages)))
-        self.records.delete([_MESSAGES, *self.records.names(_RESULT)])
+        self.records.delete([_MESSAGES, _FINAL, *self.records.names(_RESULT)])
         await self._memory.finish()
 
     def _loaded(self, messages: list[ModelMessage]) -> list[ModelMessage]:

@@ -57,7 +57,7 @@ class Reporter(AbstractCapability[Any]):
         if isinstance(event, messages.FunctionToolResultEvent):
             part = self._journal.history.pinned(event.part)
             if ctx.run_step > _PROMPT_ROUNDS and not self._journal.old_round:
-                self._journal.history.add_result(part)
+                self._journal.history.add_result(part, final=True)
                 self._results.append(part)
                 return
             await self._journal.result_step(part, lambda: self._write_result(part))

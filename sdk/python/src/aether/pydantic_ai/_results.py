@@ -1,0 +1,78 @@
+"""Keeps the types of what tools return. Pydantic AI's own codec turns an object into a dict."""
+
+import dataclasses
+from typing import Any
+
+from pydantic_ai.durable_exec import JSON_CODEC, DurabilityCodec
+
+from .._journal.values import Codec
+from ..errors import InvalidArgument
+
+_MAX_TYPED = 256 << 10
+"""A larger value is stored only as JSON, which leaves room for it in its step."""
+
+_codec = Codec(lambda: None, None)
+
+
+def encode_typed(value: object) -> list[str] | None:
+    """Returns None if no other process could restore the value."""
+    try:
+        media_type, data, details = _codec.encode(value, _MAX_TYPED, detailed=True)
+    except (InvalidArgument, RuntimeError, TypeError, ValueError):
+        return None
+    return [media_type, data.decode("latin-1"), details.decode()]
+
+
+def decode_typed(stored: list[str]) -> Any:
+    """Raises LookupError if a deploy has removed or changed the value's class."""
+    media_type, data, details = stored
+    try:
+        return _codec.decode(media_type, data.encode("latin-1"), details.encode())
+    except (InvalidArgument, ValueError) as error:
+        raise LookupError(media_type) from error
+
+
+class Encoded(dict[str, Any]):
+    """The JSON of an operation's outcome, with the outcome itself."""
+
+    def __init__(self, encoded: dict[str, Any], kind: Any, outcome: Any) -> None:
+        super().__init__(encoded)
+        self.kind, self.outcome = kind, outcome
+
+    def typed_result(self) -> list[str] | None:
+        """Encodes a tool's result, unless its JSON brings it back."""
+        result = getattr(self.outcome, "result", None)
+        if result is None or type(result) is str:
+            return None
+        try:
+            if JSON_CODEC.load(self.kind, dict(self)).result == result:
+                return None
+        except (TypeError, ValueError):  # Some values, such as arrays, refuse a comparison.
+            return None
+        return encode_typed(result)
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Replayed:
+    """The stored outcome of a tool, with its result from `encode_typed`."""
+
+    encoded: dict[str, Any]
+    typed: list[str]
+
+
+class Results(DurabilityCodec):
+    def dump(self, tp: Any, value: Any) -> Any:
+        encoded = JSON_CODEC.dump(tp, value)
+        is_outcome = isinstance(encoded, dict) and hasattr(value, "result")
+        return Encoded(encoded, tp, value) if is_outcome else encoded
+
+    def load(self, tp: Any, payload: Any) -> Any:
+        if isinstance(payload, Encoded):
+            return payload.outcome
+        if not isinstance(payload, Replayed):
+            return JSON_CODEC.load(tp, payload)
+        outcome = JSON_CODEC.load(tp, payload.encoded)
+        try:
+            return dataclasses.replace(outcome, result=decode_typed(payload.typed))
+        except LookupError:
+            return outcome
