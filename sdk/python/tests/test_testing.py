@@ -97,7 +97,7 @@ def test_arguments_that_vary_or_whose_change_is_lost_fail(agent_tester):
         await call.step("hold", str, uuid.uuid4())
 
     async def changing(call):
-        await call.step("connect", dict.update, {}, client=object())
+        await call.step("connect", lambda pool: pool.update(client=object()), {})
 
     async def correct(call):
         messages = []
