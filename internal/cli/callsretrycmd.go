@@ -135,7 +135,7 @@ func whyNoMatch(ctx context.Context, o *operator, id string) error {
 	case call.GetParentId() != "":
 		return fmt.Errorf("the call has a parent; retry its root %s", call.GetRootId())
 	case call.GetStatus() != "failed":
-		return fmt.Errorf("the call is %s, not failed", call.GetStatus())
+		return fmt.Errorf("the call is %s, not failed; `gateway tasks retry` retries a call that has ended in any other way", call.GetStatus())
 	}
 	return fmt.Errorf("the call %s does not match --since, --until or --error", id)
 }

@@ -1,6 +1,8 @@
 """What a step's result and arguments could lose in a replay."""
 
 import asyncio
+import collections
+import contextlib
 import datetime
 import decimal
 import enum
@@ -10,6 +12,7 @@ import pydantic
 import pytest
 
 import aether
+from world import crash, forever
 
 
 class Stay(pydantic.BaseModel, frozen=True):
@@ -191,6 +194,63 @@ async def test_replay_repeats_what_a_step_has_changed_through_its_closure(world,
     assert runs == [(["a", "b"], {"seen": True}, Status.PAID, 1, "b")] * 2
 
 
+async def test_replayed_changes_keep_the_identity_of_objects(world):
+    runs = []
+
+    async def handle(call):
+        first, second, client = {"rank": 2}, {"rank": 1}, object()
+        queue, twins, log, current = [first, second], [{}, {}], [], None
+        left = twins[0]
+
+        def prepare():
+            nonlocal current
+            queue.sort(key=lambda order: order["rank"])
+            twins.reverse()
+            current = {"text": "", "for": [first, client]}
+            log.append(current)
+
+        await call.step("prepare", prepare)
+        kept = queue[0] is second, twins[1] is left, log[0] is current, current["for"][0] is first
+        runs.append((*kept, current["for"][1] is client))
+        await call.sleep(0)
+
+    await complete(world, handle)
+    assert runs == [(True,) * 5] * 2
+
+
+@pytest.mark.parametrize("seen", ["by a branch", "after a cancellation", "by its own branch"])
+async def test_change_of_an_unfinished_step_gets_a_warning_if_it_is_seen(world, caplog, seen):
+    async def handle(call):
+        budget, begun, quoted = 100, asyncio.Event(), asyncio.Event()
+
+        async def buy():
+            nonlocal budget
+            budget -= 80
+            begun.set()
+            await quoted.wait()
+
+        async def quote():
+            await call.step("quote", begun.wait)
+            quoted.set()
+
+        async def check():
+            await call.step("check", begun.wait)
+            quoted.set()
+            return budget
+
+        if seen == "after a cancellation":
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(None) as limit:
+                    expiry = asyncio.ensure_future(begun.wait())
+                    expiry.add_done_callback(lambda _: limit.reschedule(0))
+                    await call.step("buy", buy)
+        else:
+            await asyncio.gather(call.step("buy", buy), (check if "a branch" in seen else quote)())
+
+    await complete(world, handle)
+    assert ("unfinished step" in caplog.text) == (seen != "by its own branch")
+
+
 OUTBOX: dict[str, list[str]] = {"mails": []}
 
 
@@ -211,11 +271,58 @@ async def test_replay_leaves_objects_alone_that_outlive_a_run(world):
     assert sent == ["mail", "mail 2", "job", "job 2"]
 
 
-async def test_change_that_cannot_be_stored_gets_a_warning(world, caplog):
+UNSTORABLE = {
+    "an object": lambda data: data["pool"].append(object()),
+    "a subclass": lambda data: data["pool"].append(collections.defaultdict(list)),
+    "an order": lambda data: data["recent"].move_to_end("a"),
+    "bytes": lambda data: data["buffer"].extend(b"x"),
+    "a long list": lambda data: data["long"].append(0),
+    "many rows": lambda data: data["rows"][-1].update(sent=True),
+}
+
+
+@pytest.mark.parametrize("change", UNSTORABLE)
+async def test_change_that_cannot_be_stored_gets_a_warning_and_costs_no_other(
+    world, caplog, change
+):
+    runs = []
+
     async def handle(call):
-        await call.step("discount", dict.update, {"total": 100}, total=80)
-        assert "changes its argument" not in caplog.text
-        await call.step("connect", dict.update, {}, client=object())
+        data = {"pool": [], "recent": collections.OrderedDict(a=1, b=2), "buffer": bytearray()}
+        data |= {"long": [0] * 6000, "rows": [{"id": n, "sent": False} for n in range(2000)]}
+        await call.step("discount", dict.update, data, total=80)
+        assert runs or "changes its argument" not in caplog.text
+        await call.step("pay", lambda: data.update(paid=True) or UNSTORABLE[change](data))
+        runs.append((data["total"], data["paid"]))
+        await call.sleep(0)
 
     await complete(world, handle)
     assert "changes its argument" in caplog.text
+    assert runs == [(80, True)] * 2
+
+
+async def test_step_that_runs_again_sees_the_changes_of_stored_steps(world):
+    first_run, stored = [], asyncio.Event()
+
+    async def handle(call):
+        paid = []
+
+        async def pay(who):
+            if who == "ann" and not first_run:
+                first_run.append(who)
+                await forever()
+            paid.append(who)
+
+        async def branch(who):
+            await call.step(who, pay, who)
+            stored.set()
+
+        await asyncio.gather(branch("ann"), branch("bob"))
+        return " ".join(paid)
+
+    agent = await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "")
+    await stored.wait()
+    await crash(agent)
+    await world.serving(handle)
+    assert await answer.text() == "bob ann"

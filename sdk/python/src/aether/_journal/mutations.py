@@ -5,33 +5,41 @@ mutation is the JSON `[path, key, fingerprint of the old value, new value]`.
 """
 
 import collections
-import enum
 import functools
+import inspect
+import itertools
 import json
+import sys
+import traceback
 import types
 import zlib
-from typing import Any, NamedTuple, cast
+from typing import Any, NamedTuple
 
 from .._base.threads import Function
+from .changedvalues import ABSENT, ATOMS, MAX_BYTES, Decoder, Encoder, Path, has_identity
 from .details import fields_of
 from .lifetimes import FUNCTIONS, Lifetimes, is_library, parts_of
-from .values import SCALARS, Codec, class_name, find_class
+from .values import SCALARS
 
 _MAX_MEMBERS = 5_000
-_MAX_BYTES = 1 << 20
-_ATOMS = frozenset({str, int, float, bool, types.NoneType})
-_COLLECTIONS = {kind.__name__: kind for kind in (list, tuple, set, frozenset)}
+_AWAITS = inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
+_RUNTIME = (__name__.partition(".")[0], "asyncio")
 _CONTAINERS = (dict, list, tuple, set, collections.deque)
-_ABSENT = object()
-_BY_CLASS = Codec(lambda: None, None)
+
+_OUTLINE = object()
+"""The key of a change that the SDK can see, but not store."""
 
 Mutation = list[Any]
 
 
 class Container(NamedTuple):
-    path: tuple[object, ...]
+    path: Path
     value: object
     members: dict[Any, Any]
+
+
+_Change = tuple[Container, object, object, object]
+"""With a key, its old value and its new one."""
 
 
 class _Expected(NamedTuple):
@@ -39,15 +47,22 @@ class _Expected(NamedTuple):
     key: object
     old: int
     new: object
+    existed: bool
+    """The new value is an object that the step already had."""
+
+    def is_made(self) -> bool:
+        current = _member(self.container, self.key)
+        return current is self.new or (not self.existed and _is_equal(current, self.new))
 
 
-def _snapshot(function: Function, lifetimes: Lifetimes) -> list[Container]:
-    found = [Container((), None, _arguments_of(function))]
+def _snapshot(roots: dict[Any, Any], lifetimes: Lifetimes) -> list[Container]:
+    """The first container has the roots."""
+    found = [Container((), None, roots)]
     seen = set(lifetimes.enclosed)
     room = _MAX_MEMBERS
     for outer in found:
         for key, value in outer.members.items():
-            if type(value) in _ATOMS or id(value) in seen:
+            if type(value) in ATOMS or id(value) in seen:
                 continue
             if outer.path and _is_service(outer.value) and _is_service(value):
                 continue
@@ -57,8 +72,21 @@ def _snapshot(function: Function, lifetimes: Lifetimes) -> list[Container]:
             members = _members_of(value, room)
             if members is not None:
                 room -= len(members)
-                found.append(Container((*outer.path, key), value, members))
-    return found[1:]
+            elif issubclass(type(value), (*_CONTAINERS, bytearray)):
+                members = {_OUTLINE: _outline(value)}
+            else:
+                continue
+            found.append(Container((*outer.path, key), value, members))
+    return found
+
+
+def _objects_in(containers: list[Container]) -> dict[Path, object]:
+    return {
+        (*container.path, key): value
+        for container in containers
+        for key, value in container.members.items()
+        if type(value) not in ATOMS
+    }
 
 
 class Mutations:
@@ -67,38 +95,79 @@ class Mutations:
     def __init__(self) -> None:
         self.lifetimes = Lifetimes()
         self._expected: dict[str, list[_Expected]] = {}
-        self._repeated: dict[tuple[int, object], object] = {}
+        self._by_steps: dict[tuple[int, object], object] = {}
+        """The last value that a step has assigned, by the container's id and the key."""
+        self._unfinished: dict[str, list[Container]] = {}
+        """The snapshots of the steps since whose start the handler has not run."""
 
-    def snapshot(self, function: Function) -> list[Container]:
-        """Returns shallow copies of the containers that a function has, the outer ones first."""
-        return _snapshot(function, self.lifetimes)
+    def snapshot(self, op_id: str, function: Function) -> list[Container]:
+        """Returns shallow copies of the containers that a step has, the outer ones first."""
+        before = self._unfinished[op_id] = _snapshot(_arguments_of(function), self.lifetimes)
+        return before
 
-    def since(self, before: list[Container]) -> list[Mutation] | None:
-        """Returns the changes since a snapshot, or None if they cannot be stored."""
-        changes = [(container, *change) for container in before for change in _compare(container)]
+    def since(self, op_id: str, before: list[Container]) -> tuple[list[Mutation], bool]:
+        """Returns the changes since a snapshot that can be stored, and whether those are all."""
+        self._unfinished.pop(op_id, None)
+        changes = self._changes(before)
+        if not changes:
+            return [], True
+        self._by_steps |= {(id(container.value), key): new for container, key, _, new in changes}
+        objects = reversed(_objects_in(before).items())  # The shortest path counts.
+        paths = {id(value): path for path, value in objects if has_identity(value)}
+        if mutations := _encode(changes, paths):
+            return mutations, True
+        # A list cannot skip an index.
+        omitted = {id(change[0].value) for change in changes if not _encode([change], paths)}
+        return _encode([c for c in changes if id(c[0].value) not in omitted], paths), False
+
+    def exposes_unfinished(self) -> bool:
+        """Whether the calling branch can see a change by a step that has no result.
+
+        Later changes may be the handler's own, so each step is checked only once.
+        """
+        frames = _program_frames() if self._unfinished else []
+        if not frames:
+            return False
+        snapshots, self._unfinished = self._unfinished.values(), {}
+        changed = [
+            container
+            for before in snapshots
+            for container, key, _, new in self._changes(before)
+            if self._by_steps.get((id(container.value), key), before) is not new
+        ]
+        return bool(changed) and any(self._sees(frame, changed) for frame in frames)
+
+    def _sees(self, frame: types.FrameType, containers: list[Container]) -> bool:
+        variables = dict(frame.f_locals)
+        reachable = {id(found.value) for found in _snapshot(variables, self.lifetimes)}
+        for path, value, _ in containers:
+            if type(value) is types.CellType:  # A frame has only the name and the content.
+                content = _member(value, "cell_contents")
+                if variables.get(str(path[-1]), value) is content:
+                    return True
+            if id(value) in reachable:
+                return True
+        return False
+
+    def _changes(self, before: list[Container]) -> list[_Change]:
+        changes = [(found, *change) for found in before[1:] for change in _compare(found)]
         if not changes:
             return []
         outliving = self.lifetimes.outliving(change[0].value for change in changes)
-        try:
-            mutations = [
-                [_encode(container.path), _encode(key), _fingerprint(old), _encode(new)]
-                for container, key, old, new in changes
-                if id(container.value) not in outliving
-            ]
-            return mutations if len(json.dumps(mutations)) <= _MAX_BYTES else None
-        except Exception:  # Also from the program's own validators and serialisers.
-            return None
+        return [change for change in changes if id(change[0].value) not in outliving]
 
     def expect(self, op_id: str, function: Function, mutations: list[Mutation]) -> bool:
         """Finds the targets of a stored step's mutations. Returns whether they exist."""
-        containers = {container.path: container.value for container in self.snapshot(function)}
+        objects = _objects_in(_snapshot(_arguments_of(function), self.lifetimes))
+        decode, existing = Decoder(objects).decode, set(map(id, objects.values()))
+        expected = []
         try:
-            self._expected[op_id] = [
-                _Expected(containers[_decode(path)], _decode(key), old, _decode(new))
-                for path, key, old, new in mutations
-            ]
+            for path, key, old, stored in mutations:
+                container, key, new = objects[decode(path)], decode(key), decode(stored)
+                expected.append(_Expected(container, key, old, new, id(new) in existing))
         except Exception:  # New code passes other arguments.
             return False
+        self._expected[op_id] = expected
         return True
 
     def review(self) -> None:
@@ -115,19 +184,50 @@ class Mutations:
     def repeat(self, mutations: list[_Expected]) -> bool:
         """Returns whether they still fit their containers."""
         try:
-            for container, key, _, new in mutations:
-                if not _is_equal(_member(container, key), new):  # Concurrent steps both store it.
-                    _assign(container, key, new)
-                    self._repeated[id(container), key] = new
+            for mutation in mutations:
+                if not mutation.is_made():  # Concurrent steps both store it.
+                    _assign(mutation.container, mutation.key, mutation.new)
+                    self._by_steps[id(mutation.container), mutation.key] = mutation.new
         except Exception:
             return False
         return True
 
     def _is_untouched(self, mutation: _Expected) -> bool:
-        container, key, old, new = mutation
+        container, key, old, *_ = mutation
         current = _member(container, key)
-        is_from_step = self._repeated.get((id(container), key), mutation) is current
-        return (is_from_step or _fingerprint(current) == old) and not _is_equal(current, new)
+        is_from_step = self._by_steps.get((id(container), key), mutation) is current
+        return (is_from_step or _fingerprint(current) == old) and not mutation.is_made()
+
+
+def _encode(changes: list[_Change], paths: dict[int, Path]) -> list[Mutation]:
+    """Returns no mutation unless all can be stored."""
+    encode = Encoder(paths).encode
+    try:
+        mutations = [
+            [encode(container.path), encode(key), _fingerprint(old), encode(new)]
+            for container, key, old, new in changes
+        ]
+        return mutations if len(json.dumps(mutations)) <= MAX_BYTES else []
+    except Exception:  # Also from the program's own validators and serialisers.
+        return []
+
+
+def _outline(container: Any) -> int:
+    """Returns a cheap checksum of a container whose members are not copied."""
+    members = container.values() if isinstance(container, dict) else container
+    return hash((len(container), *map(id, itertools.islice(members, 32))))
+
+
+def _program_frames() -> list[types.FrameType]:
+    """Returns the frames of the program in the current task."""
+    frames = []
+    for frame, _ in traceback.walk_stack(sys._getframe()):
+        module = str(frame.f_globals.get("__name__"))
+        if module == "asyncio.events":
+            break
+        if module.partition(".")[0] not in _RUNTIME and frame.f_code.co_flags & _AWAITS:
+            frames.append(frame)
+    return frames
 
 
 def _is_equal(first: object, second: object) -> bool:
@@ -139,12 +239,12 @@ def _is_equal(first: object, second: object) -> bool:
 
 def _member(container: Any, key: Any) -> object:
     if isinstance(container, dict):
-        return container.get(key, _ABSENT)
+        return container.get(key, ABSENT)
     if isinstance(container, set):
-        return key in container or _ABSENT
+        return key in container or ABSENT
     if isinstance(container, list | collections.deque):
-        return container[key] if key in range(len(container)) else _ABSENT
-    return (_members_of(container) or {}).get(key, _ABSENT)
+        return container[key] if key in range(len(container)) else ABSENT
+    return (_members_of(container) or {}).get(key, ABSENT)
 
 
 def _arguments_of(function: Function) -> dict[Any, Any]:
@@ -179,23 +279,30 @@ def _members_of(value: Any, limit: float = float("inf")) -> dict[Any, Any] | Non
 
 def _compare(container: Container) -> list[tuple[object, object, object]]:
     """Returns each changed key with its old and its new value. A list shrinks from its end."""
-    old, new = container.members, _members_of(container.value) or {}
-    changes = [(key, old[key], _ABSENT) for key in reversed(old) if key not in new]
+    old, unstorable = container.members, (_OUTLINE, ABSENT, ABSENT)
+    if _OUTLINE in old:
+        return [] if old[_OUTLINE] == _outline(container.value) else [unstorable]
+    new = _members_of(container.value) or {}
+    changes: list[tuple[object, object, object]] = []
+    if isinstance(container.value, collections.OrderedDict):
+        kept = [key for key in old if key in new]
+        changes += [] if kept == list(new)[: len(kept)] else [unstorable]
+    changes += [(key, old[key], ABSENT) for key in reversed(old) if key not in new]
     for key, value in new.items():
-        if old.get(key, _ABSENT) is not value:
-            changes.append((key, old.get(key, _ABSENT), value))
+        if old.get(key, ABSENT) is not value:
+            changes.append((key, old.get(key, ABSENT), value))
     return changes
 
 
 def _assign(container: Any, key: Any, value: object) -> None:
     if isinstance(container, set):
-        (container.discard if value is _ABSENT else container.add)(key)
+        (container.discard if value is ABSENT else container.add)(key)
     elif not isinstance(container, dict | list | collections.deque):
-        if value is _ABSENT:
+        if value is ABSENT:
             delattr(container, key)
         else:
             setattr(container, key, value)
-    elif value is _ABSENT:
+    elif value is ABSENT:
         del container[key]
     elif not isinstance(container, dict) and key == len(container):
         container.append(value)
@@ -205,36 +312,5 @@ def _assign(container: Any, key: Any, value: object) -> None:
 
 def _fingerprint(value: object) -> int:
     """That of a container is its type, because the step may have changed its members too."""
-    is_scalar = type(value) in _ATOMS or isinstance(value, SCALARS)
+    is_scalar = type(value) in ATOMS or isinstance(value, SCALARS)
     return zlib.crc32((repr(value) if is_scalar else type(value).__name__).encode())
-
-
-def _encode(value: Any) -> Any:
-    kind = type(value)
-    if kind in _ATOMS:
-        return value
-    if value is _ABSENT:
-        return []
-    if kind is dict:
-        return ["dict", *([_encode(key), _encode(member)] for key, member in value.items())]
-    if kind in _COLLECTIONS.values():
-        return [kind.__name__, *map(_encode, value)]
-    if isinstance(value, enum.Enum):
-        return ["enum", class_name(kind), _encode(value.value)]
-    media_type, data, details = _BY_CLASS.encode(value, _MAX_BYTES, detailed=True)
-    return [media_type, data.decode("latin-1"), details.decode()]
-
-
-def _decode(stored: Any) -> Any:
-    match stored:
-        case []:
-            return _ABSENT
-        case ["dict", *items]:
-            return {_decode(key): _decode(member) for key, member in items}
-        case ["enum", name, value]:
-            return cast(type, find_class(name))(_decode(value))
-        case [name, *members] if name in _COLLECTIONS:
-            return _COLLECTIONS[name](map(_decode, members))
-        case [media_type, data, details]:
-            return _BY_CLASS.decode(media_type, data.encode("latin-1"), details.encode())
-    return stored

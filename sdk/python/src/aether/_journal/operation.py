@@ -51,6 +51,9 @@ class Operation:
         """Stops the work. Returns whether the handler should wait until `task` has ended."""
         return self.task is not None and self.task.cancel()
 
+    def repeat_mutations(self) -> None:
+        """Changes the handler's objects as an earlier run of the operation has, at most once."""
+
     def deliver(self) -> None:
         self.done = True
         if self.wake is not None and not self.wake.done():

@@ -20,7 +20,7 @@ from .mutations import Mutations
 from .operation import Operation
 from .order import ABANDON, COMMITTING, CUT, END, REOPEN, RETRY, TIMERS, WRITE, Entry, type_of
 from .replay import Replay
-from .shared import NESTED_TIMEOUTS, Shared
+from .shared import NESTED_TIMEOUTS, UNFINISHED_CHANGE, Shared
 from .transcript import Transcript
 from .waits import Waits
 from .work import Work
@@ -147,6 +147,8 @@ class Run:
                 if not operation.cancelled_promptly:
                     self._check_timeouts(task, fired=1)
         identity.note_outcome(operation.id)
+        if not self.closed and self.mutations.exposes_unfinished():
+            self.shared.warn(self.hold.call_id, UNFINISHED_CHANGE)
         if operation.abandoned or (operation.cancelled and (self.closed or not self.ordered)):
             raise TimeoutError if thread and thread.expired else cancellation
         if operation.cancelled:
@@ -338,6 +340,7 @@ class Run:
     def _advance_replay(self, replay: Replay) -> None:
         expected = replay.expected(quiet=True) or self._restore_implied_end(replay)
         if expected is None:
+            self._repeat_mutations()
             self._go_live()
             return
         operation = self.open.get(expected.id)
@@ -357,6 +360,12 @@ class Run:
                 self.wake_in(patience)
             else:
                 self._diverge(f"does not repeat {_describe(expected)}")
+
+    def _repeat_mutations(self) -> None:
+        """The steps that an earlier run has finished precede all that this run starts."""
+        for op_id in filter(self.open.__contains__, self.order.results):
+            self.mutations.review()
+            self.open[op_id].repeat_mutations()
 
     def _restore_implied_end(self, replay: Replay) -> Entry | None:
         """Adds the END of a lone successful step, on which an earlier run may have acted."""

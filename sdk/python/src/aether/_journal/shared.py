@@ -20,6 +20,10 @@ CHANGED_ARGUMENT = (
     "has a step that changes its argument or a variable of its closure; "
     "a replay skips the step, so return the new value"
 )
+UNFINISHED_CHANGE = (
+    "can see a variable that an unfinished step has changed; a replay repeats that change only "
+    "with the step's result, so make it outside the step"
+)
 NESTED_TIMEOUTS = "nests timeouts of asyncio, so another one can fire in a replay; use call.timeout"
 
 

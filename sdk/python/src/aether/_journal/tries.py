@@ -108,12 +108,13 @@ class StepOperation(Operation):
                 run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
 
     def deliver(self) -> None:
-        if self._mutates:
-            self._repeat_mutations()
+        self.repeat_mutations()
         super().deliver()
 
-    def _repeat_mutations(self) -> None:
-        run = self._run
+    def repeat_mutations(self) -> None:
+        if not self._mutates:
+            return
+        run, self._mutates = self._run, False
         lacking = run.mutations.take(self.id)
         if self.abandoned or not lacking:
             return
@@ -126,11 +127,11 @@ class StepOperation(Operation):
 
     def _add_mutations(self, result: pb.JournalResult) -> None:
         run, before, self._before = self._run, self._before, []
-        mutations = run.mutations.since(before)
+        mutations, complete = run.mutations.since(self.id, before)
         concurrent = run.last_outcome != self._outcome_before
-        if mutations is None and not concurrent:
+        if not complete and not concurrent:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
-        elif mutations:
+        if mutations:
             details = json.loads(result.data or b"{}")
             details.update(mutations=mutations, concurrent=concurrent)
             result.data = json.dumps(details, separators=(",", ":")).encode()
@@ -187,7 +188,7 @@ class StepOperation(Operation):
             self._tries = earlier.position
             await self._run.waits.back_off(max(earlier.at_ms - self._run.now_ms(), 0) / 1000)
         if self._run.ordered:
-            self._before = self._run.mutations.snapshot(self._function)
+            self._before = self._run.mutations.snapshot(self.id, self._function)
         while True:
             tries = self._tries = self._tries + 1
             await self._run.hold.confirm_if_stale()
