@@ -251,6 +251,33 @@ async def test_change_of_an_unfinished_step_gets_a_warning_if_it_is_seen(world, 
     assert ("unfinished step" in caplog.text) == (seen != "by its own branch")
 
 
+async def test_replay_that_lacks_an_early_change_fails_before_a_further_payment(world):
+    bought = []
+
+    async def handle(call):
+        budget, begun, checked = 100, asyncio.Event(), asyncio.Event()
+
+        async def buy(item):
+            nonlocal budget
+            budget -= 80
+            begun.set()
+            await checked.wait()
+            bought.append(item)
+
+        async def second():
+            await call.step("quote", begun.wait)
+            checked.set()
+            if budget >= 80:
+                await call.step("second", buy, "second")
+
+        await asyncio.gather(call.step("first", buy, "first"), second())
+        await call.sleep(0)
+
+    with pytest.raises(aether.CallFailed, match=r"'second'.*'first'.*budget"):
+        await complete(world, handle)
+    assert bought == ["first"]
+
+
 OUTBOX: dict[str, list[str]] = {"mails": []}
 
 

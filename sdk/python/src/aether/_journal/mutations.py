@@ -94,6 +94,10 @@ class Mutations:
 
     def __init__(self) -> None:
         self.lifetimes = Lifetimes()
+        self.exposed: dict[str, str] = {}
+        """By step: the variable in which another branch could see a change before its end."""
+        self.overdue: dict[str, str] = {}
+        """The same for the stored steps whose changes this run still lacks."""
         self._expected: dict[str, list[_Expected]] = {}
         self._by_steps: dict[tuple[int, object], object] = {}
         """The last value that a step has assigned, by the container's id and the key."""
@@ -128,26 +132,30 @@ class Mutations:
         frames = _program_frames() if self._unfinished else []
         if not frames:
             return False
-        snapshots, self._unfinished = self._unfinished.values(), {}
-        changed = [
-            container
-            for before in snapshots
-            for container, key, _, new in self._changes(before)
-            if self._by_steps.get((id(container.value), key), before) is not new
-        ]
-        return bool(changed) and any(self._sees(frame, changed) for frame in frames)
+        snapshots, self._unfinished = self._unfinished, {}
+        for op_id, before in snapshots.items():
+            changed = [
+                container
+                for container, key, _, new in self._changes(before)
+                if self._by_steps.get((id(container.value), key), before) is not new
+            ]
+            for frame in frames if changed else ():
+                if variable := self._variable_for(frame, changed):
+                    self.exposed[op_id] = variable
+        return not self.exposed.keys().isdisjoint(snapshots)
 
-    def _sees(self, frame: types.FrameType, containers: list[Container]) -> bool:
+    def _variable_for(self, frame: types.FrameType, containers: list[Container]) -> str:
+        """Returns a variable of a frame that leads to one of some containers, or ""."""
         variables = dict(frame.f_locals)
-        reachable = {id(found.value) for found in _snapshot(variables, self.lifetimes)}
+        paths = {id(found.value): found.path for found in _snapshot(variables, self.lifetimes)}
         for path, value, _ in containers:
             if type(value) is types.CellType:  # A frame has only the name and the content.
                 content = _member(value, "cell_contents")
                 if variables.get(str(path[-1]), value) is content:
-                    return True
-            if id(value) in reachable:
-                return True
-        return False
+                    return str(path[-1])
+            if id(value) in paths:
+                return str(paths[id(value)][0])
+        return ""
 
     def _changes(self, before: list[Container]) -> list[_Change]:
         changes = [(found, *change) for found in before[1:] for change in _compare(found)]

@@ -18,7 +18,19 @@ from .identity import Numbers
 from .log import Log
 from .mutations import Mutations
 from .operation import Operation
-from .order import ABANDON, COMMITTING, CUT, END, REOPEN, RETRY, TIMERS, WRITE, Entry, type_of
+from .order import (
+    ABANDON,
+    COMMITTING,
+    CUT,
+    END,
+    REOPEN,
+    RETRY,
+    TIMERS,
+    WRITE,
+    Entry,
+    name_of,
+    type_of,
+)
 from .replay import Replay
 from .shared import NESTED_TIMEOUTS, UNFINISHED_CHANGE, Shared
 from .transcript import Transcript
@@ -120,6 +132,8 @@ class Run:
         A cancellation takes effect in its turn. If a result comes first, the handler gets that,
         and the cancellation passes to the task's next operation.
         """
+        if self.replay and self.mutations.overdue and operation.has_effect:
+            self._require_stored(operation, self.replay)
         await self.check()
         task = asyncio.current_task()
         assert task is not None
@@ -284,6 +298,17 @@ class Run:
         self.log.abort()
         if self._loading is not None:
             self._loading.cancel()
+
+    def _require_stored(self, operation: Operation, replay: Replay) -> None:
+        """Fails a replay that may have taken another path, because it lacks a step's change."""
+        is_new = operation.id not in self.order.begins
+        if is_new and self._is_prompt() and replay.expected(quiet=False):
+            step, variable = next(iter(self.mutations.overdue.items()))
+            reason = (
+                f"only a replay begins {name_of(operation.id)!r}: the step {name_of(step)!r} had "
+                f"changed {variable!r} before its end; make that change outside the step"
+            )
+            self.fail(Diverged(reason))
 
     def _check_timeouts(self, task: asyncio.Task[Any], *, fired: int) -> None:
         if self.ordered and native.count_timeouts(self.hold, task) + fired > 1:

@@ -104,6 +104,8 @@ class StepOperation(Operation):
         if "mutations" in details:
             self._concurrent = details["concurrent"]
             self._mutates = run.mutations.expect(self.id, self._function, details["mutations"])
+            if self._mutates and "exposed" in details:
+                run.mutations.overdue[self.id] = details["exposed"]
             if not self._mutates and not self._concurrent:
                 run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
 
@@ -115,6 +117,7 @@ class StepOperation(Operation):
         if not self._mutates:
             return
         run, self._mutates = self._run, False
+        run.mutations.overdue.pop(self.id, None)
         lacking = run.mutations.take(self.id)
         if self.abandoned or not lacking:
             return
@@ -134,6 +137,8 @@ class StepOperation(Operation):
         if mutations:
             details = json.loads(result.data or b"{}")
             details.update(mutations=mutations, concurrent=concurrent)
+            if self.id in run.mutations.exposed:
+                details["exposed"] = run.mutations.exposed[self.id]
             result.data = json.dumps(details, separators=(",", ":")).encode()
 
     def take_value(self) -> Any:
