@@ -82,7 +82,7 @@ class Trial implements Outside {
     });
     const serving: Promise<void> = this.#serve();
     const answer: Answer = await user.call(`tb::demo::${this.name}`, "");
-    const error: string = await this.#converse(answer, AbortSignal.timeout(120_000));
+    const error: string = await this.#watch(answer);
     this.#faults.add("end");
     await Promise.all([serving, leaf.close({ timeoutMs: 0 })]);
     if (error && error.split("; the step was not run again")[0] !== "planned") return this.#deploy && error.includes("CLIENT_DIVERGED") ? this.#checkReplies() : `error: ${error}`;
@@ -112,6 +112,18 @@ class Trial implements Outside {
       if (fault === "crash") this.#last.crashed = true;
       if (fault === "end") return;
     }
+  }
+
+  /** A call hangs if it makes no progress for two minutes. A busy machine only slows it. */
+  #watch(answer: Answer): Promise<string> {
+    const hang: AbortController = new AbortController();
+    let seen: number = 0;
+    const watch = setInterval((): void => {
+      const progress: number = this.#effects.length + this.#children.size + this.#replies.length;
+      if (progress === seen) hang.abort(new Error("it hangs"));
+      seen = progress;
+    }, 120_000);
+    return this.#converse(answer, hang.signal).finally((): void => clearInterval(watch));
   }
 
   /** Replies with the label of each question. Returns the call's error, if it has one. */
