@@ -34,7 +34,7 @@ func chatScaleCells(o options) []cell {
 		work := pythonWork{name: "long-chat", size: shrunk(turn, o.shrink)}
 		return isolated(cell{
 			Name: name, Title: fmt.Sprintf("the turns around turn %d of a conversation", work.size),
-			Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, rounds: 1, takes: deployTime + 15*time.Second,
+			Systems: []string{nameRabbitMQ, nameGraph}, Shrunk: o.shrink > 1, rounds: 1, takes: deployTime + 6*time.Second,
 		}, work.measure)
 	}
 	return []cell{far, around(cellEarlyTurn, 20), around(cellLateTurn, 200)}
@@ -76,5 +76,7 @@ func (r *report) chatScale() []row {
 		perCore := func(o *outcome) float64 { return ratio(float64(o.Messages), o.CPU[p.role].Seconds()) }
 		capacities = append(capacities, compare("chat turns that one core of "+p.title+" carries", "/s", of(manyTurns.name, perCore), "", nil))
 	}
+	bare := func(cell string) []float64 { return r.rounds(cell, nameGraph, perMessage("caller")) }
+	rows = append(rows, compare("CPU of the bare graph at turn 200", "µs", bare(cellLateTurn), "turn 20", bare(cellEarlyTurn)))
 	return append(rows, capacities...)
 }

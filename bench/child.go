@@ -130,9 +130,16 @@ func (c *child) close() {
 	select {
 	case <-c.done:
 	case <-timeout.C:
-		_ = syscall.Kill(c.pid, syscall.SIGKILL)
-		<-c.done
+		c.kill()
 	}
+}
+
+// kill ends a child that has nothing to save.
+func (c *child) kill() {
+	if !c.exited() {
+		_ = syscall.Kill(c.pid, syscall.SIGKILL)
+	}
+	<-c.done
 }
 
 func (c *child) exited() bool {

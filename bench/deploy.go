@@ -41,7 +41,7 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 	case nameRelayStream, nameRelaySQLite:
 		d.sdk, err = d.startLimit(ctx)
 		return d, err
-	case nameLimit, nameClaim: // the workload starts its server
+	case nameLimit, nameClaim, nameGraph: // the workload starts all processes
 		return d, nil
 	case nameRestate:
 		return d, d.startRestate(ctx)

@@ -49,9 +49,11 @@ var pythonWorks = []pythonWork{
 	{"steps", "%d calls of ten empty steps, 32 at a time", 320, "call", []string{nameDBOS}, []float64{2}},
 }
 
+var pythonRoles = []string{"caller", "agent", "server", roleDatabase}
+
 var baselineTitles = map[string]string{
 	nameJetStream: "JetStream", nameLimit: "the limit", nameClaim: "the limit with a claim", nameDBOS: "DBOS",
-	nameRestate: "Restate", nameCheckpointer: "the checkpointer",
+	nameRestate: "Restate", nameCheckpointer: "the checkpointer", nameGraph: "the bare graph",
 }
 
 func namesOf(works []pythonWork) (names []string) {
@@ -94,6 +96,8 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 	switch d.system {
 	case nameLimit, nameClaim:
 		roles = []string{"server", "agent", "caller"}
+	case nameGraph:
+		roles = []string{"caller"}
 	case nameDBOS, nameCheckpointer:
 		addr, roles = d.services.database.URL(), []string{"caller"}
 	case nameRabbitMQ, nameEmbedded:
@@ -108,6 +112,7 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 		if err != nil {
 			return outcome{}, err
 		}
+		defer c.kill() // Restate's SDK ignores SIGTERM
 		if role == "server" {
 			addr = c.addr
 		}
@@ -182,16 +187,33 @@ func (r *report) python(works []pythonWork) (rows []row) {
 				}
 			}
 			rows = append(rows, own...)
-			for _, role := range []string{"caller", "agent", "server", roleDatabase} {
-				ours, theirs := r.rounds(work.name, b.system, perMessage(role)), r.rounds(work.name, first, perMessage(role))
-				w := compare("  CPU per "+work.unit+": "+role, "µs", ours, baselineTitles[first], theirs)
-				w.Ratio = compare("", "", theirs, "", ours).Ratio
-				rows = append(rows, w)
-			}
-			if b.system == nameRabbitMQ {
-				rows = append(rows, compare("  CPU per "+work.unit+": "+otherProcesses, "µs", r.rounds(work.name, b.system, perMessage(otherProcesses)), "", nil))
-			}
+			rows = append(rows, r.pythonCPU(work, b.system)...)
 		}
+	}
+	return rows
+}
+
+// pythonCPU returns the figures that show where a gateway's time goes in a workload.
+func (r *report) pythonCPU(work pythonWork, system string) (rows []row) {
+	add := func(what, baseline string, of func(*outcome) float64) {
+		ours, theirs := r.rounds(work.name, system, of), r.rounds(work.name, baseline, of)
+		w := compare("  CPU per "+work.unit+": "+what, "µs", ours, baselineTitles[baseline], theirs)
+		w.Ratio = compare("", "", theirs, "", ours).Ratio
+		rows = append(rows, w)
+	}
+	for _, role := range pythonRoles {
+		add(role, work.baselines[0], perMessage(role))
+	}
+	for _, baseline := range work.baselines {
+		add("all of these", baseline, func(o *outcome) (sum float64) {
+			for _, role := range pythonRoles {
+				sum += perMessage(role)(o)
+			}
+			return sum
+		})
+	}
+	if system == nameRabbitMQ {
+		add(otherProcesses, "", perMessage(otherProcesses))
 	}
 	return rows
 }

@@ -5,6 +5,7 @@ import (
 	"os"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/cluster/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -36,7 +37,7 @@ func startServices(b *broker) (*services, error) {
 	err := caught(func() {
 		s.addStreams(b)
 		s.database = testservices.NewPostgres(&s.host)
-		s.redis = testservices.Redis(&s.host)
+		s.redis = redistest.Aged(&s.host)
 	})
 	if err != nil {
 		s.close()

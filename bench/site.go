@@ -27,7 +27,7 @@ const (
 // systemNames are all systems.
 var systemNames = []string{
 	nameRelay, nameRaw, nameRabbitMQ, nameEmbedded, nameRelayStream, nameRelaySQLite,
-	namePrepared, nameJetStream, nameJetStreamSync, nameRiver, nameLimit, nameClaim, nameDBOS, nameRestate, nameCheckpointer,
+	namePrepared, nameJetStream, nameJetStreamSync, nameRiver, nameLimit, nameClaim, nameDBOS, nameRestate, nameCheckpointer, nameGraph,
 	nameReverseProxy, nameHTTPJoin, nameHTTPTwo, nameHTTPTwoJoin,
 }
 

@@ -80,10 +80,13 @@ class Caller:
                 self._answers.pop(int(call_id)).set_result(text.decode())
 
     async def call(self, request: str) -> AsyncIterator[str]:
+        yield await self.converse("", request)
+
+    async def converse(self, conversation: str, request: str) -> str:
         call_id = next(self._ids)
         answer = self._answers[call_id] = asyncio.Future()
         self._requests.put_nowait(f"{call_id} {request}\n".encode())
-        yield await answer
+        return await answer
 
 
 @contextlib.asynccontextmanager
