@@ -28,7 +28,7 @@ func (s *Service) earlierChild(ctx context.Context, r *aetherv1.CreateTaskReques
 		}
 	}
 	for {
-		found, ok, err := s.o.Store.ExistingTask(ctx, t)
+		found, ok, err := s.o.Store.ExistingTask(ctx, &store.Task{Owner: t.Owner, Creator: t.Creator, Workspace: t.Workspace, IdempotencyKey: t.IdempotencyKey})
 		if err != nil || !ok {
 			return nil, s.rejection(err)
 		}

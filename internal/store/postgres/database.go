@@ -91,10 +91,17 @@ func (c conn) Bulk(b *tables.Bulk, _ int, row func(tables.Scan) error, args ...a
 const byKey = `select set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true),
 	set_config('enable_hashjoin', 'off', true), set_config('enable_mergejoin', 'off', true), set_config('jit', 'off', true)`
 
+// byOrder is byKey for a transaction with a [tables.Bulk.Ordered] statement.
+const byOrder = byKey + `, set_config('enable_sort', 'off', true), set_config('enable_incremental_sort', 'off', true)`
+
 // Pipeline implements [tables.Writer].
 func (c conn) Pipeline(steps ...tables.Step) error {
 	b := &pgx.Batch{}
-	b.Queue(byKey)
+	if slices.ContainsFunc(steps, func(s tables.Step) bool { return s.N > 0 && s.Bulk.Ordered }) {
+		b.Queue(byOrder)
+	} else {
+		b.Queue(byKey)
+	}
 	for _, s := range steps {
 		if s.N == 0 {
 			continue

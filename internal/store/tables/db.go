@@ -61,6 +61,9 @@ type Bulk struct {
 	// Echo marks a write whose Rows returns the first value of each row that it changed, which is a text.
 	// Row has no "returning", for which SQLite would create a temporary table.
 	Echo bool
+	// Ordered marks a statement of a pipeline whose look-ups select their index by its order. Without
+	// statistics, PostgreSQL would otherwise sort all tasks of the workspace, whose index is smaller.
+	Ordered bool
 }
 
 // Records is the only argument of a [Bulk] that has many columns: the values of each row, which are
@@ -133,10 +136,15 @@ type Tables struct {
 	o  Options
 	// announcer is nil without webhooks.
 	announcer atomic.Pointer[store.Announcer]
+	lookups   lookups
 }
 
 // New returns the tables in db.
-func New(db DB, o Options) *Tables { return &Tables{db: db, o: o} }
+func New(db DB, o Options) *Tables {
+	t := &Tables{db: db, o: o}
+	t.lookups.byID.run, t.lookups.byKey.run, t.lookups.children.run = t.tasksByID, t.tasksByKey, t.countTrees
+	return t
+}
 
 // scans returns the tables for a long read.
 func (t *Tables) scans() *Tables {

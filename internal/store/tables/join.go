@@ -33,7 +33,7 @@ const (
 // But every transaction that adds or admits a call writes the conversation's row. So the check is still
 // valid if the locked version of that row is the one that the statement sees, or if this statement inserts it.
 var insertJoining = &Bulk{
-	Echo: true,
+	Echo: true, Ordered: true,
 	Row: insertTaskInto + `select ` + listed(taskColumns, "$%[2]d", 1) + `, 0
 		from (select ` + parameters("id", "workspace", "conversation_owner", "context_id", "implementation", "target", "gate", "created_at") + `) as n
 		where ` + needsNoDecision + `
@@ -44,8 +44,7 @@ var insertJoining = &Bulk{
 			select id, workspace, conversation_owner, context_id, created_at, ($2::bytea[])[ordinality] as title,
 				(` + findConversation + `) as seen
 			from unnest($1::task_insert[]) with ordinality as n
-			where ` + needsNoDecision + ` and (select 1 from tasks where (case when owner = '' then creator else owner end) = n.owner
-				and workspace = n.workspace and idempotency_key = n.idempotency_key and idempotency_key <> '') is null
+			where ` + needsNoDecision + ` and (select 1 from tasks ` + withKeyOf + `) is null
 		), continued as (
 			update conversations c set last_id = n.id, last_at = n.created_at, used_at = greatest(c.used_at, n.created_at) from ready n
 			where c.ctid = n.seen and (c.last_at, c.last_id) < (n.created_at, n.id)
@@ -66,7 +65,7 @@ var recordJoined = &Bulk{Row: insertConversation + `select workspace, conversati
 
 // finishJoining is PostgreSQL's insertWrittenEvents for the first events of joining calls. It also removes a conversation
 // that insertJoining has begun for a call whose idempotency key a concurrent call then took.
-var finishJoining = &Bulk{Rows: `with unused as (
+var finishJoining = &Bulk{Ordered: true, Rows: `with unused as (
 		delete from conversations where ctid = any(array(select (` + findConversation + `)
 			from unnest($15::text[], $16::text[], $17::text[]) as n (workspace, conversation_owner, context_id)
 			where (select 1 ` + callsBesideNew + ` order by created_at desc, id desc limit 1) is null))

@@ -177,10 +177,16 @@ func newTaskTargets() (row *taskRow, numbers []int64, targets []any) {
 
 // readTasks reads rows of selectTasks.
 func readTasks(r Reader, query string, args ...any) (all []store.Task, err error) {
+	err = r.Query(query, args, scanTasks(func(t *store.Task) { all = append(all, *t) }))
+	return all, err
+}
+
+// scanTasks returns a reader of rows of selectTasks. take must copy the task.
+func scanTasks(take func(*store.Task)) func(Scan) error {
 	var row *taskRow
 	var numbers []int64
 	var targets []any
-	err = r.Query(query, args, func(scan Scan) error {
+	return func(scan Scan) error {
 		if row == nil { // many queries find no task, as those for each new session
 			row, numbers, targets = newTaskTargets()
 		}
@@ -195,10 +201,9 @@ func readTasks(r Reader, query string, args ...any) (all []store.Task, err error
 		}
 		row.Parent = parentOf(row.Task, row.parent)
 		row.MarkStored()
-		all = append(all, *row.Task)
+		take(row.Task)
 		return err
-	})
-	return all, err
+	}
 }
 
 // checkTask rejects a task that the engines cannot store.

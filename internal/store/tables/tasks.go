@@ -1,7 +1,6 @@
 package tables
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"math"
@@ -84,25 +83,37 @@ func asCreated(task store.Task) store.Task {
 
 // ExistingTask implements [store.TaskWriter].
 func (t *Tables) ExistingTask(ctx context.Context, task *store.Task) (found store.Task, ok bool, err error) {
-	err = t.db.Read(ctx, "read a task", func(r Reader) (err error) {
-		found, ok = store.Task{}, false
-		if task.ID != "" {
-			found, ok, err = readTask(r, selectTask, task.ID)
-		}
-		if err == nil && !ok && task.IdempotencyKey != "" {
-			found, ok, err = readTask(r, selectByKey, cmp.Or(task.Owner, task.Creator), task.Workspace, task.IdempotencyKey)
-		}
-		if err == nil && !ok && task.Launch != "" {
-			found, ok, err = readTask(r, selectLaunch, task.Launch)
-		}
-		return err
-	})
+	if task.ID != "" {
+		found, ok, err = t.Task(ctx, task.ID)
+	}
+	if err == nil && !ok && task.IdempotencyKey != "" {
+		found, ok, err = t.taskByKey(ctx, keyOf(task))
+	}
+	if err == nil && !ok && task.Launch != "" {
+		found, ok, err = t.task(ctx, selectLaunch, task.Launch)
+	}
 	return found, ok, err
+}
+
+func (t *Tables) taskByKey(ctx context.Context, k taskKey) (store.Task, bool, error) {
+	if !t.o.WritableWith {
+		return t.task(ctx, selectByKey, k.owner, k.workspace, k.key)
+	}
+	if err := checkTexts(k.owner, k.workspace, k.key); err != nil {
+		return store.Task{}, false, err
+	}
+	return t.lookups.byKey.get(ctx, k)
 }
 
 // Task implements [store.Tasks].
 func (t *Tables) Task(ctx context.Context, id string) (store.Task, bool, error) {
-	return t.task(ctx, selectTask, id)
+	if !t.o.WritableWith {
+		return t.task(ctx, selectTask, id)
+	}
+	if err := checkTexts(id); err != nil { // it must not fail the statement of other readers
+		return store.Task{}, false, err
+	}
+	return t.lookups.byID.get(ctx, id)
 }
 
 // TaskPayload implements [store.Tasks].
@@ -126,12 +137,16 @@ func (t *Tables) TaskByToken(ctx context.Context, hash string) (store.Task, bool
 	return t.task(ctx, selectByToken, hash)
 }
 
-func (t *Tables) task(ctx context.Context, query, arg string) (task store.Task, ok bool, err error) {
-	if err := checkTexts(arg); err != nil {
+func (t *Tables) task(ctx context.Context, query string, texts ...string) (task store.Task, ok bool, err error) {
+	if err := checkTexts(texts...); err != nil {
 		return store.Task{}, false, err
 	}
+	args := make([]any, len(texts))
+	for i, text := range texts {
+		args[i] = text
+	}
 	err = t.db.Read(ctx, "read a task", func(r Reader) (err error) {
-		task, ok, err = readTask(r, query, arg)
+		task, ok, err = readTask(r, query, args...)
 		return err
 	})
 	return task, ok && err == nil, err

@@ -88,6 +88,10 @@ func (t *Tables) CountChildren(ctx context.Context, tree string, most int) (int,
 	if err := checkTexts(tree); err != nil {
 		return 0, err
 	}
+	if t.o.WritableWith {
+		n, _, err := t.lookups.children.get(ctx, treeQuery{tree, max(most, 1)})
+		return n, err
+	}
 	var n int64
 	err := t.db.Read(ctx, "count the calls of a tree", func(r Reader) error {
 		_, err := one(r, countChildren, []any{tree, max(most, 1)}, &n)
