@@ -31,6 +31,8 @@ def _block(part: str | Attachment) -> dict[str, Any]:
 
 
 def as_message(item: Any) -> BaseMessage | None:
+    if isinstance(item, BaseMessage):
+        return item
     try:
         return convert_to_messages([item])[0]
     except (KeyError, NotImplementedError, TypeError, ValueError):

@@ -6,7 +6,7 @@ import contextlib
 import json
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
-from typing import Any, NoReturn
+from typing import Any, NoReturn, TypeVar
 
 from langgraph.checkpoint.base import WRITES_IDX_MAP
 from langgraph.checkpoint.serde.types import ERROR
@@ -21,6 +21,8 @@ from .._journal.scope import Step
 from .._journal.steps import MAX_STEPS
 from .._worker.call import Call
 from ..errors import InvalidArgument
+
+F = TypeVar("F", bound=asyncio.Future[Any])
 
 _STEP = "node "
 
@@ -68,7 +70,7 @@ class Node:
         self.last_write: asyncio.Task[None] | None = None
         self.held_back: list[Callable[[], Awaitable[None]]] = []
         """Output that goes with the step, which saves a write. Stop cannot undo what it shows."""
-        self.busy: asyncio.Task[Any] | None = None
+        self.busy: asyncio.Future[None] | None = None
         """Delays a release of the worker, as a running step does."""
 
 
@@ -83,7 +85,7 @@ class Nodes:
         stored = [step for step in self.run.log.steps.values() if step.name.startswith(_STEP)]
         self.finished = {step.name for step in stored}
         self._reported = {step.name: set[str](json.loads(step.data)) for step in stored}
-        self._tasks: set[asyncio.Task[Any]] = set()
+        self._tasks: set[asyncio.Future[Any]] = set()
 
     def find(self, metadata: dict[str, Any] | None) -> Node | None:
         return self.open.get(task_id_of(metadata))
@@ -186,7 +188,7 @@ class Nodes:
         await asyncio.gather(*self._tasks, return_exceptions=True)
         self._tasks.clear()
 
-    def track(self, task: asyncio.Task[Any]) -> asyncio.Task[Any]:
+    def track(self, task: F) -> F:
         """Has `stop` cancel a task."""
         self._tasks.add(task)
         return task
@@ -203,7 +205,7 @@ class Nodes:
 
     def _occupy(self, node: Node) -> None:
         if node is node.lineage[0] and self.open.get(node.task_id) is node:
-            node.busy = self.track(asyncio.create_task(asyncio.Event().wait()))
+            node.busy = self.track(asyncio.Future[None]())
             self.run.work.occupy(node.busy)
 
     def release(self, node: Node) -> None:

@@ -45,7 +45,8 @@ class NodeSaver(ThreadSaver):
         """Fails the call if its context lacks what a finished node has put there."""
         guard = DepsGuard(self._records, context, "context")
         guard.require_changes()
-        self._context = guard, guard.snapshot()
+        if context is not None:
+            self._context = guard, guard.snapshot()
 
     async def flush(self) -> None:
         async with self._storing:

@@ -1,6 +1,7 @@
 """LangGraph's checkpoints in a call's records."""
 
 import asyncio
+import functools
 from collections.abc import AsyncIterator, Collection, Coroutine, Sequence
 from typing import Any, Final, TypeVar
 
@@ -264,13 +265,19 @@ def _answered(earlier: dict[str, bool], writes: dict[str, Any]) -> dict[str, boo
     return (dict.fromkeys(earlier, True) if RESUME in writes else earlier) | pending
 
 
+@functools.lru_cache(maxsize=1024)
+def _folder(name: str) -> str:
+    """Each step asks for the same few names many times."""
+    return f"{digest(name)}/"
+
+
 def _thread(thread_id: object) -> str:
-    return f"{digest(str(thread_id))}/"
+    return _folder(str(thread_id))
 
 
 def _namespace(config: RunnableConfig) -> str:
     given = config["configurable"]
-    return f"{_thread(given['thread_id'])}{digest(given.get('checkpoint_ns', ''))}/"
+    return _thread(given["thread_id"]) + _folder(given.get("checkpoint_ns", ""))
 
 
 def _path(config: RunnableConfig) -> str:
