@@ -42,6 +42,19 @@ async def test_ended_call_is_freed_without_the_collector(world, no_collector, re
     await freed.wait()
 
 
+async def test_journal_of_a_completed_call_is_freed_without_the_collector(world, no_collector):
+    agent, user = await world.agent(), await world.user()
+    freed = asyncio.Event()
+
+    @agent.serve(resumable=True)
+    async def handle(call):
+        weakref.finalize(call._run, freed.set)
+        await call.write(await call.step("fetch", lambda: "result"))
+
+    assert await (await user.call(agent.address, "request")).text() == "result"
+    await freed.wait()
+
+
 class Silent:
     """A stream that never responds, and an owner without frames."""
 

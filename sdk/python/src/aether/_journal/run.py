@@ -67,7 +67,8 @@ class Run:
         self.work = Work(self)
         self.failures = Failures()
         self.mutations = Mutations()
-        self.transcript = Transcript(hold.output, self._wrote, self._repairing)
+        weak = weakref.proxy(self)
+        self.transcript = Transcript(hold.output, lambda: weak._wrote(), lambda: weak._repairing())
         self.replay: Replay | None = None
         hold.output.filter = self.transcript
         self._quiet = shared.quiet
@@ -298,6 +299,15 @@ class Run:
         self.log.abort()
         if self._loading is not None:
             self._loading.cancel()
+        elif not (self.open or self.work.busy or self.waits.releasing):
+            self._break_cycles()
+
+    def _break_cycles(self) -> None:
+        """Lets Python free the run at once, which is cheaper than a garbage collection."""
+        weak = weakref.proxy(self)
+        self.work.detach(weak)
+        self.waits.detach(weak)
+        self.hold.output.filter = None
 
     def _require_stored(self, operation: Operation, replay: Replay) -> None:
         """Fails a replay that may have taken another path, because it lacks a step's change."""

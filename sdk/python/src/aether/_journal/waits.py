@@ -158,6 +158,10 @@ class Waits:
         if self.releasing is not None:
             self.releasing.cancel()
 
+    def detach(self, weak: "Run") -> None:
+        """Follows the end of all waits, and drops the reference to the run."""
+        self._run = weak
+
     def hibernation(self, delay_ms: int, key: str = "timer") -> pb.TaskOperation:
         spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key=key, ordered=True)
         spec.timeout_ms = self._skip(max(delay_ms, 1))

@@ -181,6 +181,11 @@ class Work:
         if run.ordered and run.hold.lost and not run.hold.releasing:
             await run.log.store_late()
 
+    def detach(self, weak: "Run") -> None:
+        """Follows the end of all work, and drops the references to the run."""
+        self._run = weak
+        self._ended.clear()
+
     async def _await_overruns(self) -> None:
         """It leaves an operation half of the time until the next time limit."""
         run = self._run
