@@ -52,7 +52,7 @@ def author_of(key: str) -> str:
     return key.partition(":")[0]
 
 
-def _fields(message: Any) -> object:
+def _fields(message: Any) -> tuple[Any, Any]:
     """A framework's own comparison is slower, and may ignore an id."""
     return getattr(message, "__dict__", message), getattr(message, "__pydantic_extra__", None)
 
@@ -63,16 +63,20 @@ class _Decoded:
     __slots__ = ("_copy", "data", "identity", "message")
 
     def __init__(self, stored: bytes, form: Format) -> None:
-        self.message, self._copy = form.decode(stored), form.decode(stored)
+        self.message, copy = form.decode(stored), form.decode(stored)
         # Another version of the framework may have encoded the message differently.
-        data = form.encode(self._copy)
+        data = form.encode(copy)
         self.data = stored if data == stored else data
-        self.identity = form.id_of(self._copy) or self.data
+        self.identity = form.id_of(copy) or self.data
+        self._copy = _fields(copy)
+        own, copied = _fields(self.message)[0], self._copy[0]
+        if isinstance(own, dict):  # Texts cannot change, and one object compares at no cost.
+            copied.update({key: value for key, value in own.items() if type(value) is str})
 
     def is_unchanged(self) -> bool:
         """The agent may have changed `message` in place."""
         try:
-            return bool(_fields(self.message) == _fields(self._copy))
+            return bool(_fields(self.message) == self._copy)
         except Exception:  # Some values, such as arrays, refuse a comparison.
             return False
 
