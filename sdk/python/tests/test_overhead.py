@@ -68,8 +68,10 @@ class Silent:
         return []
 
 
-@pytest.mark.parametrize(("in_flight", "sizes"), [(1, [1, 1, 1]), (20, [3])])
-async def test_only_a_busy_link_gathers_requests(monkeypatch, in_flight, sizes):
+@pytest.mark.parametrize(
+    ("in_flight", "pieces", "sizes"), [(1, 0, [1, 1, 1]), (20, 0, [3]), (20, 2, [2, 2, 2])]
+)
+async def test_only_a_busy_link_gathers_requests(monkeypatch, in_flight, pieces, sizes):
     stream, pause_ends, sleep = Silent(), asyncio.Event(), asyncio.sleep
     monkeypatch.setattr(link.Session, "_decode", lambda *_: None)
     monkeypatch.setattr(asyncio, "sleep", lambda s: pause_ends.wait() if s else sleep(0))
@@ -83,6 +85,9 @@ async def test_only_a_busy_link_gathers_requests(monkeypatch, in_flight, sizes):
     assert await stream.sizes.get() == in_flight
     for _ in range(3):
         tasks.append(request())
+        await sleep(0)
+        for _ in range(pieces):
+            connected.live_piece()
         for _ in range(5):
             await sleep(0)
     pause_ends.set()

@@ -308,11 +308,13 @@ class Link:
 
         gRPC hands over one message at a time. If a busy client answered each at once, its requests
         would share neither a message nor a commit, and so would their responses.
+        A link that mostly streams does not pause, because that would delay its live text.
         """
         for _ in range(_GATHER_PAUSES):
             queued = len(self._outbox)
             in_flight = len(self._responses) - queued
-            if not queued or in_flight < max(_GATHER_FROM, queued):
+            pieces = sum(len(frame.live_output.pieces) for frame in self._live)
+            if not queued or in_flight < max(_GATHER_FROM, queued) or pieces > queued:
                 return
             await asyncio.sleep(_GATHER_PAUSE)
             if len(self._outbox) == queued:
