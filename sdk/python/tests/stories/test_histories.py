@@ -6,7 +6,7 @@ from typing import Annotated, Any
 import pytest
 from chats import Served, bank
 from langchain.agents import create_agent
-from langchain.agents.middleware import HumanInTheLoopMiddleware
+from langchain.agents.middleware import HumanInTheLoopMiddleware, SummarizationMiddleware
 from langchain_core.messages import AIMessage, RemoveMessage
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.func import entrypoint
@@ -14,7 +14,7 @@ from langgraph.graph import START, MessagesState, StateGraph
 from langgraph.graph.message import REMOVE_ALL_MESSAGES
 from langgraph.prebuilt import ToolNode, tools_condition
 from langgraph.types import Overwrite, interrupt
-from scripted_model import Response
+from scripted_model import Response, use
 from stage import Decide, Stage
 from test_memory import PAY, WIRE, last_prompt
 from test_results import REFUSAL, SECRET, refuse, talking
@@ -82,6 +82,23 @@ async def test_guard_may_delete_an_answer(stage: Stage, removed: int, stream: bo
 
     graph = chain(talk=talking(stage.langchain_model()), guard=guard).compile()
     assert (await stage.play(graph, [SECRET], "Cost?", stream=stream)).text == ""
+
+
+@pytest.mark.parametrize("nested", [False, True])
+async def test_summary_in_mid_turn_leaves_the_answer_whole(stage: Stage, nested: bool) -> None:
+    model = stage.langchain_model()
+    summary = SummarizationMiddleware(model, trigger=("messages", 5), keep=("messages", 2))
+    agent = create_agent(model, [stage.pay], middleware=[summary])
+    graph = chain(inner=agent).compile() if nested else agent
+    script = [
+        use("pay", "First.", amount=1),
+        use("pay", "Second.", amount=2),
+        "A summary.",
+        "Done.",
+    ]
+    played = await stage.play(graph, script, "Pay.")
+    assert "First." not in [message.text for message in stage.control["messages"]]
+    assert played.text == played.seen == "First.\n\nSecond.\n\nDone."
 
 
 async def test_answer_may_reuse_an_id(stage: Stage) -> None:

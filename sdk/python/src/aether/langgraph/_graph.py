@@ -23,6 +23,7 @@ from .._adapter.unstored import Intake, read_prompt
 from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
+from ._forgotten import forgotten
 from ._interrupts import Interrupts
 from ._messages import chat_of, human_message
 from ._nodes import NodeCall, Nodes
@@ -34,7 +35,7 @@ from ._review import Denials
 from ._runtime import default_context, runtime_config
 from ._speech import Speaker
 from ._store import Store
-from ._thread import CALL, CLEARED, with_whole_values
+from ._thread import CALL, with_whole_values
 
 running = contextvars.ContextVar[Nodes | None]("nodes", default=None)
 
@@ -139,8 +140,8 @@ async def _run(
         replies = await interrupts.collect_replies(state, saver.answered_interrupts())
         await saver.flush()
         state = await advance(Command(resume=replies) if replies else None)
-    output, cleared = _output(graph, state), records.get(CLEARED) or []
-    return await write_result(call, output, earlier, cleared, speaker.said(), options)
+    output = _output(graph, state)
+    return await write_result(call, output, earlier, forgotten(records), speaker.said(), options)
 
 
 def _next_nodes(state: StateSnapshot) -> dict[str, list[str]]:

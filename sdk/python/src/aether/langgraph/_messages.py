@@ -11,7 +11,6 @@ from pydantic import BaseModel
 
 from .._adapter.answer import SEPARATOR
 from .._adapter.content import Attachment
-from ._values import id_of
 
 
 def human_message(parts: list[str | Attachment], message_id: str) -> HumanMessage:
@@ -78,26 +77,6 @@ def answer_texts(new: Sequence[BaseMessage], *, structured: bool = False) -> lis
     if new and new[-1].type == "tool" and not structured:  # The tool has return_direct.
         texts.append(str(new[-1].text))
     return texts
-
-
-def cleared_answer(before: Any, after: Any, earlier: Sequence[Any]) -> list[str]:
-    """Returns the answer of a chat, if a step has removed all its messages but the instructions.
-
-    Args:
-        earlier: The messages of other calls.
-    """
-    if not isinstance(before, list) or not isinstance(after, list):
-        return []
-    for item in reversed(before):
-        if getattr(item, "type", "") != "system" and _has(after, item):
-            return []
-    chat = chat_of({"messages": [item for item in before if not _has(earlier, item)]}) or []
-    return answer_texts(chat[last_request(chat) + 1 :])
-
-
-def _has(chat: Sequence[Any], item: Any) -> bool:
-    own_id = id_of(item)
-    return any(id_of(other) == own_id if own_id else other == item for other in reversed(chat))
 
 
 def copies_among(returned: Sequence[BaseMessage], given: Iterable[object]) -> list[BaseMessage]:

@@ -11,6 +11,7 @@ from .._adapter.answer import settle
 from .._adapter.records import digest
 from .._adapter.serving import as_output, jsonable, resolve
 from .._worker.call import Call
+from ._forgotten import Forgotten
 from ._messages import answer_texts, chat_of, is_spoken, last_request
 from ._options import Options
 from ._speech import Said
@@ -27,15 +28,11 @@ async def write_result(
     call: Call,
     output: Any,
     earlier: list[str] | None,
-    cleared: list[str],
+    forgotten: Forgotten,
     said: list[Said],
     options: Options,
 ) -> object:
-    """Corrects the main text, and returns the rest of the answer.
-
-    Args:
-        cleared: The answer that the graph had when it cleared its messages.
-    """
+    """Corrects the main text, and returns the rest of the answer."""
     chat = chat_of(output)
     new = _new_messages(chat or [], call.id, earlier, said)
     structured = output.get("structured_response") if isinstance(output, dict) else None
@@ -54,12 +51,14 @@ async def write_result(
         return result
     texts = answer_texts(new, structured=structured is not None)
     texts = texts or _among_values(said, output) or _among_messages(said, chat)
-    if not texts and cleared and options.get("stream", True):
-        texts = cleared
-    elif not texts and cleared:
+    if not texts and forgotten.cleared and options.get("stream", True):
+        texts = forgotten.cleared
+    elif not texts and forgotten.cleared:
         # A guard may have deleted the text, which nobody has seen. Only the author can tell.
         log.warning("call %s has no answer: the graph deleted its messages; set `nodes`", call.id)
-    await settle(call, previews, texts)
+    kept = {message.id for message in chat if message.id}
+    shortened = [text for message_id, text in forgotten.shortened if message_id not in kept]
+    await settle(call, previews, shortened + texts)
     return as_output(structured)
 
 

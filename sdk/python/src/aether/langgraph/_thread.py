@@ -18,7 +18,8 @@ from .._adapter.chat import Chat
 from .._adapter.memory import Memory
 from .._adapter.records import digest
 from .._adapter.unstored import Intake, unstored_messages
-from ._messages import as_message, cleared_answer, human_message, is_spoken
+from ._forgotten import note_forgotten
+from ._messages import as_message, human_message, is_spoken
 from ._options import Graph, find_subgraph
 from ._saver import CHECKPOINTS, DELTA_COUNTERS, WRITES, Saver, has_memory, namespace_of
 from ._subgraphs import OF_SUBGRAPH, TRIGGERS, Subgraphs, take_input_unless_begun
@@ -27,9 +28,6 @@ from ._values import id_of
 
 CALL = "aether_call"
 """The metadata key of the call that wrote a checkpoint."""
-
-CLEARED = "cleared"
-"""The record with the answer that the graph had when it cleared its messages."""
 
 # The names of values in the memory.
 _CHANNEL, _STEP = "channel ", "step"
@@ -136,8 +134,8 @@ class ThreadSaver(Saver):
         self._progress.add_checkpoint(namespace, state)
         self._progress.forget_tools(namespace)
         after = self._progress.public_messages(namespace)
-        if self._is_chat("messages", []) and (texts := cleared_answer(before, after, earlier)):
-            self._records.put(CLEARED, texts)
+        if self._is_chat("messages", []):
+            note_forgotten(self._records, before, after, earlier)
 
     async def _with_deltas(
         self, config: RunnableConfig, checkpoint: Checkpoint, metadata: CheckpointMetadata
