@@ -232,3 +232,19 @@ async def test_change_of_a_message_in_place_lasts_until_its_call_is_replaced(sta
     await chat.say("C", edit=True)
     await chat.deploy(chat.agent)
     assert await (await chat.send("d")).text() == "abCd"
+
+
+@pytest.mark.parametrize("changed", [{"high": 9, "low": 1}, {"low": True, "high": 9}])
+async def test_change_in_place_to_an_equal_value_is_stored(stage: Stage, changed) -> None:
+    def rank(state: MessagesState) -> dict[str, Any]:
+        first, last = state["messages"][0], state["messages"][-1]
+        if last.text != "show":
+            scores = changed if last.text == "rank" else {"low": 1, "high": 9}
+            first.additional_kwargs["scores"] = scores
+        return {"messages": [first, AIMessage(repr(first.additional_kwargs["scores"]))]}
+
+    chat = await Served(stage, chain(rank=rank).compile()).start()
+    for text in "score", "rank":
+        await chat.say(text)
+    await chat.deploy(chat.agent)
+    assert await (await chat.send("show")).text() == repr(changed)

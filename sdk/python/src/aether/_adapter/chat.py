@@ -7,6 +7,7 @@ stores the whole list, so it cannot erase a turn that it has not seen.
 import collections
 import dataclasses
 import functools
+import pickle
 from collections.abc import Callable, Sequence
 from typing import Any, TypedDict
 
@@ -52,33 +53,35 @@ def author_of(key: str) -> str:
     return key.partition(":")[0]
 
 
-def _fields(message: Any) -> tuple[Any, Any]:
-    """A framework's own comparison is slower, and may ignore an id."""
-    return getattr(message, "__dict__", message), getattr(message, "__pydantic_extra__", None)
+def _snapshot(message: Any) -> bytes | None:
+    """Unlike `==`, a pickle sees the order of a dict, and True for 1. It is never loaded."""
+    fields = getattr(message, "__dict__", message), getattr(message, "__pydantic_extra__", None)
+    try:
+        return pickle.dumps(fields)
+    except Exception:  # Some values refuse it, each with an error of its own.
+        return None
 
 
 class _Decoded:
-    """An earlier message. Comparing it with a private copy costs far less than encoding it."""
+    """An earlier message. Comparing it with a snapshot costs far less than encoding it."""
 
-    __slots__ = ("_copy", "data", "identity", "message")
+    __slots__ = ("_snapshot", "data", "identity", "message")
 
     def __init__(self, stored: bytes, form: Format) -> None:
-        self.message, copy = form.decode(stored), form.decode(stored)
+        message = form.decode(stored)
         # Another version of the framework may have encoded the message differently.
-        data = form.encode(copy)
+        data = form.encode(message)
         self.data = stored if data == stored else data
-        self.identity = form.id_of(copy) or self.data
-        self._copy = _fields(copy)
-        own, copied = _fields(self.message)[0], self._copy[0]
-        if isinstance(own, dict):  # Texts cannot change, and one object compares at no cost.
-            copied.update({key: value for key, value in own.items() if type(value) is str})
+        self.identity = form.id_of(message) or self.data
+        self.hold(message)
+
+    def hold(self, message: Any) -> None:
+        """Takes a new decoding of `data`."""
+        self.message, self._snapshot = message, _snapshot(message)
 
     def is_unchanged(self) -> bool:
         """The agent may have changed `message` in place."""
-        try:
-            return bool(_fields(self.message) == self._copy)
-        except Exception:  # Some values, such as arrays, refuse a comparison.
-            return False
+        return self._snapshot is not None and _snapshot(self.message) == self._snapshot
 
     def memory(self) -> int:
         return 2 * (_MESSAGE_MEMORY + len(self.data))
@@ -168,5 +171,5 @@ class Chat:
         if decoded is None or decoded.data != data:
             return self._form.decode(data)
         if not decoded.is_unchanged():
-            decoded.message = self._form.decode(data)
+            decoded.hold(self._form.decode(data))
         return decoded.message
