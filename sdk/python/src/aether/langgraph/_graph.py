@@ -9,7 +9,6 @@ from langchain_core.runnables.config import merge_configs
 from langgraph.channels import LastValue
 from langgraph.constants import START
 from langgraph.graph.state import CompiledStateGraph
-from langgraph.pregel._messages import StreamMessagesHandler
 from langgraph.types import Command, StateSnapshot
 
 from .._adapter.memory import Memory
@@ -100,19 +99,17 @@ async def _run(
     speaker = Speaker(nodes, streams=options.get("stream", True))
     answering = options.get("nodes", () if "output" in options else None)
     reporter = Reporter(graph, nodes, speaker, answering, state.values, saver)
-    # This handler makes the models stream, and the reporter gets their tokens. The stream mode
-    # "messages" would also pass each token through a queue that nobody reads.
-    streaming = StreamMessagesHandler(lambda _: None, subgraphs=True)
-    own: RunnableConfig = {"callbacks": [denials, reporter, streaming], "metadata": {CALL: call.id}}
+    own: RunnableConfig = {"callbacks": [denials, reporter], "metadata": {CALL: call.id}}
     config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
     async def advance(value: Any) -> StateSnapshot:
+        # The mode makes the models stream. The reporter gets their tokens.
         stream: Any = graph.astream(
             value,
             config,
             context=context,
-            stream_mode=[],
-            subgraphs=True,  # They then share the stream writer.
+            stream_mode="messages",
+            subgraphs=True,
             durability="sync",
         )
         try:
