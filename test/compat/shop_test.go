@@ -10,6 +10,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // This file builds and runs the programs in testdata/shop with the SDKs of any version.
@@ -20,10 +22,16 @@ var (
 	adapters = []string{"langgraph", "pydantic"}
 )
 
-// frameworkPython returns an interpreter that has the frameworks of the adapters.
+// frameworkPython returns an interpreter that has the frameworks of the adapters. It imports them
+// once, so that parallel tests do not each compile them.
 var frameworkPython = sync.OnceValues(func() (string, error) {
 	path, err := output(root, "scripts/python.sh", "install")
-	return strings.TrimSpace(path), err
+	if err != nil {
+		return "", err
+	}
+	python := strings.TrimSpace(path)
+	_, err = run(testservices.Command(os.TempDir(), nil, python, "-c", "import langgraph.prebuilt, pydantic_ai"))
+	return python, err
 })
 
 // shopCommands are the command lines of the shop, by SDK.

@@ -113,7 +113,11 @@ func contentOf(file string) string {
 
 // Await waits until a condition holds. It fails early if the process ends.
 func (c *Child) Await(what string, holds func() bool) error {
-	err := c.process.await(testtier.HangGuard, func() error {
+	return c.awaitWithin(testtier.HangGuard, what, holds)
+}
+
+func (c *Child) awaitWithin(limit time.Duration, what string, holds func() bool) error {
+	err := c.process.await(limit, func() error {
 		if !holds() {
 			return errors.New("it still runs")
 		}
@@ -125,9 +129,13 @@ func (c *Child) Await(what string, holds func() bool) error {
 	return nil
 }
 
+// childStartLimit guards against a program that hangs in its start. Python needs several seconds of
+// processor time to import a framework, which takes minutes while other suites compile.
+const childStartLimit = 5 * time.Minute
+
 // FirstLine waits for the first line of standard output.
 func (c *Child) FirstLine() (line string, err error) {
-	err = c.Await("the first line", func() (whole bool) {
+	err = c.awaitWithin(childStartLimit, "the first line", func() (whole bool) {
 		line, _, whole = strings.Cut(c.Stdout(), "\n")
 		return whole
 	})

@@ -104,14 +104,20 @@ async def test_message_handler(world):
 
 
 async def test_notices(world):
-    agent, creator, jobs = await world.agent(), await world.agent("boss"), asyncio.Queue()
-    working = asyncio.create_task(
-        run(SNIPPETS["Notices"][0], {"client": agent, "render": jobs.put})
-    )
+    agent, creator, jobs = await world.agent(), await world.agent("boss"), []
+
+    async def render(job):
+        jobs.append(job)
+        # The creator's notice can overtake the response to `complete`. This job follows both.
+        if job == b"last":
+            raise EOFError
+
+    working = asyncio.create_task(run(SNIPPETS["Notices"][0], {"client": agent, "render": render}))
     await task_state(creator, await creator.tasks.create("job", target=agent.address), "completed")
-    assert jobs.get_nowait() == b"job"
-    await agent.close()
-    await working
+    await creator.tasks.create("last", target=agent.address)
+    with pytest.raises(EOFError):
+        await working
+    assert jobs == [b"job", b"last"]
 
 
 async def test_retry_of_a_send_stores_it_once(world):
