@@ -145,7 +145,9 @@ slow_suites() {
 
 # The tests of the SDKs mostly wait, so the tests that only compute run beside them.
 sdk_suites() {
-	stage Python scripts/python.sh test &
+	# One process for all Python tests would still run long after the other stages.
+	stage Python scripts/python.sh test --ignore=tests/stories &
+	stage "Python stories" scripts/python.sh test tests/stories &
 	stage TypeScript scripts/web.sh
 	stage benchmark bench_test -count=1
 	stage memory without_detector
