@@ -144,10 +144,12 @@ slow_suites() {
 }
 
 # The tests of the SDKs mostly wait, so the tests that only compute run beside them.
+# shellcheck disable=SC2046,SC2086 # lists
 sdk_suites() {
 	# One process for all Python tests would still run long after the other stages.
-	stage Python scripts/python.sh test --ignore=tests/stories &
-	stage "Python stories" scripts/python.sh test tests/stories &
+	second_half="tests/stories tests/test_langgraph.py tests/test_pydantic_ai.py tests/test_guides.py tests/test_tutorial.py"
+	stage Python scripts/python.sh test $(printf -- '--ignore=%s ' $second_half) &
+	stage "Python adapters and guides" scripts/python.sh test $second_half &
 	stage TypeScript scripts/web.sh
 	stage benchmark bench_test -count=1
 	stage memory without_detector
