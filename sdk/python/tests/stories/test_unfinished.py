@@ -46,7 +46,7 @@ def confirm() -> str:
 
 
 def shop(stage: Stage, tools: Any) -> StateGraph:
-    """Returns an agent whose model is told the values of its state."""
+    """Returns an agent whose prompt has the values of its state."""
 
     async def talk(state: Cart) -> Any:
         values = ("system", f"{state.get('last')} {sorted(state['paid'])}")
