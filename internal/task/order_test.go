@@ -181,6 +181,39 @@ func TestJournalThatLacksConfirmedWritesEndsTheTurn(t *testing.T) {
 	})
 }
 
+func TestNextTurnGetsTheReplyToAWithdrawnQuestion(t *testing.T) {
+	onStage(t, func(s *stage) {
+		r := s.orderedRun()
+		show := func(seq uint64, showing string) uint64 {
+			change := stepChange(showing)
+			change.Showing = showing
+			r.writeJournal(r.frameOf(seq, change), "")
+			r.wait("Go?", &aetherv1.WaitSpec{Key: showing, Ordered: true, Showing: showing, WakeAfterMs: 6000}, "")
+			return s.read(r.id).question
+		}
+		wantReplies := func(closing, missed, missedShowing string) {
+			s.t.Helper()
+			page := r.openJournal(0, nil)
+			if string(page.GetClosing().GetData()) != closing || string(page.GetMissedReply().GetData()) != missed || page.GetMissedShowing() != missedShowing {
+				s.t.Fatalf("the page is %v; want the reply %q, and %q for %q", page, closing, missed, missedShowing)
+			}
+		}
+		first := show(1, "first")
+		time.Sleep(7 * time.Second)
+		r = s.begin(r.x)
+		s.operate(s.b, person("alice"), replyOp(r.id, first, "one"), "")
+		wantReplies("one", "", "")
+
+		s.operate(s.b, person("alice"), replyOp(r.id, show(2, "second"), "two"), "")
+		r = s.begin(r.x)
+		wantReplies("two", "one", "first")
+
+		s.operate(s.b, person("alice"), replyOp(r.id, show(3, "third"), "three"), "")
+		r = s.begin(r.x)
+		wantReplies("three", "", "")
+	})
+}
+
 func TestQuestionOfAWokenCallKeepsItsDeadline(t *testing.T) {
 	onStage(t, func(s *stage) {
 		r, change := s.orderedRun(), stepChange("a")

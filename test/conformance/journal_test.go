@@ -139,6 +139,20 @@ func handledFailure(w *world) {
 	equal(w.T, "the side effects", effects(agent), "card wallet mail mail")
 }
 
+// The user replies while the call is awake, and the handler abandons the question before it can get the reply.
+func replyBeforeAFailure(w *world) {
+	caller, agent := w.stage()
+	stock := w.scripted(w.agent("stock"))
+	check := block(subcall(child, stock.address, hold("stock")), silent("check", hold("check")))
+	call := caller.do("call", Frame{To: agent.address, Attempt: 2, Text: script(Frame{Op: "first", Script: []Frame{ask("Go?"), check}})})
+	question := caller.question(call, "Go?")
+	stock.finish(stock.held("stock"))
+	checking := agent.held("check")
+	caller.do("answer", reply(call, question, "yes"))
+	agent.do("finish", Frame{Handle: checking.Handle, Outcome: "fail", Reason: "it is down"})
+	caller.want("read", call, Frame{Text: "yes"})
+}
+
 func unstorableResult(w *world) {
 	caller, agent := w.stage()
 	call := caller.do("call", Frame{To: agent.address, Attempt: 3, Text: script(Frame{Op: "step", Name: "charge", Kind: "unstorable"})})

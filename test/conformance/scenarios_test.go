@@ -128,6 +128,10 @@ var scenarios = []scenario{
 	{run: rejectedChild, shows: "A rejected child stays rejected", inOwnSuite: inPython("journal", "rejected_child_stays_rejected")},
 	{run: changedGreeting, shows: "Changed output is repaired, and a question without a key is asked again", inOwnSuite: inPython("journal", "deploy_that_changes_the_greeting_repairs_the_text")},
 	{run: handledFailure, shows: "No attempt repeats a step whose fallback has run", inOwnSuite: inPython("journal", "handled_failure_is_final")},
+	{run: replyBeforeAFailure, shows: "A new attempt gets a reply that a failure has overtaken", inOwnSuite: map[string]ownTest{
+		python:     {"sdk/python/tests/test_journal_retries.py", "test_new_attempt_gets_a_reply_that_a_failure_has_overtaken"},
+		typescript: {"web/sdk/test/journal.test.ts", "gives a new attempt the reply that a failure has overtaken"},
+	}},
 	{run: typedResult, shows: "A step's result has its type in each run", inOwnSuite: inPython("step_options", "typed_results_are_alike_in_each_run")},
 	{run: unstorableResult, shows: "No attempt repeats a step whose result cannot be stored", inOwnSuite: inPython("step_options", "result_that_cannot_be_stored_is_not_tried_again")},
 	{run: stepRetryAfter, shows: "A step that asks for a later try costs no attempt", inOwnSuite: inPython("step_options", "retry_after_repeats_a_step_ten_times_without_an_attempt")},

@@ -41,6 +41,8 @@ type order struct {
 	results map[string]*Result
 	loose   []*entry // the outcomes that have lost their place, oldest first
 	showing *entry   // the SHOW of the question that takes a reply
+	// unanswered has the label of the SHOW of each question whose reply would count, even if it is abandoned.
+	unanswered map[string]string
 
 	stale     map[string]bool    // the children that the gateway must start again if they have failed
 	reopened  map[string]bool    // the failures before the tail that the next RETRY voids
@@ -54,7 +56,7 @@ type order struct {
 func newOrder() *order {
 	return &order{
 		begins: map[string]*entry{}, results: map[string]*Result{}, reopened: map[string]bool{}, repeats: map[string]int{},
-		tries: map[string]*entry{}, attempt: 1,
+		tries: map[string]*entry{}, unanswered: map[string]string{}, attempt: 1,
 	}
 }
 
@@ -69,6 +71,7 @@ func (o *order) apply(e *entry) {
 	case kindShow:
 		o.entries = append(o.entries, e)
 		o.showing = e
+		o.unanswered[e.GetId()] = e.GetLabel()
 	case kindEnd, kindAbandon:
 		o.entries = append(o.entries, e)
 		o.close(e)
@@ -96,6 +99,7 @@ func (o *order) close(e *entry) {
 	if e.GetResult() != nil {
 		o.results[e.GetId()] = e.GetResult()
 		delete(o.tries, e.GetId())
+		delete(o.unanswered, e.GetId())
 	}
 	if o.showing.GetId() == e.GetId() {
 		o.showing = nil
@@ -159,6 +163,7 @@ func (o *order) cut(position int, atMS int64) (costReply bool) {
 		}
 		costReply = costReply || o.results[id] != nil
 		delete(o.results, id)
+		delete(o.unanswered, id)
 		o.dropLoose(id)
 		if o.showing.GetId() == id {
 			o.showing = nil

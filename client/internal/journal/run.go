@@ -135,13 +135,24 @@ func (r *Run) restore(ctx context.Context) error {
 		r.order.apply(e)
 	}
 	r.Transcript.restore(page, r.order.entries)
-	if closing := page.GetClosing(); closing != nil && r.order.showing != nil {
-		result := &Result{AtMs: closing.GetAtMs(), Failed: closing.GetKind() != aetherv1.StoredEvent_KIND_INPUT}
-		if !result.GetFailed() {
-			result.Data, err = proto.Marshal(closing)
+	for id, label := range r.order.unanswered {
+		if page.GetMissedReply() != nil && label == page.GetMissedShowing() {
+			err = r.closeQuestion(id, page.GetMissedReply())
 		}
-		r.append(&entry{Kind: kindResult, Id: r.order.showing.GetId(), Result: result})
 	}
+	if err != nil || page.GetClosing() == nil || r.order.showing == nil {
+		return err
+	}
+	return r.closeQuestion(r.order.showing.GetId(), page.GetClosing())
+}
+
+// closeQuestion adds a question's reply, or the status at which it has expired, to the journal.
+func (r *Run) closeQuestion(id string, event *aetherv1.StoredEvent) (err error) {
+	result := &Result{AtMs: event.GetAtMs(), Failed: event.GetKind() != aetherv1.StoredEvent_KIND_INPUT}
+	if !result.GetFailed() {
+		result.Data, err = proto.Marshal(event)
+	}
+	r.append(&entry{Kind: kindResult, Id: id, Result: result})
 	return err
 }
 

@@ -35,6 +35,7 @@ type vectors struct {
 type folded struct {
 	Order, Strikes        int
 	Results, Loose, Stale []string
+	Unanswered            map[string]string
 	Timers                map[string]int64
 }
 
@@ -83,7 +84,7 @@ func TestFoldsMatchTheVectors(t *testing.T) {
 			o.apply(e)
 		}
 		got := folded{
-			Order: len(o.entries), Strikes: o.strikes, Timers: map[string]int64{},
+			Order: len(o.entries), Strikes: o.strikes, Unanswered: o.unanswered, Timers: map[string]int64{},
 			Results: slices.Sorted(maps.Keys(o.results)), Stale: slices.Sorted(maps.Keys(o.stale)),
 		}
 		for _, e := range o.loose {

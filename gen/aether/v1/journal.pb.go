@@ -954,7 +954,11 @@ type JournalPage struct {
 	Closing *StoredEvent `protobuf:"bytes,7,opt,name=closing,proto3" json:"closing,omitempty"`
 	Own     []*OwnOutput `protobuf:"bytes,8,rep,name=own,proto3" json:"own,omitempty"`
 	// In the order of their first output.
-	Sources       []*OutputSource `protobuf:"bytes,9,rep,name=sources,proto3" json:"sources,omitempty"`
+	Sources []*OutputSource `protobuf:"bytes,9,rep,name=sources,proto3" json:"sources,omitempty"`
+	// The reply that the previous question got while the call was awake, and that question's WaitSpec.showing.
+	// The handler may have abandoned the question before it could get the reply.
+	MissedReply   *StoredEvent `protobuf:"bytes,10,opt,name=missed_reply,json=missedReply,proto3" json:"missed_reply,omitempty"`
+	MissedShowing string       `protobuf:"bytes,11,opt,name=missed_showing,json=missedShowing,proto3" json:"missed_showing,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1050,6 +1054,20 @@ func (x *JournalPage) GetSources() []*OutputSource {
 		return x.Sources
 	}
 	return nil
+}
+
+func (x *JournalPage) GetMissedReply() *StoredEvent {
+	if x != nil {
+		return x.MissedReply
+	}
+	return nil
+}
+
+func (x *JournalPage) GetMissedShowing() string {
+	if x != nil {
+		return x.MissedShowing
+	}
+	return ""
 }
 
 // OwnOutput is the valid output of one name that belongs to no step and no child.
@@ -1496,7 +1514,7 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12\x1b\n" +
 	"\tafter_seq\x18\x04 \x01(\x04R\bafterSeq\x12\x16\n" +
-	"\x06digest\x18\x05 \x01(\fR\x06digest\"\xd4\x02\n" +
+	"\x06digest\x18\x05 \x01(\fR\x06digest\"\xb6\x03\n" +
 	"\vJournalPage\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1b\n" +
@@ -1507,7 +1525,10 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\tunordered\x18\x06 \x01(\bR\tunordered\x120\n" +
 	"\aclosing\x18\a \x01(\v2\x16.aether.v1.StoredEventR\aclosing\x12&\n" +
 	"\x03own\x18\b \x03(\v2\x14.aether.v1.OwnOutputR\x03own\x121\n" +
-	"\asources\x18\t \x03(\v2\x17.aether.v1.OutputSourceR\asources\"\x83\x01\n" +
+	"\asources\x18\t \x03(\v2\x17.aether.v1.OutputSourceR\asources\x129\n" +
+	"\fmissed_reply\x18\n" +
+	" \x01(\v2\x16.aether.v1.StoredEventR\vmissedReply\x12%\n" +
+	"\x0emissed_showing\x18\v \x01(\tR\rmissedShowing\"\x83\x01\n" +
 	"\tOwnOutput\x122\n" +
 	"\awritten\x18\x01 \x01(\v2\x18.aether.v1.WrittenOutputR\awritten\x12\x1f\n" +
 	"\vtext_sha256\x18\x02 \x01(\fR\n" +
@@ -1588,13 +1609,14 @@ var file_aether_v1_journal_proto_depIdxs = []int32{
 	17, // 14: aether.v1.JournalPage.closing:type_name -> aether.v1.StoredEvent
 	11, // 15: aether.v1.JournalPage.own:type_name -> aether.v1.OwnOutput
 	12, // 16: aether.v1.JournalPage.sources:type_name -> aether.v1.OutputSource
-	20, // 17: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
-	12, // 18: aether.v1.RepairOutput.restore:type_name -> aether.v1.OutputSource
-	19, // [19:19] is the sub-list for method output_type
-	19, // [19:19] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	17, // 17: aether.v1.JournalPage.missed_reply:type_name -> aether.v1.StoredEvent
+	20, // 18: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
+	12, // 19: aether.v1.RepairOutput.restore:type_name -> aether.v1.OutputSource
+	20, // [20:20] is the sub-list for method output_type
+	20, // [20:20] is the sub-list for method input_type
+	20, // [20:20] is the sub-list for extension type_name
+	20, // [20:20] is the sub-list for extension extendee
+	0,  // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_journal_proto_init() }

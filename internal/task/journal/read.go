@@ -17,7 +17,7 @@ import (
 
 const (
 	pageBytes = 2 << 20
-	// lastPageBytes bounds the records that share a page with a reply and the description of the output.
+	// lastPageBytes bounds the records that share a page with two replies and the description of the output.
 	lastPageBytes = 32 << 10
 )
 
@@ -104,13 +104,22 @@ func (s *Service) completePage(ctx context.Context, turn Turn, call *store.Task,
 	}
 	return turn.AddEvents(ctx, func(j *taskevent.Journal) ([]store.TaskEvent, error) {
 		events := s.o.Events.VoidAndComplete(j, func(d *store.EventDetail) bool { return d.Step != "" && !succeeded[d.Step] }, late)
-		page.Unordered, page.Closing = j.Unordered, nil
-		if closing := j.Closing(last.Showing); closing != nil {
-			page.Closing = taskevent.Wire(closing)
-		}
+		page.Unordered = j.Unordered
+		setReplies(page, j, last.Showing)
 		page.Own, page.Sources = describeOutput(j.Output)
 		return events, nil
 	})
+}
+
+// setReplies sets the end of the question that a journal shows, and the reply that it may have missed.
+func setReplies(page *aetherv1.JournalPage, j *taskevent.Journal, showing string) {
+	page.Closing, page.MissedReply, page.MissedShowing = nil, nil, ""
+	if closing := j.Closing(showing); closing != nil {
+		page.Closing = taskevent.Wire(closing)
+	}
+	if reply, missed := j.MissedReply(showing); reply != nil {
+		page.MissedReply, page.MissedShowing = taskevent.Wire(reply), missed
+	}
 }
 
 // Steps returns the first step that a request names, and further ones as far as the page has room.

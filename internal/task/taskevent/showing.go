@@ -57,3 +57,19 @@ func (j *Journal) Closing(showing string) *store.TaskEvent {
 	}
 	return nil
 }
+
+// MissedReply returns the reply to the last question other than the current one, with that question's
+// [machine.Wait.Showing], if the reply came while the call was awake. A turn reads replies only at its start,
+// and shows at most one new question, so the next turn cannot lack an older reply.
+func (j *Journal) MissedReply(current string) (reply *store.TaskEvent, showing string) {
+	for _, w := range slices.Backward(j.Waits) {
+		if w.showing == "" || w.showing == current {
+			continue
+		}
+		if w.Reply != nil && w.Reply.Detail.Standing {
+			return w.Reply, w.showing
+		}
+		break
+	}
+	return nil, ""
+}

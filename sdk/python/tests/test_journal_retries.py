@@ -6,6 +6,8 @@ import contextlib
 import pytest
 
 import aether
+from programs import race
+from world import asked
 
 
 class Shop:
@@ -177,3 +179,42 @@ async def test_retry_after_passes_the_cleanup_of_a_plain_handler(world):
     agent = await world.serving(handle)
     await (await (await world.user()).call(agent.address, "")).text()
     assert shop.done == ["unlock", "card"]
+
+
+@pytest.mark.parametrize("other", [False, True], ids=["alone", "another question follows"])
+async def test_new_attempt_gets_a_reply_that_a_failure_has_overtaken(world, other):
+    wake, checking, replied = asyncio.Event(), asyncio.Event(), asyncio.Event()
+
+    async def check(attempt):
+        checking.set()
+        await replied.wait()
+        if attempt == 1:
+            raise ValueError("it is down")
+
+    async def handle(call):
+        if call.parent_id:
+            return str(await wake.wait())
+        child = await call.call(world.agent_address(), "")
+
+        async def watch():
+            await child.text()
+            await call.step("check", check, call.attempt)
+
+        first = race(call.ask("Go?"), watch(), until=asyncio.FIRST_EXCEPTION)
+        second = race(call.ask("More?")) if other else asyncio.sleep(0)
+        result, _ = await asyncio.gather(first, second, return_exceptions=True)
+        if isinstance(result, Exception):
+            raise aether.RetryAfter(0.001) from result
+        return result[0].text
+
+    agent = await world.serving(handle, attempts=2)
+    answer = await (await world.user()).call(agent.address, "")
+    assert (await asked(answer)).message == "Go?"
+    wake.set()
+    await checking.wait()
+    await answer.reply("yes")
+    replied.set()
+    if other:
+        assert (await asked(answer)).message == "More?"
+        await answer.reply("no")
+    assert await answer.text() == "yes"

@@ -34,5 +34,6 @@ def test_fold(case: dict) -> None:
         "loose": list(order.loose),
         "stale": sorted(order.stale_children),
         "strikes": order.strikes,
+        "unanswered": order.unanswered,
         "timers": {b.id: b.at_ms for b in order.begins.values() if type_of(b.id) in TIMERS},
     }

@@ -105,6 +105,31 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
     assert.deepEqual(await finish(answer), { text: "CLIENT_TIMEOUT yes", questions: 1 });
   });
 
+  test("gives a new attempt the reply that a failure has overtaken", async () => {
+    const [wake, checking, replied] = [deferred<void>(), deferred<void>(), deferred<void>()];
+    await serve("stock", () => wake.promise);
+    const handle: CallHandler = async (call) => {
+      const child: Answer = await call.call("tb::demo::stock", "");
+      const failed: AbortController = new AbortController();
+      const asking = call.ask("Go?", { signal: failed.signal });
+      const check = async (): Promise<void> => {
+        checking.resolve();
+        await replied.promise;
+        if (call.attempt === 1) throw new Error("it is down");
+      };
+      const watching = child.text().then(() => call.step("check", check));
+      await Promise.allSettled([asking, watching.catch(() => failed.abort())]);
+      await call.write((await asking).text);
+    };
+    const answer: Answer = await start("overtaken", handle, { attempts: 2 });
+    await assert.rejects(answer.text(), InputRequired);
+    wake.resolve();
+    await checking.promise;
+    await answer.reply("yes");
+    replied.resolve();
+    assert.equal(await answer.text(), "yes");
+  });
+
   test("resets nothing for a step that has written an empty text", async () => {
     const answer: Answer = await start("empty", async (call) => {
       await call.step("silent", (step) => step.write(""));

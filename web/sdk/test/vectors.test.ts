@@ -28,6 +28,7 @@ for (const { why, entries, expect } of vectors.folds) {
     for (const entry of entries) order.apply(fromJson(JournalEntrySchema, entry));
     const timers = Object.fromEntries([...order.begins].filter(([id]) => isTimer(id)).map(([id, begin]) => [id, Number(begin.atMs)]));
     const [results, loose, stale] = [[...order.results.keys()].sort(), [...order.loose.keys()], [...order.staleChildren].sort()];
-    assert.deepEqual({ order: order.entries.length, results, loose, stale, strikes: order.strikes, timers }, expect);
+    const unanswered = Object.fromEntries(order.unanswered);
+    assert.deepEqual({ order: order.entries.length, results, loose, stale, strikes: order.strikes, unanswered, timers }, expect);
   });
 }

@@ -35,6 +35,8 @@ export class Order {
   loose = new Map<string, Entry>();
   /** The SHOW of the question that takes a reply. */
   showing: Entry | undefined;
+  /** The label of the SHOW of each question whose reply would count, even if it is abandoned. */
+  readonly unanswered = new Map<string, string>();
   /** The children of earlier attempts that the gateway must start again if they have failed. */
   staleChildren = new Set<string>();
   /** The operations whose result is from an earlier attempt. */
@@ -57,7 +59,7 @@ export class Order {
     else if (kind === Kind.RETRY) this.#retry(entry);
     else if (kind !== Kind.RESULT) this.entries.push(entry);
     if (kind === Kind.BEGIN) this.#begin(entry);
-    else if (kind === Kind.SHOW) this.showing = entry;
+    else if (kind === Kind.SHOW) this.#show(entry);
     else if (kind === Kind.RESULT || isOutcome(entry)) this.#close(entry);
   }
 
@@ -82,10 +84,16 @@ export class Order {
     this.reopened.clear();
   }
 
+  #show(entry: Entry): void {
+    this.showing = entry;
+    this.unanswered.set(entry.id, entry.label);
+  }
+
   #close({ kind, id, result }: Entry): void {
     if (result) {
       this.results.set(id, result);
       this.tries.delete(id);
+      this.unanswered.delete(id);
     }
     if (this.showing?.id === id) this.showing = undefined;
     if (kind === Kind.RESULT) return;
@@ -112,6 +120,7 @@ export class Order {
     for (const id of voided) {
       this.results.delete(id);
       this.loose.delete(id);
+      this.unanswered.delete(id);
       if (this.showing?.id === id) this.showing = undefined;
     }
     return costsReply;

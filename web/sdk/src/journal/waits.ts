@@ -2,6 +2,7 @@
 import { toBinary } from "@bufbuild/protobuf";
 import type { CallJournal, EndedWait } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
+import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as EventKind, TaskOperation_OpType as Op, StoredEventSchema, WaitReason } from "../gen/aether/v1/task_pb.js";
 import { lostTurn, turnEnded } from "../responses.js";
 import type { Operation as TaskOperation } from "../rpc.js";
@@ -50,12 +51,18 @@ export class Waits {
 
   constructor(private readonly engine: Engine) {}
 
-  /** Adds the reply that the call has got, or its question's expiry, to the journal. */
-  restore({ closing }: JournalPage): void {
-    const { showing } = this.engine.order;
-    if (!showing || !closing) return;
-    const outcome = closing.kind === EventKind.INPUT ? { data: toBinary(StoredEventSchema, closing) } : { failed: true };
-    this.engine.log.append(newEntry({ kind: Kind.RESULT, id: showing.id, result: { atMs: closing.atMs, ...outcome } }));
+  /** Adds the replies that the call has got, or its question's expiry, to the journal. */
+  restore({ closing, missedReply, missedShowing }: JournalPage): void {
+    const { order } = this.engine;
+    for (const [id, label] of order.unanswered) {
+      if (missedReply && label === missedShowing) this.#closeQuestion(id, missedReply);
+    }
+    if (order.showing && closing) this.#closeQuestion(order.showing.id, closing);
+  }
+
+  #closeQuestion(id: string, event: StoredEvent): void {
+    const outcome = event.kind === EventKind.INPUT ? { data: toBinary(StoredEventSchema, event) } : { failed: true };
+    this.engine.log.append(newEntry({ kind: Kind.RESULT, id, result: { atMs: event.atMs, ...outcome } }));
   }
 
   restoreUnordered({ waits }: CallJournal): void {

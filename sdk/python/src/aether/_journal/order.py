@@ -42,6 +42,8 @@ class Order:
         """The outcomes that a run has seen and that have lost their place, oldest first."""
         self.showing: Entry | None = None
         """The SHOW of the question that takes a reply."""
+        self.unanswered: dict[str, str] = {}
+        """The label of the SHOW of each question whose reply would count, even if it is abandoned."""
         self.stale_children: set[str] = set()
         """The children of earlier attempts that the gateway must start again if they failed."""
         self.displaced: set[str] = set()
@@ -76,6 +78,7 @@ class Order:
             self.reopened.clear()
         elif kind == SHOW:
             self.showing = entry
+            self.unanswered[entry.id] = entry.label
         elif kind in (END, ABANDON, RESULT):
             self._close(entry)
         elif kind in (CUT, RETRY):
@@ -100,6 +103,7 @@ class Order:
         if entry.HasField("result"):
             self.results[entry.id] = entry.result
             self.tries.pop(entry.id, None)
+            self.unanswered.pop(entry.id, None)
         if self.showing and self.showing.id == entry.id:
             self.showing = None
         if entry.kind == RESULT:
@@ -125,6 +129,7 @@ class Order:
         for op_id in void:
             self.results.pop(op_id, None)
             self.loose.pop(op_id, None)
+            self.unanswered.pop(op_id, None)
         if self.showing and self.showing.id in void:
             self.showing = None
         return cost_a_reply

@@ -71,12 +71,18 @@ class Waits:
         self._warned = False
 
     def restore(self, page: pb.JournalPage) -> None:
-        """Adds the reply that the call has got, or its question's expiry, to the journal."""
-        showing, event = self._run.order.showing, page.closing
-        if showing and page.HasField("closing"):
-            result = pb.JournalResult(at_ms=event.at_ms, failed=event.kind != event.KIND_INPUT)
-            result.data = b"" if result.failed else event.SerializeToString()
-            self._run.log.append(Entry(kind=RESULT, id=showing.id, result=result))
+        """Adds the replies that the call has got, or its question's expiry, to the journal."""
+        order = self._run.order
+        for op_id, label in list(order.unanswered.items()):
+            if page.HasField("missed_reply") and label == page.missed_showing:
+                self._close_question(op_id, page.missed_reply)
+        if order.showing and page.HasField("closing"):
+            self._close_question(order.showing.id, page.closing)
+
+    def _close_question(self, op_id: str, event: pb.StoredEvent) -> None:
+        result = pb.JournalResult(at_ms=event.at_ms, failed=event.kind != event.KIND_INPUT)
+        result.data = b"" if result.failed else event.SerializeToString()
+        self._run.log.append(Entry(kind=RESULT, id=op_id, result=result))
 
     def restore_unordered(self, journal: pb.CallJournal) -> None:
         for wait in journal.waits:

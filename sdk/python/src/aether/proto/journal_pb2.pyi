@@ -99,10 +99,12 @@ class JournalError(_message.Message):
     def __init__(self, code: _Optional[str] = ..., message: _Optional[str] = ..., retryable: bool = ..., retry_after_ms: _Optional[int] = ..., details: _Optional[_Mapping[str, str]] = ...) -> None: ...
 
 class JournalPage(_message.Message):
-    __slots__ = ["after_seq", "closing", "digest", "more", "own", "records", "request_id", "sources", "unordered"]
+    __slots__ = ["after_seq", "closing", "digest", "missed_reply", "missed_showing", "more", "own", "records", "request_id", "sources", "unordered"]
     AFTER_SEQ_FIELD_NUMBER: _ClassVar[int]
     CLOSING_FIELD_NUMBER: _ClassVar[int]
     DIGEST_FIELD_NUMBER: _ClassVar[int]
+    MISSED_REPLY_FIELD_NUMBER: _ClassVar[int]
+    MISSED_SHOWING_FIELD_NUMBER: _ClassVar[int]
     MORE_FIELD_NUMBER: _ClassVar[int]
     OWN_FIELD_NUMBER: _ClassVar[int]
     RECORDS_FIELD_NUMBER: _ClassVar[int]
@@ -112,13 +114,15 @@ class JournalPage(_message.Message):
     after_seq: int
     closing: _task_pb2.StoredEvent
     digest: bytes
+    missed_reply: _task_pb2.StoredEvent
+    missed_showing: str
     more: bool
     own: _containers.RepeatedCompositeFieldContainer[OwnOutput]
     records: _containers.RepeatedCompositeFieldContainer[JournalRecord]
     request_id: str
     sources: _containers.RepeatedCompositeFieldContainer[OutputSource]
     unordered: bool
-    def __init__(self, request_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., records: _Optional[_Iterable[_Union[JournalRecord, _Mapping]]] = ..., digest: _Optional[bytes] = ..., more: bool = ..., unordered: bool = ..., closing: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., own: _Optional[_Iterable[_Union[OwnOutput, _Mapping]]] = ..., sources: _Optional[_Iterable[_Union[OutputSource, _Mapping]]] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., records: _Optional[_Iterable[_Union[JournalRecord, _Mapping]]] = ..., digest: _Optional[bytes] = ..., more: bool = ..., unordered: bool = ..., closing: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., own: _Optional[_Iterable[_Union[OwnOutput, _Mapping]]] = ..., sources: _Optional[_Iterable[_Union[OutputSource, _Mapping]]] = ..., missed_reply: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., missed_showing: _Optional[str] = ...) -> None: ...
 
 class JournalRecord(_message.Message):
     __slots__ = ["entries", "late"]
