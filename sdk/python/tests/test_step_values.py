@@ -6,12 +6,14 @@ import contextlib
 import datetime
 import decimal
 import enum
+import threading
 import zoneinfo
 
 import pydantic
 import pytest
 
 import aether
+from programs import race
 from world import crash, forever
 
 
@@ -218,7 +220,7 @@ async def test_replayed_changes_keep_the_identity_of_objects(world):
     assert runs == [(True,) * 5] * 2
 
 
-@pytest.mark.parametrize("seen", ["by a branch", "after a cancellation", "by its own branch"])
+@pytest.mark.parametrize("seen", ["by a branch", "while its thread runs", "by its own branch"])
 async def test_change_of_an_unfinished_step_gets_a_warning_if_it_is_seen(world, caplog, seen):
     async def handle(call):
         budget, begun, quoted = 100, asyncio.Event(), asyncio.Event()
@@ -238,17 +240,88 @@ async def test_change_of_an_unfinished_step_gets_a_warning_if_it_is_seen(world, 
             quoted.set()
             return budget
 
-        if seen == "after a cancellation":
+        def buy_in_thread():
+            nonlocal budget
+            budget -= 80
+            loop.call_soon_threadsafe(begun.set)
+            timed_out.wait()
+
+        loop, timed_out = asyncio.get_running_loop(), threading.Event()
+        if seen == "while its thread runs":
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(None) as limit:
                     expiry = asyncio.ensure_future(begun.wait())
                     expiry.add_done_callback(lambda _: limit.reschedule(0))
-                    await call.step("buy", buy)
+                    await call.step("buy", buy_in_thread)
+            timed_out.set()
         else:
             await asyncio.gather(call.step("buy", buy), (check if "a branch" in seen else quote)())
 
     await complete(world, handle)
     assert ("unfinished step" in caplog.text) == (seen != "by its own branch")
+
+
+@pytest.mark.parametrize("ending", ["a lost race", "a time limit", "a time limit and a deploy"])
+async def test_replay_repeats_what_a_cancelled_step_has_changed(world, caplog, ending):
+    mails, runs = [], []
+
+    async def handle(call):
+        sent, stuck = [], asyncio.Event()
+
+        async def send_all():
+            mails.append("ann")
+            sent.append("ann")
+            stuck.set()
+            await forever()
+
+        if runs and "deploy" in ending:
+            await call.step("inserted", list)
+        if "a time limit" in ending:
+            with contextlib.suppress(TimeoutError):
+                async with call.timeout(0.3):
+                    await call.step("all", send_all)
+        else:
+            await race(call.step("all", send_all), call.step("watch", stuck.wait))
+        for name in "ann", "bob":
+            if name not in sent:
+                await call.step(name, mails.append, name)
+        runs.append(sent)
+        await call.sleep(0)
+        await call.sleep(0)
+
+    await complete(world, handle)
+    assert (mails, runs) == (["ann", "bob"], [runs[0]] * 3)
+    assert "the handler of call" not in caplog.text
+
+
+async def test_new_attempt_forgets_what_a_cancelled_step_has_changed(world, caplog):
+    runs = []
+
+    async def handle(call):
+        notes, begun = [], asyncio.Event()
+
+        async def work(attempt):
+            if attempt == 1:
+                notes.append("first attempt")
+            begun.set()
+            await forever()
+
+        async def watch(attempt):
+            await begun.wait()
+            if attempt == 1:
+                raise ValueError
+
+        try:
+            await race(call.step("work", work, call.attempt), call.step("x", watch, call.attempt))
+        except aether.StepFailed as failure:
+            raise aether.RetryAfter(0.001) from failure
+        runs.append(notes)
+        await call.sleep(0)
+
+    agent = await world.serving(handle, attempts=2)
+    await (await (await world.user()).call(agent.address, "")).text()
+    assert runs == [[], []]
+    assert "the handler of call" not in caplog.text
 
 
 async def test_replay_that_lacks_an_early_change_fails_before_a_further_payment(world):

@@ -54,6 +54,9 @@ class Operation:
     def repeat_mutations(self) -> None:
         """Changes the handler's objects as an earlier run of the operation has, at most once."""
 
+    def store_mutations(self) -> None:
+        """Stores those changes if the handler abandons the operation."""
+
     def deliver(self) -> None:
         self.done = True
         if self.wake is not None and not self.wake.done():

@@ -59,7 +59,7 @@ class Run:
         self.last_end = ""
         """The operation whose result the handler got last."""
         self.last_outcome = ""
-        """The same with abandons, except that of a met time limit, which the handler never sees."""
+        """The same with abandons, but without time limits, which only cancel other operations."""
         self.waits = Waits(self)
         self.log = Log(hold, shared.cache, self.waits.drain)
         self.order = self.log.order
@@ -237,7 +237,7 @@ class Run:
         operation.abandoned = abandoned
         if not abandoned:
             self.last_end = operation.id
-        if not abandoned or type_of(operation.id) != "timeout":
+        if type_of(operation.id) != "timeout":
             self.last_outcome = operation.id
         self.mutations.review()
         operation.deliver()
@@ -444,6 +444,7 @@ class Run:
     def _record_outcome(self, operation: Operation, abandoned: bool) -> None:
         entry = Entry(kind=ABANDON if abandoned else END, id=operation.id, at_ms=self.now_ms())
         if abandoned:
+            operation.store_mutations()
             entry.wait_ms, entry.prompt = self._elapsed_ms(), operation.cancelled_promptly
         elif operation.result is not None and operation.id not in self.order.results:
             entry.result.CopyFrom(operation.result)

@@ -71,10 +71,9 @@ class Steps:
         if not run.ordered and name in run.log.steps:
             await step.restore_unordered(run.log.steps.pop(name))
         else:
-            if step.id in run.order.results:
-                step.expect_mutations(run.order.results[step.id])
-                if run.order.results[step.id].wrote:
-                    run.transcript.reach_step(name)
+            step.mutations.expect()
+            if step.id in run.order.results and run.order.results[step.id].wrote:
+                run.transcript.reach_step(name)
             if run.rehearsal:
                 step.rehearse(run.rehearsal)
             await run.execute(step)

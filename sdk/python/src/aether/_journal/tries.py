@@ -3,7 +3,6 @@
 import asyncio
 import dataclasses
 import inspect
-import json
 import math
 import random
 import time
@@ -19,16 +18,16 @@ from .._calls.taskinfo import MAX_ATTEMPTS
 from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
 from ..errors import Diverged, StepFailed
-from . import identity, native, scope
+from . import identity, scope
 from .arguments import Arguments
 from .log import StateChange
-from .mutations import Container
 from .operation import Operation
 from .order import DROP, RESULT, RETRY_AFTER, TRY, UNSTORABLE, Entry, type_of
 from .run import Run
 from .scope import Step
-from .shared import CHANGED_ARGUMENT, Rehearsal
+from .shared import Rehearsal
 from .state import Changes
+from .stepmutations import StepMutations
 from .values import Codec
 
 _MAX_BACKOFF = 60
@@ -80,11 +79,7 @@ class StepOperation(Operation):
         self._cause: Exception | None = None
         self._in_thread = False
         self._storing = False
-        self._before: list[Container] = []
-        self._outcome_before = run.last_outcome
-        self._mutates = False
-        self._concurrent = False
-        """The handler got other outcomes while the stored step ran."""
+        self.mutations = StepMutations(run, self.id, function)
         self._tries = 0
         self._started = 0.0
 
@@ -99,47 +94,17 @@ class StepOperation(Operation):
             if how:
                 rehearsal.differences.append(how)
 
-    def expect_mutations(self, stored: pb.JournalResult) -> None:
-        run, details = self._run, json.loads(stored.data or b"{}")
-        if "mutations" in details:
-            self._concurrent = details["concurrent"]
-            self._mutates = run.mutations.expect(self.id, self._function, details["mutations"])
-            if self._mutates and "exposed" in details:
-                run.mutations.overdue[self.id] = details["exposed"]
-            if not self._mutates and not self._concurrent:
-                run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
-
     def deliver(self) -> None:
         self.repeat_mutations()
         super().deliver()
 
     def repeat_mutations(self) -> None:
-        if not self._mutates:
-            return
-        run, self._mutates = self._run, False
-        run.mutations.overdue.pop(self.id, None)
-        lacking = run.mutations.take(self.id)
-        if self.abandoned or not lacking:
-            return
-        # They may be those of another branch, which is late or takes another path in this run.
-        is_late = self.context.get(identity.thread) is None and native.is_busy(run.hold)
-        is_doubtful = is_late or (self._concurrent and self.id in run.order.displaced)
-        repeated = not is_doubtful and run.mutations.repeat(lacking)
-        if not repeated:
-            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+        in_thread = self.context.get(identity.thread) is not None
+        self.mutations.repeat(abandoned=self.abandoned, in_thread=in_thread)
 
-    def _add_mutations(self, result: pb.JournalResult) -> None:
-        run, before, self._before = self._run, self._before, []
-        mutations, complete = run.mutations.since(self.id, before)
-        concurrent = run.last_outcome != self._outcome_before
-        if not complete and not concurrent:
-            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
-        if mutations:
-            details = json.loads(result.data or b"{}")
-            details.update(mutations=mutations, concurrent=concurrent)
-            if self.id in run.mutations.exposed:
-                details["exposed"] = run.mutations.exposed[self.id]
-            result.data = json.dumps(details, separators=(",", ":")).encode()
+    def store_mutations(self) -> None:
+        if not self._in_thread:  # A thread goes on, so its changes are not complete.
+            self.mutations.store_abandoned()
 
     def take_value(self) -> Any:
         value, self._value = self._value, None
@@ -193,7 +158,7 @@ class StepOperation(Operation):
             self._tries = earlier.position
             await self._run.waits.back_off(max(earlier.at_ms - self._run.now_ms(), 0) / 1000)
         if self._run.ordered:
-            self._before = self._run.mutations.snapshot(self.id, self._function)
+            self.mutations.snapshot()
         while True:
             tries = self._tries = self._tries + 1
             await self._run.hold.confirm_if_stale()
@@ -311,7 +276,7 @@ class StepOperation(Operation):
             saved.duration_ms = round((time.monotonic() - self._started) * 1000)
         if run.ordered:
             result.at_ms = run.now_ms()
-            self._add_mutations(result)
+            self.mutations.add_to(result)
             run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state, output)
             await run.log.flush(inline=len(run.open) == 1)  # Concurrent steps share a write.
         elif saved is not None:

@@ -1,0 +1,104 @@
+"""Stores what one step has changed in the handler's objects, and repeats that in a replay."""
+
+import json
+from typing import Any
+
+from .. import proto as pb
+from .._base.threads import Function
+from . import native
+from .mutations import Container
+from .order import ABANDON, RESULT, Entry
+from .run import Run
+from .shared import CHANGED_ARGUMENT
+
+
+class StepMutations:
+    """They are stored with the step's result. Those of an abandoned step get their own entry."""
+
+    def __init__(self, run: Run, op_id: str, function: Function) -> None:
+        self._run = run
+        self._id = op_id
+        self._own_id = "changes:" + op_id.partition(":")[2]
+        self._function = function
+        self._outcome_before = run.last_outcome
+        self._before: list[Container] = []
+        self._details: dict[str, Any] = {}
+        """The stored form of what the function has changed in this run."""
+        self._source = op_id
+        """The result from which this run takes the mutations."""
+        self._expected = False
+        self._concurrent = False
+        """The handler got other outcomes while the stored step ran."""
+
+    def snapshot(self) -> None:
+        """Precedes the step's first try."""
+        self._before = self._run.mutations.snapshot(self._id, self._function)
+
+    def add_to(self, result: pb.JournalResult) -> None:
+        """Follows the step's last try."""
+        self._compare()
+        if self._details:
+            result.data = _encode(json.loads(result.data or b"{}") | self._details)
+
+    def store_abandoned(self) -> None:
+        """Precedes the step's ABANDON. It replaces the mutations of an earlier attempt."""
+        run = self._run
+        if self._source == self._own_id:
+            return
+        if self._before:
+            self._compare()
+        if self._details or self._own_id in run.order.results:
+            result = pb.JournalResult(data=_encode(self._details))
+            run.log.append(Entry(kind=RESULT, id=self._own_id, result=result))
+
+    def expect(self) -> None:
+        """Finds the targets of the mutations that an earlier run has stored."""
+        run, results = self._run, self._run.order.results
+        if self._own_id in results and self._was_abandoned():
+            self._source = self._own_id
+        details = json.loads(results[self._source].data or b"{}") if self._source in results else {}
+        if "mutations" not in details:
+            return
+        self._concurrent = details["concurrent"]
+        self._expected = run.mutations.expect(self._id, self._function, details["mutations"])
+        if self._expected and "exposed" in details:
+            run.mutations.overdue[self._id] = details["exposed"]
+        if not self._expected and not self._concurrent:
+            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+
+    def repeat(self, *, abandoned: bool, in_thread: bool) -> None:
+        """Applies them at most once, and only with the outcome for which they were stored."""
+        for_abandon = self._source == self._own_id
+        if not self._expected or (for_abandon and not abandoned):
+            return
+        run, self._expected = self._run, False
+        run.mutations.overdue.pop(self._id, None)
+        lacking = run.mutations.take(self._id)
+        if abandoned != for_abandon or not lacking:
+            return
+        # They may be those of another branch, which is late or takes another path in this run.
+        is_late = not in_thread and native.is_busy(run.hold)
+        is_doubtful = is_late or (self._concurrent and self._source in run.order.displaced)
+        repeated = not is_doubtful and run.mutations.repeat(lacking)
+        if not repeated:
+            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+
+    def _was_abandoned(self) -> bool:
+        order = self._run.order
+        outcomes = (*order.entries, *order.loose.values())
+        return any(entry.kind == ABANDON and entry.id == self._id for entry in outcomes)
+
+    def _compare(self) -> None:
+        run, before, self._before = self._run, self._before, []
+        mutations, complete = run.mutations.since(self._id, before)
+        concurrent = run.last_outcome != self._outcome_before
+        if not complete and not concurrent:
+            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+        if mutations:
+            self._details = {"mutations": mutations, "concurrent": concurrent}
+            if self._id in run.mutations.exposed:
+                self._details["exposed"] = run.mutations.exposed[self._id]
+
+
+def _encode(details: dict[str, Any]) -> bytes:
+    return json.dumps(details, separators=(",", ":")).encode()
