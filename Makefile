@@ -184,4 +184,4 @@ deps: ## Install the test dependencies: C compiler, RabbitMQ, PostgreSQL, Redis,
 
 .PHONY: clean
 clean: ## Remove build output
-	rm -rf bin dist web/*/dist
+	rm -rf bin dist web/*/dist .cache/tests

@@ -15,6 +15,7 @@ temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 trap 'exit 1' HUP INT TERM
 mkdir "$temp/running"
+linked=$PWD/.cache/tests
 
 # doing NAME COMMAND... runs a command, and lists its name in $temp/running meanwhile.
 doing() {
@@ -78,6 +79,14 @@ go_test() {
 	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m "$@"
 }
 
+# rerun_tests GROUP ARGUMENTS... ignores the cache of results. It keeps the test programs, so that Go
+# links one again only if it has changed. The packages of a group must have different base names.
+rerun_tests() {
+	group=$1
+	shift
+	go_test -count=1 -o "$linked/$group/" "$@"
+}
+
 # Runs a command whose linkers and tests trade memory for processor time.
 roomy() {
 	(export GOGC=400 && "$@")
@@ -105,9 +114,9 @@ stage() {
 	printf '%5d s  %s: %s\n' $(($(date +%s) - began)) "$name" "$result" | tee -a "$temp/stages"
 }
 
-# Builds the gateway once for all suites that start it. Arguments go to `go build`.
+# Builds the gateway once for all suites that start it. The argument is -race, or none.
 build_gateway() {
-	export AETHER_TEST_GATEWAY="$temp/gateway"
+	export AETHER_TEST_GATEWAY="$linked/gateway${1:-}/gateway"
 	doing "build of the gateway" scripts/go.sh build -ldflags=-w -o "$AETHER_TEST_GATEWAY" "$@" ./cmd/gateway
 }
 
@@ -123,7 +132,7 @@ compile() {
 # shellcheck disable=SC2046,SC2086 # lists
 without_detector() {
 	files=$(git grep -l '^//go:build !race' -- '*_test.go')
-	go_test -count=1 -run "^($(sed -n 's/^func \(Test[A-Za-z0-9_]*\)(.*/\1/p' $files | paste -sd '|' -))\$" $(dirname $files | sort -u | sed 's|^|./|')
+	rerun_tests memory -run "^($(sed -n 's/^func \(Test[A-Za-z0-9_]*\)(.*/\1/p' $files | paste -sd '|' -))\$" $(dirname $files | sort -u | sed 's|^|./|')
 }
 
 # Prints the quick packages that have tests with a long form.
@@ -140,7 +149,7 @@ beside() {
 
 # shellcheck disable=SC2046 # a list
 slow_suites() {
-	stage "slow suites" roomy go_test -count=1 -p 3 $(slow -v /test/sim)
+	stage "slow suites" roomy rerun_tests slow -p 3 $(slow -v /test/sim)
 }
 
 # The tests of the SDKs mostly wait, so the tests that only compute run beside them.
@@ -151,14 +160,14 @@ sdk_suites() {
 	stage Python scripts/python.sh test $(printf -- '--ignore=%s ' $second_half) &
 	stage "Python adapters and guides" scripts/python.sh test $second_half &
 	stage TypeScript scripts/web.sh
-	stage benchmark bench_test -count=1
+	stage benchmark bench_test -count=1 -o "$linked/bench/"
 	stage memory without_detector
 	wait
 }
 
 # shellcheck disable=SC2046 # a list
 computing_suites() {
-	stage "virtual time" roomy go_test -count=1 -p 1 ./test/sim/...
+	stage "virtual time" roomy rerun_tests sim -p 1 ./test/sim/...
 	# By default each of these test programs sleeps for a second before it exits.
 	export GORACE=atexit_sleep_ms=10
 	stage "race detector" roomy go_test -race -tags unit -p 4 $(quick)
