@@ -55,7 +55,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
-		a.NowMs = s.o.Now().UnixMilli()
+		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts
 	}
 	if t.Replay.Journal {
 		a.KeySeed = cmp.Or(spec.KeySeed, t.ID)

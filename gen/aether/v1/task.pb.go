@@ -1290,7 +1290,9 @@ type CallAssignment struct {
 	ParentStatus TaskStatus `protobuf:"varint,211,opt,name=parent_status,json=parentStatus,proto3,enum=aether.v1.TaskStatus" json:"parent_status,omitempty"`
 	// The source of the call's step keys. It is set if a worker with ServeCalls.journal begins or has
 	// begun the call. Any other call has the old form: no order, and each SDK's own keys.
-	KeySeed       string `protobuf:"bytes,212,opt,name=key_seed,json=keySeed,proto3" json:"key_seed,omitempty"`
+	KeySeed string `protobuf:"bytes,212,opt,name=key_seed,json=keySeed,proto3" json:"key_seed,omitempty"`
+	// Of a resumable call: if TaskAssignment.attempt is lower, a failure of this attempt leads to another.
+	MaxAttempts   int32 `protobuf:"varint,213,opt,name=max_attempts,json=maxAttempts,proto3" json:"max_attempts,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1449,6 +1451,13 @@ func (x *CallAssignment) GetKeySeed() string {
 		return x.KeySeed
 	}
 	return ""
+}
+
+func (x *CallAssignment) GetMaxAttempts() int32 {
+	if x != nil {
+		return x.MaxAttempts
+	}
+	return 0
 }
 
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
@@ -4459,7 +4468,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
 	"\x0eDecisionsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xec\x04\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x90\x05\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4480,7 +4489,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\x12\x16\n" +
 	"\x06now_ms\x18\xd2\x01 \x01(\x03R\x05nowMs\x12;\n" +
 	"\rparent_status\x18\xd3\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\fparentStatus\x12\x1a\n" +
-	"\bkey_seed\x18\xd4\x01 \x01(\tR\akeySeed\"\xa2\x06\n" +
+	"\bkey_seed\x18\xd4\x01 \x01(\tR\akeySeed\x12\"\n" +
+	"\fmax_attempts\x18\xd5\x01 \x01(\x05R\vmaxAttempts\"\xa2\x06\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
