@@ -176,7 +176,7 @@ func (o *order) cut(position int, atMS int64) (costReply bool) {
 func (o *order) retry(retry *entry) {
 	step := retry.GetId()
 	isFirst := o.isFailure
-	if step != "" {
+	if step != "" && len(o.reopened) == 0 {
 		isFirst = func(e *entry) bool { return e.GetId() == step }
 	}
 	removed := tail(o.entries)

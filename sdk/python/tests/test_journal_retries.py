@@ -76,11 +76,135 @@ async def collected_with_a_fallback(call, shop):
         raise error
 
 
+async def in_turns(call, shop, names=("card", "mail", "sms"), join=asyncio.gather):
+    """The failure frees the semaphore, so the next step begins before the handler raises."""
+    semaphore = asyncio.Semaphore()
+
+    async def one(name):
+        async with semaphore:
+            with contextlib.suppress(KeyError):
+                try:
+                    await step(call, shop, name)
+                except (aether.QuestionExpired, TimeoutError):
+                    pytest.fail("it is another error")
+
+    await join(*map(one, names))
+
+
+async def in_a_group(call, shop):
+    async def join(*branches):
+        async with asyncio.TaskGroup() as group:
+            for branch in branches:
+                group.create_task(branch)
+
+    await in_turns(call, shop, ("card", "hotel"), join)
+
+
+async def in_nested_branches(call, shop):
+    async def join(*branches):
+        await asyncio.gather(*(asyncio.gather(branch) for branch in branches))
+
+    await in_turns(call, shop, join=lambda *branches: asyncio.create_task(join(*branches)))
+
+
+async def awaited_one_by_one(call, shop):
+    failing = [asyncio.create_task(step(call, shop, name)) for name in ("card", "hotel")]
+    await asyncio.wait(failing)
+    await step(call, shop, "mail")
+    for task in failing:
+        await task
+
+
+async def inspected(call, shop):
+    paying = asyncio.create_task(step(call, shop, "card"))
+    await asyncio.wait([paying])
+    if paying.exception():
+        await asyncio.gather(step(call, shop, "wallet"))
+    await paying
+
+
+async def fallback_in_another_branch(call, shop):
+    paid = asyncio.Event()
+
+    async def card():
+        try:
+            await step(call, shop, "card")
+        except aether.StepFailed:
+            shop.declined.set()
+            await paid.wait()
+            raise
+
+    async def wallet():
+        await shop.declined.wait()
+        await step(call, shop, "wallet")
+        paid.set()
+
+    await asyncio.gather(card(), wallet())
+
+
+async def fallback_of_a_cancelled_branch(call, shop):
+    async def wallet():
+        try:
+            await asyncio.Event().wait()
+        except asyncio.CancelledError:
+            await step(call, shop, "wallet")
+            raise
+
+    async with asyncio.TaskGroup() as group:
+        group.create_task(wallet())
+        group.create_task(step(call, shop, "card"))
+
+
 async def cleanup(call, shop):
     try:
         await step(call, shop, "card")
     finally:
         await step(call, shop, "unlock")
+
+
+async def cleanups_with_time_limits(call, shop):
+    try:
+        await cleanup(call, shop)
+    finally:
+        async with call.timeout(3600):
+            await step(call, shop, "log")
+
+
+async def cleanup_in_the_last_attempt(call, shop):
+    try:
+        await step(call, shop, "card")
+        await step(call, shop, "hotel")
+    finally:
+        await step(call, shop, "unlock")
+
+
+async def cleanup_of_a_stack(call, shop):
+    async with contextlib.AsyncExitStack() as stack:
+        stack.push_async_callback(step, call, shop, "unlock")
+        await step(call, shop, "card")
+
+
+async def cleanup_after_another_error(call, shop):
+    try:
+        if call.attempt == 1:
+            raise ConnectionError
+        await step(call, shop, "mail")
+    finally:
+        await step(call, shop, "unlock")
+
+
+async def cleanup_beside_a_branch(call, shop):
+    other = asyncio.create_task(call.step("wait", shop.declined.wait))
+    try:
+        await cleanup(call, shop)
+    finally:
+        shop.declined.set()
+        await other
+
+
+async def cleanup_of_a_tolerated_failure(call, shop):
+    with contextlib.suppress(aether.StepFailed):
+        await cleanups_with_time_limits(call, shop)
 
 
 async def cleanup_of_a_context(call, shop):
@@ -131,22 +255,8 @@ async def cleanup_before_a_fallback(call, shop):
         raise
 
 
-@pytest.mark.parametrize(
-    ("booking", "expected"),
-    [
-        (collected, "mail card completed"),
-        (collected_child, "mail card completed"),
-        (collected_in_turns, "mail card hotel completed"),
-        (collected_with_a_fallback, "mail wallet failed"),
-        (cleanup, "unlock card completed"),
-        (cleanup_of_a_context, "unlock card completed"),
-        (compensation, "cancel failed"),
-        (compensation_in_finally, "cancel failed"),
-        (compensation_in_a_helper, "cancel failed"),
-        (cleanup_before_a_fallback, "unlock wallet failed"),
-    ],
-)
-async def test_second_attempt(world, booking, expected):
+async def attempt_twice(world, booking):
+    """Returns the side effects with the call's status, and the reason of its failure."""
     shop = Shop()
 
     async def handle(call):
@@ -163,11 +273,97 @@ async def test_second_attempt(world, booking, expected):
         await answer.text()
     except aether.CallFailed as failure:
         reason = failure.message
+    return " ".join([*shop.done, answer.status]), reason
+
+
+@pytest.mark.parametrize(
+    ("booking", "expected"),
+    [
+        (collected, "mail card completed"),
+        (collected_child, "mail card completed"),
+        (collected_in_turns, "mail card hotel completed"),
+        (collected_with_a_fallback, "mail wallet failed"),
+        (in_turns, "mail sms card completed"),
+        (in_nested_branches, "mail sms card completed"),
+        (awaited_one_by_one, "mail card hotel completed"),
+        (inspected, "wallet failed"),
+        (fallback_in_another_branch, "wallet failed"),
+        (fallback_of_a_cancelled_branch, "wallet failed"),
+        (compensation, "cancel failed"),
+    ],
+)
+async def test_second_attempt(world, booking, expected):
+    outcome, reason = await attempt_twice(world, booking)
     assert ("the step was not run again" in reason) == expected.endswith("failed")
-    assert sorted([*shop.done, answer.status]) == sorted(expected.split())
+    assert sorted(outcome.split()) == sorted(expected.split())
 
 
-async def test_retry_after_passes_the_cleanup_of_a_plain_handler(world):
+@pytest.mark.parametrize(
+    ("booking", "expected"),
+    [
+        (cleanup, "card unlock completed"),
+        (cleanups_with_time_limits, "card unlock log completed"),
+        (cleanup_of_a_context, "card unlock completed"),
+        (cleanup_of_a_stack, "card unlock completed"),
+        (cleanup_after_another_error, "mail unlock completed"),
+        (compensation_in_finally, "card confirm completed"),
+        (compensation_in_a_helper, "card completed"),
+        (cleanup_in_the_last_attempt, "card unlock failed"),
+        (cleanup_before_a_fallback, "unlock wallet failed"),
+        (cleanup_of_a_tolerated_failure, "unlock log completed"),
+        (cleanup_beside_a_branch, "unlock failed"),
+    ],
+)
+async def test_no_retry_follows_its_cleanup(world, caplog, booking, expected):
+    outcome, _ = await attempt_twice(world, booking)
+    assert outcome == expected
+    assert "differs from its journal" not in caplog.text
+
+
+async def test_cleanup_runs_if_the_handler_drops_the_call(world):
+    shop = Shop()
+
+    async def handle(call):
+        try:
+            await cleanup(call, shop)
+        except aether.StepFailed as error:
+            raise aether.Drop("declined") from error
+
+    agent = await world.serving(handle, attempts=2)
+    with pytest.raises(aether.CallFailed, match="declined"):
+        await (await (await world.user()).call(agent.address, "")).text()
+    assert shop.done == ["unlock"]
+
+
+@pytest.mark.parametrize(
+    ("booking", "expected"),
+    [
+        (in_turns, "card mail sms"),
+        (in_a_group, "card hotel"),
+        (awaited_one_by_one, "card hotel mail"),
+    ],
+)
+async def test_retry_after_passes_other_branches(world, booking, expected):
+    shop = Shop(aether.RetryAfter(0.001))
+
+    async def handle(call):
+        await booking(call, shop)
+
+    agent = await world.serving(handle)
+    await (await (await world.user()).call(agent.address, "")).text()
+    assert sorted(shop.done) == expected.split()
+
+
+async def test_retry_after_that_has_become_final_says_so(world):
+    async def handle(call):
+        await cleanup_beside_a_branch(call, Shop(aether.RetryAfter(0.001)))
+
+    agent = await world.serving(handle)
+    with pytest.raises(aether.CallFailed, match="the handler went on after this failure"):
+        await (await (await world.user()).call(agent.address, "")).text()
+
+
+async def test_retry_after_precedes_the_cleanup_of_a_plain_handler(world):
     shop = Shop(aether.RetryAfter(0.001))
 
     def handle(call):
@@ -178,7 +374,7 @@ async def test_retry_after_passes_the_cleanup_of_a_plain_handler(world):
 
     agent = await world.serving(handle)
     await (await (await world.user()).call(agent.address, "")).text()
-    assert shop.done == ["unlock", "card"]
+    assert shop.done == ["card", "unlock"]
 
 
 @pytest.mark.parametrize("other", [False, True], ids=["alone", "another question follows"])

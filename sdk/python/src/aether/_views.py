@@ -17,7 +17,7 @@ from ._calls.event import Content, Event
 from ._calls.hold import Hold
 from ._calls.question import Reply
 from ._calls.taskinfo import TaskStatus
-from ._journal import cleanup, identity, pauses
+from ._journal import clauses, identity, pauses
 from ._journal import inputs as _inputs
 from ._journal import state as _state
 from ._journal.steps import StepOptions, passes_keywords
@@ -166,7 +166,7 @@ class _TurnBridge(Bridge):
         self, work: Coroutine[Any, Any, T], *, bounded: bool = True, jobs: Jobs | None = None
     ) -> T:
         thread = vars(self._threads).setdefault("own", identity.Thread())
-        thread.passing = cleanup.passing_error()
+        thread.passing = clauses.passing_error()
         caller = identity.thread.set(thread)
         try:
             return super().wait(work, bounded=bounded, jobs=jobs)

@@ -129,7 +129,8 @@ export class Order {
   /** Voids the failures in the tail, or with an id only those that were a `retryAfter`. */
   #retry(retry: Entry): void {
     const tail: Entry[] = this.tail();
-    const first: number = tail.findIndex((entry) => (retry.id ? entry.id === retry.id : this.isFailure(entry)));
+    const onlyStep: boolean = retry.id !== "" && this.reopened.size === 0;
+    const first: number = tail.findIndex((entry) => (onlyStep ? entry.id === retry.id : this.isFailure(entry)));
     const removed: Entry[] = first < 0 ? [] : this.entries.splice(first - tail.length);
     while (this.entries.at(-1)?.kind === Kind.WRITE) this.entries.pop();
     for (const { kind, id } of removed) {

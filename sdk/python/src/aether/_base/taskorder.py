@@ -12,12 +12,17 @@ import zlib
 from typing import Any
 
 _SDK = __name__.partition(".")[0] + "."
+_clock = itertools.count()
 
 
 class OrderedTask(asyncio.Task[Any]):
     """Its hash depends only on its creator's, and on how many tasks that has made before."""
 
-    def __init__(self, work: Any, place: int, **options: Any) -> None:
+    def __init__(
+        self, work: Any, place: int, creator: "OrderedTask | None", **options: Any
+    ) -> None:
+        self.creator = creator
+        self.created = now()
         self._place = place
         self._made = itertools.count()
         super().__init__(work, **options)
@@ -25,16 +30,29 @@ class OrderedTask(asyncio.Task[Any]):
     def __hash__(self) -> int:
         return self._place
 
+    def lineage(self) -> list["OrderedTask"]:
+        """Returns this task, its creator, and so on up to the handler's."""
+        tasks = [self]
+        while tasks[-1].creator is not None:
+            tasks.append(tasks[-1].creator)
+        return tasks
+
+
+def now() -> int:
+    """Returns a number that is greater than the `created` of all tasks so far."""
+    return next(_clock)
+
 
 def start_root(work: Any, name: str) -> asyncio.Task[Any]:
-    return OrderedTask(work, zlib.crc32(name.encode()))
+    return OrderedTask(work, zlib.crc32(name.encode()), None)
 
 
 def start(work: Any, loop: asyncio.AbstractEventLoop, **options: Any) -> asyncio.Task[Any]:
     """Makes a task for a task factory. The SDK's own differ between runs, so they do not count."""
     creator = asyncio.current_task(loop)
     if isinstance(creator, OrderedTask) and not _is_made_by_sdk():
-        return OrderedTask(work, hash((creator, next(creator._made))), loop=loop, **options)
+        place = hash((creator, next(creator._made)))
+        return OrderedTask(work, place, creator, loop=loop, **options)
     return asyncio.Task(work, loop=loop, **options)
 
 

@@ -3,11 +3,13 @@
 import asyncio
 import dataclasses
 import inspect
+import sys
 from typing import Any
 
+from .._base import taskorder
+from .._base.taskorder import OrderedTask
 from .._messages.failure import leaves
-from . import identity
-from .cleanup import passing_error
+from .clauses import may_be_caught
 
 
 @dataclasses.dataclass(slots=True)
@@ -15,22 +17,37 @@ class _Failure:
     error: BaseException
     task: asyncio.Task[Any] | None
     collector: object
+    time: int = dataclasses.field(default_factory=taskorder.now)
     overtaken: bool = False
     """Another branch of its collector has begun an operation since."""
 
-    def is_collected(self) -> bool:
+    def has_ended_its_task(self) -> bool:
         task = self.task
-        if self.collector is None or task is None or not task.done() or task.cancelled():
+        if task is None or not task.done() or task.cancelled():
             return False
         return id(self.error) in _causes(task.exception())
+
+    def is_hidden_from(self, task: asyncio.Task[Any] | None) -> bool:
+        """Whether nothing has caught the error, and it has not reached a task or its creators."""
+        if not isinstance(task, OrderedTask) or not isinstance(self.task, OrderedTask):
+            return False
+        path, own = self.task.lineage(), task.lineage()
+        if path[-1] is not own[-1] or any(branch.cancelling() for branch in own):
+            return False  # A cancellation may be how a TaskGroup reports the failure.
+        if id(self.error) in _causes(sys.exception()) or may_be_caught(self.error):
+            return False
+        while path and own and path[-1] is own[-1]:
+            del path[-1], own[-1]
+        is_older_branch = bool(own) and own[-1].created < self.time
+        return is_older_branch or (bool(path) and (not path[-1].done() or _is_unread(path[-1])))
 
 
 class Failures:
     """The failures of one run on which the handler has not acted.
 
     An operation that follows a failure may be its fallback, and a retry could then pay twice. Two
-    kinds cannot be: those of the other branches of a `gather` that still holds the failure, and a
-    clean-up that a success would reach too.
+    kinds cannot be: those of a branch that cannot know of the failure, and those of the other
+    branches of a `gather` that still holds it.
     """
 
     def __init__(self) -> None:
@@ -48,13 +65,12 @@ class Failures:
         """Notes that the current task begins an operation with an effect."""
         if not self._unhandled:
             return
-        task, thread = asyncio.current_task(), identity.thread.get()
-        passing = _causes(thread.passing if thread else passing_error())
+        task = asyncio.current_task()
         collector = _collector_of(task)
         for op_id, failure in list(self._unhandled.items()):
             if collector and collector is failure.collector and task is not failure.task:
                 failure.overtaken = True
-            elif id(failure.error) not in passing:
+            elif not failure.is_hidden_from(task):
                 del self._unhandled[op_id]
 
     def within(self, error: BaseException) -> set[str]:
@@ -64,15 +80,33 @@ class Failures:
 
     def behind(self, error: BaseException) -> list[str]:
         """Returns the operations whose failures may have made the handler raise an error."""
-        raised = self.within(error)
-        collected = {op_id for op_id, failure in self._unhandled.items() if failure.is_collected()}
+        raised, unhandled = self.within(error), self._unhandled.items()
+        # The handler would have raised these next, if it awaits its tasks one after another.
+        creators = {_creator_of(f.task) for op_id, f in unhandled if op_id in raised} - {None}
+        unread = {
+            op_id
+            for op_id, f in unhandled
+            if _creator_of(f.task) in creators and _is_unread(f.task)
+        }
+        collected = {op_id for op_id, f in unhandled if f.collector and f.has_ended_its_task()}
         if raised and raised.isdisjoint(collected):
             collected.clear()  # The handler has tolerated them, and failed at another operation.
         return [
             op_id
-            for op_id, failure in self._unhandled.items()
-            if op_id in collected or (op_id in raised and not failure.overtaken)
+            for op_id, failure in unhandled
+            if op_id in collected
+            or (op_id in unread and failure.has_ended_its_task())
+            or (op_id in raised and not failure.overtaken)
         ]
+
+
+def _creator_of(task: asyncio.Task[Any] | None) -> OrderedTask | None:
+    return task.creator if isinstance(task, OrderedTask) else None
+
+
+def _is_unread(task: asyncio.Task[Any] | None) -> bool:
+    """Whether a task has an exception that nobody has retrieved. Only a private flag says so."""
+    return bool(getattr(task, "_log_traceback", False))
 
 
 def _causes(error: BaseException | None) -> set[int]:

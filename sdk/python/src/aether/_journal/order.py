@@ -14,6 +14,9 @@ CUT, RETRY, REOPEN, TRY = Entry.KIND_CUT, Entry.KIND_RETRY, Entry.KIND_REOPEN, E
 RETRY_AFTER, DROP, UNSTORABLE = "RETRY_AFTER", "DROP", "UNSTORABLE"
 """The error codes of steps that did not simply fail."""
 
+MAX_REPEATS = 10
+"""How often a step's `RetryAfter` makes the call sleep, before it costs an attempt."""
+
 TIMERS = ("sleep", "timeout")
 COMMITTING = ("step", "child", "ask", "put", "reply", "send", "receive")
 """The operations whose begin makes all earlier failures final."""
@@ -137,7 +140,8 @@ class Order:
     def _retry(self, retry: Entry) -> None:
         """Voids the failures in the tail, or with an id only those that were a RETRY_AFTER."""
         rest = self.tail()
-        starts = (e.id == retry.id if retry.id else self.is_failure(e) for e in rest)
+        only_step = retry.id and not self.reopened
+        starts = (e.id == retry.id if only_step else self.is_failure(e) for e in rest)
         rest = rest[next((index for index, found in enumerate(starts) if found), len(rest)) :]
         del self.entries[len(self.entries) - len(rest) :]
         while self.entries and self.entries[-1].kind == WRITE:

@@ -13,6 +13,7 @@ from .._calls.answer import operate
 from .._calls.hold import Hold
 from ..errors import AetherError, Diverged, TurnEnded
 from . import identity, native
+from .deferral import Deferral
 from .failures import Failures
 from .identity import Numbers
 from .log import Log
@@ -66,6 +67,7 @@ class Run:
         self.numbers = Numbers(self.order)
         self.work = Work(self)
         self.failures = Failures()
+        self.deferral = Deferral(attempts_remain=assignment.attempt < assignment.call.max_attempts)
         self.mutations = Mutations()
         weak = weakref.proxy(self)
         self.transcript = Transcript(hold.output, lambda: weak._wrote(), lambda: weak._repairing())
@@ -138,6 +140,8 @@ class Run:
         await self.check()
         task = asyncio.current_task()
         assert task is not None
+        if self.ordered:
+            self.deferral.intercept(self, operation)
         if self.rehearsal:
             self._check_timeouts(task, fired=0)
         self.begin(operation)
@@ -170,6 +174,9 @@ class Run:
             self._owed[task] = operation.cancelled
 
     def begin(self, operation: Operation) -> None:
+        if self.deferral.place:  # The order must end before the clean-up, so nothing starts.
+            self.open[operation.id] = operation
+            return
         entry, branch = operation.begin, identity.branch()
         entry.cause, entry.wait_ms = branch.cause, self._elapsed_ms(branch.since)
         kind = type_of(operation.id)
@@ -274,6 +281,13 @@ class Run:
         if not completing or self.transcript.diverged:
             await self.log.prepare_end()
 
+    async def owes_cleanup(self) -> bool:
+        """Whether the handler must run once more, although no retry follows."""
+        owes = self.deferral.revoke(self)
+        if owes:
+            await self.log.flush()
+        return owes
+
     async def replays_end(self) -> bool:
         """Whether a handler under test runs once more, as after a crash before its completion."""
         rehearsal = self.rehearsal
@@ -356,11 +370,11 @@ class Run:
         if self._loading or self.waits.releasing or self.transcript.writers:
             return
         self._clear_alarm()
-        if self.replay is None:
+        if self.replay is None and not self.deferral.place:
             self._advance_live()
         elif self.waits.draining:
             self.waits.consider()
-        else:
+        elif self.replay and not self.deferral.place:
             self._advance_replay(self.replay)
 
     def _advance_live(self) -> None:

@@ -11,7 +11,7 @@ from .._base import threads
 from .._messages.failure import leaves
 from .._messages.message import RetryAfter
 from ..errors import AetherError, CallLimit, InvalidArgument
-from .order import RETRY, RETRY_AFTER, UNSTORABLE, Entry, name_of, type_of
+from .order import MAX_REPEATS, RETRY, RETRY_AFTER, UNSTORABLE, Entry, name_of, type_of
 from .run import Run
 from .state import Changes
 from .tries import StepOperation
@@ -20,8 +20,6 @@ from .tries import StepOptions as StepOptions
 F = TypeVar("F", bound=Callable[..., Any])
 
 MAX_STEPS = 1000
-_MAX_REPEATS = 10
-"""How often a step's `RetryAfter` makes the call sleep, before it costs an attempt."""
 
 
 def passes_keywords(step: F) -> F:
@@ -93,13 +91,18 @@ class Steps:
         return any(stored.code == UNSTORABLE for stored in self._causes(error).values())
 
     def explain(self, error: BaseException, reason: str) -> str:
-        """Completes the reason of an attempt that has only replayed a step's final failure."""
-        replayed = self._run.failures.within(error) & self._run.order.inherited
-        if not any(type_of(op_id) == "step" for op_id in replayed):
+        """Completes the reason of an attempt that has ended at a step's final failure."""
+        run = self._run
+        replayed = run.failures.within(error) & run.order.inherited
+        if any(type_of(op_id) == "step" for op_id in replayed):
+            when = " in an earlier attempt"
+        elif run.ordered and self._causes(error) and not self._not_final(error):
+            when = ""
+        else:
             return reason
         return check.diagnostic(
             f"{reason}; the step was not run again, "
-            "because the handler went on after this failure in an earlier attempt"
+            f"because the handler went on after this failure{when}"
         )
 
     async def repeat(self, error: BaseException) -> pb.TaskOperation | None:
@@ -109,10 +112,9 @@ class Steps:
         """
         run, causes = self._run, self._causes(error)
         run.reopen_failures(error)
-        not_final = [*(entry.id for entry in run.order.tail()), *sorted(run.order.reopened)]
-        ids = [op_id for op_id in not_final if op_id in causes]
+        ids = self._not_final(error)
         wanted = ids and not run.replay and all(isinstance(e, RetryAfter) for e in leaves(error))
-        sleeps = wanted and run.order.repeats[ids[0]] < _MAX_REPEATS
+        sleeps = wanted and run.order.repeats[ids[0]] < MAX_REPEATS
         if sleeps:
             run.log.append(Entry(kind=RETRY, id=ids[0], at_ms=run.now_ms()))
         try:
@@ -122,6 +124,12 @@ class Steps:
         if not sleeps:
             return None
         return run.waits.hibernation(max(stored.retry_after_ms for stored in causes.values()))
+
+    def _not_final(self, error: BaseException) -> list[str]:
+        """Returns those of an error's `_causes` that a retry repeats."""
+        order, causes = self._run.order, self._causes(error)
+        repeated = [*(entry.id for entry in order.tail()), *sorted(order.reopened)]
+        return [op_id for op_id in repeated if op_id in causes]
 
     def _causes(self, error: BaseException) -> dict[str, pb.JournalError]:
         raised = leaves(error)

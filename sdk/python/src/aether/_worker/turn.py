@@ -1,6 +1,7 @@
 """One run of a call's handler, from the claim to the outcome."""
 
 import asyncio
+import contextlib
 import math
 import weakref
 from collections.abc import Awaitable, Callable
@@ -179,7 +180,8 @@ class Turn:
         handler_is_active.set(self._hold.is_active)
         try:
             await self._invoke(handler)
-            if self._run is not None and await self._run.replays_end():
+            run = self._run
+            if run is not None and (await run.owes_cleanup() or await run.replays_end()):
                 return rejection()
             self.output.close()  # Before the pump wakes, so that a short answer ends in one frame.
             outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
@@ -211,6 +213,11 @@ class Turn:
         failure.final |= steps is not None and steps.is_final(error)
         if steps is not None and not failure.final:
             failure.reason = steps.explain(error, failure.reason)
+        run = self._run
+        if run is not None and (failure.final or not run.deferral.attempts_remain):
+            with contextlib.suppress(AetherError):  # The attempt fails at the journal's rejection.
+                if await run.owes_cleanup():
+                    return rejection()
         return failure
 
     async def _invoke(self, handler: CallHandler) -> None:
