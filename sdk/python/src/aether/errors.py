@@ -195,7 +195,7 @@ class StepFailed(AetherError):
         step: The step's name.
         reason: The exception's type and text.
         type: The name of the exception's class. Decide by this or by `reason`: in a replay,
-            `__cause__` is only a stand-in with the same class name and text.
+            `__cause__` is only a stand-in with the class name and the text of `reason`.
     """
 
     codes = ("CLIENT_STEP_FAILED",)

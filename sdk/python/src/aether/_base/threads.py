@@ -88,11 +88,11 @@ class Function:
         self.target = function
         self.arguments = (*args, *kwargs.values())
         self.is_async = is_async(function)
-        self._call: Callable[[], Any] = functools.partial(function, *args, **kwargs)
+        self.call: Callable[[], Any] = functools.partial(function, *args, **kwargs)
         self._executor = executor
 
     def start(self) -> Awaitable[object]:
-        return self._call() if self.is_async else start(self._call, executor=self._executor)
+        return self.call() if self.is_async else start(self.call, executor=self._executor)
 
 
 def discard(awaitable: object) -> None:

@@ -3,8 +3,7 @@
 import json
 from collections.abc import Sequence
 
-from .details import fields_of
-from .values import SCALARS
+from .details import SCALARS, fields_of
 
 
 class Arguments:

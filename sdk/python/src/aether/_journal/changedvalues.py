@@ -5,17 +5,18 @@ occurs twice is `["again", number]`.
 """
 
 import enum
-import types
 from typing import Any, cast
 
-from .details import fields_of
-from .values import SCALARS, Codec, class_name, find_class
+from .details import ATOMS, SCALARS, fields_of
+from .sortedsets import SortedFrozenSet, SortedSet
+from .values import Codec, class_name, find_class
 
 MAX_BYTES = 1 << 20
-ATOMS = frozenset({str, int, float, bool, types.NoneType})
 ABSENT = object()
 
-_COLLECTIONS = {kind.__name__: kind for kind in (list, tuple, set, frozenset)}
+_COLLECTIONS = {
+    kind.__name__: kind for kind in (list, tuple, set, frozenset, SortedSet, SortedFrozenSet)
+}
 _BY_CLASS = Codec(lambda: None, None)
 
 Path = tuple[object, ...]

@@ -46,7 +46,7 @@ class Order:
         self.showing: Entry | None = None
         """The SHOW of the question that takes a reply."""
         self.unanswered: dict[str, str] = {}
-        """The label of the SHOW of each question whose reply would count, even if it is abandoned."""
+        """The label of the SHOW of each question whose reply would count, also after an ABANDON."""
         self.stale_children: set[str] = set()
         """The children of earlier attempts that the gateway must start again if they failed."""
         self.displaced: set[str] = set()

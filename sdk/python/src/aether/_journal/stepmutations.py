@@ -1,15 +1,16 @@
 """Stores what one step has changed in the handler's objects, and repeats that in a replay."""
 
 import json
+from collections.abc import Awaitable, Callable, Generator
 from typing import Any
 
 from .. import proto as pb
 from .._base.threads import Function
 from . import native
-from .mutations import Container
-from .order import ABANDON, RESULT, Entry
+from .order import ABANDON, RESULT, Entry, type_of
 from .run import Run
 from .shared import CHANGED_ARGUMENT
+from .snapshots import Container
 
 
 class StepMutations:
@@ -22,6 +23,7 @@ class StepMutations:
         self._function = function
         self._outcome_before = run.last_outcome
         self._before: list[Container] = []
+        self._tried = False
         self._details: dict[str, Any] = {}
         """The stored form of what the function has changed in this run."""
         self._source = op_id
@@ -33,6 +35,13 @@ class StepMutations:
     def snapshot(self) -> None:
         """Precedes the step's first try."""
         self._before = self._run.mutations.snapshot(self._id, self._function)
+
+    def watch(self, work: Awaitable[object]) -> Awaitable[object]:
+        """Surrounds an async try. Of the first, it finds the changes before its first wait."""
+        run, is_first, self._tried = self._run, not self._tried, True
+        if not (is_first and self._before and self._has_other_steps()):
+            return work
+        return _Watched(work, lambda: run.mutations.note_claims(self._id, self._before))
 
     def add_to(self, result: pb.JournalResult) -> None:
         """Follows the step's last try."""
@@ -60,7 +69,9 @@ class StepMutations:
         if "mutations" not in details:
             return
         self._concurrent = details["concurrent"]
-        self._expected = run.mutations.expect(self._id, self._function, details["mutations"])
+        self._expected = run.mutations.expect(
+            self._id, self._function, details["mutations"], alone=details["alone"]
+        )
         if self._expected and "exposed" in details:
             run.mutations.overdue[self._id] = details["exposed"]
         if not self._expected and not self._concurrent:
@@ -83,6 +94,9 @@ class StepMutations:
         if not repeated:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
 
+    def _has_other_steps(self) -> bool:
+        return any(type_of(op_id) == "step" and op_id != self._id for op_id in self._run.open)
+
     def _was_abandoned(self) -> bool:
         order = self._run.order
         outcomes = (*order.entries, *order.loose.values())
@@ -95,9 +109,34 @@ class StepMutations:
         if not complete and not concurrent:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
         if mutations:
-            self._details = {"mutations": mutations, "concurrent": concurrent}
+            alone = not concurrent and not self._has_other_steps()
+            self._details = {"mutations": mutations, "concurrent": concurrent, "alone": alone}
             if self._id in run.mutations.exposed:
                 self._details["exposed"] = run.mutations.exposed[self._id]
+
+
+class _Watched(Generator[Any, Any, object]):
+    """An awaitable that calls back when its work first waits, before any other task runs."""
+
+    def __init__(self, work: Awaitable[object], on_wait: Callable[[], None]) -> None:
+        self._work = work.__await__()
+        self._on_wait: Callable[[], None] | None = on_wait
+
+    def __await__(self) -> Generator[Any, Any, object]:
+        return self
+
+    def send(self, value: Any) -> Any:
+        awaited = self._work.send(value)
+        on_wait, self._on_wait = self._on_wait, None
+        if on_wait is not None:
+            on_wait()
+        return awaited
+
+    def throw(self, *error: Any) -> Any:
+        return self._work.throw(*error)
+
+    def close(self) -> None:
+        self._work.close()
 
 
 def _encode(details: dict[str, Any]) -> bytes:

@@ -204,7 +204,7 @@ class StepOperation(Operation):
                     threads.discard(value)
                     raise asyncio.CancelledError
                 async with asyncio.timeout(self._options.timeout):
-                    value = await value
+                    value = await self.mutations.watch(value)
             step.source.require_whole_characters()
             return value
         finally:

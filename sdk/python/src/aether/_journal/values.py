@@ -2,27 +2,21 @@
 
 import contextlib
 import dataclasses
-import datetime
-import decimal
-import enum
 import functools
 import inspect
 import json
 import sys
 import typing
-import uuid
 from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any
 
 from .._base import checks as check
 from .._calls.event import JSON, encode_value
 from ..errors import InvalidArgument
-from .details import describe, restore
+from .details import CONTAINERS, SCALARS, Describer, restore
 
 _TYPED = "application/vnd.aether.typed+json"
 _MASKED = b'"**********"'
-_CONTAINERS = (dict, list, tuple)
-SCALARS = (datetime.date, datetime.time, datetime.timedelta, decimal.Decimal, uuid.UUID, enum.Enum)
 
 
 class Codec:
@@ -49,9 +43,10 @@ class Codec:
         untyped = InvalidArgument(f"{reason}; annotate the function's result, or pass its type")
         if kind is None:
             raise untyped
-        is_guessed = media_type != _TYPED and kind in _CONTAINERS
+        is_guessed = media_type != _TYPED and kind in CONTAINERS
         try:
-            data, details = self._encode_as(kind, value, detailed=detailed)
+            describer = Describer(self._encode_member) if detailed else None
+            data, details = self._encode_as(kind, value, describer)
         except ValueError:
             if is_guessed:
                 raise untyped from None
@@ -71,23 +66,25 @@ class Codec:
         value = _adapter(kind).validate_json(data)
         return restore(value, json.loads(details), self._decode_member) if details else value
 
-    def _encode_as(self, kind: Any, value: object, *, detailed: bool) -> tuple[bytes, bytes]:
+    def _encode_as(
+        self, kind: Any, value: object, describer: Describer | None
+    ) -> tuple[bytes, bytes]:
         adapter = _adapter(kind)
         value = adapter.validate_python(value)
         data = adapter.dump_json(value, by_alias=True, round_trip=True)
         decoded = adapter.validate_json(data)
         if _MASKED in data and decoded != value:
             raise InvalidArgument("the result has a secret, which Pydantic does not store")
-        details = describe(value, decoded, self._encode_member) if detailed else None
+        details = describer.describe(value, decoded) if describer else None
         return data, json.dumps(details, separators=(",", ":")).encode() if details else b""
 
-    def _encode_member(self, value: object) -> list[str] | None:
+    def _encode_member(self, value: object, describer: Describer) -> list[str] | None:
         """Encodes a value by its own class, because the declared type does not bring that back."""
         name = class_name(type(value))
-        if type(value) in _CONTAINERS or self._find(name) is not type(value):
+        if self._find(name) is not type(value):
             return None
         try:
-            data, details = self._encode_as(type(value), value, detailed=True)
+            data, details = self._encode_as(type(value), value, describer)
         except (TypeError, RuntimeError):  # Pydantic knows only its base, as of a pandas Timestamp.
             return None
         return [name, data.decode(), details.decode()]
@@ -171,4 +168,4 @@ def find_class(name: str) -> type | None:
 
 def _is_data(kind: type) -> bool:
     is_record = dataclasses.is_dataclass(kind) or hasattr(kind, "model_validate_json")
-    return is_record or kind in _CONTAINERS or issubclass(kind, SCALARS)
+    return is_record or kind in CONTAINERS or issubclass(kind, SCALARS)
