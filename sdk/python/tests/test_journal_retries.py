@@ -100,6 +100,22 @@ async def in_a_group(call, shop):
     await in_turns(call, shop, ("card", "hotel"), join)
 
 
+async def beside_a_running_step(call, shop):
+    semaphore = asyncio.Semaphore(2)
+
+    async def work(name):
+        await (shop.declined.wait() if name == "mail" else asyncio.sleep(0))
+        if name == "sms":
+            shop.declined.set()
+        shop.do(name)
+
+    async def one(name):
+        async with semaphore:
+            await call.step(name, work, name)
+
+    await asyncio.gather(*map(one, ["mail", "card", "sms"]))
+
+
 async def in_nested_branches(call, shop):
     async def join(*branches):
         await asyncio.gather(*(asyncio.gather(branch) for branch in branches))
@@ -340,6 +356,7 @@ async def test_cleanup_runs_if_the_handler_drops_the_call(world):
     [
         (in_turns, "card mail sms"),
         (in_a_group, "card hotel"),
+        (beside_a_running_step, "card mail sms"),
         (awaited_one_by_one, "card hotel mail"),
     ],
 )

@@ -13,7 +13,7 @@ import traceback
 import types
 from typing import Any
 
-_RUNTIME = (__name__.partition(".")[0], "asyncio", "contextlib")
+_RUNTIME = {__name__.partition(".")[0], *sys.stdlib_module_names}
 _EXITS = ("__exit__", "__aexit__")
 
 
