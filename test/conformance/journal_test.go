@@ -150,7 +150,7 @@ func replyBeforeAFailure(w *world) {
 	checking := agent.held("check")
 	caller.do("answer", reply(call, question, "yes"))
 	agent.do("finish", Frame{Handle: checking.Handle, Outcome: "fail", Reason: "it is down"})
-	caller.want("read", call, Frame{Text: "yes"})
+	caller.want("read", call, Frame{Text: "yes0"}) // the reply, and the name of the branch that has won
 }
 
 func unstorableResult(w *world) {
