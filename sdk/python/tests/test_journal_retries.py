@@ -209,6 +209,14 @@ async def cleanup_after_another_error(call, shop):
         await step(call, shop, "unlock")
 
 
+async def context_in_an_except_clause(call, shop):
+    try:
+        raise KeyError
+    except KeyError:
+        async with contextlib.AsyncExitStack() as stack:
+            stack.push_async_callback(step, call, shop, f"attempt {call.attempt}")
+
+
 async def cleanup_beside_a_branch(call, shop):
     other = asyncio.create_task(call.step("wait", shop.declined.wait))
     try:
@@ -327,6 +335,7 @@ async def test_second_attempt(world, booking, expected):
         (cleanup_in_the_last_attempt, "card unlock failed"),
         (cleanup_before_a_fallback, "unlock wallet failed"),
         (cleanup_of_a_tolerated_failure, "unlock log completed"),
+        (context_in_an_except_clause, "attempt 1 completed"),
         (cleanup_beside_a_branch, "unlock failed"),
     ],
 )

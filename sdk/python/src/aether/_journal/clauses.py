@@ -23,16 +23,22 @@ def passing_error() -> BaseException | None:
     at = None if error is None else error.__traceback__
     if at is None:
         return None
-    callee = ""
+    callee = sys._getframe()
     for frame, line in traceback.walk_stack(sys._getframe()):
         if frame is at.tb_frame:
-            is_cleanup = callee in _EXITS or any(
+            is_cleanup = _is_exit_for(error, callee) or any(
                 _spans([block], at.tb_lineno) and _spans(block.finalbody, line)
                 for block in _try_blocks(frame.f_code.co_filename) or ()
             )
             return error if is_cleanup else None
-        callee = frame.f_code.co_name
+        callee = frame
     return None
+
+
+def _is_exit_for(error: BaseException, frame: types.FrameType) -> bool:
+    """A `with` block inside an `except` clause also ends while that error is being handled."""
+    values = frame.f_locals.values() if frame.f_code.co_name in _EXITS else ()
+    return any(v is error for value in values for v in (value if type(value) is tuple else [value]))
 
 
 def may_be_caught(error: BaseException) -> bool:
