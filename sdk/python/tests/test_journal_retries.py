@@ -217,6 +217,59 @@ async def context_in_an_except_clause(call, shop):
             stack.push_async_callback(step, call, shop, f"attempt {call.attempt}")
 
 
+async def cleanups_in_tasks(call, shop):
+    try:
+        await step(call, shop, "card")
+    finally:
+        both = asyncio.gather(*(call.step(name, shop.do, "unlock") for name in "ab"))
+        await asyncio.wait_for(asyncio.shield(both), 3600)
+
+
+async def guarded_cleanup(call, shop):
+    try:
+        await step(call, shop, "card")
+    finally:
+        try:
+            await step(call, shop, "unlock")
+        except aether.StepFailed:
+            shop.do("alarm")
+
+
+async def cleanup_before_a_compensation(call, shop):
+    try:
+        await cleanup(call, shop)
+    except aether.StepFailed as failure:
+        await step(call, shop, "cancel")
+        raise RuntimeError("no booking") from failure
+
+
+async def cleanup_of_a_producer(call, shop):
+    pages = asyncio.Queue()
+
+    async def produce():
+        try:
+            await step(call, shop, "card")
+        finally:
+            await step(call, shop, "unlock")
+            pages.put_nowait(None)
+
+    producing = asyncio.create_task(produce())
+    await pages.get()
+    await producing
+
+
+async def cleanup_before_a_signal(call, shop):
+    consuming = asyncio.create_task(shop.declined.wait())
+    try:
+        try:
+            await step(call, shop, "card")
+        finally:
+            await step(call, shop, "unlock")
+            shop.declined.set()
+    finally:
+        await consuming
+
+
 async def cleanup_beside_a_branch(call, shop):
     other = asyncio.create_task(call.step("wait", shop.declined.wait))
     try:
@@ -276,7 +329,6 @@ async def cleanup_before_a_fallback(call, shop):
         await cleanup(call, shop)
     except aether.StepFailed:
         await step(call, shop, "wallet")
-        raise
 
 
 async def attempt_twice(world, booking):
@@ -333,9 +385,14 @@ async def test_second_attempt(world, booking, expected):
         (compensation_in_finally, "card confirm completed"),
         (compensation_in_a_helper, "card completed"),
         (cleanup_in_the_last_attempt, "card unlock failed"),
-        (cleanup_before_a_fallback, "unlock wallet failed"),
+        (cleanup_before_a_fallback, "unlock wallet completed"),
         (cleanup_of_a_tolerated_failure, "unlock log completed"),
         (context_in_an_except_clause, "attempt 1 completed"),
+        (cleanups_in_tasks, "card unlock unlock completed"),
+        (guarded_cleanup, "card unlock completed"),
+        (cleanup_before_a_compensation, "card unlock completed"),
+        (cleanup_of_a_producer, "unlock failed"),
+        (cleanup_before_a_signal, "card unlock completed"),
         (cleanup_beside_a_branch, "unlock failed"),
     ],
 )

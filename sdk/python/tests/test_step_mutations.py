@@ -361,6 +361,34 @@ async def test_step_that_runs_again_sees_the_changes_of_stored_steps(world):
     assert await answer.text() == "bob ann"
 
 
+async def test_next_worker_continues_from_what_a_failed_try_has_changed(world):
+    paid, failed, runs = [], asyncio.Event(), []
+
+    async def pay_all(todo):
+        while todo:
+            if todo[0] == "bob" and not failed.is_set():
+                failed.set()
+                await closing.wait()
+                raise ConnectionError
+            paid.append(todo.pop(0))
+
+    async def handle(call):
+        todo = ["ann", "bob", "cy"]
+        await call.step(aether.StepOptions("pay", attempts=2), pay_all, todo)
+        runs.append(todo)
+        await call.sleep(0)
+
+    closing, agent = asyncio.Event(), await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "")
+    await failed.wait()
+    closed = asyncio.create_task(agent.close(60))
+    closing.set()
+    await closed
+    await world.serving(handle)
+    await answer.text()
+    assert (paid, runs) == (["ann", "bob", "cy"], [[], []])
+
+
 class Slots:
     __slots__ = ("count", "unset")
 

@@ -8,6 +8,7 @@ import threading
 from collections.abc import Callable, Coroutine, Iterable, Iterator
 from typing import Any, TypeVar, Unpack
 
+from ._base import passing
 from ._base.bridge import Bridge, Jobs, View, calls, iterates, waits
 from ._base.threads import Function
 from ._calls import answer as _answer
@@ -17,7 +18,7 @@ from ._calls.event import Content, Event
 from ._calls.hold import Hold
 from ._calls.question import Reply
 from ._calls.taskinfo import TaskStatus
-from ._journal import clauses, identity, pauses
+from ._journal import identity, pauses
 from ._journal import inputs as _inputs
 from ._journal import state as _state
 from ._journal.steps import StepOptions, passes_keywords
@@ -166,7 +167,7 @@ class _TurnBridge(Bridge):
         self, work: Coroutine[Any, Any, T], *, bounded: bool = True, jobs: Jobs | None = None
     ) -> T:
         thread = vars(self._threads).setdefault("own", identity.Thread())
-        thread.passing = clauses.passing_error()
+        thread.passing = passing.capture()
         caller = identity.thread.set(thread)
         try:
             return super().wait(work, bounded=bounded, jobs=jobs)

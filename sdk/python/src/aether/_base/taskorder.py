@@ -11,6 +11,8 @@ import types
 import zlib
 from typing import Any
 
+from .passing import Passing, capture
+
 _SDK = __name__.partition(".")[0] + "."
 _clock = itertools.count()
 
@@ -23,6 +25,8 @@ class OrderedTask(asyncio.Task[Any]):
     ) -> None:
         self.creator = creator
         self.created = now()
+        self.passing: Passing | None = (capture() or creator.passing) if creator else None
+        """The exception that was being handled when it was made, as by `shield` in `finally`."""
         self._place = place
         self._made = itertools.count()
         super().__init__(work, **options)

@@ -73,6 +73,10 @@ class Failures:
             elif not failure.is_hidden_from(task):
                 del self._unhandled[op_id]
 
+    def is_final(self, op_id: str) -> bool:
+        """Whether no retry would repeat a failed operation, if the handler raised its error now."""
+        return op_id not in self._unhandled or self._unhandled[op_id].overtaken
+
     def within(self, error: BaseException) -> set[str]:
         """Returns the operations whose exception is an error, or one of its causes."""
         causes = _causes(error)

@@ -10,6 +10,7 @@ import uuid
 import zlib
 from typing import NamedTuple
 
+from .._base.passing import Passing
 from .operation import Operation
 from .order import BEGIN, Entry, Order
 
@@ -49,8 +50,8 @@ class Thread:
     """Its last operation."""
     expired: set[Operation] = dataclasses.field(default_factory=set)
     """The time limits around it that have passed."""
-    passing: BaseException | None = None
-    """The exception after which it is cleaning up."""
+    passing: Passing | None = None
+    """The exception that it is handling."""
 
 
 _START = Branch()

@@ -13,7 +13,7 @@ from .._calls.answer import operate
 from .._calls.hold import Hold
 from ..errors import AetherError, Diverged, TurnEnded
 from . import identity, native
-from .deferral import Deferral
+from .deferral import error_to_retry
 from .failures import Failures
 from .identity import Numbers
 from .log import Log
@@ -35,7 +35,7 @@ from .order import (
 from .replay import Replay
 from .shared import NESTED_TIMEOUTS, UNFINISHED_CHANGE, Shared
 from .transcript import Transcript
-from .waits import Waits
+from .waits import Settle, Waits
 from .work import Work
 
 log = logging.getLogger("aether")
@@ -54,6 +54,7 @@ class Run:
         self.rehearsal = shared.rehearsal
         self.ordered = shared.ordered and bool(assignment.call.key_seed)
         self.has_parent = bool(assignment.call.parent_id)
+        self.attempts_remain = assignment.attempt < assignment.call.max_attempts
         self.open: dict[str, Operation] = {}
         self.closed = False
         """The handler has returned or raised."""
@@ -67,7 +68,6 @@ class Run:
         self.numbers = Numbers(self.order)
         self.work = Work(self)
         self.failures = Failures()
-        self.deferral = Deferral(attempts_remain=assignment.attempt < assignment.call.max_attempts)
         self.mutations = Mutations()
         weak = weakref.proxy(self)
         self.transcript = Transcript(hold.output, lambda: weak._wrote(), lambda: weak._repairing())
@@ -115,8 +115,9 @@ class Run:
         self.numbers = Numbers(self.order)
         self.replay = Replay(self.order, self.transcript, self.hold)
 
-    def start(self, handler: object) -> None:
+    def start(self, handler: object, settle: Settle) -> None:
         """Precedes the handler's first line."""
+        self.waits.settle = settle
         identity.note_start()
         self.mutations.lifetimes.handler = handler
         self._running, self._started = True, time.monotonic()
@@ -140,8 +141,8 @@ class Run:
         await self.check()
         task = asyncio.current_task()
         assert task is not None
-        if self.ordered:
-            self.deferral.intercept(self, operation)
+        if self.ordered and not self.waits.failure and operation.id not in self.order.begins:
+            self._defer_cleanup()
         if self.rehearsal:
             self._check_timeouts(task, fired=0)
         self.begin(operation)
@@ -174,7 +175,7 @@ class Run:
             self._owed[task] = operation.cancelled
 
     def begin(self, operation: Operation) -> None:
-        if self.deferral.place:  # The order must end before the clean-up, so nothing starts.
+        if self.waits.failure:  # The order ends before a deferred clean-up.
             self.open[operation.id] = operation
             return
         entry, branch = operation.begin, identity.branch()
@@ -281,13 +282,6 @@ class Run:
         if not completing or self.transcript.diverged:
             await self.log.prepare_end()
 
-    async def owes_cleanup(self) -> bool:
-        """Whether the handler must run once more, although no retry follows."""
-        owes = self.deferral.revoke(self)
-        if owes:
-            await self.log.flush()
-        return owes
-
     async def replays_end(self) -> bool:
         """Whether a handler under test runs once more, as after a crash before its completion."""
         rehearsal = self.rehearsal
@@ -322,6 +316,14 @@ class Run:
         self.work.detach(weak)
         self.waits.detach(weak)
         self.hold.output.filter = None
+
+    def _defer_cleanup(self) -> None:
+        error = error_to_retry(self)
+        if error is None or (self.replay and self.replay.expected(quiet=False)):
+            return
+        self.waits.fail_early(error)
+        if self.replay:
+            self._go_live()
 
     def _require_stored(self, operation: Operation, replay: Replay) -> None:
         """Fails a replay that may have taken another path, because it lacks a step's change."""
@@ -370,11 +372,11 @@ class Run:
         if self._loading or self.waits.releasing or self.transcript.writers:
             return
         self._clear_alarm()
-        if self.replay is None and not self.deferral.place:
+        if self.replay is None and not self.waits.failure:
             self._advance_live()
         elif self.waits.draining:
             self.waits.consider()
-        elif self.replay and not self.deferral.place:
+        elif self.replay:
             self._advance_replay(self.replay)
 
     def _advance_live(self) -> None:

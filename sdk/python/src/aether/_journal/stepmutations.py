@@ -14,7 +14,7 @@ from .snapshots import Container
 
 
 class StepMutations:
-    """They are stored with the step's result. Those of an abandoned step get their own entry."""
+    """They are stored with the step's result, or in their own entry before a TRY or an ABANDON."""
 
     def __init__(self, run: Run, op_id: str, function: Function) -> None:
         self._run = run
@@ -23,18 +23,25 @@ class StepMutations:
         self._function = function
         self._outcome_before = run.last_outcome
         self._before: list[Container] = []
+        self._started = False
         self._tried = False
         self._details: dict[str, Any] = {}
         """The stored form of what the function has changed in this run."""
         self._source = op_id
         """The result from which this run takes the mutations."""
         self._expected = False
+        self._exposed = ""
         self._concurrent = False
         """The handler got other outcomes while the stored step ran."""
 
     def snapshot(self) -> None:
-        """Precedes the step's first try."""
-        self._before = self._run.mutations.snapshot(self._id, self._function)
+        """Precedes the step's first try in this run. It repeats the changes of earlier tries."""
+        run, self._started = self._run, True
+        self._before = run.mutations.snapshot(self._id, self._function)
+        if self._id in run.order.tries and self._expect(self._own_id):
+            run.mutations.review()
+            if not run.mutations.repeat(run.mutations.take(self._id)):
+                run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
 
     def watch(self, work: Awaitable[object]) -> Awaitable[object]:
         """Surrounds an async try. Of the first, it finds the changes before its first wait."""
@@ -49,33 +56,27 @@ class StepMutations:
         if self._details:
             result.data = _encode(json.loads(result.data or b"{}") | self._details)
 
+    def store_failed_try(self) -> None:
+        """Precedes a TRY, because another worker may make the next one."""
+        before = self._before
+        self._store_own()
+        self._before = before
+
     def store_abandoned(self) -> None:
-        """Precedes the step's ABANDON. It replaces the mutations of an earlier attempt."""
-        run = self._run
+        """Precedes the step's ABANDON."""
         if self._source == self._own_id:
             return
-        if self._before:
-            self._compare()
-        if self._details or self._own_id in run.order.results:
-            result = pb.JournalResult(data=_encode(self._details))
-            run.log.append(Entry(kind=RESULT, id=self._own_id, result=result))
+        if not self._started and self._id in self._run.order.tries:
+            self.snapshot()
+        self._store_own()
 
     def expect(self) -> None:
-        """Finds the targets of the mutations that an earlier run has stored."""
-        run, results = self._run, self._run.order.results
-        if self._own_id in results and self._was_abandoned():
+        """Finds the targets of the mutations that an earlier run has stored with an outcome."""
+        if self._own_id in self._run.order.results and self._was_abandoned():
             self._source = self._own_id
-        details = json.loads(results[self._source].data or b"{}") if self._source in results else {}
-        if "mutations" not in details:
-            return
-        self._concurrent = details["concurrent"]
-        self._expected = run.mutations.expect(
-            self._id, self._function, details["mutations"], alone=details["alone"]
-        )
-        if self._expected and "exposed" in details:
-            run.mutations.overdue[self._id] = details["exposed"]
-        if not self._expected and not self._concurrent:
-            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+        self._expected = self._expect(self._source)
+        if self._expected and self._exposed:
+            self._run.mutations.overdue[self._id] = self._exposed
 
     def repeat(self, *, abandoned: bool, in_thread: bool) -> None:
         """Applies them at most once, and only with the outcome for which they were stored."""
@@ -94,6 +95,27 @@ class StepMutations:
         if not repeated:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
 
+    def _store_own(self) -> None:
+        """It also replaces the mutations of an earlier attempt."""
+        if self._before:
+            self._compare()
+        if self._details or self._own_id in self._run.order.results:
+            result = pb.JournalResult(data=_encode(self._details))
+            self._run.log.append(Entry(kind=RESULT, id=self._own_id, result=result))
+
+    def _expect(self, source: str) -> bool:
+        """Returns whether a result has mutations, and this run has their targets."""
+        run, result = self._run, self._run.order.results.get(source)
+        details = json.loads(result.data) if result and result.data else {}
+        if "mutations" not in details:
+            return False
+        self._concurrent, self._exposed = details["concurrent"], details.get("exposed", "")
+        mutations, alone = details["mutations"], details["alone"]
+        found = run.mutations.expect(self._id, self._function, mutations, alone=alone)
+        if not found and not self._concurrent:
+            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+        return found
+
     def _has_other_steps(self) -> bool:
         return any(type_of(op_id) == "step" and op_id != self._id for op_id in self._run.open)
 
@@ -108,6 +130,7 @@ class StepMutations:
         concurrent = run.last_outcome != self._outcome_before
         if not complete and not concurrent:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+        self._details = {}
         if mutations:
             alone = not concurrent and not self._has_other_steps()
             self._details = {"mutations": mutations, "concurrent": concurrent, "alone": alone}

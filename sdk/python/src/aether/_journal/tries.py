@@ -154,11 +154,11 @@ class StepOperation(Operation):
 
     async def perform(self) -> pb.JournalResult:
         options, self._started = self._options, time.monotonic()
+        if self._run.ordered:
+            self.mutations.snapshot()
         if earlier := self._run.order.tries.get(self.id):
             self._tries = earlier.position
             await self._run.waits.back_off(max(earlier.at_ms - self._run.now_ms(), 0) / 1000)
-        if self._run.ordered:
-            self.mutations.snapshot()
         while True:
             tries = self._tries = self._tries + 1
             await self._run.hold.confirm_if_stale()
@@ -191,6 +191,7 @@ class StepOperation(Operation):
         run = self._run
         if run.ordered:
             due_ms = run.now_ms() + math.ceil(delay * 1000)
+            self.mutations.store_failed_try()
             run.log.append(Entry(kind=TRY, id=self.id, position=self._tries, at_ms=due_ms))
             await run.log.flush()
 

@@ -8,7 +8,7 @@ import dataclasses
 import logging
 import math
 import time
-from collections.abc import Iterable
+from collections.abc import Awaitable, Callable, Iterable
 from typing import TYPE_CHECKING
 
 from .. import proto as pb
@@ -32,6 +32,9 @@ _PATIENCE = 5.0
 """The seconds for which other branches may start new work while a question waits to be shown."""
 
 _MAX_STRIKES = 3
+
+Settle = Callable[[BaseException], Awaitable[pb.TaskOperation]]
+"""Returns the operation that ends the turn of a handler that has raised an exception."""
 
 
 @dataclasses.dataclass(eq=False, slots=True)
@@ -63,6 +66,9 @@ class Waits:
         )
         """The waits of a call without an order, by key."""
         self.draining = False
+        self.failure: BaseException | None = None
+        """The exception with which the turn ends, although it has not left the handler yet."""
+        self.settle: Settle | None = None
         self.releasing: asyncio.Task[None] | None = None
         self._run = run
         self._pending: dict[str, _Wait] = {}
@@ -104,6 +110,11 @@ class Waits:
         self.draining = True
         self._run.work.admit(False)
         self._run.nudge()
+
+    def fail_early(self, error: BaseException) -> None:
+        """Ends the turn as if the handler had raised an exception, and then cancels the handler."""
+        self.failure = error
+        self.drain()
 
     def yield_slot(self, *, deadlock: bool) -> None:
         """Releases the worker if the handler waits for its children, and loses no timer by that."""
@@ -161,6 +172,7 @@ class Waits:
             self._run.cancel(wait.operation)
 
     def abort(self) -> None:
+        self.failure = self.settle = None  # Both refer to the turn.
         if self.releasing is not None:
             self.releasing.cancel()
 
@@ -264,7 +276,7 @@ class Waits:
         wait = None if draining else self._next_wait()
         try:
             with hold.output.paused():
-                if not draining:
+                if not draining or self.failure:
                     run.transcript.settle()
                 if wait and run.ordered:
                     self._show(wait)
@@ -272,7 +284,7 @@ class Waits:
                 moved = waiting != {op_id for op_id, o in run.open.items() if not o.cancelled}
                 if run.closed or run.over or (not draining and (moved or self.draining)):
                     return
-                operation = rejection() if draining else self._propose(wait)
+                operation = await self._leave() if draining else self._propose(wait)
                 if operation is None:
                     return
                 if not draining:
@@ -292,6 +304,9 @@ class Waits:
         finally:
             self.releasing = None
             run.nudge()
+
+    async def _leave(self) -> pb.TaskOperation:
+        return await self.settle(self.failure) if self.settle and self.failure else rejection()
 
     def _show(self, wait: _Wait) -> None:
         run, op_id = self._run, wait.operation.id
@@ -358,6 +373,8 @@ class Waits:
         if wait is not None:
             if not wait.rejection.done():
                 wait.rejection.set_result(error)
+        elif self.failure:
+            run.fail(error)
         elif self.draining or self._yielding:
             self.draining = self._yielding = False
             if not run.hold.connection.done.is_set():

@@ -1,7 +1,6 @@
 """One run of a call's handler, from the claim to the outcome."""
 
 import asyncio
-import contextlib
 import math
 import weakref
 from collections.abc import Awaitable, Callable
@@ -180,8 +179,7 @@ class Turn:
         handler_is_active.set(self._hold.is_active)
         try:
             await self._invoke(handler)
-            run = self._run
-            if run is not None and (await run.owes_cleanup() or await run.replays_end()):
+            if self._run is not None and await self._run.replays_end():
                 return rejection()
             self.output.close()  # Before the pump wakes, so that a short answer ends in one frame.
             outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
@@ -213,11 +211,6 @@ class Turn:
         failure.final |= steps is not None and steps.is_final(error)
         if steps is not None and not failure.final:
             failure.reason = steps.explain(error, failure.reason)
-        run = self._run
-        if run is not None and (failure.final or not run.deferral.attempts_remain):
-            with contextlib.suppress(AetherError):  # The attempt fails at the journal's rejection.
-                if await run.owes_cleanup():
-                    return rejection()
         return failure
 
     async def _invoke(self, handler: CallHandler) -> None:
@@ -229,7 +222,7 @@ class Turn:
             await self.call._fetch()
             await self._hold.confirm_if_stale()
             if self._run is not None:
-                self._run.start(handler)
+                self._run.start(handler, self._settle)
             with Containment():
                 result = await handler(self.call)
             if not isinstance(result, NeedsInput):
