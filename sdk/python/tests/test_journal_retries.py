@@ -402,6 +402,24 @@ async def test_no_retry_follows_its_cleanup(world, caplog, booking, expected):
     assert "differs from its journal" not in caplog.text
 
 
+@pytest.mark.parametrize("failure", [None, aether.RetryAfter(0.001)])
+async def test_cleanup_runs_if_the_handlers_own_retry_after_has_no_attempt_left(world, failure):
+    shop = Shop(failure)
+
+    async def handle(call):
+        try:
+            await step(call, shop, "card")
+        except Exception as error:
+            raise aether.RetryAfter(0.001) from error
+        finally:
+            await step(call, shop, "unlock")
+
+    agent = await world.serving(handle)
+    with pytest.raises(aether.CallFailed):
+        await (await (await world.user()).call(agent.address, "")).text()
+    assert shop.done == ["unlock"]
+
+
 async def test_cleanup_runs_if_the_handler_drops_the_call(world):
     shop = Shop()
 

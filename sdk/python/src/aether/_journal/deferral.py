@@ -31,12 +31,13 @@ def error_to_retry(run: "Run") -> BaseException | None:
     if kind is None or not issubclass(kind, Exception) or issubclass(kind, Drop):
         return None
     failed, raised = run.failures.within(error), leaves(error)
-    if any(isinstance(leaf, Drop) for leaf in raised) or not all(
-        _is_repeatable(run, f) for f in failed
-    ):
+    if any(isinstance(leaf, Drop) for leaf in raised):
         return None
-    asks_to_wait = kind is type(error) and all(isinstance(leaf, RetryAfter) for leaf in raised)
-    may_sleep = bool(failed) and all(run.order.repeats[op_id] < MAX_REPEATS for op_id in failed)
+    if not all(_is_repeatable(run, op_id) for op_id in failed):
+        return None
+    # Only a step's own RetryAfter leads to a retry without an attempt.
+    asks_to_wait = all(isinstance(e, RetryAfter) and run.failures.has_raised(e) for e in raised)
+    may_sleep = kind is type(error) and all(run.order.repeats[f] < MAX_REPEATS for f in failed)
     return error if run.attempts_remain or (asks_to_wait and may_sleep) else None
 
 

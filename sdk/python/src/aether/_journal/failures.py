@@ -77,6 +77,10 @@ class Failures:
         """Whether no retry would repeat a failed operation, if the handler raised its error now."""
         return op_id not in self._unhandled or self._unhandled[op_id].overtaken
 
+    def has_raised(self, leaf: BaseException) -> bool:
+        """Whether an operation has raised this very exception, alone or in a group."""
+        return any(leaf is raised for error in self._errors.values() for raised in leaves(error))
+
     def within(self, error: BaseException) -> set[str]:
         """Returns the operations whose exception is an error, or one of its causes."""
         causes = _causes(error)
