@@ -8,7 +8,7 @@ import pytest
 
 import aether
 from test_journal import fail, replying, start
-from world import forever, read_until
+from world import asked, forever, read_until
 
 
 async def branch(call: aether.Call, name: str) -> str:
@@ -110,3 +110,29 @@ async def test_retry_after_a_cancellation_continues_the_step_and_the_child(world
     await stopped.wait()
     await world.command("tasks", "retry", answer.id)
     assert await answer.text() == "started and done"
+
+
+@pytest.mark.parametrize("timer", ["sleep", "timeout"])
+async def test_equal_timers_stay_with_branches_whose_io_ends_in_another_order(world, caplog, timer):
+    runs = []
+
+    async def handle(call):
+        runs.append(call)
+        first, fetched = "ab"[len(runs) % 2], asyncio.Event()
+
+        async def branch(name):
+            await (asyncio.sleep(0.02) if name == first else fetched.wait())
+            fetched.set()
+            if timer == "sleep":
+                await call.sleep(0.001)
+            async with call.timeout(3600) if timer == "timeout" else contextlib.nullcontext():
+                return (await call.ask(f"{name}?")).text
+
+        return "".join(await asyncio.gather(branch("a"), branch("b")))
+
+    agent = await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "")
+    for _ in "ab":
+        await answer.reply((await asked(answer)).message[0].upper())
+    assert await answer.text() == "AB"
+    assert "differs from its journal" not in caplog.text

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { after, before, describe, mock, test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
 import { deferred } from "../src/events.js";
 import type { AetherError, Answer, Call, CallHandler, ConnectOptions, ServeOptions, Session, Step } from "../src/index.js";
@@ -129,6 +130,24 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
     replied.resolve();
     assert.equal(await answer.text(), "yes");
   });
+
+  for (const timer of ["sleep", "timeout"]) {
+    test(`asks once although I/O has swapped the equal ${timer}s of two branches`, async () => {
+      let runs: number = 0;
+      const answer: Answer = await start(`swapped-${timer}`, async (call) => {
+        const [first, fetched] = [runs++ % 2 ? "a" : "b", deferred<void>()];
+        const branch = async (name: string): Promise<string> => {
+          await (name === first ? delay(20) : fetched.promise);
+          fetched.resolve();
+          const ask = async (): Promise<string> => (await call.ask(`${name}?`)).text;
+          return timer === "sleep" ? call.sleep(1).then(ask) : call.timeout(day, ask);
+        };
+        await call.write((await Promise.all(["a", "b"].map(branch))).join());
+        await call.ask("More?");
+      });
+      assert.deepEqual(await finish(answer), { text: "yes,yes", questions: 3 });
+    });
+  }
 
   test("resets nothing for a step that has written an empty text", async () => {
     const answer: Answer = await start("empty", async (call) => {

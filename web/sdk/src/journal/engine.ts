@@ -10,9 +10,10 @@ import type { Reaction } from "./numbers.js";
 import { Numbers } from "./numbers.js";
 import { Operation } from "./operation.js";
 import type { Entry, Order, Result } from "./order.js";
-import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
-import { Replay } from "./replay.js";
+import { isTimer, Kind, newEntry, newResult, prefixOf, typeOf } from "./order.js";
+import { marginMs, Replay } from "./replay.js";
 import { Transcript } from "./transcript.js";
+import { missedSleep, swapTimeouts } from "./twins.js";
 import { Waits } from "./waits.js";
 import { Work } from "./work.js";
 
@@ -200,9 +201,16 @@ export class Engine {
     if (this.replay) this.replay.step();
     else if (this.records && !result) this.record(newEntry({ kind: Kind.ABANDON, id, waitMs: this.#elapsedMs() }));
     else if (this.records) this.record(newEntry({ kind: Kind.END, id, ...(!this.order.results.has(id) && { result }) }));
+    this.#deliver(operation, result);
+  }
+
+  #deliver(operation: Operation, result: Result | undefined): void {
+    const { id } = operation;
+    const isSleep: boolean = typeOf(id) === "sleep";
+    if (isSleep && result && !this.replay?.woken.has(id)) this.replay?.woken.set(id, { ahead: false });
     this.#forget(operation);
     this.#outcomes++;
-    this.reaction.cause = crc32(id);
+    this.reaction.cause = crc32(isSleep ? prefixOf(id) : id); // equal sleeps can trade their numbers
     if (result) operation.outcome.resolve(result);
     else operation.outcome.reject(operation.cancellation.signal.reason);
     this.nudge();
@@ -339,9 +347,20 @@ export class Engine {
 
   #awaitEntry(replay: Replay, expected: Entry): void {
     const limitsMs: number[] = [...this.open.values()].map(({ id, begin }) => (typeOf(id) === "timeout" ? Number(begin.durationMs) : 0));
-    const patienceMs: number = replay.patienceMs(expected) + Math.min(...limitsMs);
-    if (patienceMs > 0 && !replay.contradicts(expected)) this.wakeIn(patienceMs);
+    const missed: Operation | undefined = missedSleep(this, replay);
+    const patienceMs: number = replay.patienceMs(expected, { brief: missed !== undefined }) + Math.min(...limitsMs);
+    if (swapTimeouts(this, expected)) this.nudge();
+    // A sleep may become due meanwhile.
+    else if (patienceMs > 0 && !replay.contradicts(expected)) this.wakeIn(Math.min(patienceMs, marginMs));
+    else if (missed) this.#wakeAhead(replay, missed);
     else this.#diverge(replay, `does not repeat ${describe(expected)}`);
+  }
+
+  #wakeAhead(replay: Replay, sleep: Operation): void {
+    replay.woken.set(sleep.id, { ahead: true });
+    replay.restartPatience();
+    sleep.result = newResult({ atMs: this.nowMs() });
+    this.#deliver(sleep, sleep.result);
   }
 
   #handResult(operation: Operation): void {
@@ -360,10 +379,17 @@ export class Engine {
     this.record(entry);
   }
 
-  #goLive({ early }: Replay): void {
+  #goLive({ early, woken }: Replay): void {
     this.replay = undefined;
     this.#marked = this.order.entries.findLast(({ kind }) => kind === Kind.WRITE)?.output?.size ?? 0n;
-    for (const entry of early.values()) this.#recordBegin(entry);
+    const recordEnd = (id: string): void => {
+      if (woken.get(id)?.ahead) this.record(newEntry({ kind: Kind.END, id, result: { atMs: this.nowMs() } }));
+    };
+    for (const id of woken.keys()) if (!early.has(id)) recordEnd(id);
+    for (const entry of early.values()) {
+      this.#recordBegin(entry);
+      recordEnd(entry.id);
+    }
     if (this.waits.hasMissedTimer()) this.work.admit(false);
     for (const operation of this.open.values()) this.work.add(operation);
     this.nudge();

@@ -21,7 +21,7 @@ export interface Action {
 
 /** Something that a handler begins and waits for: a step, a child's creation or read, a question, a timer, or an access to the state. */
 export class Operation {
-  readonly begin: Entry;
+  begin: Entry;
   /** Rejects with the reason of the cancellation if the operation is abandoned. */
   readonly outcome: Deferred<Result> = deferred();
   /** Aborts when the handler stops waiting. */
@@ -40,10 +40,14 @@ export class Operation {
   error: unknown;
 
   constructor(
-    readonly id: string,
+    id: string,
     readonly action: Action = {},
   ) {
     this.begin = newEntry({ kind: Kind.BEGIN, id });
+  }
+
+  get id(): string {
+    return this.begin.id;
   }
 
   get cancelled(): boolean {

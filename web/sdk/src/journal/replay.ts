@@ -14,6 +14,8 @@ export class Replay {
   position: number = 0;
   /** The begins of this run that the position has not passed. */
   readonly early = new Map<string, Entry>();
+  /** The sleeps that the handler has got, and whether the position has not passed their END. */
+  readonly woken = new Map<string, { ahead: boolean }>();
   #progressAt: number | undefined;
 
   constructor(
@@ -24,6 +26,10 @@ export class Replay {
 
   step(): void {
     this.position++;
+    this.restartPatience();
+  }
+
+  restartPatience(): void {
     this.#progressAt = undefined;
   }
 
@@ -33,17 +39,18 @@ export class Replay {
       const entry: Entry | undefined = this.order.entries[this.position];
       if (!entry || !this.#isRepeated(entry, quiet)) return entry;
       if (entry.kind === Kind.BEGIN) this.early.delete(entry.id);
+      if (entry.kind === Kind.END) this.woken.set(entry.id, { ahead: false });
       this.step();
     }
   }
 
   /** Returns the time that a quiet handler has left to make an entry. */
-  patienceMs(expected: Entry): number {
+  patienceMs(expected: Entry, { brief }: { brief: boolean }): number {
     this.#progressAt ??= this.clock.now();
     const { begins, results, entries } = this.order;
     const mayBeSlow: boolean = expected.waitMs > 0n && [...this.early.keys()].every((id) => begins.has(id));
     const risksReply = ({ kind, id }: Entry): boolean => kind === Kind.SHOW && results.has(id) && !this.order.isDistinct(id);
-    const margin: number = mayBeSlow && entries.slice(this.position).some(risksReply) ? longMarginMs : marginMs;
+    const margin: number = !brief && mayBeSlow && entries.slice(this.position).some(risksReply) ? longMarginMs : marginMs;
     return this.#progressAt + Number(expected.waitMs) + margin - this.clock.now();
   }
 
@@ -67,6 +74,7 @@ export class Replay {
 
   #isRepeated(entry: Entry, quiet: boolean): boolean {
     if (entry.kind === Kind.BEGIN) return this.early.has(entry.id);
+    if (entry.kind === Kind.END) return this.woken.get(entry.id)?.ahead === true;
     if (entry.kind === Kind.SHOW) return quiet && sameOutput(entry.output, this.transcript.mark());
     return entry.kind === Kind.WRITE && this.#hasWritten(entry);
   }

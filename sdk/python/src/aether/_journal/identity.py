@@ -5,14 +5,17 @@ import collections
 import contextvars
 import dataclasses
 import hashlib
+import itertools
 import time
 import uuid
 import zlib
-from typing import NamedTuple
+from collections.abc import Container
+from typing import Any, NamedTuple
 
 from .._base.passing import Passing
+from .._base.taskorder import OrderedTask
 from .operation import Operation
-from .order import BEGIN, Entry, Order
+from .order import BEGIN, Entry, Order, type_of
 
 _KEYS = uuid.UUID("5e7c1b0a-8f0d-4c57-9a43-6b1de2a7c934")
 """The namespace of step keys. A change would repeat the side effects of open calls."""
@@ -69,6 +72,11 @@ def branch_owner() -> object:
     return thread.get() or asyncio.current_task()
 
 
+def task_label(task: asyncio.Task[Any] | None) -> str:
+    """Names a task that the handler has started, alike in each run. It is empty for any other."""
+    return f"task {hash(task):x}" if isinstance(task, OrderedTask) and task.creator else ""
+
+
 def note_start() -> None:
     thread.set(None)
     _move(_START)
@@ -94,27 +102,43 @@ class Numbers:
     """Numbers the operations of one run that have the same type and name.
 
     Independent branches can arrive in another order than before. So an operation prefers the
-    stored number that has its cause and its duration.
+    stored number that has its cause and its duration. If I/O has preceded a stored begin, its label
+    names the task for which that number is reserved.
     """
 
     def __init__(self, order: Order) -> None:
         self._taken: set[str] = set()
         self._lowest = collections.Counter[str]()
         self._stored = collections.defaultdict[tuple[str, int], dict[str, Entry]](dict)
+        self._owners: dict[str, str] = {}
+        self._owned = collections.defaultdict[tuple[str, int, str], dict[str, None]](dict)
         for entry in (*order.entries, *order.begins.values()):
             if entry.kind == BEGIN:
-                self._stored[entry.id.rpartition("#")[0], entry.cause][entry.id] = entry
+                prefix = entry.id.rpartition("#")[0]
+                self._stored[prefix, entry.cause][entry.id] = entry
+                if entry.label and type_of(entry.id) != "ask":
+                    self._owners[entry.id] = entry.label
+                    self._owned[prefix, entry.cause, entry.label][entry.id] = None
 
     def take(self, prefix: str, duration_ms: int = 0) -> str:
-        stored = self._stored.get((prefix, branch().cause), {})
+        cause, reserved = branch().cause, set[str]()
+        if self._owners:
+            label = task_label(asyncio.current_task())
+            for op_id in self._owned.get((prefix, cause, label), ()):
+                if op_id not in self._taken:
+                    return self._claim(op_id)
+            others = set(map(task_label, asyncio.all_tasks())) - {label}
+            reserved = {op_id for op_id, owner in self._owners.items() if owner in others}
+        stored = self._stored.get((prefix, cause), {})
+        for op_id in reserved:
+            stored.pop(op_id, None)
         while stored:
             equal = (op_id for op_id, entry in stored.items() if entry.duration_ms == duration_ms)
             op_id = next(equal, None) or next(iter(stored))
             del stored[op_id]
             if op_id not in self._taken:
-                self._taken.add(op_id)
-                return op_id
-        return self.take_next(prefix)
+                return self._claim(op_id)
+        return self.take_next(prefix, reserved)
 
     def taken(self) -> list[str]:
         """Returns the ids so far, except those of steps, whose names are unique."""
@@ -123,8 +147,13 @@ class Numbers:
     def skip(self, taken: list[str]) -> None:
         self._taken.update(taken)
 
-    def take_next(self, prefix: str) -> str:
-        while (op_id := f"{prefix}#{self._lowest[prefix]}") in self._taken:
+    def take_next(self, prefix: str, reserved: Container[str] = ()) -> str:
+        while f"{prefix}#{self._lowest[prefix]}" in self._taken:
             self._lowest[prefix] += 1
+        ids = (f"{prefix}#{number}" for number in itertools.count(self._lowest[prefix]))
+        return self._claim(next(i for i in ids if i not in self._taken and i not in reserved))
+
+    def _claim(self, op_id: str) -> str:
         self._taken.add(op_id)
+        self._owners.pop(op_id, None)
         return op_id
