@@ -10,7 +10,7 @@ import type { Reaction } from "./numbers.js";
 import { Numbers } from "./numbers.js";
 import { Operation } from "./operation.js";
 import type { Entry, Order, Result } from "./order.js";
-import { isTimer, Kind, newEntry, newResult, prefixOf, typeOf } from "./order.js";
+import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
 import { marginMs, Replay } from "./replay.js";
 import { Transcript } from "./transcript.js";
 import { missedSleep, swapTimeouts } from "./twins.js";
@@ -206,11 +206,10 @@ export class Engine {
 
   #deliver(operation: Operation, result: Result | undefined): void {
     const { id } = operation;
-    const isSleep: boolean = typeOf(id) === "sleep";
-    if (isSleep && result && !this.replay?.woken.has(id)) this.replay?.woken.set(id, { ahead: false });
+    this.replay?.noteOutcome(id, { wakes: typeOf(id) === "sleep" && result !== undefined });
     this.#forget(operation);
     this.#outcomes++;
-    this.reaction.cause = crc32(isSleep ? prefixOf(id) : id); // equal sleeps can trade their numbers
+    this.reaction.cause = crc32(id);
     if (result) operation.outcome.resolve(result);
     else operation.outcome.reject(operation.cancellation.signal.reason);
     this.nudge();

@@ -16,6 +16,7 @@ export class Replay {
   readonly early = new Map<string, Entry>();
   /** The sleeps that the handler has got, and whether the position has not passed their END. */
   readonly woken = new Map<string, { ahead: boolean }>();
+  #afterSleep: boolean = false;
   #progressAt: number | undefined;
 
   constructor(
@@ -27,6 +28,11 @@ export class Replay {
   step(): void {
     this.position++;
     this.restartPatience();
+  }
+
+  noteOutcome(id: string, { wakes }: { wakes: boolean }): void {
+    this.#afterSleep = wakes;
+    if (wakes && !this.woken.has(id)) this.woken.set(id, { ahead: false });
   }
 
   restartPatience(): void {
@@ -66,7 +72,8 @@ export class Replay {
     if (stored) {
       if (stored.position === question.position && sameOutput(stored.output, question.output)) return false;
       if (this.order.isDistinct(question.id)) return false;
-      if (stored.prompt && question.prompt && stored.cause !== question.cause) return true;
+      // The cause after a sleep may be that of an equal sleep.
+      if (stored.prompt && question.prompt && !this.#afterSleep && stored.cause !== question.cause) return true;
     }
     // An independent branch may ask earlier than it did, if no other question is equal.
     return [...this.order.begins.keys()].some((id) => id !== question.id && prefixOf(id) === prefixOf(question.id));
