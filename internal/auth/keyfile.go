@@ -146,6 +146,9 @@ func (f *KeyFile) parse(content []byte) (Key, error) {
 // secretKey decodes a secret's file. Earlier releases used the file's exact bytes, without one
 // final newline. Tokens signed with those bytes stay valid.
 func secretKey(id string, content []byte) (Key, error) {
+	if isDER(content) { // its last byte may be a newline, without which it would pass for a secret
+		return Key{}, checkSecret(content)
+	}
 	exact := bytes.TrimSuffix(content, []byte("\n"))
 	old, oldErr := NewKey(id, exact)
 	clean, isText := input.Secret(content)

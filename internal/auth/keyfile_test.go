@@ -53,6 +53,7 @@ func TestKeyFiles(t *testing.T) {
 		"PEM by option as secret":      {file: "a.pem", content: pemFile("PUBLIC KEY", spki), alg: HS256, want: ErrKeyFile},
 		"DER as secret":                {file: "a.hs256", content: string(spki), want: ErrKeyFile},
 		"DER with a newline as secret": {file: "a.hs256", content: string(spki) + "\n", want: ErrKeyFile},
+		"DER that ends in a newline":   {file: "a.hs256", content: string(spki[:len(spki)-1]) + "\n", want: ErrKeyFile},
 		"private DER as secret":        {file: "a.hs256", content: string(pkcs8), want: ErrKeyFile},
 		"base64 DER as secret":         {file: "a.hs256", content: base64.StdEncoding.EncodeToString(spki) + "\n", want: ErrKeyFile},
 		"JWK as secret":                {file: "a.hs256", content: `{"kty":"OKP","crv":"Ed25519","x":"` + secret32 + `"}`, want: ErrKeyFile},
