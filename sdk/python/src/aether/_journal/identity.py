@@ -102,8 +102,8 @@ class Numbers:
     """Numbers the operations of one run that have the same type and name.
 
     Independent branches can arrive in another order than before. So an operation prefers the
-    stored number that has its cause and its duration. If I/O has preceded a stored begin, its label
-    names the task for which that number is reserved.
+    stored number that has its cause and its duration. If I/O has preceded the begin of a timer,
+    its label names the task for which that number is reserved.
     """
 
     def __init__(self, order: Order) -> None:

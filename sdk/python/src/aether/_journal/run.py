@@ -182,7 +182,7 @@ class Run:
         entry.cause, entry.wait_ms = branch.cause, self._elapsed_ms(branch.since)
         kind = type_of(operation.id)
         entry.prompt, entry.at_ms = self._is_prompt(), self.now_ms()
-        if not entry.prompt and kind not in ("step", "ask"):
+        if not entry.prompt and kind in TIMERS:
             entry.label = identity.task_label(asyncio.current_task())
         if kind in COMMITTING:
             self.failures.note_begin()
