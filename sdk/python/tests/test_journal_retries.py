@@ -131,6 +131,15 @@ async def awaited_one_by_one(call, shop):
         await task
 
 
+async def race_before_the_failure_is_read(call, shop):
+    paying = asyncio.create_task(step(call, shop, "card"))
+    paying.add_done_callback(lambda _: shop.declined.set())
+    await shop.declined.wait()
+    await race(call.step("slow", asyncio.Event().wait), call.step("fast", list))
+    await step(call, shop, "mail")
+    await paying
+
+
 async def inspected(call, shop):
     paying = asyncio.create_task(step(call, shop, "card"))
     await asyncio.wait([paying])
@@ -362,6 +371,7 @@ async def attempt_twice(world, booking):
         (in_turns, "mail sms card completed"),
         (in_nested_branches, "mail sms card completed"),
         (awaited_one_by_one, "mail card hotel completed"),
+        (race_before_the_failure_is_read, "mail failed"),
         (inspected, "wallet failed"),
         (fallback_in_another_branch, "wallet failed"),
         (fallback_of_a_cancelled_branch, "wallet failed"),

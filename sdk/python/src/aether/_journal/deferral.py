@@ -43,4 +43,5 @@ def error_to_retry(run: "Run") -> BaseException | None:
 
 def _is_repeatable(run: "Run", op_id: str) -> bool:
     result = run.order.results.get(op_id)
-    return not run.failures.is_final(op_id) and not (result and result.error.code == UNSTORABLE)
+    is_final = run.failures.is_final(op_id) or not run.order.reopens_cleanly(op_id)
+    return not is_final and not (result and result.error.code == UNSTORABLE)

@@ -77,6 +77,10 @@ class Failures:
         """Whether no retry would repeat a failed operation, if the handler raised its error now."""
         return op_id not in self._unhandled or self._unhandled[op_id].overtaken
 
+    def is_collected(self, op_id: str) -> bool:
+        """Whether a `gather` or a `wait` holds a failure until its other branches have ended."""
+        return op_id in self._unhandled and self._unhandled[op_id].collector is not None
+
     def has_raised(self, leaf: BaseException) -> bool:
         """Whether an operation has raised this very exception, alone or in a group."""
         return any(leaf is raised for error in self._errors.values() for raised in leaves(error))

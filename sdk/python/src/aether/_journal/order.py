@@ -102,6 +102,19 @@ class Order:
                 return self.entries[index + 1 : end]
         return self.entries[:end]
 
+    def reopens_cleanly(self, op_id: str) -> bool:
+        """Whether a retry can void a failure without losing a reply or a settled abandon."""
+        settled = self.entries[: len(self.entries) - len(self.tail())]
+        ends = (at for at, e in enumerate(settled) if e.kind == END and e.id == op_id)
+        at = next(ends, None)
+        if at is None:
+            return True
+        kept = {entry.id for entry in settled[:at] if entry.kind in (END, ABANDON)}
+        questions = (other for other in self.results if type_of(other) == "ask")
+        loses_reply = any(q not in kept and not self.is_distinct(q) for q in questions)
+        abandons = (e for e in settled[at:] if e.kind == ABANDON)
+        return not loses_reply and all(type_of(e.id) in _HARMLESS for e in abandons)
+
     def _close(self, entry: Entry) -> None:
         if entry.HasField("result"):
             self.results[entry.id] = entry.result

@@ -265,7 +265,8 @@ class Run:
         if self.ordered and not self.replay:
             tail = {entry.id for entry in self.order.tail()}
             for op_id in self.failures.behind(error):
-                if op_id not in tail:
+                is_safe = self.failures.is_collected(op_id) or self.order.reopens_cleanly(op_id)
+                if op_id not in tail and is_safe:
                     self.log.append(Entry(kind=REOPEN, id=op_id))
 
     async def close(self, *, completing: bool) -> None:
