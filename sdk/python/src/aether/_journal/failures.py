@@ -117,7 +117,7 @@ def _creator_of(task: asyncio.Task[Any] | None) -> OrderedTask | None:
 
 
 def _is_unread(task: asyncio.Task[Any] | None) -> bool:
-    """Whether a task has an exception that nobody has retrieved. Only a private flag says so."""
+    """Whether a task has an exception that was never retrieved. Only a private flag says so."""
     return bool(getattr(task, "_log_traceback", False))
 
 

@@ -54,7 +54,7 @@ async def write_result(
     if not texts and forgotten.cleared and options.get("stream", True):
         texts = forgotten.cleared
     elif not texts and forgotten.cleared:
-        # A guard may have deleted the text, which nobody has seen. The adapter cannot know.
+        # A guard may have deleted text that no reader has seen. The adapter cannot know.
         log.warning("call %s has no answer: the graph deleted its messages; set `nodes`", call.id)
     kept = {message.id for message in chat if message.id}
     shortened = [text for message_id, text in forgotten.shortened if message_id not in kept]
