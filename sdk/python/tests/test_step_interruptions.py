@@ -8,11 +8,14 @@ import pytest
 
 import aether
 from aether import StepOptions
+from aether._calls.files import Files
+from aether._calls.transfer import Transfers
 from aether._journal import work
+from aether._journal.log import Log
 from aether._journal.run import Run
 from aether._journal.waits import Waits
 from test_journal import fail, replying, start
-from world import crash
+from world import crash, until
 
 
 @pytest.mark.parametrize("ending", ["crash", "close"])
@@ -73,7 +76,7 @@ async def test_compensation_waits_for_a_thread_unless_it_hangs(world, monkeypatc
 @pytest.mark.parametrize("early", [False, True], ids=["later", "at once"])
 async def test_retry_keeps_a_step_that_ended_after_stop(world, plain, early):
     charges, begun, proceed = [], threading.Event(), threading.Event()
-    receipt = "r" * (2 << 20)
+    receipt, cancelled = "r" * (2 << 20), asyncio.Event()
 
     def pay():
         charges.append(1)
@@ -85,6 +88,7 @@ async def test_retry_keeps_a_step_that_ended_after_stop(world, plain, early):
         await call.state.put("receipt", receipt)
         with contextlib.suppress(asyncio.CancelledError):
             await asyncio.to_thread(pay)
+        cancelled.set()
         await asyncio.to_thread(proceed.wait)
         with contextlib.suppress(aether.TurnEnded):
             await call.write("Charged. ")
@@ -117,6 +121,8 @@ async def test_retry_keeps_a_step_that_ended_after_stop(world, plain, early):
     answer = await user.call(agent.address, "")
     await asyncio.to_thread(begun.wait)
     await answer.cancel()
+    if not plain:
+        await cancelled.wait()  # At any later point, the cancellation would interrupt the step.
     if early:
         await world.command("tasks", "retry", answer.id)
     else:
@@ -127,6 +133,51 @@ async def test_retry_keeps_a_step_that_ended_after_stop(world, plain, early):
         await world.command("tasks", "retry", answer.id)
     text = await (await user.attach(answer.id)).text()
     assert (text, charges) == (f"Hello. Charging. Charged. {2 << 20} {2 << 20}", [1])
+
+
+@pytest.mark.parametrize("notified", [False, True], ids=["unnoticed", "notified"])
+@pytest.mark.parametrize("moment", ["before the upload", "amid the upload", "before the write"])
+async def test_retry_keeps_a_step_that_stop_meets_while_it_is_stored(
+    world, monkeypatch, moment, notified
+):
+    charges, calls, stopped = [], [], asyncio.Event()
+    owner, method = {
+        "before the upload": (Files, "store_content"),
+        "amid the upload": (Transfers, "_send"),
+        "before the write": (Log, "_send_change"),
+    }[moment]
+    proceed = getattr(owner, method)
+
+    async def is_cancelled():
+        return calls[0].cancelled
+
+    async def stop_first(*args):
+        if charges and not stopped.is_set():
+            await (await user.attach(calls[0].id)).cancel()
+            if notified:
+                await until(is_cancelled)
+            stopped.set()
+        return await proceed(*args)
+
+    async def charge(call):
+        await call.write("Charged. ")
+        charges.append(1)
+        return "r" * (2 << 20)
+
+    async def handle(call):
+        calls.append(call)
+        return call.text or str(len(await call.step("charge", charge, call)))
+
+    monkeypatch.setattr(owner, method, stop_first)
+    agent, user = await world.serving(handle, concurrency=1), await world.user()
+    if not notified:
+        agent._connection.routes["turn_ended"] = lambda *_: None
+    answer = await user.call(agent.address, "")
+    await stopped.wait()
+    await (await user.call(agent.address, "a slot is free")).text()
+    await world.command("tasks", "retry", answer.id)
+    text = await (await user.attach(answer.id)).text()
+    assert (text, charges) == (f"Charged. {2 << 20}", [1])
 
 
 async def test_clean_up_that_a_deploy_has_reworded_runs_once(world):
