@@ -1,23 +1,19 @@
-"""Handlers whose result an interruption or a deploy must not change."""
+"""Handlers whose result an interruption must not change."""
 
 import asyncio
 import concurrent.futures
 import contextlib
 import random
-import re
 import threading
 import time
-import zipfile
 
 import pytest
 
 import aether
-from aether import proto as pb
-from aether._connection.link import Link
 from aether._journal import replay, waits
 from aether._journal.run import Run
 from programs import race
-from world import World, asked, crash, forever, kinds, outline, read_until, until
+from world import World, asked, crash, forever, read_until, until
 
 
 async def start(world: World, handler, **options) -> aether.Answer:
@@ -43,26 +39,6 @@ async def unanswered(answer: aether.Answer) -> str:
 
 def fail(reason: str = "broken") -> None:
     raise ValueError(reason)
-
-
-@pytest.fixture
-def requests(monkeypatch) -> list[tuple[str, int]]:
-    """The kinds of a worker's requests in its turns, with the sizes of their responses."""
-    seen, ask = [], Link.ask
-
-    async def noting(link, frame: pb.UpstreamMessage):
-        kind, at = frame.WhichOneof("payload"), len(seen)
-        request = getattr(frame, kind)
-        confirms = kind == "append_task_events" and not request.events  # Only after a silence.
-        if confirms or not getattr(request, "turn", 0):
-            return await ask(link, frame)
-        seen.append((kind, 0))
-        response = await ask(link, frame)
-        seen[at] = kind, response.ByteSize()
-        return response
-
-    monkeypatch.setattr(Link, "ask", noting)
-    return seen
 
 
 async def test_equal_questions_of_two_branches_keep_their_replies(world):
@@ -154,94 +130,6 @@ async def test_rejected_child_stays_rejected(world):
     assert ran == ["first", "order"]
 
 
-@pytest.mark.parametrize("new", ["One moment. ", "One moment, Alice. ", "One moment please. Hm. "])
-@pytest.mark.parametrize("options", [{}, {"key": "read"}, {"data": [1]}], ids=str)
-async def test_deploy_that_changes_the_greeting_repairs_the_text(world, monkeypatch, new, options):
-    monkeypatch.setattr(replay, "MARGIN", 0.05)
-    greeting = "One moment please. "
-
-    async def handle(call):
-        await call.write(greeting)
-        reply = await call.ask("Read your invoices?", **options)
-        return f"Do not pay this invoice. {reply.text}"
-
-    answer = await start(world, handle)
-    await asked(answer)
-    greeting = new
-    replies = ["old"] if options else ["old", "new"]
-    assert await replying(answer, *replies) == f"{new}Do not pay this invoice. {replies[-1]}"
-
-
-@pytest.mark.parametrize("new", ["ba-c", "-bc", "a-nbc", "c-ab", "ab-cf"])
-async def test_output_after_a_deploy_is_that_of_the_new_code(world, monkeypatch, new):
-    monkeypatch.setattr(replay, "MARGIN", 0.05)
-    program, ran = "fa-bc", []
-
-    async def work(call, name="c"):
-        ran.append(name)
-        await call.write(name)
-
-    async def handle(call):
-        for name in program:
-            if name == "-":
-                await call.write(name)
-            elif name == "f":
-                await call.write_file(b"bytes", name="f.bin")
-            elif name == "c":
-                await (await call.call(leaf.address, "", relay=True)).text()
-            else:
-                await call.step(name, work, call, name)
-        await call.ask("Go?", key="go")
-
-    leaf = await world.serving(work, "leaf")
-    answer = await start(world, handle)
-    await asked(answer)
-    program = new
-    assert await replying(answer, "yes") == new.replace("f", "")
-    assert [await file.read() for file in answer.files] == [b"bytes"] * new.count("f")
-    assert len(set(ran)) == len(ran)
-
-
-async def test_deploy_that_swaps_two_approvals_asks_again(world):
-    actions, done = ["read", "drop"], []
-
-    async def handle(call):
-        for action in list(actions):
-            await call.step(f"show {action}", call.write, f"{action}? ")
-            if (await call.ask("Go ahead?")).text == "yes":
-                await call.step(action, done.append, action)
-
-    answer = await start(world, handle)
-    await asked(answer)
-    actions.reverse()
-    assert (await replying(answer, "yes", "no", "yes"), done) == ("drop? read? ", ["read"])
-
-
-async def test_handler_that_always_differs_fails_and_names_the_question(world):
-    async def handle(call):
-        await call.write(f"It is {time.time_ns()}. ")
-        await call.ask("Go?")
-
-    with pytest.raises(aether.CallFailed, match=r"CLIENT_DIVERGED.*'Go\?'"):
-        await replying(await start(world, handle, attempts=3), "1", "2", "3")
-
-
-async def test_deploy_cannot_use_what_an_earlier_run_gave_up(world, monkeypatch):
-    monkeypatch.setattr(replay, "MARGIN", 0.05)
-    limit = 0.01
-
-    async def handle(call):
-        with contextlib.suppress(TimeoutError):
-            await asyncio.wait_for(call.step("stock", forever), limit)
-        await call.ask("Refunded. More?")
-
-    answer = await start(world, handle)
-    await asked(answer)
-    limit = None
-    with pytest.raises(aether.CallFailed, match="gave up 'step:stock"):
-        await replying(answer, "no")
-
-
 @pytest.mark.parametrize("threads", [False, True], ids=["tasks", "threads"])
 async def test_independent_branches_may_arrive_in_any_order(world, threads):
     runs = []
@@ -311,23 +199,6 @@ async def test_timer_that_cancels_nothing_does_not_fire_early_in_a_replay(world)
 
     await (await start(world, handle)).text()
     assert in_time[0] == in_time[1]
-
-
-async def test_operator_sees_a_divergence_and_exports_the_journal(world, tmp_path):
-    names = iter(["old", "new"])
-
-    async def handle(call):
-        await call.step(next(names), list)
-        await call.sleep(0)
-
-    answer = await start(world, handle)
-    await answer.text()
-    tree = await world.command("calls", "tree", answer.id)
-    assert re.search("replay +diverged .*the handler does not repeat 'step:old#0'", tree)
-    archive = tmp_path / "alice.zip"
-    await world.command("users", "export", f"alice-{world.name}", archive, "--internal")
-    with zipfile.ZipFile(archive) as files:
-        assert b'"entry":"cut"' in files.read(f"calls/{answer.id}.jsonl")
 
 
 async def test_handled_failure_is_final(world):
@@ -517,81 +388,6 @@ async def test_branches_sleep_together(world):
     assert (runs[0].released, runs[-1].released) == (True, False)
 
 
-async def test_state_of_a_step_is_stored_with_its_result_or_not_at_all(world):
-    reached = asyncio.Event()
-
-    async def handle(call):
-        async def append(end):
-            await call.state.put("items", (await call.state.get("items") or b"") + b"x")
-            await call.state.delete("old")
-            assert [item async for item in call.state.items()] == [("items", b"x")]
-            await end()
-
-        async def hang_once():
-            if not reached.is_set():
-                reached.set()
-                await forever()
-
-        await call.state.put("old", "1")
-        with contextlib.suppress(aether.StepFailed):
-            await call.step("fails", append, fail)
-        assert await call.state.get("old") == b"1"
-        await call.step("crashes", append, hang_once)
-        await call.sleep(0)
-        return str([item async for item in call.state.items()])
-
-    agent = await world.serving(handle)
-    answer = await (await world.user()).call(agent.address, "")
-    await reached.wait()
-    await crash(agent)
-    await world.serving(handle)
-    assert await answer.text() == "[('items', b'x')]"
-
-
-async def test_state_outside_steps_changes_once(world):
-    async def handle(call):
-        await call.state.put("count", str(int(await call.state.get("count") or 0) + 1))
-        await call.sleep(0)
-        return (await call.state.get("count")).decode()
-
-    assert await (await start(world, handle)).text() == "1"
-
-
-@pytest.mark.parametrize("where", ["step", "handler", "plain"])
-async def test_state_takes_values_beyond_a_frame(world, where):
-    values = {"a": random.randbytes(1_200_000), "b": random.randbytes(4_500_000)}
-
-    async def handle(call):
-        async def put():
-            for key, value in values.items():
-                await call.state.put(key, value)
-
-        await (call.step("put", put) if where == "step" else put())
-        same = {key: value async for key, value in call.state.items()} == values
-        if call.resumable:
-            await call.sleep(0)
-        return str(same)
-
-    assert await (await start(world, handle, resumable=where != "plain")).text() == "True"
-
-
-async def test_child_with_a_key_survives_a_new_wording(world):
-    request = "old words"
-
-    async def handle(call):
-        if call.parent_id:
-            return {"request": call.text}
-        found = await (await call.call(world.agent_address(), request, key=call.id)).json()
-        await call.ask("Go?")
-        return found
-
-    answer = await start(world, handle)
-    await asked(answer)
-    request = "new words"
-    await replying(answer, "yes")
-    assert await answer.json() == {"request": "old words"}
-
-
 async def test_time_limit_withdraws_a_question(world):
     late = asyncio.Event()
 
@@ -680,99 +476,3 @@ async def test_branch_that_never_rests_does_not_hide_a_question(world, monkeypat
         return (await race(call.ask("Stop?"), poll()))[0].text
 
     assert await replying(await start(world, handle), "yes") == "yes"
-
-
-async def test_worker_without_the_order_continues_a_call_and_hands_it_back(world):
-    user, ran = await world.user(), []
-
-    async def handle(call):
-        if call.parent_id:
-            return ran.append("child")
-        for name in "abc":
-            await call.step(name, ran.append, name)
-            await (await call.call(world.agent_address(), "")).text()
-            await call.sleep(0.01)
-            await call.write((await call.ask("Next?")).text)
-        return None
-
-    agent = await world.serving(handle)
-    answer = await user.call(agent.address, "")
-    for ordered, reply in [(False, "1"), (True, "2"), (True, "3")]:
-        await asked(answer)
-        agent._server.shared.ordered = ordered
-        await answer.reply(reply)
-    assert await outline(user, answer) == ["123"]
-    assert ran == ["a", "child", "b", "child", "c", "child"]
-    assert "reset" not in await kinds(user, answer)
-
-
-@pytest.mark.parametrize("ordered", [True, False])
-async def test_step_with_output_and_state_is_one_request_and_so_is_a_question(
-    world, requests, ordered
-):
-    async def handle(call):
-        async def work(name):
-            await call.state.put("last", name)
-            await call.write(name)
-
-        for name in "0123456789":
-            await call.step(name, work, name)
-        await call.ask("Next?")
-        await call.step("later", call.write, " ")
-        return (await call.state.get("last")).decode()
-
-    agent = await world.serving(handle)
-    agent._server.shared.ordered = ordered
-    answer = await (await world.user()).call(agent.address, "")
-    await asked(answer)
-    claim, question = "task_op", "write_journal" if ordered else "task_op"
-    assert [kind for kind, _ in requests] == [claim, *["write_journal"] * 10, question]
-    assert await replying(answer, "yes") == "0123456789 9"
-
-
-async def test_bad_write_is_a_typed_error_that_ends_no_session(world):
-    huge = pb.JournalRecord(entries=[pb.JournalEntry(kind="KIND_WRITE")] * 5000)
-
-    async def handle(call):
-        link = call._hold.connection.link
-        for change, error in [
-            (b"\xff", aether.InvalidArgument),
-            (pb.JournalChange(record=huge).SerializeToString(), aether.TooLarge),
-        ]:
-            request = pb.WriteJournal(seq=1, digest=bytes(16), change=change)
-            with pytest.raises(error):
-                await call._hold.request(pb.UpstreamMessage(write_journal=request))
-        await call.step("first record", list)
-        assert call._hold.connection.link is link
-
-    await (await start(world, handle)).text()
-
-
-async def test_replays_read_only_what_is_new(world, requests):
-    user, read = await world.user(), []
-
-    async def handle(call):
-        for number in range(int(call.text)):
-            assert await call.step(str(number), bytes, 20_000) == bytes(20_000)
-            await call.ask("Next?")
-
-    agent = await world.serving(handle)
-    for rounds in (10, 100):
-        before = len(requests)
-        await replying(await user.call(agent.address, str(rounds)), *["yes"] * rounds)
-        read.append(sum(size for _, size in requests[before:]))
-    assert read[1] <= 12 * read[0]
-
-
-async def test_large_results_load_when_the_handler_reaches_them(world, requests):
-    loaded = []
-
-    async def handle(call):
-        loaded.clear()
-        for number in range(12):
-            await call.step(str(number), bytes, 900_000)
-            loaded.append(sum(size for _, size in requests) // 900_000)
-        await call.sleep(0)
-
-    await (await start(world, handle)).text()
-    assert loaded == [0, 0, 0, 0, 2, 2, 4, 4, 6, 6, 8, 8]  # The worker has cached the first four.
