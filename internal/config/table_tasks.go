@@ -1,0 +1,72 @@
+package config
+
+import "time"
+
+// taskKeys are the keys of tasks and calls.
+var taskKeys = []Key{
+	{
+		Name: "tasks.start_deadline", Type: TypeDuration, Default: "60s", Min: int64(100 * time.Millisecond), Max: seconds(86_400),
+		Doc:   "How long a launched worker may take to connect before the gateway retries the launch.",
+		field: func(c *Config) any { return &c.Tasks.StartDeadline },
+	},
+	{
+		Name: "tasks.start_attempts", Type: TypeInt, Default: "3", Min: 1, Max: 100,
+		Doc:   "The number of attempts before an on-demand launch fails. A failed launch, or three launches in ten minutes that consume nothing, starts a ten-minute cooldown. During the cooldown the backlog triggers no launch, but a new message does.",
+		field: func(c *Config) any { return &c.Tasks.StartAttempts },
+	},
+	{
+		Name: "tasks.starts_per_sender", Type: TypeInt, Default: "1000", Min: 0, Max: 1_000_000,
+		Doc:   "Launches per minute that one sender's messages may trigger, across all gateways. Further launches are deferred. 0 is no limit.",
+		field: func(c *Config) any { return &c.Tasks.StartsPerSender },
+	},
+	{
+		Name: "tasks.starts_per_workspace", Type: TypeInt, Default: "5000", Min: 0, Max: 1_000_000,
+		Doc:   "Launches per minute in one workspace. 0 is no limit.",
+		field: func(c *Config) any { return &c.Tasks.StartsPerWorkspace },
+	},
+	{
+		Name: "tasks.starts_per_implementation", Type: TypeInt, Default: "5000", Min: 0, Max: 1_000_000,
+		Doc:   "Launches per minute of one implementation in one workspace. 0 is no limit.",
+		field: func(c *Config) any { return &c.Tasks.StartsPerImplementation },
+	},
+	{
+		Name: "tasks.max_open", Type: TypeInt, Default: "100000", Min: 1, Max: 100_000_000,
+		Doc: "Open tasks of one workspace. Beyond it, a caller can call while it has fewer queued or waiting calls than a hundredth of " +
+			"this number, until the workspace has twice the number.",
+		field: func(c *Config) any { return &c.Tasks.MaxOpen },
+	},
+	{
+		Name: "tasks.retention", Type: TypeDuration, Default: "7d", Min: seconds(60), Max: int64(10 * 365 * day),
+		Doc:   "How long ended tasks are kept, and how long a task waits for a worker before it fails.",
+		field: func(c *Config) any { return &c.Tasks.Retention },
+	},
+	{
+		Name: "tasks.max_age", Type: TypeDuration, Default: "90d", Min: seconds(60), Max: int64(10 * 365 * day),
+		Doc: "The longest time for which a [conversation](../build/conversations.md#retention) that is in use keeps a call after its end. " +
+			"A longer `tasks.retention` takes precedence.",
+		field: func(c *Config) any { return &c.Tasks.MaxAge },
+	},
+	{
+		Name: "tasks.max_tree_depth", Type: TypeInt, Default: "16", Min: 1, Max: 64,
+		Doc:   "The most levels of children below the root of a [tree of calls](../build/trees.md#limits).",
+		field: func(c *Config) any { return &c.Tasks.MaxTreeDepth },
+	},
+	{
+		Name: "tasks.max_tree_calls", Type: TypeInt, Default: "1000", Min: 1, Max: 100_000,
+		Doc:   "The most calls in one tree, including the root and the calls that have ended.",
+		field: func(c *Config) any { return &c.Tasks.MaxTreeCalls },
+	},
+	{
+		Name: "tasks.hide_errors", Type: TypeBool, Default: "false",
+		Doc: "When a handler fails the call of a user or an end user, store a generic text with the call's id as its reason, unless the handler chose " +
+			"the text, as with `Drop`. Operators still read the cause. Turn it on in production, because an exception can quote a secret.",
+		field: func(c *Config) any { return &c.Tasks.HideErrors },
+	},
+	{
+		Name: "tasks.grace_window", Type: TypeDuration, Default: "30s", Min: 0, Max: seconds(86_400),
+		Doc: "How long a task's worker may be offline before the attempt fails. The gateway retries while attempts remain; it relaunches a " +
+			"worker that was launched for a backlog even if that backlog is now empty. A worker launched for a task completes the task " +
+			"immediately by disconnecting cleanly.",
+		field: func(c *Config) any { return &c.Tasks.GraceWindow },
+	},
+}
