@@ -58,7 +58,7 @@ test-infra:
 # Test docker-compose.yml and the image in a copy of the checkout (needs a local Docker engine)
 .PHONY: test-compose
 test-compose:
-	@AETHER_TEST_COMPOSE=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -timeout 1h -v ./test/infra/compose
+	@scripts/go.sh test -tags compose -vet=off -ldflags=-w -count=1 -timeout 1h -v ./test/infra/compose
 
 .PHONY: sim
 sim: ## Run the simulation with random seeds: MINUTES=1; or repeat one: SEED=n RUNS=10; FAULTS=a,b WORKLOADS=a,b

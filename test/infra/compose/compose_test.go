@@ -1,10 +1,11 @@
+//go:build compose
+
 package compose
 
 import (
 	"context"
 	"fmt"
 	"net/http"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -23,9 +24,6 @@ const (
 )
 
 func TestCompose(t *testing.T) {
-	if os.Getenv("AETHER_TEST_COMPOSE") == "" {
-		t.Skip("needs a Docker engine; run make test-compose")
-	}
 	p := newProject(t)
 	first := p.clone(t)
 	first.run(t, "docker", "version")

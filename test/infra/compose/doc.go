@@ -1,2 +1,3 @@
-// Package compose tests docker-compose.yml and the image on a Docker engine. Only make test-compose runs it.
+// Package compose tests docker-compose.yml and the image on a Docker engine. Its tests have the
+// build tag compose, which make test-compose sets.
 package compose
