@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"path"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -36,9 +37,12 @@ type Site struct {
 }
 
 type file struct {
-	plain, zipped []byte
-	kind, tag     string
-	cache         string
+	plain []byte
+	// zipped returns nil if compression saves nothing. Only its first call compresses, because
+	// that would take a fifth of a gateway's start.
+	zipped    func() []byte
+	kind, tag string
+	cache     string
 }
 
 var _ http.Handler = (*Site)(nil)
@@ -60,7 +64,7 @@ func New(codes *Codes) *Site {
 	return s
 }
 
-// load reads and compresses the page's files.
+// load reads the page's files.
 func load(assets fs.FS) (map[string]*file, error) {
 	files := map[string]*file{}
 	err := fs.WalkDir(assets, ".", func(name string, d fs.DirEntry, err error) error {
@@ -79,13 +83,7 @@ func load(assets fs.FS) (map[string]*file, error) {
 		if f.kind == "" {
 			return fmt.Errorf("%s: unknown file type", name)
 		}
-		var b bytes.Buffer
-		w, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // the level is valid
-		_, _ = w.Write(plain)
-		_ = w.Close() // writing to memory cannot fail
-		if b.Len() < len(plain) {
-			f.zipped = b.Bytes()
-		}
+		f.zipped = sync.OnceValue(func() []byte { return compress(plain) })
 		if name == home {
 			f.cache = "no-cache"
 			files["/"] = f
@@ -98,6 +96,18 @@ func load(assets fs.FS) (map[string]*file, error) {
 		err = fmt.Errorf("%s is missing", home)
 	}
 	return files, err
+}
+
+// compress returns nil unless gzip makes the content smaller.
+func compress(plain []byte) []byte {
+	var b bytes.Buffer
+	w, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // the level is valid
+	_, _ = w.Write(plain)
+	_ = w.Close() // writing to memory cannot fail
+	if b.Len() >= len(plain) {
+		return nil
+	}
+	return b.Bytes()
 }
 
 // ServeHTTP implements [http.Handler].
@@ -135,10 +145,10 @@ func (f *file) serve(w http.ResponseWriter, r *http.Request) {
 	h.Set("Content-Type", f.kind)
 	h.Set("Cache-Control", f.cache)
 	content, tag := f.plain, f.tag
-	if f.zipped != nil {
+	if zipped := f.zipped(); zipped != nil {
 		h.Set("Vary", "Accept-Encoding")
 		if acceptsGzip(r.Header.Get("Accept-Encoding")) {
-			content, tag = f.zipped, strings.TrimSuffix(tag, `"`)+`-gzip"`
+			content, tag = zipped, strings.TrimSuffix(tag, `"`)+`-gzip"`
 			h.Set("Content-Encoding", "gzip")
 		}
 	}

@@ -115,7 +115,7 @@ func TestCompressionAndCaching(t *testing.T) {
 		r := httptest.NewRequest("GET", path, nil)
 		r.Header.Set("Accept-Encoding", "br;q=1, gzip;q=0.8")
 		w := ask(s, r)
-		if f.zipped == nil {
+		if f.zipped() == nil {
 			continue
 		}
 		z, err := gzip.NewReader(w.Body)
