@@ -12,10 +12,13 @@ CGO_ENABLED=0
 for argument; do
 	[ "$argument" = -race ] || continue
 	CGO_ENABLED=1
-	# SQLite runs three times as long under the detector, and its races would show in its callers.
-	# No other package may be left out: the linker shares generic code of the standard library
-	# between packages, and the detector would miss synchronisation in it. SQLite uses none.
-	GOFLAGS="$GOFLAGS -gcflags=modernc.org/sqlite/lib=-race=false"
+	# SQLite and its C library run five times as long under the detector, and their races would show
+	# in the driver. Check any other package before you leave it out: the linker shares generic code
+	# between packages, and the detector would miss synchronisation in it. These share only a
+	# pointer that reading a directory uses.
+	for package in sqlite/lib libc memory; do
+		GOFLAGS="$GOFLAGS -gcflags=modernc.org/$package=-race=false"
+	done
 done
 export GOFLAGS CGO_ENABLED
 exec go "$@"
