@@ -21,7 +21,6 @@ def program():
     path = os.environ.get("AETHER_TEST_GATEWAY")
     if not path:
         pytest.exit("AETHER_TEST_GATEWAY must name the gateway; scripts/python.sh sets it", 1)
-    gc.freeze()  # Each test ends with a collection, which need not scan the imported modules.
     return path
 
 
@@ -43,6 +42,8 @@ def gateway(program, tmp_path_factory):
 async def no_leaks():
     """Fails a test that leaves a task behind, or whose loop reports an error."""
     problems = []
+    gc.collect()
+    gc.freeze()  # The last collection then scans only what this test has created.
     asyncio.get_running_loop().set_exception_handler(lambda _, context: problems.append(context))
     yield
     if tasks := asyncio.all_tasks() - {asyncio.current_task()}:

@@ -50,7 +50,8 @@ class Block:
 
 def parse(page: str) -> list[Block]:
     blocks = []
-    for prose, language, code in re.findall(r"(.*?)^```(\w*)\n(.*?)^```$", page, re.S | re.M):
+    parts = re.split(r"^```(\w*)\n(.*?)^```$", page, flags=re.S | re.M)
+    for prose, language, code in zip(parts[:-1:3], parts[1::3], parts[2::3], strict=True):
         paragraph = prose.strip().rpartition("\n\n")[2]
         saved = re.search(r"\b[Ss]ave\b.*?\sas\s`(\w+\.[\w.]+)`", paragraph, re.S)
         blocks.append(Block(language, code, saved[1] if saved else None))

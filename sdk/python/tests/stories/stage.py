@@ -1,6 +1,7 @@
 """Plays a story twice: on the framework alone, as the control, and through the gateway."""
 
 import dataclasses
+import ssl
 import uuid
 from collections.abc import Sequence
 from typing import Any
@@ -9,7 +10,7 @@ from langchain_openai import ChatOpenAI
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.store.memory import InMemoryStore
 from langgraph.types import Command
-from openai import AsyncOpenAI
+from openai import AsyncOpenAI, DefaultAsyncHttpxClient, DefaultHttpxClient
 from pydantic_ai import Agent, DeferredToolRequests, DeferredToolResults
 from pydantic_ai.models.openai import OpenAIChatModel
 from pydantic_ai.providers.openai import OpenAIProvider
@@ -45,6 +46,15 @@ class Played:
         return [e.json() for e in parts if (e.media_type, e.name) == (media_type, name)]
 
 
+# The tests use plain HTTP, and a client's default certificates take a tenth of a second to load.
+NO_CERTIFICATES = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+BLOCKING_HTTP = DefaultHttpxClient(trust_env=False, verify=NO_CERTIFICATES)
+
+
+def http_client() -> DefaultAsyncHttpxClient:
+    return DefaultAsyncHttpxClient(trust_env=False, verify=NO_CERTIFICATES)
+
+
 class Stage:
     def __init__(self, world: World, model: ScriptedModel, openai: AsyncOpenAI) -> None:
         self.world = world
@@ -64,6 +74,7 @@ class Stage:
 
     def langchain_model(self, name: str = "main", **options: Any) -> ChatOpenAI:
         clients = {"root_async_client": self._openai, "async_client": self._openai.chat.completions}
+        clients["http_client"] = BLOCKING_HTTP
         return ChatOpenAI(model=name, base_url=self.model.url, api_key="none", **clients, **options)
 
     def pydantic_model(self, name: str = "main") -> OpenAIChatModel:

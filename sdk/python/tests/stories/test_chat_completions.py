@@ -5,9 +5,9 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from openai import APIError, AsyncOpenAI, DefaultAsyncHttpxClient
+from openai import APIError, AsyncOpenAI
 from scripted_model import use
-from stage import Stage
+from stage import Stage, http_client
 from test_approvals import reviewed_agent, reviewed_graph
 
 import aether
@@ -19,7 +19,7 @@ def stock_client(world: World, addr: str = "") -> AsyncOpenAI:
     return AsyncOpenAI(
         base_url=f"http://{addr or world.gateway.http_addr}/v1/ws/{world.name}/openai",
         api_key=world.user_options()["token"],
-        http_client=DefaultAsyncHttpxClient(trust_env=False),
+        http_client=http_client(),
     )
 
 
