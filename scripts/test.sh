@@ -58,6 +58,11 @@ slow="./test/browser ./test/e2e ./internal/streams/rabbitmq ./test/compat ./test
 	./internal/store/migrate ./internal/store/tables ./internal/store/feed ./internal/cluster/presence/redis
 	./internal/streams/embedded ./internal/acl/limits ./internal/base/socket ./internal/config ./docs"
 
+# Matches the slow suites that run a browser, other languages or earlier releases. They run each time,
+# because Go's cache of results does not know those inputs. The others declare theirs with
+# testservices.DependOn.
+foreign='/(test/(browser|compat|conformance|infra|packages|protocols)(/|$)|scripts$|docs$)'
+
 # These packages also have tests that start whole gateways, which run with the slow suites. The tag
 # unit leaves those tests out.
 mixed=$(grep -rlx --include='*_test.go' '//go:build !unit' internal | sed 's|^|./|; s|/[^/]*$||' | sort -u)
@@ -149,7 +154,8 @@ beside() {
 
 # shellcheck disable=SC2046 # a list
 slow_suites() {
-	stage "slow suites" roomy rerun_tests slow -p 3 $(slow -v /test/sim)
+	stage "Go on real servers" roomy go_test -p 3 $(slow -v -e /test/sim -e "$foreign")
+	stage "browser, clients and releases" roomy rerun_tests slow -p 3 $(slow "$foreign")
 }
 
 # The tests of the SDKs mostly wait, so the tests that only compute run beside them.
@@ -167,7 +173,7 @@ sdk_suites() {
 
 # shellcheck disable=SC2046 # a list
 computing_suites() {
-	stage "virtual time" roomy rerun_tests sim -p 1 ./test/sim/...
+	stage "virtual time" roomy go_test -p 1 ./test/sim/...
 	# By default each of these test programs sleeps for a second before it exits.
 	export GORACE=atexit_sleep_ms=10
 	stage "race detector" roomy go_test -race -tags unit -p 4 $(quick)
@@ -195,8 +201,6 @@ measure() {
 
 start=$(date +%s) stages=.
 
-# The slow suites run with -count=1, because the cache of results does not know which programs
-# and pages they depend on.
 # shellcheck disable=SC2046,SC2086 # lists
 case "${1:-all}" in
 short)

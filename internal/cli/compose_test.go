@@ -19,6 +19,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // compose is the part of the Compose format that docker-compose.yml uses. An unknown field fails
@@ -193,6 +194,7 @@ func TestComposeIsUnderstood(t *testing.T) {
 	t.Parallel()
 	c := readCompose(t)
 	dir := t.TempDir()
+	testservices.DependOn(t, "scripts/secrets.sh")
 	if out, err := exec.Command(root+"scripts/secrets.sh", dir).CombinedOutput(); err != nil || len(out) > 0 {
 		t.Fatalf("secrets.sh: %v\n%s", err, out)
 	}
@@ -400,6 +402,7 @@ func TestComposeServicesAgree(t *testing.T) {
 			t.Errorf("%s is %s and %s is published", variable, balancer.Environment[variable], published)
 		}
 	}
+	testservices.DependOn(t, "deploy/haproxy.cfg")
 	check := exec.Command("haproxy", "-c", "-f", root+"deploy/haproxy.cfg")
 	check.Env = []string{"PATH=" + os.Getenv("PATH")}
 	for name, value := range balancer.Environment {
@@ -498,6 +501,7 @@ func TestDockerfile(t *testing.T) {
 
 	// .dockerignore lets the program's sources into the build.
 	ignored := strings.Fields(readFile(t, ".dockerignore"))
+	testservices.DependOn(t, "cmd/gateway")
 	list := exec.Command("go", "list", "-deps", "-f", "{{if .Module}}{{if .Module.Main}}{{.Dir}}{{end}}{{end}}", "./cmd/gateway")
 	list.Dir = root
 	out, err := list.Output()

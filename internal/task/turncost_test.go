@@ -74,6 +74,7 @@ func startTurnMeter(t *testing.T) *turnMeter {
 	t.Cleanup(func() { _ = s.Close() })
 	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Store, o.ClaimWait = s, testtier.HangGuard })
 
+	testservices.DependOn(t, "scripts/python.sh", "tools/python.txt", "sdk/python/src", "bench/python", "internal/task/testdata")
 	python := a2atest.Must(exec.CommandContext(t.Context(), "../../scripts/python.sh", "install").Output())(t)
 	cmd := exec.CommandContext(t.Context(), strings.TrimSpace(string(python)), "testdata/turns.py",
 		g.Addr, g.AgentToken("shop", "echo"), g.AgentToken("shop", "chat"), g.AgentToken("shop", "caller"))

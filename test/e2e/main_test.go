@@ -13,9 +13,6 @@ import (
 // patience is how long a test waits for an event that must happen.
 const patience = testtier.HangGuard
 
-// program is the path of the built gateway.
-var program string
-
 func TestMain(m *testing.M) {
 	testtier.Parallel(8)
 	flag.Parse()
@@ -26,11 +23,6 @@ func run(m *testing.M) int {
 	if testing.Short() {
 		fmt.Println("e2e: skipped, too slow for -short")
 		return 0
-	}
-	var err error
-	if program, err = testservices.BuildGateway(); err != nil {
-		fmt.Fprintln(os.Stderr, "e2e:", err)
-		return 1
 	}
 	return testservices.Main(m)
 }

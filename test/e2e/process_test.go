@@ -30,7 +30,7 @@ func launch(tb testing.TB, env []string, args ...string) *process {
 	dir := tb.TempDir()
 	p := &process{tb: tb, log: filepath.Join(dir, "stderr")}
 	var err error
-	p.Child, err = testservices.StartChild(testservices.Command(dir, env, program, args...), p.log)
+	p.Child, err = testservices.StartChild(testservices.Command(dir, env, testservices.Gateway(tb), args...), p.log)
 	check(tb, err)
 	p.grpc, p.http, err = p.AwaitGateway()
 	if err != nil {
@@ -64,6 +64,10 @@ func (p *process) finish() {
 
 // command runs the program to its end.
 func command(env []string, args ...string) (stdout, stderr string, code int, err error) {
+	program, err := testservices.BuildGateway()
+	if err != nil {
+		return "", "", 0, err
+	}
 	cmd := exec.Command(program, args...)
 	cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "GORACE=atexit_sleep_ms=0"}, env...)
 	var out, errs strings.Builder

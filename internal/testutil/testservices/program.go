@@ -35,7 +35,7 @@ func Gateway(tb testing.TB) string {
 // BuildGateway is [Gateway] for code that has no test at hand.
 func BuildGateway() (string, error) {
 	if built := os.Getenv(gatewayVariable); built != "" {
-		return built, nil
+		return built, dependOnPrograms()
 	}
 	return buildOnce("cmd/gateway", "")
 }
@@ -66,6 +66,9 @@ func buildOnce(pkg, tags string) (string, error) {
 }
 
 func build(pkg, tags string) (string, error) {
+	if err := dependOnPrograms(); err != nil {
+		return "", err
+	}
 	dir, err := newDir("program")
 	if err != nil {
 		return "", err
