@@ -1,11 +1,13 @@
 """What a step changes in its arguments and its closure, and a replay must repeat."""
 
+import argparse
 import asyncio
 import collections
 import contextlib
 import decimal
 import enum
 import threading
+import types
 
 import pydantic
 import pytest
@@ -58,6 +60,36 @@ async def test_replay_repeats_what_a_step_has_changed_in_its_arguments(world, pl
 
     await complete(world, handle_plain if plain else handle)
     assert runs == [repr(vars(control))] * 2
+
+
+@pytest.mark.parametrize("nested", [False, True], ids=["argument", "attribute"])
+@pytest.mark.parametrize(
+    ("make", "change"),
+    [
+        (collections.UserDict, lambda data: data.update(paid=True)),
+        (collections.UserList, lambda data: data.append("paid")),
+        (lambda: collections.ChainMap({}, {"paid": False}), lambda data: data.update(paid=True)),
+        (argparse.Namespace, lambda data: setattr(data, "paid", True)),
+        (types.SimpleNamespace, lambda data: setattr(data, "paid", True)),
+    ],
+    ids=["UserDict", "UserList", "ChainMap", "Namespace", "SimpleNamespace"],
+)
+async def test_replay_repeats_changes_to_standard_holders_of_data(world, make, change, nested):
+    runs, control = [], make()
+    change(control)
+
+    async def handle(call):
+        cart = Cart()
+        cart.data = make()
+        if nested:
+            await call.step("pay", lambda cart: change(cart.data), cart)
+        else:
+            await call.step("pay", change, cart.data)
+        runs.append(repr(cart.data))
+        await call.sleep(0)
+
+    await complete(world, handle)
+    assert runs == [repr(control)] * 2
 
 
 async def test_changes_of_concurrent_steps_and_of_the_handler_each_count_once(world):

@@ -3,6 +3,7 @@
 Each container counts as a mapping: a list by index, a set by member, an object by attribute.
 """
 
+import argparse
 import collections
 import contextlib
 import functools
@@ -19,6 +20,14 @@ from .lifetimes import FUNCTIONS, Lifetimes, is_library, parts_of
 _MAX_MEMBERS = 5_000
 _CONTAINERS = (dict, list, tuple, set, collections.deque)
 SEQUENCES = (list, tuple, collections.deque)
+_HOLDERS = (
+    types.SimpleNamespace,
+    argparse.Namespace,
+    collections.UserDict,
+    collections.UserList,
+    collections.ChainMap,
+)
+"""The classes of the standard library that keep only the program's data in their attributes."""
 
 _OUTLINE = object()
 """The key of a change that the SDK can see, but not store."""
@@ -98,7 +107,7 @@ def arguments_of(function: Function) -> dict[Any, Any]:
 
 def _is_service(value: object) -> bool:
     """Whether an object is more than data. A chain of those would lead through the program."""
-    return not issubclass(type(value), _CONTAINERS + FUNCTIONS) and not fields_of(value)
+    return not issubclass(type(value), _CONTAINERS + _HOLDERS + FUNCTIONS) and not fields_of(value)
 
 
 def _members_of(value: Any, limit: float = float("inf")) -> dict[Any, Any] | None:
@@ -107,7 +116,7 @@ def _members_of(value: Any, limit: float = float("inf")) -> dict[Any, Any] | Non
     if kind in FUNCTIONS:
         return parts_of(value)
     if not issubclass(kind, _CONTAINERS):
-        is_own = kind is types.SimpleNamespace or not is_library(kind.__module__)
+        is_own = kind in _HOLDERS or not is_library(kind.__module__)
         fields = fields_of(value) or (_attributes_of(value) if is_own else None)
         return fields if fields is not None and len(fields) <= limit else None
     if len(value) > limit:
