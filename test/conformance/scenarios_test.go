@@ -126,7 +126,7 @@ var scenarios = []scenario{
 	{run: raceKeepsItsWinner, shows: "A race has the same winner in a replay", inOwnSuite: inPython("journal", "race_keeps_its_winner")},
 	{run: timeoutStays, shows: "A child that timed out stays timed out", inOwnSuite: inPython("journal", "child_that_timed_out_stays_timed_out")},
 	{run: rejectedChild, shows: "A rejected child stays rejected", inOwnSuite: inPython("journal", "rejected_child_stays_rejected")},
-	{run: changedGreeting, shows: "Changed output is repaired, and a question without a key is asked again", inOwnSuite: inPython("journal", "deploy_that_changes_the_greeting_repairs_the_text")},
+	{run: changedGreeting, shows: "Changed output is repaired, and a question without a key is asked again", inOwnSuite: inPython("journal_deploys", "deploy_that_changes_the_greeting_repairs_the_text")},
 	{run: handledFailure, shows: "No attempt repeats a step whose fallback has run", inOwnSuite: inPython("journal", "handled_failure_is_final")},
 	{run: replyBeforeAFailure, shows: "A new attempt gets a reply that a failure has overtaken", inOwnSuite: map[string]ownTest{
 		python:     {"sdk/python/tests/test_journal_retries.py", "test_new_attempt_gets_a_reply_that_a_failure_has_overtaken"},
@@ -137,15 +137,15 @@ var scenarios = []scenario{
 	{run: stepRetryAfter, shows: "A step that asks for a later try costs no attempt", inOwnSuite: inPython("step_options", "retry_after_repeats_a_step_ten_times_without_an_attempt")},
 	{run: varyingSleeps, shows: "Random, negative and month-long sleeps each happen once", inOwnSuite: inPython("journal", "each_sleep_is_fixed_by_its_first_run")},
 	{run: concurrentSleeps, shows: "Branches sleep at the same time", inOwnSuite: inPython("journal", "branches_sleep_together")},
-	{run: stateOfAFailedStep, shows: "A failed step leaves no trace in the state", inOwnSuite: inPython("journal", "state_of_a_step_is_stored_with_its_result_or_not_at_all")},
-	{run: rewordedChild, shows: "A child with a key survives a new wording", inOwnSuite: inPython("journal", "child_with_a_key_survives_a_new_wording")},
+	{run: stateOfAFailedStep, shows: "A failed step leaves no trace in the state", inOwnSuite: inPython("journal_storage", "state_of_a_step_is_stored_with_its_result_or_not_at_all")},
+	{run: rewordedChild, shows: "A child with a key survives a new wording", inOwnSuite: inPython("journal_deploys", "child_with_a_key_survives_a_new_wording")},
 	{run: oneCallInThreeSDKs, shows: "A call moves through all three SDKs, with the same step keys and no repeated question"},
 	{run: rejectedQuestion, shows: "A handler can catch the rejection of its question", inOwnSuite: inPython("questions", "rejected_and_expired_questions_raise_in_the_handler")},
 	{run: failureType, shows: "A step's failure has the same type and text in each run", inOwnSuite: inPython("step_options", "failure_has_its_type_and_a_cause_in_each_run")},
-	{run: largeState, shows: "The state takes values beyond the payload limit", own: true, settings: []string{"AETHER_FILES_MAX_SIZE=16MB"}, inOwnSuite: inPython("journal", "state_takes_values_beyond_a_frame")},
+	{run: largeState, shows: "The state takes values beyond the payload limit", own: true, settings: []string{"AETHER_FILES_MAX_SIZE=16MB"}, inOwnSuite: inPython("journal_storage", "state_takes_values_beyond_a_frame")},
 	{shows: "Replays read only what is new", inOwnSuite: map[string]ownTest{
 		golang:     {"test/sim/handlers/operations_test.go", "TestReplaysReadOnlyWhatIsNew"},
-		python:     {"sdk/python/tests/test_journal.py", "test_replays_read_only_what_is_new"},
+		python:     {"sdk/python/tests/test_journal_storage.py", "test_replays_read_only_what_is_new"},
 		typescript: {"web/sdk/test/journal.test.ts", "reads no result again on the worker that has stored it"},
 	}},
 
