@@ -18,6 +18,11 @@ class Passing(NamedTuple):
     stack: list[Place]
     """The innermost frame first."""
 
+    def depth(self) -> int | None:
+        """Returns the index in the stack of the frame that handles the exception."""
+        depths = (at for at, (frame, _) in enumerate(self.stack) if frame is self.raised[0])
+        return next(depths, None)
+
 
 def capture() -> Passing | None:
     """Returns None if the caller handles no exception."""

@@ -12,8 +12,9 @@ from .._base.taskorder import OrderedTask
 from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
 from . import identity
-from .clauses import is_cleanup, leaving_kind
+from .clauses import is_cleanup
 from .order import MAX_REPEATS, UNSTORABLE
+from .unwinding import predict
 
 if TYPE_CHECKING:
     from .run import Run
@@ -27,17 +28,21 @@ def error_to_retry(run: "Run") -> BaseException | None:
     # A running step may depend on what follows the clean-up, so the run could wait for ever.
     if passing is None or run.work.busy or not is_cleanup(passing):
         return None
-    error, kind = passing.error, leaving_kind(passing)
-    if kind is None or not issubclass(kind, Exception) or issubclass(kind, Drop):
+    prediction = predict(passing)
+    if prediction is None:
         return None
+    error = prediction.failure
     failed, raised = run.failures.within(error), leaves(error)
-    if any(isinstance(leaf, Drop) for leaf in raised):
+    leaving = [leaf for sample in prediction.leaving for leaf in leaves(sample)]
+    if any(isinstance(leaf, Drop) or not isinstance(leaf, Exception) for leaf in raised + leaving):
         return None
     if not all(_is_repeatable(run, op_id) for op_id in failed):
         return None
     # Only a step's own RetryAfter leads to a retry without an attempt.
-    asks_to_wait = all(isinstance(e, RetryAfter) and run.failures.has_raised(e) for e in raised)
-    may_sleep = kind is type(error) and all(run.order.repeats[f] < MAX_REPEATS for f in failed)
+    asks_to_wait = all(
+        isinstance(leaf, RetryAfter) and run.failures.has_raised(leaf) for leaf in raised + leaving
+    )
+    may_sleep = all(run.order.repeats[op_id] < MAX_REPEATS for op_id in failed)
     return error if run.attempts_remain or (asks_to_wait and may_sleep) else None
 
 

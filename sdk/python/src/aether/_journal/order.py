@@ -102,6 +102,16 @@ class Order:
                 return self.entries[index + 1 : end]
         return self.entries[:end]
 
+    def commitment_after(self, failures: list[str]) -> str:
+        """Returns the operation whose begin has made the last of some failures final, or ""."""
+        found = ""
+        for entry in reversed(self.entries):
+            if entry.kind == END and entry.id in failures:
+                return found
+            if entry.kind == BEGIN and type_of(entry.id) in COMMITTING:
+                found = entry.id
+        return ""
+
     def reopens_cleanly(self, op_id: str) -> bool:
         """Whether a retry can void a failure without losing a reply or a settled abandon."""
         settled = self.entries[: len(self.entries) - len(self.tail())]

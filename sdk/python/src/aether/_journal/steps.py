@@ -92,17 +92,19 @@ class Steps:
 
     def explain(self, error: BaseException, reason: str) -> str:
         """Completes the reason of an attempt that has ended at a step's final failure."""
-        run = self._run
-        replayed = run.failures.within(error) & run.order.inherited
-        if any(type_of(op_id) == "step" for op_id in replayed):
-            when = " in an earlier attempt"
-        elif run.ordered and self._causes(error) and not self._not_final(error):
-            when = ""
-        else:
+        run, order = self._run, self._run.order
+        replayed = run.failures.within(error) & order.inherited
+        final = [op_id for op_id in replayed if type_of(op_id) == "step"]
+        when = " in an earlier attempt" if final else ""
+        if not final and run.ordered and not self._not_final(error):
+            final = [op_id for op_id in self._causes(error) if order.repeats[op_id] < MAX_REPEATS]
+        if not final:
             return reason
+        later = order.commitment_after(final)
+        how = f", with {_describe(later)}" if later else ""
         return check.diagnostic(
             f"{reason}; the step was not run again, "
-            f"because the handler went on after this failure{when}"
+            f"because the handler went on after this failure{when}{how}"
         )
 
     async def repeat(self, error: BaseException) -> pb.TaskOperation | None:
@@ -134,3 +136,9 @@ class Steps:
     def _causes(self, error: BaseException) -> dict[str, pb.JournalError]:
         raised = leaves(error)
         return dict(cause for e, cause in self._raised.items() if any(e is x for x in raised))
+
+
+def _describe(op_id: str) -> str:
+    kinds = {"child": "a child", "ask": "a question", "put": "a change of the state"}
+    is_step = type_of(op_id) == "step"
+    return f"the step {name_of(op_id)!r}" if is_step else kinds.get(type_of(op_id), "an operation")
