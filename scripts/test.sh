@@ -122,7 +122,9 @@ stage() {
 # Builds the gateway once for all suites that start it. The argument is -race, or none.
 build_gateway() {
 	export AETHER_TEST_GATEWAY="$linked/gateway${1:-}/gateway"
-	doing "build of the gateway" scripts/go.sh build -ldflags=-w -o "$AETHER_TEST_GATEWAY" "$@" ./cmd/gateway
+	doing "build of the gateway" scripts/go.sh build -ldflags=-w -o "$AETHER_TEST_GATEWAY.built" "$@" ./cmd/gateway
+	# Go touches its output even if that is up to date, which would void the cached results of its users.
+	cmp -s "$AETHER_TEST_GATEWAY.built" "$AETHER_TEST_GATEWAY" || cp -f "$AETHER_TEST_GATEWAY.built" "$AETHER_TEST_GATEWAY"
 }
 
 # Compiles first, so that the servers of the tests do not compete with the compiler.
@@ -158,14 +160,24 @@ slow_suites() {
 	stage "browser, clients and releases" roomy rerun_tests slow -p 3 $(slow "$foreign")
 }
 
-# The tests of the SDKs mostly wait, so the tests that only compute run beside them.
+# Only these Python tests import the frameworks, which takes many seconds in each process.
+adapters="tests/stories tests/test_langgraph.py tests/test_pydantic_ai.py"
+
+# python_third N runs every third file of the other Python tests.
 # shellcheck disable=SC2046,SC2086 # lists
+python_third() {
+	others=$(cd sdk/python && printf '%s\n' tests/test_*.py | awk -v n="$1" 'NR % 3 != n % 3')
+	scripts/python.sh test $(printf -- '--ignore=%s ' $adapters $others)
+}
+
+# The tests of the SDKs mostly wait, so they run beside each other and the tests that only compute.
+# shellcheck disable=SC2086 # a list
 sdk_suites() {
-	# One process for all Python tests would still run long after the other stages.
-	second_half="tests/stories tests/test_langgraph.py tests/test_pydantic_ai.py tests/test_guides.py tests/test_tutorial.py"
-	stage Python scripts/python.sh test $(printf -- '--ignore=%s ' $second_half) &
-	stage "Python adapters and guides" scripts/python.sh test $second_half &
-	stage TypeScript scripts/web.sh
+	stage TypeScript scripts/web.sh &
+	stage "Python adapters" scripts/python.sh test $adapters &
+	stage "Python 1 of 3" python_third 1 &
+	stage "Python 2 of 3" python_third 2 &
+	stage "Python 3 of 3" python_third 3
 	stage benchmark bench_test -count=1 -o "$linked/bench/"
 	stage memory without_detector
 	wait
