@@ -12,7 +12,7 @@ CGO_ENABLED=0
 for argument; do
 	[ "$argument" = -race ] || continue
 	CGO_ENABLED=1
-	# SQLite and its C library run five times as long under the detector, and their races would show
+	# SQLite and its C library run many times as long under the detector, and their races would show
 	# in the driver. Check any other package before you leave it out: the linker shares generic code
 	# between packages, and the detector would miss synchronisation in it. These share only a
 	# pointer that reading a directory uses.

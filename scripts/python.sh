@@ -34,7 +34,7 @@ environment() {
 	fi
 	# venv would empty the target of a link, and then fail.
 	[ ! -L "$venv" ] || fail "$venv is a link to an environment that does not match $requirements"
-	# The system's interpreter is an optimised build. One from pyenv is not, and takes a third longer.
+	# The system's interpreter is an optimised build, and one from pyenv usually is not.
 	for python in /usr/bin/python3 python3 ""; do
 		[ -n "$python" ] || fail "needs Python 3.11 or newer with venv; scripts/deps.sh installs it"
 		"$python" -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && break
