@@ -279,6 +279,31 @@ async def test_time_limit_around_a_lock(world, monkeypatch, native, caught):
     assert outcome == ("unlock completed" if caught else "mail unlock completed")
 
 
+@pytest.mark.parametrize("held", [False, True], ids=["from a function", "in a variable"])
+async def test_handled_time_limit_is_not_taken_for_an_outer_one(world, held):
+    def make_limit():
+        return asyncio.timeout(3600)
+
+    async def hang(limit):
+        limit.reschedule(0)
+        await forever()
+
+    async def booking(call, shop):
+        async with call.timeout(3600):
+            with contextlib.suppress(TimeoutError):
+                if held:
+                    limit = make_limit()
+                    async with limit, locked(call, shop):
+                        await call.step("mail", hang, limit)
+                else:
+                    async with make_limit() as limit, locked(call, shop):
+                        await call.step("mail", hang, limit)
+        shop.do(f"attempt {call.attempt}")
+
+    outcome, _ = await attempt_twice(world, booking)
+    assert outcome == "unlock attempt 1 completed"
+
+
 async def test_retry_after_of_a_task_precedes_the_cleanup(world):
     shop = Shop(aether.RetryAfter(0.001))
 

@@ -2,7 +2,7 @@
 
 It follows samples of each exception that the passing one may become: through `except` clauses,
 `finally` clauses and context managers. If the handler may go on after any of them, there is no
-prediction. A context manager that the source does not name is taken to let an exception pass.
+prediction.
 """
 
 import ast
@@ -90,6 +90,8 @@ class _Unwinding:
             return errors
         if kind is asyncio.TaskGroup:
             return [self._exit_group(error, getattr(manager, "_errors", [])) for error in errors]
+        if kind is asyncio.Timeout:
+            return self._exit_time_limit(errors)
         if kind is types.FunctionType:
             return self._exit_function(errors, inspect.unwrap(manager))
         if kind.__module__ == "contextlib" and (generator := getattr(manager, "gen", None)):
@@ -97,7 +99,9 @@ class _Unwinding:
             return self._resume(errors, frame.f_code, scope_of(frame)) if frame else errors
         methods = (inspect.getattr_static(kind, name, None) for name in _EXITS)
         method = next(filter(inspect.isfunction, methods), None)
-        return errors if method is None else [*errors, *_raised_by_exit(inspect.unwrap(method))]
+        if method is None:
+            return _exit_unknown(errors)
+        return [*errors, *_raised_by_exit(inspect.unwrap(method))]
 
     def _exit_group(self, error: BaseException, of_tasks: Errors | None) -> BaseException:
         is_cancellation = isinstance(error, asyncio.CancelledError)
@@ -110,11 +114,15 @@ class _Unwinding:
         return group
 
     def _exit_function(self, errors: Errors, function: types.FunctionType) -> Errors:
-        if not is_runtime(function.__module__):
-            yields = inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function)
-            return self._resume(errors, function.__code__, scope_of(function)) if yields else errors
-        is_time_limit = function.__name__ in ("timeout", "timeout_at")
-        if not is_time_limit or not any(isinstance(e, asyncio.CancelledError) for e in errors):
+        if is_runtime(function.__module__):
+            is_time_limit = function.__name__ in ("timeout", "timeout_at")
+            return self._exit_time_limit(errors) if is_time_limit else errors
+        if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
+            return self._resume(errors, function.__code__, scope_of(function))
+        return _exit_unknown(errors)
+
+    def _exit_time_limit(self, errors: Errors) -> Errors:
+        if not _has_cancellation(errors):
             return errors
         if isinstance(self.failure, asyncio.CancelledError):
             self.failure = TimeoutError()
@@ -127,6 +135,17 @@ class _Unwinding:
             raise _MayGoOn
         lines = [n.lineno for s in body for n in ast.walk(s) if isinstance(n, ast.Yield)]
         return [e for line in lines for e in self.leave(errors, code, scope, line, line)] or errors
+
+
+def _exit_unknown(errors: Errors) -> Errors:
+    """Such a context manager rarely suppresses an error, but may be what has cancelled the task."""
+    if _has_cancellation(errors):
+        raise _MayGoOn
+    return errors
+
+
+def _has_cancellation(errors: Errors) -> bool:
+    return any(isinstance(error, asyncio.CancelledError) for error in errors)
 
 
 def _manager_of(item: ast.withitem, scope: Scope) -> Any:
