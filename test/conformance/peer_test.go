@@ -3,6 +3,7 @@ package conformance
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -116,8 +117,8 @@ func (p *peer) connected(result Frame) {
 	p.t.Helper()
 	p.address = p.check("connect", result).Source
 	p.t.Cleanup(func() {
-		if messages := p.all("message"); p.t.Failed() {
-			p.t.Logf("%s handled %d messages; the last are %s", p.address, len(messages), encode(messages[max(0, len(messages)-2):]))
+		if p.t.Failed() {
+			p.logEvents()
 		}
 		if p.driver.running() {
 			p.do("abort", Frame{})
@@ -194,6 +195,16 @@ func (p *peer) all(kind string) []Frame {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clip(p.events[kind])
+}
+
+// logEvents shows how far a client has come, to explain a failure.
+func (p *peer) logEvents() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, kind := range slices.Sorted(maps.Keys(p.events)) {
+		events := p.events[kind]
+		p.t.Logf("%s (%s) had %d events %q; the last are %s", p.address, p.driver.program.sdk, len(events), kind, show(events[max(0, len(events)-2):]))
+	}
 }
 
 // next waits for the first event of a kind that it has not yet returned.
