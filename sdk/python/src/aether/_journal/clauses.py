@@ -12,9 +12,17 @@ import traceback
 import types
 
 from .._base.passing import Passing
-from .source import Block, Scope, blocks_around, fits, is_runtime, resolve, scope_of, spans
-
-_EXITS = ("__exit__", "__aexit__")
+from .source import (
+    EXIT_METHODS,
+    Block,
+    Scope,
+    blocks_around,
+    fits,
+    is_runtime,
+    resolve,
+    scope_of,
+    spans,
+)
 
 
 def is_cleanup(passing: Passing) -> bool:
@@ -48,7 +56,7 @@ def may_be_caught(error: BaseException) -> bool:
 
 def _is_exit_for(error: BaseException, frame: types.FrameType) -> bool:
     """A `with` block inside an `except` clause also ends while that error is being handled."""
-    if frame.f_code.co_name not in _EXITS:
+    if frame.f_code.co_name not in EXIT_METHODS:
         return False
     names, rest, _, values = inspect.getargvalues(frame)
     return any(value is error for value in (*map(values.get, names), *values.get(rest or "", ())))

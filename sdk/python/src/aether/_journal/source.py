@@ -14,6 +14,8 @@ from typing import Any
 Block = ast.Try | ast.TryStar | ast.With | ast.AsyncWith
 Scope = Mapping[str, Any]
 
+EXIT_METHODS = ("__aexit__", "__exit__")
+
 _RUNTIME = {__name__.partition(".")[0], *sys.stdlib_module_names}
 _Function = ast.FunctionDef | ast.AsyncFunctionDef
 _Loop = ast.For | ast.AsyncFor | ast.While

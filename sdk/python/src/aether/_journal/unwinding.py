@@ -14,11 +14,21 @@ from typing import Any, NamedTuple
 
 from .._base.passing import Passing
 from .._messages.failure import leaves
-from .source import Scope, blocks_around, body_of, exits, fits, is_runtime, resolve, scope_of, spans
+from .source import (
+    EXIT_METHODS,
+    Scope,
+    blocks_around,
+    body_of,
+    exits,
+    fits,
+    is_runtime,
+    resolve,
+    scope_of,
+    spans,
+)
 
 _SDK = __name__.partition(".")[0]
 _HANDLER_CALLERS = (f"{_SDK}._worker.turn", f"{_SDK}._base.threads")
-_EXITS = ("__aexit__", "__exit__")
 
 Errors = list[BaseException]
 
@@ -35,7 +45,11 @@ class _MayGoOn(Exception):
 
 
 def predict(passing: Passing) -> Prediction | None:
-    """In a task or a thread that the handler has started, the runtime catches the exception."""
+    """Returns None if the handler may go on after the exception.
+
+    That includes any exception in a task or a thread that the handler has started, because the
+    code that awaits it is not on the stack.
+    """
     unwinding, errors = _Unwinding(passing.error), [passing.error]
     for frame, line in passing.stack[passing.depth() :]:
         module = frame.f_globals.get("__name__")
@@ -47,7 +61,7 @@ def predict(passing: Passing) -> Prediction | None:
         try:
             if module != "contextlib":
                 errors = unwinding.leave(errors, frame.f_code, scope_of(frame), raised_at, line)
-        except Exception:  # Also from the program's own objects, such as lazy proxies.
+        except Exception:  # _MayGoOn, or an error from one of the program's own objects.
             break
     return None
 
@@ -97,7 +111,7 @@ class _Unwinding:
         if kind.__module__ == "contextlib" and (generator := getattr(manager, "gen", None)):
             frame = getattr(generator, "gi_frame", None) or getattr(generator, "ag_frame", None)
             return self._resume(errors, frame.f_code, scope_of(frame)) if frame else errors
-        methods = (inspect.getattr_static(kind, name, None) for name in _EXITS)
+        methods = (inspect.getattr_static(kind, name, None) for name in EXIT_METHODS)
         method = next(filter(inspect.isfunction, methods), None)
         if method is None:
             return _exit_unknown(errors)
@@ -199,7 +213,7 @@ def _lets_pass(statement: ast.stmt) -> bool:
         case ast.Return(value=None | ast.Constant(value=None | False)):
             return True
         case ast.Return(value=ast.Await(value=ast.Call(func=called)) | ast.Call(func=called)):
-            return isinstance(called, ast.Attribute) and called.attr in _EXITS
+            return isinstance(called, ast.Attribute) and called.attr in EXIT_METHODS
     return False
 
 
