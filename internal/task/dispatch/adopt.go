@@ -126,7 +126,7 @@ func (d *Dispatcher) adopt(ctx context.Context, id string, w *Worker) bool {
 	}
 	announced := false
 	defer func() { d.workers.endBusy(w, x, announced) }()
-	t, err := d.tasks.Change(ctx, id, machine.Reconnected{Holder: w.holder()})
+	t, err := d.takeOver(ctx, id, w, machine.Reconnected{Holder: w.holder()})
 	if err != nil {
 		d.o.LogFailure("returning a task to its worker failed", err)
 		return machine.LostRace(err)
@@ -148,6 +148,18 @@ func (d *Dispatcher) adopt(ctx context.Context, id string, w *Worker) bool {
 		announced = true
 	}
 	return true
+}
+
+// takeOver applies an input that takes a task from an earlier session of a worker's identity. The store may be
+// so slow that the worker leaves meanwhile, and the identity's next session has the task. That one begins only
+// after [Worker.Leave], so a revision that was read before Leave cannot be its own.
+func (d *Dispatcher) takeOver(ctx context.Context, id string, w *Worker, in machine.Input) (store.Task, error) {
+	return d.tasks.Update(ctx, id, nil, func(*store.Task) machine.Input {
+		if d.workers.hasLeft(w) {
+			return machine.Obsolete{}
+		}
+		return in
+	})
 }
 
 // recall offers a task with an absent holder to the session that its identity

@@ -47,7 +47,7 @@ func (d *Dispatcher) arrive(ctx context.Context, id string, w *Worker) (store.Ta
 		return store.Task{}, nil // the worker has left, or another goroutine gives it the task
 	}
 	defer func() { d.workers.endBusy(w, x, announced) }()
-	t, err := d.tasks.Change(ctx, id, machine.Arrived{Worker: w.holder(), TokenAttempt: w.Token.Attempt})
+	t, err := d.takeOver(ctx, id, w, machine.Arrived{Worker: w.holder(), TokenAttempt: w.Token.Attempt})
 	if err == nil && t.HolderSession == w.Session {
 		d.o.Launches.Arrived.Add(1)
 		announced = t.Mode == store.TaskStart || t.Launch != "" && d.deliver(ctx, &t, w, nil) // otherwise adopt decides

@@ -37,6 +37,11 @@ type Input interface {
 // retry, or another change has made it obsolete.
 var ErrUnchanged = errors.New("task: nothing to change")
 
+// Obsolete replaces an input whose reason has passed. It changes nothing.
+type Obsolete struct{}
+
+func (Obsolete) apply(*Change) error { return ErrUnchanged }
+
 // Change is the result of an input. The caller stores Task if the revision of Before is still
 // current, and then runs the effects.
 type Change struct {
