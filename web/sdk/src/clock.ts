@@ -8,10 +8,13 @@ export interface Clock {
   random(): number;
 }
 
+/** The two clocks of a machine differ by less than this between two readings, unless it has slept. */
+const leastSleepMs: number = 100;
+
 /** The clock of this machine. */
 export function systemClock(): Clock {
   // A monotonic clock may stand still while the machine sleeps, and the wall clock may be
-  // set back: what has passed is the larger of both.
+  // set back. The wall clock has whole milliseconds, so its small leads would add up.
   let steady = performance.now();
   let wall = Date.now();
   let passed = 0;
@@ -19,7 +22,7 @@ export function systemClock(): Clock {
     now() {
       const s = performance.now();
       const w = Date.now();
-      passed += Math.max(s - steady, w - wall, 0);
+      passed += w - wall > s - steady + leastSleepMs ? w - wall : Math.max(s - steady, 0);
       steady = s;
       wall = w;
       return passed;
