@@ -69,6 +69,7 @@ func splitText(e *aetherv1.StoredEvent, limit int) iter.Seq[*aetherv1.StoredEven
 type lateStep struct {
 	id     string
 	step   *aetherv1.CallStep
+	result *journal.Result
 	state  []*journal.StateChange
 	output *stepCopy
 }
@@ -79,7 +80,8 @@ func (r *resumption) stopped() bool { return r.ordered() && r.turn.ctx.Err() != 
 // keepLate notes a step for storeLate.
 func (s *stepRun) keepLate(step *aetherv1.CallStep) {
 	r := s.run
-	late := lateStep{id: s.op.ID, step: step, state: r.changes.commit(s.try), output: s.try.copy}
+	late := lateStep{id: s.op.ID, step: step, result: &journal.Result{}, output: s.try.copy}
+	late.state = r.changes.commit(s.try, late.result)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.late = append(r.late, late)
@@ -104,7 +106,8 @@ func (r *resumption) writeLate(ctx context.Context, late lateStep) error {
 	}
 	step.Files = append(step.Files, files...)
 	events := late.output.split(call.c.payloadLimit())
-	result := r.ResultEntry(late.id, &journal.Result{Wrote: len(events) > 0, Size: uint64(len(step.GetData()))})
+	late.result.Wrote, late.result.Size = len(events) > 0, uint64(len(step.GetData()))
+	result := r.ResultEntry(late.id, late.result)
 	digest := []byte(rand.Text())[:16] // it joins the parts; the gateway chooses the seq
 	return r.writeChange(ctx, &aetherv1.WriteJournal{Seq: 1, Digest: digest, Late: true}, &aetherv1.JournalChange{
 		Record: &aetherv1.JournalRecord{Entries: []*aetherv1.JournalEntry{result}}, Steps: []*aetherv1.CallStep{step}, State: late.state, Events: events,

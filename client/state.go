@@ -82,7 +82,11 @@ func (s State) change(ctx context.Context, verb string, change *journal.StateCha
 	}
 	op := &journal.Operation{Type: journal.Put, Name: journal.Digest(verb, change.GetKey())}
 	_, err = r.request(ctx, op, func(ctx context.Context) ([]byte, error) {
-		r.changes.overwrite(change.GetKey())
+		if included := r.changes.overwrite(change.GetKey()); len(included) > 0 {
+			if err := r.StoreIncluded(included); err != nil {
+				return nil, err
+			}
+		}
 		return nil, s.store(ctx, change)
 	})
 	return err
@@ -111,17 +115,17 @@ func (s State) read(ctx context.Context, verb string, request *aetherv1.CallStat
 		return nil, e
 	}
 	r, err := s.call.turn.resumption, s.call.turn.over()
-	switch {
+	switch step := s.call.currentStep(ctx); {
 	case err != nil:
 		return nil, err
 	case !r.ordered():
 		return s.fetch(ctx, request)
-	case s.call.currentStep(ctx) != nil:
-		return s.fetchWithChanges(ctx, request)
+	case step != nil:
+		return s.fetchWithChanges(ctx, step, request)
 	}
 	op := &journal.Operation{Type: journal.Get, Name: journal.Digest(verb, request.GetKey(), request.GetAfter())}
 	data, err := r.request(ctx, op, func(ctx context.Context) ([]byte, error) {
-		page, err := s.fetchWithChanges(ctx, request)
+		page, err := s.fetchWithChanges(ctx, nil, request)
 		if err != nil {
 			return nil, err
 		}
@@ -134,19 +138,20 @@ func (s State) read(ctx context.Context, verb string, request *aetherv1.CallStat
 	return page, proto.Unmarshal(data, page)
 }
 
-// fetchWithChanges also shows what running steps have changed.
-func (s State) fetchWithChanges(ctx context.Context, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
+// fetchWithChanges also shows what running steps have changed. step is nil outside the steps.
+func (s State) fetchWithChanges(ctx context.Context, step *stepOutput, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
 	pending := &s.call.turn.resumption.changes
 	for {
-		changes := map[string]*journal.StateChange{}
-		pending.collect(request, changes) // their steps may end during the request
+		changes := map[string]stepChange{}
+		pending.collect(step, request, changes) // their steps may end during the request
 		page, err := s.fetch(ctx, request)
 		if err != nil {
 			return nil, err
 		}
-		pending.collect(request, changes)
+		pending.collect(step, request, changes)
 		stored, entries := page.GetEntries(), withChanges(page, changes)
 		if len(entries) > 0 || len(stored) == 0 || !page.GetMore() {
+			pending.noteRead(step, request, entries, changes)
 			return &aetherv1.CallStateResponse{Entries: entries, More: page.GetMore()}, nil
 		}
 		request.After = stored[len(stored)-1].GetKey()

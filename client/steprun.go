@@ -221,7 +221,7 @@ func (s *stepRun) storeValue(value *aetherv1.CallStep) (_ *journal.Result, err e
 	}
 	result := &journal.Result{Wrote: s.try.wrote, Size: uint64(len(step.GetData()))}
 	if err == nil {
-		err = s.run.StoreStep(s.op, result, step, func() []*journal.StateChange { return s.run.changes.commit(s.try) })
+		err = s.run.StoreStep(s.op, result, step, func() []*journal.StateChange { return s.run.changes.commit(s.try, result) })
 	}
 	if err != nil {
 		if lostTurn(err) {

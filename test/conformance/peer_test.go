@@ -137,7 +137,7 @@ func (p *peer) wait(result <-chan Frame) Frame {
 	case f := <-result:
 		return f
 	case <-p.driver.exited:
-		p.t.Fatalf("the %s driver has exited", p.driver.program.sdk)
+		p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.cmd.ProcessState)
 	case <-time.After(testtier.HangGuard):
 		p.t.Fatal("timed out waiting for the result of a command")
 	}
@@ -218,7 +218,7 @@ func (p *peer) next(kind string) Frame {
 		select {
 		case <-p.changed:
 		case <-p.driver.exited:
-			p.t.Fatalf("the %s driver has exited", p.driver.program.sdk)
+			p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.cmd.ProcessState)
 		case <-timeout:
 			p.t.Fatalf("%s timed out waiting for %s event %d", p.address, kind, p.taken[kind]+1)
 		}

@@ -138,6 +138,7 @@ var scenarios = []scenario{
 	{run: varyingSleeps, shows: "Random, negative and month-long sleeps each happen once", inOwnSuite: inPython("journal", "each_sleep_is_fixed_by_its_first_run")},
 	{run: concurrentSleeps, shows: "Branches sleep at the same time", inOwnSuite: inPython("journal", "branches_sleep_together")},
 	{run: stateOfAFailedStep, shows: "A failed step leaves no trace in the state", inOwnSuite: inPython("journal_storage", "state_of_a_step_is_stored_with_its_result_or_not_at_all")},
+	{run: sharedStateKey, shows: "A repeated step does not repeat a change of the state that another branch has built on", inOwnSuite: inPython("journal_state", "change_that_another_branch_has_built_on_happens_once")},
 	{run: rewordedChild, shows: "A child with a key survives a new wording", inOwnSuite: inPython("journal_deploys", "child_with_a_key_survives_a_new_wording")},
 	{run: oneCallInThreeSDKs, shows: "A call moves through all three SDKs, with the same step keys and no repeated question"},
 	{run: rejectedQuestion, shows: "A handler can catch the rejection of its question", inOwnSuite: inPython("questions", "rejected_and_expired_questions_raise_in_the_handler")},

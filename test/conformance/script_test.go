@@ -62,6 +62,17 @@ func (p *peer) held(label string) Frame {
 	return event
 }
 
+// heldAll waits for a number of holds, and returns them by label.
+func (p *peer) heldAll(n int) map[string]Frame {
+	p.t.Helper()
+	holds := map[string]Frame{}
+	for range n {
+		event := p.next("hold")
+		holds[event.Text] = event
+	}
+	return holds
+}
+
 // effects lists the steps whose functions the clients have begun.
 func effects(workers ...*peer) string {
 	var names []string

@@ -49,6 +49,7 @@ type order struct {
 	repeats   map[string]int     // by step, after RETRY_AFTER
 	tries     map[string]*entry  // the last TRY of each step that has no result yet
 	inherited map[string]*Result // the results of earlier attempts
+	included  [][]byte           // the Included of each result that has one
 	attempt   int32
 	strikes   int // the divergences in a row that have cost a question its reply
 }
@@ -100,6 +101,9 @@ func (o *order) close(e *entry) {
 		o.results[e.GetId()] = e.GetResult()
 		delete(o.tries, e.GetId())
 		delete(o.unanswered, e.GetId())
+	}
+	if included := e.GetResult().GetIncluded(); len(included) > 0 {
+		o.included = append(o.included, included)
 	}
 	if o.showing.GetId() == e.GetId() {
 		o.showing = nil

@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"context"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -206,7 +207,7 @@ func (r *Run) StoredSteps() (names []string) {
 func (r *Run) LoadStep(name string) (*aetherv1.CallStep, error) { return r.log.step(r.ctx, name) }
 
 // StoreStep stores the result of a step together with its value, which may be nil, and with the changes
-// of the state that commit returns.
+// of the state that commit returns. commit may complete the result.
 func (r *Run) StoreStep(op *Operation, result *Result, step *aetherv1.CallStep, commit func() []*StateChange) error {
 	if !r.ordered {
 		if step == nil {
@@ -224,6 +225,22 @@ func (r *Run) StoreStep(op *Operation, result *Result, step *aetherv1.CallStep, 
 func (r *Run) ResultEntry(id string, result *Result) *aetherv1.JournalEntry {
 	result.AtMs = r.nowMS()
 	return &entry{Kind: kindResult, Id: id, Result: result}
+}
+
+// Included returns the changes of the state that stored values include.
+func (r *Run) Included() (*aetherv1.IncludedChanges, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	included := &aetherv1.IncludedChanges{}
+	return included, proto.Unmarshal(slices.Concat(r.order.included...), included)
+}
+
+// StoreIncluded precedes a change of the state outside the steps, whose value includes changes of steps.
+func (r *Run) StoreIncluded(included []byte) error {
+	r.mu.Lock()
+	r.append(r.ResultEntry("included:#0", &Result{Included: included}))
+	r.mu.Unlock()
+	return r.flush()
 }
 
 // StoreTry stores that a step has failed a number of tries, and the time until its next one.

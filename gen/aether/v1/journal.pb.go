@@ -139,6 +139,7 @@ type JournalEntry struct {
 	Output *OutputMark `protobuf:"bytes,8,opt,name=output,proto3" json:"output,omitempty"`
 	// Of a question's BEGIN: a digest of its key or its data, if it has one. Of a SHOW: its
 	// WaitSpec.showing. Of a CUT: what the handler did, such as "returns early", for the operator.
+	// Of a timer's BEGIN, optional: the branch that has begun it.
 	Label  string         `protobuf:"bytes,9,opt,name=label,proto3" json:"label,omitempty"`
 	Result *JournalResult `protobuf:"bytes,10,opt,name=result,proto3" json:"result,omitempty"`
 	// Of a RETRY: the call's attempt.
@@ -298,7 +299,9 @@ type JournalResult struct {
 	FirstSeq uint64 `protobuf:"varint,7,opt,name=first_seq,json=firstSeq,proto3" json:"first_seq,omitempty"`
 	LastSeq  uint64 `protobuf:"varint,8,opt,name=last_seq,json=lastSeq,proto3" json:"last_seq,omitempty"`
 	// Of a read of a child: the child has ended.
-	Last          bool `protobuf:"varint,9,opt,name=last,proto3" json:"last,omitempty"`
+	Last bool `protobuf:"varint,9,opt,name=last,proto3" json:"last,omitempty"`
+	// An encoded IncludedChanges, of the values of the state that are stored with this result.
+	Included      []byte `protobuf:"bytes,10,opt,name=included,proto3" json:"included,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -396,6 +399,59 @@ func (x *JournalResult) GetLast() bool {
 	return false
 }
 
+func (x *JournalResult) GetIncluded() []byte {
+	if x != nil {
+		return x.Included
+	}
+	return nil
+}
+
+// IncludedChanges are changes of the state by steps without a result. Another branch has read them, and
+// has stored values that build on them. So a later try of those steps must not make them again.
+type IncludedChanges struct {
+	state         protoimpl.MessageState   `protogen:"open.v1"`
+	Keys          []*IncludedChanges_OfKey `protobuf:"bytes,1,rep,name=keys,proto3" json:"keys,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *IncludedChanges) Reset() {
+	*x = IncludedChanges{}
+	mi := &file_aether_v1_journal_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *IncludedChanges) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*IncludedChanges) ProtoMessage() {}
+
+func (x *IncludedChanges) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_journal_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use IncludedChanges.ProtoReflect.Descriptor instead.
+func (*IncludedChanges) Descriptor() ([]byte, []int) {
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *IncludedChanges) GetKeys() []*IncludedChanges_OfKey {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
 // JournalError is the error that the handler gets in each run.
 type JournalError struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -411,7 +467,7 @@ type JournalError struct {
 
 func (x *JournalError) Reset() {
 	*x = JournalError{}
-	mi := &file_aether_v1_journal_proto_msgTypes[2]
+	mi := &file_aether_v1_journal_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -423,7 +479,7 @@ func (x *JournalError) String() string {
 func (*JournalError) ProtoMessage() {}
 
 func (x *JournalError) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[2]
+	mi := &file_aether_v1_journal_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -436,7 +492,7 @@ func (x *JournalError) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JournalError.ProtoReflect.Descriptor instead.
 func (*JournalError) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{2}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *JournalError) GetCode() string {
@@ -488,7 +544,7 @@ type OutputMark struct {
 
 func (x *OutputMark) Reset() {
 	*x = OutputMark{}
-	mi := &file_aether_v1_journal_proto_msgTypes[3]
+	mi := &file_aether_v1_journal_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -500,7 +556,7 @@ func (x *OutputMark) String() string {
 func (*OutputMark) ProtoMessage() {}
 
 func (x *OutputMark) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[3]
+	mi := &file_aether_v1_journal_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -513,7 +569,7 @@ func (x *OutputMark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutputMark.ProtoReflect.Descriptor instead.
 func (*OutputMark) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{3}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *OutputMark) GetSize() uint64 {
@@ -550,7 +606,7 @@ type JournalRecord struct {
 
 func (x *JournalRecord) Reset() {
 	*x = JournalRecord{}
-	mi := &file_aether_v1_journal_proto_msgTypes[4]
+	mi := &file_aether_v1_journal_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -562,7 +618,7 @@ func (x *JournalRecord) String() string {
 func (*JournalRecord) ProtoMessage() {}
 
 func (x *JournalRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[4]
+	mi := &file_aether_v1_journal_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -575,7 +631,7 @@ func (x *JournalRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JournalRecord.ProtoReflect.Descriptor instead.
 func (*JournalRecord) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{4}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *JournalRecord) GetEntries() []*JournalEntry {
@@ -602,7 +658,7 @@ type LateOutput struct {
 
 func (x *LateOutput) Reset() {
 	*x = LateOutput{}
-	mi := &file_aether_v1_journal_proto_msgTypes[5]
+	mi := &file_aether_v1_journal_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -614,7 +670,7 @@ func (x *LateOutput) String() string {
 func (*LateOutput) ProtoMessage() {}
 
 func (x *LateOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[5]
+	mi := &file_aether_v1_journal_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -627,7 +683,7 @@ func (x *LateOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LateOutput.ProtoReflect.Descriptor instead.
 func (*LateOutput) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *LateOutput) GetEvents() []*StoredEvent {
@@ -654,7 +710,7 @@ type JournalChange struct {
 
 func (x *JournalChange) Reset() {
 	*x = JournalChange{}
-	mi := &file_aether_v1_journal_proto_msgTypes[6]
+	mi := &file_aether_v1_journal_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -666,7 +722,7 @@ func (x *JournalChange) String() string {
 func (*JournalChange) ProtoMessage() {}
 
 func (x *JournalChange) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[6]
+	mi := &file_aether_v1_journal_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -679,7 +735,7 @@ func (x *JournalChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JournalChange.ProtoReflect.Descriptor instead.
 func (*JournalChange) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *JournalChange) GetRecord() *JournalRecord {
@@ -753,7 +809,7 @@ type WriteJournal struct {
 
 func (x *WriteJournal) Reset() {
 	*x = WriteJournal{}
-	mi := &file_aether_v1_journal_proto_msgTypes[7]
+	mi := &file_aether_v1_journal_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -765,7 +821,7 @@ func (x *WriteJournal) String() string {
 func (*WriteJournal) ProtoMessage() {}
 
 func (x *WriteJournal) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[7]
+	mi := &file_aether_v1_journal_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -778,7 +834,7 @@ func (x *WriteJournal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WriteJournal.ProtoReflect.Descriptor instead.
 func (*WriteJournal) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *WriteJournal) GetRequestId() string {
@@ -874,7 +930,7 @@ type OpenJournal struct {
 
 func (x *OpenJournal) Reset() {
 	*x = OpenJournal{}
-	mi := &file_aether_v1_journal_proto_msgTypes[8]
+	mi := &file_aether_v1_journal_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -886,7 +942,7 @@ func (x *OpenJournal) String() string {
 func (*OpenJournal) ProtoMessage() {}
 
 func (x *OpenJournal) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[8]
+	mi := &file_aether_v1_journal_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -899,7 +955,7 @@ func (x *OpenJournal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenJournal.ProtoReflect.Descriptor instead.
 func (*OpenJournal) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *OpenJournal) GetRequestId() string {
@@ -965,7 +1021,7 @@ type JournalPage struct {
 
 func (x *JournalPage) Reset() {
 	*x = JournalPage{}
-	mi := &file_aether_v1_journal_proto_msgTypes[9]
+	mi := &file_aether_v1_journal_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -977,7 +1033,7 @@ func (x *JournalPage) String() string {
 func (*JournalPage) ProtoMessage() {}
 
 func (x *JournalPage) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[9]
+	mi := &file_aether_v1_journal_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -990,7 +1046,7 @@ func (x *JournalPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JournalPage.ProtoReflect.Descriptor instead.
 func (*JournalPage) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *JournalPage) GetRequestId() string {
@@ -1083,7 +1139,7 @@ type OwnOutput struct {
 
 func (x *OwnOutput) Reset() {
 	*x = OwnOutput{}
-	mi := &file_aether_v1_journal_proto_msgTypes[10]
+	mi := &file_aether_v1_journal_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1095,7 +1151,7 @@ func (x *OwnOutput) String() string {
 func (*OwnOutput) ProtoMessage() {}
 
 func (x *OwnOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[10]
+	mi := &file_aether_v1_journal_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1108,7 +1164,7 @@ func (x *OwnOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnOutput.ProtoReflect.Descriptor instead.
 func (*OwnOutput) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *OwnOutput) GetWritten() *WrittenOutput {
@@ -1147,7 +1203,7 @@ type OutputSource struct {
 
 func (x *OutputSource) Reset() {
 	*x = OutputSource{}
-	mi := &file_aether_v1_journal_proto_msgTypes[11]
+	mi := &file_aether_v1_journal_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1159,7 +1215,7 @@ func (x *OutputSource) String() string {
 func (*OutputSource) ProtoMessage() {}
 
 func (x *OutputSource) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[11]
+	mi := &file_aether_v1_journal_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1172,7 +1228,7 @@ func (x *OutputSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OutputSource.ProtoReflect.Descriptor instead.
 func (*OutputSource) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *OutputSource) GetStep() string {
@@ -1218,7 +1274,7 @@ type ReadSteps struct {
 
 func (x *ReadSteps) Reset() {
 	*x = ReadSteps{}
-	mi := &file_aether_v1_journal_proto_msgTypes[12]
+	mi := &file_aether_v1_journal_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1230,7 +1286,7 @@ func (x *ReadSteps) String() string {
 func (*ReadSteps) ProtoMessage() {}
 
 func (x *ReadSteps) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[12]
+	mi := &file_aether_v1_journal_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1243,7 +1299,7 @@ func (x *ReadSteps) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadSteps.ProtoReflect.Descriptor instead.
 func (*ReadSteps) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ReadSteps) GetRequestId() string {
@@ -1291,7 +1347,7 @@ type RepairOutput struct {
 
 func (x *RepairOutput) Reset() {
 	*x = RepairOutput{}
-	mi := &file_aether_v1_journal_proto_msgTypes[13]
+	mi := &file_aether_v1_journal_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1303,7 +1359,7 @@ func (x *RepairOutput) String() string {
 func (*RepairOutput) ProtoMessage() {}
 
 func (x *RepairOutput) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[13]
+	mi := &file_aether_v1_journal_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1316,7 +1372,7 @@ func (x *RepairOutput) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RepairOutput.ProtoReflect.Descriptor instead.
 func (*RepairOutput) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *RepairOutput) GetRequestId() string {
@@ -1354,6 +1410,69 @@ func (x *RepairOutput) GetOffset() uint64 {
 	return 0
 }
 
+// OfKey is the first changes that one step has made to one key.
+type IncludedChanges_OfKey struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Step  string                 `protobuf:"bytes,1,opt,name=step,proto3" json:"step,omitempty"`
+	Key   string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	// One for each change: what the step had read of the key since its last one. delete stands for a
+	// missing key. An empty message means that the step had read nothing, or too much to store.
+	Seen          []*JournalChange_StateChange `protobuf:"bytes,3,rep,name=seen,proto3" json:"seen,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *IncludedChanges_OfKey) Reset() {
+	*x = IncludedChanges_OfKey{}
+	mi := &file_aether_v1_journal_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *IncludedChanges_OfKey) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*IncludedChanges_OfKey) ProtoMessage() {}
+
+func (x *IncludedChanges_OfKey) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_journal_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use IncludedChanges_OfKey.ProtoReflect.Descriptor instead.
+func (*IncludedChanges_OfKey) Descriptor() ([]byte, []int) {
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{2, 0}
+}
+
+func (x *IncludedChanges_OfKey) GetStep() string {
+	if x != nil {
+		return x.Step
+	}
+	return ""
+}
+
+func (x *IncludedChanges_OfKey) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *IncludedChanges_OfKey) GetSeen() []*JournalChange_StateChange {
+	if x != nil {
+		return x.Seen
+	}
+	return nil
+}
+
 // StateChange is as a CallStateOperation PUT or DELETE.
 type JournalChange_StateChange struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1366,7 +1485,7 @@ type JournalChange_StateChange struct {
 
 func (x *JournalChange_StateChange) Reset() {
 	*x = JournalChange_StateChange{}
-	mi := &file_aether_v1_journal_proto_msgTypes[15]
+	mi := &file_aether_v1_journal_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1378,7 +1497,7 @@ func (x *JournalChange_StateChange) String() string {
 func (*JournalChange_StateChange) ProtoMessage() {}
 
 func (x *JournalChange_StateChange) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[15]
+	mi := &file_aether_v1_journal_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1391,7 +1510,7 @@ func (x *JournalChange_StateChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use JournalChange_StateChange.ProtoReflect.Descriptor instead.
 func (*JournalChange_StateChange) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{6, 0}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{7, 0}
 }
 
 func (x *JournalChange_StateChange) GetKey() string {
@@ -1453,7 +1572,7 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\tKIND_PART\x10\t\x12\x0f\n" +
 	"\vKIND_REOPEN\x10\n" +
 	"\x12\f\n" +
-	"\bKIND_TRY\x10\v\"\xf5\x01\n" +
+	"\bKIND_TRY\x10\v\"\x91\x02\n" +
 	"\rJournalResult\x12\x12\n" +
 	"\x04data\x18\x01 \x01(\fR\x04data\x12\x16\n" +
 	"\x06failed\x18\x02 \x01(\bR\x06failed\x12-\n" +
@@ -1463,7 +1582,15 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\x04size\x18\x06 \x01(\x04R\x04size\x12\x1b\n" +
 	"\tfirst_seq\x18\a \x01(\x04R\bfirstSeq\x12\x19\n" +
 	"\blast_seq\x18\b \x01(\x04R\alastSeq\x12\x12\n" +
-	"\x04last\x18\t \x01(\bR\x04last\"\xfc\x01\n" +
+	"\x04last\x18\t \x01(\bR\x04last\x12\x1a\n" +
+	"\bincluded\x18\n" +
+	" \x01(\fR\bincluded\"\xb0\x01\n" +
+	"\x0fIncludedChanges\x124\n" +
+	"\x04keys\x18\x01 \x03(\v2 .aether.v1.IncludedChanges.OfKeyR\x04keys\x1ag\n" +
+	"\x05OfKey\x12\x12\n" +
+	"\x04step\x18\x01 \x01(\tR\x04step\x12\x10\n" +
+	"\x03key\x18\x02 \x01(\tR\x03key\x128\n" +
+	"\x04seen\x18\x03 \x03(\v2$.aether.v1.JournalChange.StateChangeR\x04seen\"\xfc\x01\n" +
 	"\fJournalError\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\tR\x04code\x12\x18\n" +
 	"\amessage\x18\x02 \x01(\tR\amessage\x12\x1c\n" +
@@ -1567,56 +1694,60 @@ func file_aether_v1_journal_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_journal_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_aether_v1_journal_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
+var file_aether_v1_journal_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_aether_v1_journal_proto_goTypes = []any{
 	(JournalEntry_Kind)(0),            // 0: aether.v1.JournalEntry.Kind
 	(*JournalEntry)(nil),              // 1: aether.v1.JournalEntry
 	(*JournalResult)(nil),             // 2: aether.v1.JournalResult
-	(*JournalError)(nil),              // 3: aether.v1.JournalError
-	(*OutputMark)(nil),                // 4: aether.v1.OutputMark
-	(*JournalRecord)(nil),             // 5: aether.v1.JournalRecord
-	(*LateOutput)(nil),                // 6: aether.v1.LateOutput
-	(*JournalChange)(nil),             // 7: aether.v1.JournalChange
-	(*WriteJournal)(nil),              // 8: aether.v1.WriteJournal
-	(*OpenJournal)(nil),               // 9: aether.v1.OpenJournal
-	(*JournalPage)(nil),               // 10: aether.v1.JournalPage
-	(*OwnOutput)(nil),                 // 11: aether.v1.OwnOutput
-	(*OutputSource)(nil),              // 12: aether.v1.OutputSource
-	(*ReadSteps)(nil),                 // 13: aether.v1.ReadSteps
-	(*RepairOutput)(nil),              // 14: aether.v1.RepairOutput
-	nil,                               // 15: aether.v1.JournalError.DetailsEntry
-	(*JournalChange_StateChange)(nil), // 16: aether.v1.JournalChange.StateChange
-	(*StoredEvent)(nil),               // 17: aether.v1.StoredEvent
-	(*CallStep)(nil),                  // 18: aether.v1.CallStep
-	(*TaskOperation)(nil),             // 19: aether.v1.TaskOperation
-	(*WrittenOutput)(nil),             // 20: aether.v1.WrittenOutput
+	(*IncludedChanges)(nil),           // 3: aether.v1.IncludedChanges
+	(*JournalError)(nil),              // 4: aether.v1.JournalError
+	(*OutputMark)(nil),                // 5: aether.v1.OutputMark
+	(*JournalRecord)(nil),             // 6: aether.v1.JournalRecord
+	(*LateOutput)(nil),                // 7: aether.v1.LateOutput
+	(*JournalChange)(nil),             // 8: aether.v1.JournalChange
+	(*WriteJournal)(nil),              // 9: aether.v1.WriteJournal
+	(*OpenJournal)(nil),               // 10: aether.v1.OpenJournal
+	(*JournalPage)(nil),               // 11: aether.v1.JournalPage
+	(*OwnOutput)(nil),                 // 12: aether.v1.OwnOutput
+	(*OutputSource)(nil),              // 13: aether.v1.OutputSource
+	(*ReadSteps)(nil),                 // 14: aether.v1.ReadSteps
+	(*RepairOutput)(nil),              // 15: aether.v1.RepairOutput
+	(*IncludedChanges_OfKey)(nil),     // 16: aether.v1.IncludedChanges.OfKey
+	nil,                               // 17: aether.v1.JournalError.DetailsEntry
+	(*JournalChange_StateChange)(nil), // 18: aether.v1.JournalChange.StateChange
+	(*StoredEvent)(nil),               // 19: aether.v1.StoredEvent
+	(*CallStep)(nil),                  // 20: aether.v1.CallStep
+	(*TaskOperation)(nil),             // 21: aether.v1.TaskOperation
+	(*WrittenOutput)(nil),             // 22: aether.v1.WrittenOutput
 }
 var file_aether_v1_journal_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.JournalEntry.kind:type_name -> aether.v1.JournalEntry.Kind
-	4,  // 1: aether.v1.JournalEntry.output:type_name -> aether.v1.OutputMark
+	5,  // 1: aether.v1.JournalEntry.output:type_name -> aether.v1.OutputMark
 	2,  // 2: aether.v1.JournalEntry.result:type_name -> aether.v1.JournalResult
-	3,  // 3: aether.v1.JournalResult.error:type_name -> aether.v1.JournalError
-	15, // 4: aether.v1.JournalError.details:type_name -> aether.v1.JournalError.DetailsEntry
-	1,  // 5: aether.v1.JournalRecord.entries:type_name -> aether.v1.JournalEntry
-	6,  // 6: aether.v1.JournalRecord.late:type_name -> aether.v1.LateOutput
-	17, // 7: aether.v1.LateOutput.events:type_name -> aether.v1.StoredEvent
-	5,  // 8: aether.v1.JournalChange.record:type_name -> aether.v1.JournalRecord
-	18, // 9: aether.v1.JournalChange.steps:type_name -> aether.v1.CallStep
-	16, // 10: aether.v1.JournalChange.state:type_name -> aether.v1.JournalChange.StateChange
-	17, // 11: aether.v1.JournalChange.events:type_name -> aether.v1.StoredEvent
-	19, // 12: aether.v1.WriteJournal.end:type_name -> aether.v1.TaskOperation
-	5,  // 13: aether.v1.JournalPage.records:type_name -> aether.v1.JournalRecord
-	17, // 14: aether.v1.JournalPage.closing:type_name -> aether.v1.StoredEvent
-	11, // 15: aether.v1.JournalPage.own:type_name -> aether.v1.OwnOutput
-	12, // 16: aether.v1.JournalPage.sources:type_name -> aether.v1.OutputSource
-	17, // 17: aether.v1.JournalPage.missed_reply:type_name -> aether.v1.StoredEvent
-	20, // 18: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
-	12, // 19: aether.v1.RepairOutput.restore:type_name -> aether.v1.OutputSource
-	20, // [20:20] is the sub-list for method output_type
-	20, // [20:20] is the sub-list for method input_type
-	20, // [20:20] is the sub-list for extension type_name
-	20, // [20:20] is the sub-list for extension extendee
-	0,  // [0:20] is the sub-list for field type_name
+	4,  // 3: aether.v1.JournalResult.error:type_name -> aether.v1.JournalError
+	16, // 4: aether.v1.IncludedChanges.keys:type_name -> aether.v1.IncludedChanges.OfKey
+	17, // 5: aether.v1.JournalError.details:type_name -> aether.v1.JournalError.DetailsEntry
+	1,  // 6: aether.v1.JournalRecord.entries:type_name -> aether.v1.JournalEntry
+	7,  // 7: aether.v1.JournalRecord.late:type_name -> aether.v1.LateOutput
+	19, // 8: aether.v1.LateOutput.events:type_name -> aether.v1.StoredEvent
+	6,  // 9: aether.v1.JournalChange.record:type_name -> aether.v1.JournalRecord
+	20, // 10: aether.v1.JournalChange.steps:type_name -> aether.v1.CallStep
+	18, // 11: aether.v1.JournalChange.state:type_name -> aether.v1.JournalChange.StateChange
+	19, // 12: aether.v1.JournalChange.events:type_name -> aether.v1.StoredEvent
+	21, // 13: aether.v1.WriteJournal.end:type_name -> aether.v1.TaskOperation
+	6,  // 14: aether.v1.JournalPage.records:type_name -> aether.v1.JournalRecord
+	19, // 15: aether.v1.JournalPage.closing:type_name -> aether.v1.StoredEvent
+	12, // 16: aether.v1.JournalPage.own:type_name -> aether.v1.OwnOutput
+	13, // 17: aether.v1.JournalPage.sources:type_name -> aether.v1.OutputSource
+	19, // 18: aether.v1.JournalPage.missed_reply:type_name -> aether.v1.StoredEvent
+	22, // 19: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
+	13, // 20: aether.v1.RepairOutput.restore:type_name -> aether.v1.OutputSource
+	18, // 21: aether.v1.IncludedChanges.OfKey.seen:type_name -> aether.v1.JournalChange.StateChange
+	22, // [22:22] is the sub-list for method output_type
+	22, // [22:22] is the sub-list for method input_type
+	22, // [22:22] is the sub-list for extension type_name
+	22, // [22:22] is the sub-list for extension extendee
+	0,  // [0:22] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_journal_proto_init() }
@@ -1632,7 +1763,7 @@ func file_aether_v1_journal_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_journal_proto_rawDesc), len(file_aether_v1_journal_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   16,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

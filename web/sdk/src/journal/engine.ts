@@ -37,11 +37,11 @@ export class Engine {
   readonly open = new Map<string, Operation>();
   readonly reaction: Reaction = { cause: 0, prompt: false };
   readonly numbers: Numbers = new Numbers(this.reaction);
-  readonly changes: Changes = new Changes();
   readonly waits: Waits = new Waits(this);
   readonly work: Work = new Work(this);
   readonly log: Log;
   readonly order: Order;
+  readonly changes: Changes;
   readonly transcript: Transcript;
   /** The signals that a release does not lose: the handler's, and those of `call.timeout`. */
   readonly durableSignals = new WeakSet<AbortSignal>();
@@ -65,6 +65,7 @@ export class Engine {
     this.#clockOffset = (Number(run.assignment.call?.nowMs) || Date.now()) - this.clock.now();
     this.log = new Log(run, () => this.waits.drain());
     this.order = this.log.order;
+    this.changes = new Changes(this.order);
     this.transcript = new Transcript(run.output, this);
     this.durableSignals.add(run.life.signal);
     run.output.filter = this.transcript;

@@ -192,7 +192,7 @@ export class Log {
   #nextBatch(): Unstored[] {
     let size: number = 0;
     for (const [index, { entry, step, state = [] }] of this.unstored.entries()) {
-      const contents = [entry.result?.data, entry.result?.error?.message, step?.data, ...state.map((change) => change.value)];
+      const contents = [entry.result?.data, entry.result?.included, entry.result?.error?.message, step?.data, ...state.map((change) => change.value)];
       for (const content of contents) size += overhead + (content?.length ?? 0);
       if (index > 0 && size > batchBytes) return this.unstored.slice(0, index);
     }

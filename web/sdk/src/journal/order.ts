@@ -1,8 +1,8 @@
 // Folds a journal's entries into what a run needs. docs/reference/journal.md has the rules.
 import type { MessageInitShape } from "@bufbuild/protobuf";
-import { create } from "@bufbuild/protobuf";
-import type { JournalEntry as Entry, JournalResult as Result } from "../gen/aether/v1/journal_pb.js";
-import { JournalEntrySchema, JournalResultSchema, JournalEntry_Kind as Kind } from "../gen/aether/v1/journal_pb.js";
+import { create, fromBinary } from "@bufbuild/protobuf";
+import type { JournalEntry as Entry, JournalResult as Result, JournalChange_StateChange as StateChange } from "../gen/aether/v1/journal_pb.js";
+import { IncludedChangesSchema, JournalEntrySchema, JournalResultSchema, JournalEntry_Kind as Kind } from "../gen/aether/v1/journal_pb.js";
 
 export type { Entry, Result };
 export { Kind };
@@ -50,6 +50,8 @@ export class Order {
   readonly reopened = new Set<string>();
   /** The last TRY of each step that has no result yet. */
   readonly tries = new Map<string, Entry>();
+  /** By step and key, the changes of the state that stored values include. */
+  readonly included = new Map<string, Map<string, StateChange[]>>();
 
   apply(entry: Entry): void {
     const { kind } = entry;
@@ -94,11 +96,16 @@ export class Order {
       this.results.set(id, result);
       this.tries.delete(id);
       this.unanswered.delete(id);
+      if (result.included.length > 0) this.#include(result.included);
     }
     if (this.showing?.id === id) this.showing = undefined;
     if (kind === Kind.RESULT) return;
     const wasLoose: boolean = this.loose.delete(id);
     if (typeOf(id) === "ask" && !wasLoose) this.strikes = 0;
+  }
+
+  #include(encoded: Uint8Array): void {
+    for (const { step, key, seen } of fromBinary(IncludedChangesSchema, encoded).keys) this.included.set(step, (this.included.get(step) ?? new Map()).set(key, seen));
   }
 
   #diverge({ position, atMs }: Entry): void {

@@ -19,6 +19,7 @@ import { StepRun } from "../steprun.js";
 import type { AnyStepOptions } from "../steps.js";
 import { diagnostic, maxDiagnostic } from "../text.js";
 import { releasedStepKey, stepKey } from "./digests.js";
+import type { StateChange } from "./changes.js";
 import type { Engine } from "./engine.js";
 import type { Attached } from "./log.js";
 import type { Action, Operation } from "./operation.js";
@@ -159,11 +160,13 @@ export class StepAction implements Action {
   async #storeValue(operation: Operation, step: StepRun, value: unknown, copy: StepCopy | undefined): Promise<Result> {
     const { run, changes, seed, log } = this.engine;
     let content: WireContent | undefined;
+    let committed: { state: StateChange[]; included: Uint8Array } | undefined;
     const keepIfLate = (): void => {
       if (!content || !copy || !step.isLate()) return;
       const events: Part[] = copy.parts();
-      const result: Result = newResult({ wrote: events.length > 0, atMs: this.engine.nowMs() });
-      log.late.push({ id: operation.id, result, step: this.#stepOf(content, false), state: changes.commit(step), events });
+      const { state, included } = committed ?? changes.commit(step);
+      const result: Result = newResult({ wrote: events.length > 0, atMs: this.engine.nowMs(), included });
+      log.late.push({ id: operation.id, result, step: this.#stepOf(content, false), state, events });
     };
     try {
       const encoded: Encoded = encode(value, run.host.rpc.maxContent);
@@ -178,8 +181,10 @@ export class StepAction implements Action {
     }
     const result: Result = newResult({ size: BigInt(content.data.length) });
     const store = async (events: Part[]): Promise<void> => {
+      committed = changes.commit(step);
       result.wrote = run.output.writers.has(step.name);
-      await this.#store(operation, result, content, { events, state: changes.commit(step) });
+      result.included = committed.included;
+      await this.#store(operation, result, content, { events, state: committed.state });
     };
     try {
       if (step.wrote && !seed) await run.output.flush();

@@ -2,6 +2,7 @@
 
 import collections
 import copy
+from collections.abc import Sequence
 
 from .. import proto as pb
 
@@ -62,6 +63,8 @@ class Order:
         """The failures before the tail that the next RETRY voids."""
         self.tries: dict[str, Entry] = {}
         """The last TRY of each step that has no result yet."""
+        self.included: dict[str, dict[str, Sequence[pb.JournalChange.StateChange]]] = {}
+        """By step and key, the changes of the state that stored values include."""
 
     def apply(self, entry: Entry) -> None:
         kind = entry.kind
@@ -130,6 +133,9 @@ class Order:
             self.results[entry.id] = entry.result
             self.tries.pop(entry.id, None)
             self.unanswered.pop(entry.id, None)
+            if entry.result.included:
+                for changes in pb.IncludedChanges.FromString(entry.result.included).keys:
+                    self.included.setdefault(changes.step, {})[changes.key] = changes.seen
         if self.showing and self.showing.id == entry.id:
             self.showing = None
         if entry.kind == RESULT:

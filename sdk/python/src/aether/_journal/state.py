@@ -9,64 +9,18 @@ from .._base import checks as check
 from .._calls.event import Content, encode_content
 from .._calls.hold import Hold
 from .._connection.session import JOURNAL
-from ..errors import AetherError, CallLimit, TurnEnded
+from ..errors import AetherError, TurnEnded
+from .changes import Changes
 from .identity import digest
 from .log import StateChange, change_state
 from .operation import Request
+from .order import RESULT, Entry, Order
 from .run import Run
 from .scope import Step, current_step
 
 _Op = pb.CallStateOperation
 
 MAX_VALUE = 16 << 20
-_MAX_KEYS, _MAX_BYTES = 10_000, 64 << 20
-
-
-class Changes:
-    """The changes that running steps have made. Each is stored with its step's result, or never."""
-
-    def __init__(self) -> None:
-        self._by_key: dict[str, dict[Step, StateChange]] = {}
-        """Oldest first."""
-        self._bytes: dict[Step, int] = {}
-
-    def add(self, step: Step, change: StateChange) -> None:
-        replaced = self._by_key.get(change.key, {}).get(step, StateChange())
-        size = self._bytes.get(step, 0) + len(change.value) - len(replaced.value)
-        # A step may delete all keys, and put as many others.
-        if size > _MAX_BYTES or len(self._by_key) > 2 * _MAX_KEYS:
-            raise CallLimit(f"the state may have at most {_MAX_KEYS} keys and {_MAX_BYTES} bytes")
-        self._bytes[step] = size
-        writers = self._by_key.setdefault(change.key, {})
-        writers.pop(step, None)
-        writers[step] = change
-
-    def latest(self, request: _Op) -> dict[str, StateChange]:
-        """Returns the changes that a GET or a LIST must show."""
-        if request.op == _Op.OP_TYPE_GET:
-            keys = [request.key] if request.key in self._by_key else []
-        else:
-            keys = [k for k in self._by_key if k.startswith(request.key) and k > request.after]
-        return {key: next(reversed(self._by_key[key].values())) for key in keys}
-
-    def commit(self, step: Step) -> list[StateChange]:
-        """Returns a step's changes. Older ones of other steps must not overwrite them later."""
-        changes = []
-        for writers in self._by_key.values():
-            if step in writers:
-                while (oldest := next(iter(writers))) is not step:
-                    del writers[oldest]
-                changes.append(writers[step])
-        return sorted(changes, key=lambda change: not change.delete)  # Deletions make room.
-
-    def drop(self, step: Step) -> None:
-        if self._bytes.pop(step, None) is not None:
-            for writers in self._by_key.values():
-                writers.pop(step, None)
-            self._by_key = {key: writers for key, writers in self._by_key.items() if writers}
-
-    def overwrite(self, key: str) -> None:
-        self._by_key.pop(key, None)
 
 
 class CallState:
@@ -80,7 +34,7 @@ class CallState:
     def __init__(self, hold: Hold, run: Run | None = None) -> None:
         self._hold = hold
         self._run = run
-        self._changes = Changes()
+        self._changes = Changes(run.order if run else Order())
         self._ahead: tuple[_Op, asyncio.Task[Any]] | None = None
 
     async def get(self, key: str) -> bytes | None:
@@ -112,7 +66,10 @@ class CallState:
 
     async def _change(self, change: StateChange) -> None:
         async def send() -> None:
-            self._changes.overwrite(change.key)
+            result = self._changes.overwrite(change.key)
+            if result.included and self._run and self._run.ordered:
+                self._run.log.append(Entry(kind=RESULT, id="included:#0", result=result))
+                await self._run.log.flush()
             await change_state(self._hold, change)
 
         step = current_step(self._hold)
@@ -128,8 +85,10 @@ class CallState:
             raise TurnEnded(f"the step {step.name!r} has ended")
 
     async def _read(self, request: _Op) -> pb.CallStateResponse:
+        step = current_step(self._hold)
+
         async def send() -> bytes:
-            return (await self._read_with_changes(request)).SerializeToString()
+            return (await self._read_with_changes(request, step)).SerializeToString()
 
         verb = "get" if request.op == _Op.OP_TYPE_GET else "list"
         data = await self._operate(f"get:{digest(verb, request.key, request.after)}", send)
@@ -143,21 +102,24 @@ class CallState:
         await run.execute(request)
         return request.data()
 
-    async def _read_with_changes(self, request: _Op) -> pb.CallStateResponse:
-        changes = self._changes.latest(request)  # Their steps may end during the request.
+    async def _read_with_changes(self, request: _Op, step: Step | None) -> pb.CallStateResponse:
+        changes = self._changes.visible(step, request)  # Their steps may end during the request.
         page = await self._fetch(request)
-        changes |= self._changes.latest(request)
-        if not changes:
-            return page
+        changes |= self._changes.visible(step, request)
         values = {entry.key: entry.value for entry in page.entries}
-        for key, change in changes.items():
-            if change.delete:
+        for key, pending in changes.items():
+            if pending.change.delete:
                 values.pop(key, None)
             elif not page.more or key <= page.entries[-1].key:
-                values[key] = change.value
+                values[key] = pending.change.value
         if page.more and not values:
             following = _Op(op=request.op, key=request.key, after=page.entries[-1].key)
-            return await self._read_with_changes(following)
+            return await self._read_with_changes(following, step)
+        for key in [request.key] if request.op == _Op.OP_TYPE_GET else values:
+            included = changes[key].included if key in changes else {}
+            self._changes.note_read(step, key, values.get(key), included)
+        if not changes:
+            return page
         entries = [page.Entry(key=key, value=values[key]) for key in sorted(values)]
         return pb.CallStateResponse(entries=entries, more=page.more)
 

@@ -11,9 +11,9 @@ from .._base import threads
 from .._messages.failure import leaves
 from .._messages.message import RetryAfter
 from ..errors import AetherError, CallLimit, InvalidArgument
+from .changes import Changes
 from .order import MAX_REPEATS, RETRY, RETRY_AFTER, UNSTORABLE, Entry, name_of, type_of
 from .run import Run
-from .state import Changes
 from .tries import StepOperation
 from .tries import StepOptions as StepOptions
 

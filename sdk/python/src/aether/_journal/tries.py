@@ -20,13 +20,13 @@ from .._messages.message import Drop, RetryAfter
 from ..errors import Diverged, StepFailed
 from . import identity, scope
 from .arguments import Arguments
+from .changes import Changes
 from .log import StateChange
 from .operation import Operation
 from .order import DROP, RESULT, RETRY_AFTER, TRY, UNSTORABLE, Entry, type_of
 from .run import Run
 from .scope import Step
 from .shared import Rehearsal
-from .state import Changes
 from .stepmutations import StepMutations
 from .values import Codec
 
@@ -252,7 +252,8 @@ class StepOperation(Operation):
         saved = pb.CallStep(name=step.name, media_type=media_type, data=data, files=files)
         result = pb.JournalResult(wrote=step.source.wrote, size=len(data), data=details)
         try:
-            return await self._store(result, saved, self._changes.commit(step), step.source.copy)
+            state = self._changes.commit(step, result)
+            return await self._store(result, saved, state, step.source.copy)
         finally:
             step.source.copy = None
             self._changes.drop(step)

@@ -22,7 +22,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/journal.proto.
  */
 export const file_aether_v1_journal: GenFile = /*@__PURE__*/
-  fileDesc("ChdhZXRoZXIvdjEvam91cm5hbC5wcm90bxIJYWV0aGVyLnYxIoUECgxKb3VybmFsRW50cnkSKgoEa2luZBgBIAEoDjIcLmFldGhlci52MS5Kb3VybmFsRW50cnkuS2luZBIKCgJpZBgCIAEoCRIPCgd3YWl0X21zGAMgASgDEg0KBWF0X21zGAQgASgDEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBWNhdXNlGAYgASgHEhAKCHBvc2l0aW9uGAcgASgNEiUKBm91dHB1dBgIIAEoCzIVLmFldGhlci52MS5PdXRwdXRNYXJrEg0KBWxhYmVsGAkgASgJEigKBnJlc3VsdBgKIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVzdWx0Eg8KB2F0dGVtcHQYCyABKAUSDgoGcHJvbXB0GAwgASgIEg0KBWJ1aWxkGA0gASgHEgwKBHR1cm4YDiABKAQiyAEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEg4KCktJTkRfQkVHSU4QARIMCghLSU5EX0VORBACEhAKDEtJTkRfQUJBTkRPThADEg4KCktJTkRfV1JJVEUQBBINCglLSU5EX1NIT1cQBRIPCgtLSU5EX1JFU1VMVBAGEgwKCEtJTkRfQ1VUEAcSDgoKS0lORF9SRVRSWRAIEg0KCUtJTkRfUEFSVBAJEg8KC0tJTkRfUkVPUEVOEAoSDAoIS0lORF9UUlkQCyK0AQoNSm91cm5hbFJlc3VsdBIMCgRkYXRhGAEgASgMEg4KBmZhaWxlZBgCIAEoCBImCgVlcnJvchgDIAEoCzIXLmFldGhlci52MS5Kb3VybmFsRXJyb3ISDQoFYXRfbXMYBCABKAMSDQoFd3JvdGUYBSABKAgSDAoEc2l6ZRgGIAEoBBIRCglmaXJzdF9zZXEYByABKAQSEAoIbGFzdF9zZXEYCCABKAQSDAoEbGFzdBgJIAEoCCK/AQoMSm91cm5hbEVycm9yEgwKBGNvZGUYASABKAkSDwoHbWVzc2FnZRgCIAEoCRIRCglyZXRyeWFibGUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMSNQoHZGV0YWlscxgFIAMoCzIkLmFldGhlci52MS5Kb3VybmFsRXJyb3IuRGV0YWlsc0VudHJ5Gi4KDERldGFpbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIjoKCk91dHB1dE1hcmsSDAoEc2l6ZRgBIAEoBBIOCgZkaWdlc3QYAiABKAwSDgoGcGllY2VzGAMgASgHIl4KDUpvdXJuYWxSZWNvcmQSKAoHZW50cmllcxgBIAMoCzIXLmFldGhlci52MS5Kb3VybmFsRW50cnkSIwoEbGF0ZRgCIAEoCzIVLmFldGhlci52MS5MYXRlT3V0cHV0IjQKCkxhdGVPdXRwdXQSJgoGZXZlbnRzGAEgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50IoYCCg1Kb3VybmFsQ2hhbmdlEigKBnJlY29yZBgBIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVjb3JkEiIKBXN0ZXBzGAIgAygLMhMuYWV0aGVyLnYxLkNhbGxTdGVwEjMKBXN0YXRlGAMgAygLMiQuYWV0aGVyLnYxLkpvdXJuYWxDaGFuZ2UuU3RhdGVDaGFuZ2USDwoHc2hvd2luZxgEIAEoCRImCgZldmVudHMYBSADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQaOQoLU3RhdGVDaGFuZ2USCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMEg4KBmRlbGV0ZRgDIAEoCCLPAQoMV3JpdGVKb3VybmFsEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEgsKA3NlcRgEIAEoBBIOCgZkaWdlc3QYBSABKAwSDgoGY2hhbmdlGAYgASgMEgwKBHBhcnQYByABKA0SDAoEbW9yZRgIIAEoCBIOCgZvZmZzZXQYCSABKAQSJQoDZW5kGAogASgLMhguYWV0aGVyLnYxLlRhc2tPcGVyYXRpb24SDAoEbGF0ZRgLIAEoCCJjCgtPcGVuSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIRCglhZnRlcl9zZXEYBCABKAQSDgoGZGlnZXN0GAUgASgMIswCCgtKb3VybmFsUGFnZRISCgpyZXF1ZXN0X2lkGAEgASgJEhEKCWFmdGVyX3NlcRgCIAEoBBIpCgdyZWNvcmRzGAMgAygLMhguYWV0aGVyLnYxLkpvdXJuYWxSZWNvcmQSDgoGZGlnZXN0GAQgASgMEgwKBG1vcmUYBSABKAgSEQoJdW5vcmRlcmVkGAYgASgIEicKB2Nsb3NpbmcYByABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSIQoDb3duGAggAygLMhQuYWV0aGVyLnYxLk93bk91dHB1dBIoCgdzb3VyY2VzGAkgAygLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZRIsCgxtaXNzZWRfcmVwbHkYCiABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSFgoObWlzc2VkX3Nob3dpbmcYCyABKAkiYQoJT3duT3V0cHV0EikKB3dyaXR0ZW4YASABKAsyGC5hZXRoZXIudjEuV3JpdHRlbk91dHB1dBITCgt0ZXh0X3NoYTI1NhgCIAEoDBIUCgxwYXJ0c19zaGEyNTYYAyABKAwiVQoMT3V0cHV0U291cmNlEgwKBHN0ZXAYASABKAkSEAoIY2hpbGRfaWQYAiABKAkSEQoJY2hpbGRfc2VxGAMgASgEEhIKCm93bl9iZWZvcmUYBCABKAQiTQoJUmVhZFN0ZXBzEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEg0KBW5hbWVzGAQgAygJInsKDFJlcGFpck91dHB1dBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIoCgdyZXN0b3JlGAQgASgLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZRIOCgZvZmZzZXQYBSABKARCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_application, file_aether_v1_task]);
+  fileDesc("ChdhZXRoZXIvdjEvam91cm5hbC5wcm90bxIJYWV0aGVyLnYxIoUECgxKb3VybmFsRW50cnkSKgoEa2luZBgBIAEoDjIcLmFldGhlci52MS5Kb3VybmFsRW50cnkuS2luZBIKCgJpZBgCIAEoCRIPCgd3YWl0X21zGAMgASgDEg0KBWF0X21zGAQgASgDEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBWNhdXNlGAYgASgHEhAKCHBvc2l0aW9uGAcgASgNEiUKBm91dHB1dBgIIAEoCzIVLmFldGhlci52MS5PdXRwdXRNYXJrEg0KBWxhYmVsGAkgASgJEigKBnJlc3VsdBgKIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVzdWx0Eg8KB2F0dGVtcHQYCyABKAUSDgoGcHJvbXB0GAwgASgIEg0KBWJ1aWxkGA0gASgHEgwKBHR1cm4YDiABKAQiyAEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEg4KCktJTkRfQkVHSU4QARIMCghLSU5EX0VORBACEhAKDEtJTkRfQUJBTkRPThADEg4KCktJTkRfV1JJVEUQBBINCglLSU5EX1NIT1cQBRIPCgtLSU5EX1JFU1VMVBAGEgwKCEtJTkRfQ1VUEAcSDgoKS0lORF9SRVRSWRAIEg0KCUtJTkRfUEFSVBAJEg8KC0tJTkRfUkVPUEVOEAoSDAoIS0lORF9UUlkQCyLGAQoNSm91cm5hbFJlc3VsdBIMCgRkYXRhGAEgASgMEg4KBmZhaWxlZBgCIAEoCBImCgVlcnJvchgDIAEoCzIXLmFldGhlci52MS5Kb3VybmFsRXJyb3ISDQoFYXRfbXMYBCABKAMSDQoFd3JvdGUYBSABKAgSDAoEc2l6ZRgGIAEoBBIRCglmaXJzdF9zZXEYByABKAQSEAoIbGFzdF9zZXEYCCABKAQSDAoEbGFzdBgJIAEoCBIQCghpbmNsdWRlZBgKIAEoDCKZAQoPSW5jbHVkZWRDaGFuZ2VzEi4KBGtleXMYASADKAsyIC5hZXRoZXIudjEuSW5jbHVkZWRDaGFuZ2VzLk9mS2V5GlYKBU9mS2V5EgwKBHN0ZXAYASABKAkSCwoDa2V5GAIgASgJEjIKBHNlZW4YAyADKAsyJC5hZXRoZXIudjEuSm91cm5hbENoYW5nZS5TdGF0ZUNoYW5nZSK/AQoMSm91cm5hbEVycm9yEgwKBGNvZGUYASABKAkSDwoHbWVzc2FnZRgCIAEoCRIRCglyZXRyeWFibGUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMSNQoHZGV0YWlscxgFIAMoCzIkLmFldGhlci52MS5Kb3VybmFsRXJyb3IuRGV0YWlsc0VudHJ5Gi4KDERldGFpbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIjoKCk91dHB1dE1hcmsSDAoEc2l6ZRgBIAEoBBIOCgZkaWdlc3QYAiABKAwSDgoGcGllY2VzGAMgASgHIl4KDUpvdXJuYWxSZWNvcmQSKAoHZW50cmllcxgBIAMoCzIXLmFldGhlci52MS5Kb3VybmFsRW50cnkSIwoEbGF0ZRgCIAEoCzIVLmFldGhlci52MS5MYXRlT3V0cHV0IjQKCkxhdGVPdXRwdXQSJgoGZXZlbnRzGAEgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50IoYCCg1Kb3VybmFsQ2hhbmdlEigKBnJlY29yZBgBIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVjb3JkEiIKBXN0ZXBzGAIgAygLMhMuYWV0aGVyLnYxLkNhbGxTdGVwEjMKBXN0YXRlGAMgAygLMiQuYWV0aGVyLnYxLkpvdXJuYWxDaGFuZ2UuU3RhdGVDaGFuZ2USDwoHc2hvd2luZxgEIAEoCRImCgZldmVudHMYBSADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQaOQoLU3RhdGVDaGFuZ2USCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMEg4KBmRlbGV0ZRgDIAEoCCLPAQoMV3JpdGVKb3VybmFsEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEgsKA3NlcRgEIAEoBBIOCgZkaWdlc3QYBSABKAwSDgoGY2hhbmdlGAYgASgMEgwKBHBhcnQYByABKA0SDAoEbW9yZRgIIAEoCBIOCgZvZmZzZXQYCSABKAQSJQoDZW5kGAogASgLMhguYWV0aGVyLnYxLlRhc2tPcGVyYXRpb24SDAoEbGF0ZRgLIAEoCCJjCgtPcGVuSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIRCglhZnRlcl9zZXEYBCABKAQSDgoGZGlnZXN0GAUgASgMIswCCgtKb3VybmFsUGFnZRISCgpyZXF1ZXN0X2lkGAEgASgJEhEKCWFmdGVyX3NlcRgCIAEoBBIpCgdyZWNvcmRzGAMgAygLMhguYWV0aGVyLnYxLkpvdXJuYWxSZWNvcmQSDgoGZGlnZXN0GAQgASgMEgwKBG1vcmUYBSABKAgSEQoJdW5vcmRlcmVkGAYgASgIEicKB2Nsb3NpbmcYByABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSIQoDb3duGAggAygLMhQuYWV0aGVyLnYxLk93bk91dHB1dBIoCgdzb3VyY2VzGAkgAygLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZRIsCgxtaXNzZWRfcmVwbHkYCiABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSFgoObWlzc2VkX3Nob3dpbmcYCyABKAkiYQoJT3duT3V0cHV0EikKB3dyaXR0ZW4YASABKAsyGC5hZXRoZXIudjEuV3JpdHRlbk91dHB1dBITCgt0ZXh0X3NoYTI1NhgCIAEoDBIUCgxwYXJ0c19zaGEyNTYYAyABKAwiVQoMT3V0cHV0U291cmNlEgwKBHN0ZXAYASABKAkSEAoIY2hpbGRfaWQYAiABKAkSEQoJY2hpbGRfc2VxGAMgASgEEhIKCm93bl9iZWZvcmUYBCABKAQiTQoJUmVhZFN0ZXBzEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEg0KBW5hbWVzGAQgAygJInsKDFJlcGFpck91dHB1dBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIoCgdyZXN0b3JlGAQgASgLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZRIOCgZvZmZzZXQYBSABKARCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_application, file_aether_v1_task]);
 
 /**
  * JournalEntry is one fact about the runs of a handler.
@@ -88,6 +88,7 @@ export type JournalEntry = Message<"aether.v1.JournalEntry"> & {
   /**
    * Of a question's BEGIN: a digest of its key or its data, if it has one. Of a SHOW: its
    * WaitSpec.showing. Of a CUT: what the handler did, such as "returns early", for the operator.
+   * Of a timer's BEGIN, optional: the branch that has begun it.
    *
    * @generated from field: string label = 9;
    */
@@ -292,6 +293,13 @@ export type JournalResult = Message<"aether.v1.JournalResult"> & {
    * @generated from field: bool last = 9;
    */
   last: boolean;
+
+  /**
+   * An encoded IncludedChanges, of the values of the state that are stored with this result.
+   *
+   * @generated from field: bytes included = 10;
+   */
+  included: Uint8Array;
 };
 
 /**
@@ -300,6 +308,58 @@ export type JournalResult = Message<"aether.v1.JournalResult"> & {
  */
 export const JournalResultSchema: GenMessage<JournalResult> = /*@__PURE__*/
   messageDesc(file_aether_v1_journal, 1);
+
+/**
+ * IncludedChanges are changes of the state by steps without a result. Another branch has read them, and
+ * has stored values that build on them. So a later try of those steps must not make them again.
+ *
+ * @generated from message aether.v1.IncludedChanges
+ */
+export type IncludedChanges = Message<"aether.v1.IncludedChanges"> & {
+  /**
+   * @generated from field: repeated aether.v1.IncludedChanges.OfKey keys = 1;
+   */
+  keys: IncludedChanges_OfKey[];
+};
+
+/**
+ * Describes the message aether.v1.IncludedChanges.
+ * Use `create(IncludedChangesSchema)` to create a new message.
+ */
+export const IncludedChangesSchema: GenMessage<IncludedChanges> = /*@__PURE__*/
+  messageDesc(file_aether_v1_journal, 2);
+
+/**
+ * OfKey is the first changes that one step has made to one key.
+ *
+ * @generated from message aether.v1.IncludedChanges.OfKey
+ */
+export type IncludedChanges_OfKey = Message<"aether.v1.IncludedChanges.OfKey"> & {
+  /**
+   * @generated from field: string step = 1;
+   */
+  step: string;
+
+  /**
+   * @generated from field: string key = 2;
+   */
+  key: string;
+
+  /**
+   * One for each change: what the step had read of the key since its last one. delete stands for a
+   * missing key. An empty message means that the step had read nothing, or too much to store.
+   *
+   * @generated from field: repeated aether.v1.JournalChange.StateChange seen = 3;
+   */
+  seen: JournalChange_StateChange[];
+};
+
+/**
+ * Describes the message aether.v1.IncludedChanges.OfKey.
+ * Use `create(IncludedChanges_OfKeySchema)` to create a new message.
+ */
+export const IncludedChanges_OfKeySchema: GenMessage<IncludedChanges_OfKey> = /*@__PURE__*/
+  messageDesc(file_aether_v1_journal, 2, 0);
 
 /**
  * JournalError is the error that the handler gets in each run.
@@ -340,7 +400,7 @@ export type JournalError = Message<"aether.v1.JournalError"> & {
  * Use `create(JournalErrorSchema)` to create a new message.
  */
 export const JournalErrorSchema: GenMessage<JournalError> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 2);
+  messageDesc(file_aether_v1_journal, 3);
 
 /**
  * OutputMark describes all that a run has written outside its steps.
@@ -373,7 +433,7 @@ export type OutputMark = Message<"aether.v1.OutputMark"> & {
  * Use `create(OutputMarkSchema)` to create a new message.
  */
 export const OutputMarkSchema: GenMessage<OutputMark> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 3);
+  messageDesc(file_aether_v1_journal, 4);
 
 /**
  * JournalRecord is the entries of one write.
@@ -401,7 +461,7 @@ export type JournalRecord = Message<"aether.v1.JournalRecord"> & {
  * Use `create(JournalRecordSchema)` to create a new message.
  */
 export const JournalRecordSchema: GenMessage<JournalRecord> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 4);
+  messageDesc(file_aether_v1_journal, 5);
 
 /**
  * LateOutput is the JournalChange.events of a late write.
@@ -420,7 +480,7 @@ export type LateOutput = Message<"aether.v1.LateOutput"> & {
  * Use `create(LateOutputSchema)` to create a new message.
  */
 export const LateOutputSchema: GenMessage<LateOutput> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 5);
+  messageDesc(file_aether_v1_journal, 6);
 
 /**
  * JournalChange is what one write stores, all or nothing.
@@ -465,7 +525,7 @@ export type JournalChange = Message<"aether.v1.JournalChange"> & {
  * Use `create(JournalChangeSchema)` to create a new message.
  */
 export const JournalChangeSchema: GenMessage<JournalChange> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 6);
+  messageDesc(file_aether_v1_journal, 7);
 
 /**
  * StateChange is as a CallStateOperation PUT or DELETE.
@@ -494,7 +554,7 @@ export type JournalChange_StateChange = Message<"aether.v1.JournalChange.StateCh
  * Use `create(JournalChange_StateChangeSchema)` to create a new message.
  */
 export const JournalChange_StateChangeSchema: GenMessage<JournalChange_StateChange> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 6, 0);
+  messageDesc(file_aether_v1_journal, 7, 0);
 
 /**
  * WriteJournal appends a record. The worker keeps one in flight per call. A resent frame has no
@@ -585,7 +645,7 @@ export type WriteJournal = Message<"aether.v1.WriteJournal"> & {
  * Use `create(WriteJournalSchema)` to create a new message.
  */
 export const WriteJournalSchema: GenMessage<WriteJournal> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 7);
+  messageDesc(file_aether_v1_journal, 8);
 
 /**
  * OpenJournal reads the records that the worker lacks. The last page voids the output of the steps
@@ -627,7 +687,7 @@ export type OpenJournal = Message<"aether.v1.OpenJournal"> & {
  * Use `create(OpenJournalSchema)` to create a new message.
  */
 export const OpenJournalSchema: GenMessage<OpenJournal> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 8);
+  messageDesc(file_aether_v1_journal, 9);
 
 /**
  * JournalPage is about 2 MiB of records.
@@ -711,7 +771,7 @@ export type JournalPage = Message<"aether.v1.JournalPage"> & {
  * Use `create(JournalPageSchema)` to create a new message.
  */
 export const JournalPageSchema: GenMessage<JournalPage> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 9);
+  messageDesc(file_aether_v1_journal, 10);
 
 /**
  * OwnOutput is the valid output of one name that belongs to no step and no child.
@@ -742,7 +802,7 @@ export type OwnOutput = Message<"aether.v1.OwnOutput"> & {
  * Use `create(OwnOutputSchema)` to create a new message.
  */
 export const OwnOutputSchema: GenMessage<OwnOutput> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 10);
+  messageDesc(file_aether_v1_journal, 11);
 
 /**
  * OutputSource is a step or a child that has valid output.
@@ -780,7 +840,7 @@ export type OutputSource = Message<"aether.v1.OutputSource"> & {
  * Use `create(OutputSourceSchema)` to create a new message.
  */
 export const OutputSourceSchema: GenMessage<OutputSource> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 11);
+  messageDesc(file_aether_v1_journal, 12);
 
 /**
  * ReadSteps returns stored steps in a CallJournal: the first that is named, and further ones up to
@@ -817,7 +877,7 @@ export type ReadSteps = Message<"aether.v1.ReadSteps"> & {
  * Use `create(ReadStepsSchema)` to create a new message.
  */
 export const ReadStepsSchema: GenMessage<ReadSteps> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 12);
+  messageDesc(file_aether_v1_journal, 13);
 
 /**
  * RepairOutput makes the valid output that of the current run. The response is a CallDone.
@@ -861,5 +921,5 @@ export type RepairOutput = Message<"aether.v1.RepairOutput"> & {
  * Use `create(RepairOutputSchema)` to create a new message.
  */
 export const RepairOutputSchema: GenMessage<RepairOutput> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 13);
+  messageDesc(file_aether_v1_journal, 14);
 
