@@ -247,7 +247,9 @@ func (p *peer) offline() {
 	p.t.Helper()
 	p.taken["disconnected"] = len(p.all("disconnected"))
 	for _, proxy := range p.proxies {
-		proxy.Refuse(true)
+		proxy.Refuse(true) // before any cut, or the client could fail over
+	}
+	for _, proxy := range p.proxies {
 		proxy.Cut()
 		proxy.HoldDown(false)
 	}
