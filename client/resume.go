@@ -46,8 +46,11 @@ func (r *resumption) ordered() bool { return r != nil && r.Ordered() }
 // the handler's own result.
 func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.TaskOperation, released bool) {
 	r.ctx, r.cancel = context.WithCancelCause(ctx)
-	err := r.restore()
+	err := r.Start(r.ctx)
 	if err = cmp.Or(err, r.ctx.Err()); err == nil {
+		for _, name := range r.StoredSteps() {
+			r.steps[name] = false
+		}
 		op, err = r.turn.handle(r.ctx, s)
 	} else {
 		op = s.outcomeOf(err)
@@ -120,21 +123,6 @@ func (r *resumption) do(ctx context.Context, op *journal.Operation) (*journal.Re
 		r.Raised(op, err)
 	}
 	return result, err
-}
-
-// restore reads what the earlier turns have stored.
-func (r *resumption) restore() error {
-	if err := r.Start(r.ctx); err != nil {
-		return err
-	}
-	for _, name := range r.StoredSteps() {
-		r.steps[name] = false
-	}
-	included, err := r.Included()
-	for _, changes := range included.GetKeys() {
-		r.changes.included.add(changes)
-	}
-	return err
 }
 
 // request is do for a request that is safe to repeat. Once it has started, only the end of the run stops

@@ -74,6 +74,7 @@ func (s State) change(ctx context.Context, verb string, change *journal.StateCha
 	r, err := s.call.turn.resumption, s.call.turn.over()
 	switch step := s.call.currentStep(ctx); {
 	case r.ordered() && step != nil: // the change counts if the step succeeds after Stop
+		r.changes.prepare(step, r.EarlierAccesses(step.name))
 		return cmp.Or(err, r.changes.add(step, change))
 	case err != nil:
 		return err
@@ -82,10 +83,8 @@ func (s State) change(ctx context.Context, verb string, change *journal.StateCha
 	}
 	op := &journal.Operation{Type: journal.Put, Name: journal.Digest(verb, change.GetKey())}
 	_, err = r.request(ctx, op, func(ctx context.Context) ([]byte, error) {
-		if included := r.changes.overwrite(change.GetKey()); len(included) > 0 {
-			if err := r.StoreIncluded(included); err != nil {
-				return nil, err
-			}
+		if err := r.StoreIncluded(change.GetKey(), r.changes.overwrite(change.GetKey())); err != nil {
+			return nil, err
 		}
 		return nil, s.store(ctx, change)
 	})
@@ -121,6 +120,7 @@ func (s State) read(ctx context.Context, verb string, request *aetherv1.CallStat
 	case !r.ordered():
 		return s.fetch(ctx, request)
 	case step != nil:
+		r.changes.prepare(step, r.EarlierAccesses(step.name))
 		return s.fetchWithChanges(ctx, step, request)
 	}
 	op := &journal.Operation{Type: journal.Get, Name: journal.Digest(verb, request.GetKey(), request.GetAfter())}
@@ -142,7 +142,7 @@ func (s State) read(ctx context.Context, verb string, request *aetherv1.CallStat
 func (s State) fetchWithChanges(ctx context.Context, step *stepOutput, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
 	pending := &s.call.turn.resumption.changes
 	for {
-		changes := map[string]stepChange{}
+		changes := map[string]*journal.StateChange{}
 		pending.collect(step, request, changes) // their steps may end during the request
 		page, err := s.fetch(ctx, request)
 		if err != nil {
@@ -151,7 +151,12 @@ func (s State) fetchWithChanges(ctx context.Context, step *stepOutput, request *
 		pending.collect(step, request, changes)
 		stored, entries := page.GetEntries(), withChanges(page, changes)
 		if len(entries) > 0 || len(stored) == 0 || !page.GetMore() {
-			pending.noteRead(step, request, entries, changes)
+			if step != nil {
+				pending.noteRead(step, request, entries, changes)
+			}
+			if request.GetOp() == aetherv1.CallStateOperation_OP_TYPE_GET {
+				s.call.turn.resumption.NoteSeen(request.GetKey(), pending.seen(step, request.GetKey()))
+			}
 			return &aetherv1.CallStateResponse{Entries: entries, More: page.GetMore()}, nil
 		}
 		request.After = stored[len(stored)-1].GetKey()

@@ -1,6 +1,8 @@
 package client
 
 import (
+	"bytes"
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -16,143 +18,147 @@ const maxStateValue, maxStateKeys, maxStateBytes = 16 << 20, 10_000, 64 << 20
 // stateChanges are the changes that running steps have made. Each is stored with its step's result, or
 // never. The zero value is ready, and it is safe for concurrent use.
 type stateChanges struct {
-	mu       sync.Mutex
-	byKey    map[string][]stepChange // oldest first, and at most one of each step
-	handler  stateAccesses           // outside the steps
-	included storedInclusions
+	mu    sync.Mutex
+	byKey map[string][]stepChange // oldest first, and at most one of each step
+	// accesses has those of each running try, by key. time counts them.
+	accesses map[*stepOutput]map[string]*journal.Accesses
+	time     int
 }
 
 type stepChange struct {
 	step *stepOutput
 	*journal.StateChange
-	includes inclusions
+	time int
 }
 
 // stepState is the part of a step that the lock of stateChanges guards.
 type stepState struct {
 	bytes    int
 	closed   bool
-	accesses stateAccesses
-	included []byte // what commit has returned
+	included []byte // what commit has found
 }
 
 func (step *stepOutput) made(c stepChange) bool { return c.step == step }
 
+// prepare precedes each access of a try. It takes those to repeat, for the keys that the try has not used yet.
+func (cs *stateChanges) prepare(step *stepOutput, earlier map[string]*journal.Accesses) {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	switch {
+	case step.state.closed:
+		return
+	case cs.accesses == nil:
+		cs.accesses, cs.byKey = map[*stepOutput]map[string]*journal.Accesses{}, map[string][]stepChange{}
+	}
+	if cs.accesses[step] == nil {
+		cs.accesses[step] = map[string]*journal.Accesses{}
+	}
+	for key, accesses := range earlier {
+		cs.accesses[step][key] = cmp.Or(cs.accesses[step][key], accesses)
+	}
+}
+
+// access returns the accesses of a running try to a key, and advances the time for a new one.
+func (cs *stateChanges) access(step *stepOutput, key string) *journal.Accesses {
+	if cs.accesses[step][key] == nil {
+		cs.accesses[step][key] = journal.NewAccesses(step.name, key)
+	}
+	cs.time++
+	return cs.accesses[step][key]
+}
+
 func (cs *stateChanges) add(step *stepOutput, change *journal.StateChange) error {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	if step.state.closed {
-		return refused(CodeInvalidArgument, "the step %q has returned", step.name)
-	}
-	access := step.state.accesses.of(change.GetKey())
-	seen, pending := cs.repeated(step, change.GetKey())
-	access.noteChange(seen)
-	switch {
-	case seen == nil:
-		return cs.put(stepChange{step, change, access.includes.with(step.name, access.seen)})
-	case pending.step != nil: // the step adopts that value, because the other step may fail
-		pending.step = step
-		return cs.put(pending)
-	}
-	return nil
-}
-
-func (cs *stateChanges) put(change stepChange) error {
-	step := change.step
 	changes, size := cs.byKey[change.GetKey()], step.state.bytes+len(change.GetValue())
 	if i := slices.IndexFunc(changes, step.made); i >= 0 {
 		size -= len(changes[i].GetValue())
 	}
 	switch {
+	case step.state.closed:
+		return refused(CodeInvalidArgument, "the step %q has returned", step.name)
 	case size > maxStateBytes || len(cs.byKey) > 2*maxStateKeys: // a step may delete all keys, and put as many others
 		return refused(CodeCallLimit, "the state may have at most %d keys and %d bytes", maxStateKeys, maxStateBytes)
-	case cs.byKey == nil:
-		cs.byKey = map[string][]stepChange{}
 	}
-	step.state.bytes = size
-	cs.byKey[change.GetKey()] = append(slices.DeleteFunc(changes, step.made), change)
+	accesses := cs.access(step, change.GetKey())
+	if accesses.NoteChange(change.GetValue(), cs.time) {
+		step.state.bytes = size
+		cs.byKey[change.GetKey()] = append(slices.DeleteFunc(changes, step.made), stepChange{step, change, cs.time})
+	}
 	return nil
 }
 
-// latest returns the zero value if no running step has changed a key.
-func (cs *stateChanges) latest(key string) stepChange {
-	if changes := cs.byKey[key]; len(changes) > 0 {
-		return changes[len(changes)-1]
-	}
-	return stepChange{}
-}
-
-// repeated finds the value that includes the next change of a try, because an earlier try has made it. It returns
-// what that try had read, or nil if there is no such value. pending is that value, unless it is stored.
-func (cs *stateChanges) repeated(step *stepOutput, key string) (seen *journal.StateChange, pending stepChange) {
-	if step == nil {
-		return nil, stepChange{}
-	}
-	number := 0
-	if access := step.state.accesses[key]; access != nil {
-		number = access.changes
-	}
-	if stored := cs.included.bySteps[step.name][key]; number < len(stored) {
-		return stored[number], stepChange{}
-	}
-	if pending = cs.latest(key); number < len(pending.includes[step.name]) {
-		return pending.includes[step.name][number], pending
-	}
-	return nil, stepChange{}
-}
-
 // collect adds what a GET or a LIST must show in place of the stored values. step is nil outside the steps.
-func (cs *stateChanges) collect(step *stepOutput, read *aetherv1.CallStateOperation, visible map[string]stepChange) {
+func (cs *stateChanges) collect(step *stepOutput, read *aetherv1.CallStateOperation, visible map[string]*journal.StateChange) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
 	keys := []string{read.GetKey()}
 	if read.GetOp() == aetherv1.CallStateOperation_OP_TYPE_LIST {
-		keys = slices.Collect(maps.Keys(cs.byKey))
-		if step != nil {
-			keys = slices.AppendSeq(keys, maps.Keys(cs.included.bySteps[step.name]))
-		}
+		keys = slices.AppendSeq(slices.Collect(maps.Keys(cs.byKey)), maps.Keys(cs.accesses[step]))
 	}
 	for _, key := range keys {
-		if !strings.HasPrefix(key, read.GetKey()) || key <= read.GetAfter() {
-			continue
-		}
-		if seen, _ := cs.repeated(step, key); seen.GetKey() != "" {
-			visible[key] = stepChange{StateChange: seen}
-		} else if latest := cs.latest(key); latest.step != nil {
-			visible[key] = latest
+		switch earlier, changes := cs.accesses[step][key].EarlierRead(), cs.byKey[key]; {
+		case !strings.HasPrefix(key, read.GetKey()) || key <= read.GetAfter():
+		case earlier != nil:
+			visible[key] = earlier
+		case len(changes) > 0:
+			visible[key] = changes[len(changes)-1].StateChange
 		}
 	}
 }
 
-// noteRead takes the entries that a read returns, and what collect has added to them.
-func (cs *stateChanges) noteRead(step *stepOutput, read *aetherv1.CallStateOperation, entries []*aetherv1.CallStateResponse_Entry, visible map[string]stepChange) {
-	cs.mu.Lock()
-	defer cs.mu.Unlock()
-	note := func(seen *journal.StateChange) {
-		switch key, includes := seen.GetKey(), visible[seen.GetKey()].includes; {
-		case step != nil:
-			step.state.accesses.of(key).noteRead(seen, includes)
-		case includes != nil:
-			cs.handler.of(key).includes = includes
-		default:
-			delete(cs.handler, key)
-		}
+// noteRead takes the entries that a read in a step returns, and what collect has added for it.
+func (cs *stateChanges) noteRead(step *stepOutput, read *aetherv1.CallStateOperation, entries []*aetherv1.CallStateResponse_Entry, visible map[string]*journal.StateChange) {
+	shown := map[string]*aetherv1.CallStateResponse_Entry{}
+	for key := range visible {
+		shown[key] = nil
 	}
-	if len(entries) == 0 && read.GetOp() == aetherv1.CallStateOperation_OP_TYPE_GET {
-		note(&journal.StateChange{Key: read.GetKey(), Delete: true})
+	if read.GetOp() == aetherv1.CallStateOperation_OP_TYPE_GET {
+		shown[read.GetKey()] = nil
 	}
 	for _, entry := range entries {
-		note(&journal.StateChange{Key: entry.GetKey(), Value: entry.GetValue()})
+		shown[entry.GetKey()] = entry
+	}
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	if step.state.closed {
+		return
+	}
+	for key, entry := range shown {
+		accesses := cs.access(step, key)
+		accesses.NoteRead(entry.GetValue(), entry != nil, cs.time)
 	}
 }
 
-// commit returns a step's changes, and adds those that they include to its result. Older changes of other steps must
-// not overwrite them later. A late write repeats the call.
+// seen returns what other steps than the reader have done to a key, as an encoded IncludedChanges.
+func (cs *stateChanges) seen(reader *stepOutput, key string) []byte {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	var parts [][]byte
+	for step, byKey := range cs.accesses {
+		if step != reader {
+			parts = append(parts, byKey[key].Encode(cs.time+1))
+		}
+	}
+	slices.SortFunc(parts, bytes.Compare)
+	return slices.Concat(parts...)
+}
+
+// include extends an encoded IncludedChanges by what the running tries have done to a key before a time.
+func (cs *stateChanges) include(encoded []byte, key string, time int) []byte {
+	for _, byKey := range cs.accesses {
+		encoded = byKey[key].Include(encoded, time)
+	}
+	return encoded
+}
+
+// commit returns a step's changes, and adds those that they include to its result. Older changes of other steps
+// must not overwrite them later. A late write repeats the call.
 func (cs *stateChanges) commit(step *stepOutput, result *journal.Result) []*journal.StateChange {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
 	step.state.closed = true
-	cs.included.noteSuccess(step.name)
+	delete(cs.accesses, step)
 	var deletions, puts []*journal.StateChange
 	for _, key := range slices.Sorted(maps.Keys(cs.byKey)) {
 		i := slices.IndexFunc(cs.byKey[key], step.made)
@@ -160,12 +166,11 @@ func (cs *stateChanges) commit(step *stepOutput, result *journal.Result) []*jour
 			continue
 		}
 		cs.byKey[key] = cs.byKey[key][i:]
-		change := cs.byKey[key][0]
-		step.state.included = cs.included.appendNew(step.state.included, key, change.includes)
-		if change.GetDelete() {
-			deletions = append(deletions, change.StateChange)
+		step.state.included = cs.include(step.state.included, key, cs.byKey[key][0].time)
+		if change := cs.byKey[key][0].StateChange; change.GetDelete() {
+			deletions = append(deletions, change)
 		} else {
-			puts = append(puts, change.StateChange)
+			puts = append(puts, change)
 		}
 	}
 	result.Included = step.state.included
@@ -175,7 +180,8 @@ func (cs *stateChanges) commit(step *stepOutput, result *journal.Result) []*jour
 func (cs *stateChanges) drop(step *stepOutput) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	step.state.closed, step.state.accesses = true, nil
+	step.state.closed = true
+	delete(cs.accesses, step)
 	for key, changes := range cs.byKey {
 		cs.byKey[key] = slices.DeleteFunc(changes, step.made)
 		if len(cs.byKey[key]) == 0 {
@@ -188,18 +194,16 @@ func (cs *stateChanges) drop(step *stepOutput) {
 func (cs *stateChanges) overwrite(key string) []byte {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	includes := cs.handler.of(key).includes
-	delete(cs.handler, key)
 	delete(cs.byKey, key)
-	return cs.included.appendNew(nil, key, includes)
+	return cs.include(nil, key, cs.time+1)
 }
 
 // withChanges returns the entries of a page as they are after some changes.
-func withChanges(page *aetherv1.CallStateResponse, changes map[string]stepChange) (entries []*aetherv1.CallStateResponse_Entry) {
+func withChanges(page *aetherv1.CallStateResponse, changes map[string]*journal.StateChange) (entries []*aetherv1.CallStateResponse_Entry) {
 	last := ""
 	for _, entry := range page.GetEntries() {
 		last = entry.GetKey()
-		if _, changed := changes[last]; !changed {
+		if changes[last] == nil {
 			entries = append(entries, entry)
 		}
 	}

@@ -199,7 +199,9 @@ func (s *stepRun) tryOnce(ctx context.Context) (*aetherv1.CallStep, error) {
 
 // discard withdraws the output and the changes of the state that a try has made.
 func (s *stepRun) discard() {
-	s.run.changes.drop(s.try)
+	if !s.run.stopped() { // otherwise a step that still succeeds may have built on the changes
+		s.run.changes.drop(s.try)
+	}
 	if s.try.wrote {
 		_ = s.call.out.void(s.run.turn.ctx, s.Name, "") // a failure fails the attempt
 	}

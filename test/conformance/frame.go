@@ -116,6 +116,7 @@ type Frame struct {
 	//	fill      puts Number bytes under Key; measure writes the size of that value.
 	//	step      with Kind "unstorable" returns what JSON cannot encode. With "date" it returns Text as the
 	//	          language's date, and the handler writes the year.
+	//	remember  performs Script between its read and its change.
 	//	ask       has Key, and performs Next if the reply is "yes".
 	//	sleep     with Kind "random" sleeps for a random part of DelayMs.
 	//	call      reads the child under a stored time limit of DelayMs, if that is set.

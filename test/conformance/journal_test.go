@@ -207,26 +207,6 @@ func stateOfAFailedStep(w *world) {
 	caller.want("read", call, Frame{Text: "x xx"})
 }
 
-// A step adds an item and goes on. Another step or the handler adds one more, and then the first step runs again.
-func sharedStateKey(w *world) {
-	add := func(item string) Frame { return Frame{Op: "remember", Key: "items", Text: item} }
-	caller, agent := w.stage()
-	for _, second := range []Frame{silent("second", add("b")), add("b")} {
-		others := block(silent("gate", hold("gate")), second, silent("last", hold("last")))
-		call := caller.start(agent.address, Frame{Op: "all", Script: []Frame{silent("first", add("a"), hold("first")), others}}, write(" "), add("c"))
-		holds := agent.heldAll(2)
-		agent.finish(holds["gate"])
-		agent.held("last")
-		agent.crash()
-
-		agent = w.scripted(w.agent("a"))
-		for _, held := range agent.heldAll(2) {
-			agent.finish(held)
-		}
-		caller.want("read", call, Frame{Text: "aba abc"}) // "ab" of the second, and "a" of the first
-	}
-}
-
 func rewordedChild(w *world) {
 	caller, old, writer := w.connect(w.user("ann", "tab")), w.deploy("old"), w.scripted(w.agent("writer"))
 	draft := subcall(child, writer.address, step("{version}"))

@@ -139,6 +139,8 @@ var scenarios = []scenario{
 	{run: concurrentSleeps, shows: "Branches sleep at the same time", inOwnSuite: inPython("journal", "branches_sleep_together")},
 	{run: stateOfAFailedStep, shows: "A failed step leaves no trace in the state", inOwnSuite: inPython("journal_storage", "state_of_a_step_is_stored_with_its_result_or_not_at_all")},
 	{run: sharedStateKey, shows: "A repeated step does not repeat a change of the state that another branch has built on", inOwnSuite: inPython("journal_state", "change_that_another_branch_has_built_on_happens_once")},
+	{run: crashBeforeASharedChange, shows: "The same holds after a crash between that branch's read and its change", inOwnSuite: inPython("journal_state", "crash_between_the_handlers_read_and_its_change")},
+	{run: workBesideAQuestion, shows: "Other branches go on beside a question that gets no reply", inOwnSuite: inPython("journal_state", "work_goes_on_beside_a_question_without_a_reply")},
 	{run: rewordedChild, shows: "A child with a key survives a new wording", inOwnSuite: inPython("journal_deploys", "child_with_a_key_survives_a_new_wording")},
 	{run: oneCallInThreeSDKs, shows: "A call moves through all three SDKs, with the same step keys and no repeated question"},
 	{run: rejectedQuestion, shows: "A handler can catch the rejection of its question", inOwnSuite: inPython("questions", "rejected_and_expired_questions_raise_in_the_handler")},

@@ -43,13 +43,14 @@ type order struct {
 	showing *entry   // the SHOW of the question that takes a reply
 	// unanswered has the label of the SHOW of each question whose reply would count, even if it is abandoned.
 	unanswered map[string]string
+	// included has the accesses to the state that stored values include, by interrupted step and key.
+	included map[string]map[string][]*access
 
 	stale     map[string]bool    // the children that the gateway must start again if they have failed
 	reopened  map[string]bool    // the failures before the tail that the next RETRY voids
 	repeats   map[string]int     // by step, after RETRY_AFTER
 	tries     map[string]*entry  // the last TRY of each step that has no result yet
 	inherited map[string]*Result // the results of earlier attempts
-	included  [][]byte           // the Included of each result that has one
 	attempt   int32
 	strikes   int // the divergences in a row that have cost a question its reply
 }
@@ -57,7 +58,7 @@ type order struct {
 func newOrder() *order {
 	return &order{
 		begins: map[string]*entry{}, results: map[string]*Result{}, reopened: map[string]bool{}, repeats: map[string]int{},
-		tries: map[string]*entry{}, unanswered: map[string]string{}, attempt: 1,
+		tries: map[string]*entry{}, unanswered: map[string]string{}, included: map[string]map[string][]*access{}, attempt: 1,
 	}
 }
 
@@ -91,6 +92,7 @@ func (o *order) apply(e *entry) {
 		o.reopened[e.GetId()] = true
 	case kindTry:
 		o.tries[e.GetId()] = e
+		delete(o.included, nameOf(e.GetId()))
 	case kindRetry:
 		o.retry(e)
 	}
@@ -101,9 +103,10 @@ func (o *order) close(e *entry) {
 		o.results[e.GetId()] = e.GetResult()
 		delete(o.tries, e.GetId())
 		delete(o.unanswered, e.GetId())
-	}
-	if included := e.GetResult().GetIncluded(); len(included) > 0 {
-		o.included = append(o.included, included)
+		if typeOf(e.GetId()) == Step {
+			delete(o.included, nameOf(e.GetId()))
+		}
+		o.include(e.GetResult().GetIncluded())
 	}
 	if o.showing.GetId() == e.GetId() {
 		o.showing = nil

@@ -9,7 +9,6 @@ import (
 	"cmp"
 	"context"
 	"log/slog"
-	"slices"
 	"sync"
 	"time"
 
@@ -85,8 +84,9 @@ type Run struct {
 	// unwanted are the entries of operations that were cancelled before they began. They wait for the next
 	// begin, because they would make final the very failure that has cancelled them.
 	unwanted []*entry
-	marked   uint64 // the size of the output at the last WRITE
-	write    *entry // the next WRITE
+	marked   uint64          // the size of the output at the last WRITE
+	write    *entry          // the next WRITE
+	seen     map[string]bool // the keys of the state for which this run has made an entry in NoteSeen
 }
 
 // New returns a run that has not started.
@@ -94,7 +94,7 @@ func New(o Options) *Run {
 	a := o.Assignment
 	r := &Run{
 		Options: o, log: newLog(o.Host, a.GetTaskId(), a.GetTurn()), ordered: a.GetCall().GetKeySeed() != "", assigned: time.Now(),
-		order: newOrder(), write: &entry{Kind: kindWrite},
+		order: newOrder(), write: &entry{Kind: kindWrite}, seen: map[string]bool{},
 	}
 	r.numbers = newNumbers(r.order.begins)
 	return r
@@ -225,22 +225,6 @@ func (r *Run) StoreStep(op *Operation, result *Result, step *aetherv1.CallStep, 
 func (r *Run) ResultEntry(id string, result *Result) *aetherv1.JournalEntry {
 	result.AtMs = r.nowMS()
 	return &entry{Kind: kindResult, Id: id, Result: result}
-}
-
-// Included returns the changes of the state that stored values include.
-func (r *Run) Included() (*aetherv1.IncludedChanges, error) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	included := &aetherv1.IncludedChanges{}
-	return included, proto.Unmarshal(slices.Concat(r.order.included...), included)
-}
-
-// StoreIncluded precedes a change of the state outside the steps, whose value includes changes of steps.
-func (r *Run) StoreIncluded(included []byte) error {
-	r.mu.Lock()
-	r.append(r.ResultEntry("included:#0", &Result{Included: included}))
-	r.mu.Unlock()
-	return r.flush()
 }
 
 // StoreTry stores that a step has failed a number of tries, and the time until its next one.

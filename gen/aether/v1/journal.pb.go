@@ -300,8 +300,10 @@ type JournalResult struct {
 	LastSeq  uint64 `protobuf:"varint,8,opt,name=last_seq,json=lastSeq,proto3" json:"last_seq,omitempty"`
 	// Of a read of a child: the child has ended.
 	Last bool `protobuf:"varint,9,opt,name=last,proto3" json:"last,omitempty"`
-	// An encoded IncludedChanges, of the values of the state that are stored with this result.
-	Included      []byte `protobuf:"bytes,10,opt,name=included,proto3" json:"included,omitempty"`
+	// An encoded IncludedChanges, for the changes of the state that are stored with this result.
+	Included []byte `protobuf:"bytes,10,opt,name=included,proto3" json:"included,omitempty"`
+	// Of a get or a put, optional: a checksum of the handler's changes of that key so far.
+	History       uint32 `protobuf:"fixed32,11,opt,name=history,proto3" json:"history,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -406,8 +408,15 @@ func (x *JournalResult) GetIncluded() []byte {
 	return nil
 }
 
-// IncludedChanges are changes of the state by steps without a result. Another branch has read them, and
-// has stored values that build on them. So a later try of those steps must not make them again.
+func (x *JournalResult) GetHistory() uint32 {
+	if x != nil {
+		return x.History
+	}
+	return 0
+}
+
+// IncludedChanges are changes of the state by running steps, which another branch has followed with a
+// stored change of the same key. If such a step is interrupted, its next run must not make them again.
 type IncludedChanges struct {
 	state         protoimpl.MessageState   `protogen:"open.v1"`
 	Keys          []*IncludedChanges_OfKey `protobuf:"bytes,1,rep,name=keys,proto3" json:"keys,omitempty"`
@@ -1410,21 +1419,76 @@ func (x *RepairOutput) GetOffset() uint64 {
 	return 0
 }
 
-// OfKey is the first changes that one step has made to one key.
+// Access is a read or a change.
+type IncludedChanges_Access struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// What a read has returned; delete stands for a missing key. A change does not have it.
+	Read *JournalChange_StateChange `protobuf:"bytes,1,opt,name=read,proto3" json:"read,omitempty"`
+	// Of a change: the CRC-32 of the first 4 KiB of its value.
+	Checksum      uint32 `protobuf:"fixed32,2,opt,name=checksum,proto3" json:"checksum,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *IncludedChanges_Access) Reset() {
+	*x = IncludedChanges_Access{}
+	mi := &file_aether_v1_journal_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *IncludedChanges_Access) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*IncludedChanges_Access) ProtoMessage() {}
+
+func (x *IncludedChanges_Access) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_journal_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use IncludedChanges_Access.ProtoReflect.Descriptor instead.
+func (*IncludedChanges_Access) Descriptor() ([]byte, []int) {
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{2, 0}
+}
+
+func (x *IncludedChanges_Access) GetRead() *JournalChange_StateChange {
+	if x != nil {
+		return x.Read
+	}
+	return nil
+}
+
+func (x *IncludedChanges_Access) GetChecksum() uint32 {
+	if x != nil {
+		return x.Checksum
+	}
+	return 0
+}
+
+// OfKey is how one step has used one key.
 type IncludedChanges_OfKey struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Step  string                 `protobuf:"bytes,1,opt,name=step,proto3" json:"step,omitempty"`
 	Key   string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	// One for each change: what the step had read of the key since its last one. delete stands for a
-	// missing key. An empty message means that the step had read nothing, or too much to store.
-	Seen          []*JournalChange_StateChange `protobuf:"bytes,3,rep,name=seen,proto3" json:"seen,omitempty"`
+	// The number of accesses before these, which earlier results have.
+	Offset        uint32                    `protobuf:"varint,3,opt,name=offset,proto3" json:"offset,omitempty"`
+	Accesses      []*IncludedChanges_Access `protobuf:"bytes,4,rep,name=accesses,proto3" json:"accesses,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *IncludedChanges_OfKey) Reset() {
 	*x = IncludedChanges_OfKey{}
-	mi := &file_aether_v1_journal_proto_msgTypes[15]
+	mi := &file_aether_v1_journal_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1436,7 +1500,7 @@ func (x *IncludedChanges_OfKey) String() string {
 func (*IncludedChanges_OfKey) ProtoMessage() {}
 
 func (x *IncludedChanges_OfKey) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[15]
+	mi := &file_aether_v1_journal_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1449,7 +1513,7 @@ func (x *IncludedChanges_OfKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncludedChanges_OfKey.ProtoReflect.Descriptor instead.
 func (*IncludedChanges_OfKey) Descriptor() ([]byte, []int) {
-	return file_aether_v1_journal_proto_rawDescGZIP(), []int{2, 0}
+	return file_aether_v1_journal_proto_rawDescGZIP(), []int{2, 1}
 }
 
 func (x *IncludedChanges_OfKey) GetStep() string {
@@ -1466,9 +1530,16 @@ func (x *IncludedChanges_OfKey) GetKey() string {
 	return ""
 }
 
-func (x *IncludedChanges_OfKey) GetSeen() []*JournalChange_StateChange {
+func (x *IncludedChanges_OfKey) GetOffset() uint32 {
 	if x != nil {
-		return x.Seen
+		return x.Offset
+	}
+	return 0
+}
+
+func (x *IncludedChanges_OfKey) GetAccesses() []*IncludedChanges_Access {
+	if x != nil {
+		return x.Accesses
 	}
 	return nil
 }
@@ -1485,7 +1556,7 @@ type JournalChange_StateChange struct {
 
 func (x *JournalChange_StateChange) Reset() {
 	*x = JournalChange_StateChange{}
-	mi := &file_aether_v1_journal_proto_msgTypes[17]
+	mi := &file_aether_v1_journal_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1497,7 +1568,7 @@ func (x *JournalChange_StateChange) String() string {
 func (*JournalChange_StateChange) ProtoMessage() {}
 
 func (x *JournalChange_StateChange) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_journal_proto_msgTypes[17]
+	mi := &file_aether_v1_journal_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1572,7 +1643,7 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\tKIND_PART\x10\t\x12\x0f\n" +
 	"\vKIND_REOPEN\x10\n" +
 	"\x12\f\n" +
-	"\bKIND_TRY\x10\v\"\x91\x02\n" +
+	"\bKIND_TRY\x10\v\"\xab\x02\n" +
 	"\rJournalResult\x12\x12\n" +
 	"\x04data\x18\x01 \x01(\fR\x04data\x12\x16\n" +
 	"\x06failed\x18\x02 \x01(\bR\x06failed\x12-\n" +
@@ -1584,13 +1655,18 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\blast_seq\x18\b \x01(\x04R\alastSeq\x12\x12\n" +
 	"\x04last\x18\t \x01(\bR\x04last\x12\x1a\n" +
 	"\bincluded\x18\n" +
-	" \x01(\fR\bincluded\"\xb0\x01\n" +
+	" \x01(\fR\bincluded\x12\x18\n" +
+	"\ahistory\x18\v \x01(\aR\ahistory\"\xae\x02\n" +
 	"\x0fIncludedChanges\x124\n" +
-	"\x04keys\x18\x01 \x03(\v2 .aether.v1.IncludedChanges.OfKeyR\x04keys\x1ag\n" +
+	"\x04keys\x18\x01 \x03(\v2 .aether.v1.IncludedChanges.OfKeyR\x04keys\x1a^\n" +
+	"\x06Access\x128\n" +
+	"\x04read\x18\x01 \x01(\v2$.aether.v1.JournalChange.StateChangeR\x04read\x12\x1a\n" +
+	"\bchecksum\x18\x02 \x01(\aR\bchecksum\x1a\x84\x01\n" +
 	"\x05OfKey\x12\x12\n" +
 	"\x04step\x18\x01 \x01(\tR\x04step\x12\x10\n" +
-	"\x03key\x18\x02 \x01(\tR\x03key\x128\n" +
-	"\x04seen\x18\x03 \x03(\v2$.aether.v1.JournalChange.StateChangeR\x04seen\"\xfc\x01\n" +
+	"\x03key\x18\x02 \x01(\tR\x03key\x12\x16\n" +
+	"\x06offset\x18\x03 \x01(\rR\x06offset\x12=\n" +
+	"\baccesses\x18\x04 \x03(\v2!.aether.v1.IncludedChanges.AccessR\baccesses\"\xfc\x01\n" +
 	"\fJournalError\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\tR\x04code\x12\x18\n" +
 	"\amessage\x18\x02 \x01(\tR\amessage\x12\x1c\n" +
@@ -1694,7 +1770,7 @@ func file_aether_v1_journal_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_journal_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_aether_v1_journal_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
+var file_aether_v1_journal_proto_msgTypes = make([]protoimpl.MessageInfo, 19)
 var file_aether_v1_journal_proto_goTypes = []any{
 	(JournalEntry_Kind)(0),            // 0: aether.v1.JournalEntry.Kind
 	(*JournalEntry)(nil),              // 1: aether.v1.JournalEntry
@@ -1712,42 +1788,44 @@ var file_aether_v1_journal_proto_goTypes = []any{
 	(*OutputSource)(nil),              // 13: aether.v1.OutputSource
 	(*ReadSteps)(nil),                 // 14: aether.v1.ReadSteps
 	(*RepairOutput)(nil),              // 15: aether.v1.RepairOutput
-	(*IncludedChanges_OfKey)(nil),     // 16: aether.v1.IncludedChanges.OfKey
-	nil,                               // 17: aether.v1.JournalError.DetailsEntry
-	(*JournalChange_StateChange)(nil), // 18: aether.v1.JournalChange.StateChange
-	(*StoredEvent)(nil),               // 19: aether.v1.StoredEvent
-	(*CallStep)(nil),                  // 20: aether.v1.CallStep
-	(*TaskOperation)(nil),             // 21: aether.v1.TaskOperation
-	(*WrittenOutput)(nil),             // 22: aether.v1.WrittenOutput
+	(*IncludedChanges_Access)(nil),    // 16: aether.v1.IncludedChanges.Access
+	(*IncludedChanges_OfKey)(nil),     // 17: aether.v1.IncludedChanges.OfKey
+	nil,                               // 18: aether.v1.JournalError.DetailsEntry
+	(*JournalChange_StateChange)(nil), // 19: aether.v1.JournalChange.StateChange
+	(*StoredEvent)(nil),               // 20: aether.v1.StoredEvent
+	(*CallStep)(nil),                  // 21: aether.v1.CallStep
+	(*TaskOperation)(nil),             // 22: aether.v1.TaskOperation
+	(*WrittenOutput)(nil),             // 23: aether.v1.WrittenOutput
 }
 var file_aether_v1_journal_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.JournalEntry.kind:type_name -> aether.v1.JournalEntry.Kind
 	5,  // 1: aether.v1.JournalEntry.output:type_name -> aether.v1.OutputMark
 	2,  // 2: aether.v1.JournalEntry.result:type_name -> aether.v1.JournalResult
 	4,  // 3: aether.v1.JournalResult.error:type_name -> aether.v1.JournalError
-	16, // 4: aether.v1.IncludedChanges.keys:type_name -> aether.v1.IncludedChanges.OfKey
-	17, // 5: aether.v1.JournalError.details:type_name -> aether.v1.JournalError.DetailsEntry
+	17, // 4: aether.v1.IncludedChanges.keys:type_name -> aether.v1.IncludedChanges.OfKey
+	18, // 5: aether.v1.JournalError.details:type_name -> aether.v1.JournalError.DetailsEntry
 	1,  // 6: aether.v1.JournalRecord.entries:type_name -> aether.v1.JournalEntry
 	7,  // 7: aether.v1.JournalRecord.late:type_name -> aether.v1.LateOutput
-	19, // 8: aether.v1.LateOutput.events:type_name -> aether.v1.StoredEvent
+	20, // 8: aether.v1.LateOutput.events:type_name -> aether.v1.StoredEvent
 	6,  // 9: aether.v1.JournalChange.record:type_name -> aether.v1.JournalRecord
-	20, // 10: aether.v1.JournalChange.steps:type_name -> aether.v1.CallStep
-	18, // 11: aether.v1.JournalChange.state:type_name -> aether.v1.JournalChange.StateChange
-	19, // 12: aether.v1.JournalChange.events:type_name -> aether.v1.StoredEvent
-	21, // 13: aether.v1.WriteJournal.end:type_name -> aether.v1.TaskOperation
+	21, // 10: aether.v1.JournalChange.steps:type_name -> aether.v1.CallStep
+	19, // 11: aether.v1.JournalChange.state:type_name -> aether.v1.JournalChange.StateChange
+	20, // 12: aether.v1.JournalChange.events:type_name -> aether.v1.StoredEvent
+	22, // 13: aether.v1.WriteJournal.end:type_name -> aether.v1.TaskOperation
 	6,  // 14: aether.v1.JournalPage.records:type_name -> aether.v1.JournalRecord
-	19, // 15: aether.v1.JournalPage.closing:type_name -> aether.v1.StoredEvent
+	20, // 15: aether.v1.JournalPage.closing:type_name -> aether.v1.StoredEvent
 	12, // 16: aether.v1.JournalPage.own:type_name -> aether.v1.OwnOutput
 	13, // 17: aether.v1.JournalPage.sources:type_name -> aether.v1.OutputSource
-	19, // 18: aether.v1.JournalPage.missed_reply:type_name -> aether.v1.StoredEvent
-	22, // 19: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
+	20, // 18: aether.v1.JournalPage.missed_reply:type_name -> aether.v1.StoredEvent
+	23, // 19: aether.v1.OwnOutput.written:type_name -> aether.v1.WrittenOutput
 	13, // 20: aether.v1.RepairOutput.restore:type_name -> aether.v1.OutputSource
-	18, // 21: aether.v1.IncludedChanges.OfKey.seen:type_name -> aether.v1.JournalChange.StateChange
-	22, // [22:22] is the sub-list for method output_type
-	22, // [22:22] is the sub-list for method input_type
-	22, // [22:22] is the sub-list for extension type_name
-	22, // [22:22] is the sub-list for extension extendee
-	0,  // [0:22] is the sub-list for field type_name
+	19, // 21: aether.v1.IncludedChanges.Access.read:type_name -> aether.v1.JournalChange.StateChange
+	16, // 22: aether.v1.IncludedChanges.OfKey.accesses:type_name -> aether.v1.IncludedChanges.Access
+	23, // [23:23] is the sub-list for method output_type
+	23, // [23:23] is the sub-list for method input_type
+	23, // [23:23] is the sub-list for extension type_name
+	23, // [23:23] is the sub-list for extension extendee
+	0,  // [0:23] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_journal_proto_init() }
@@ -1763,7 +1841,7 @@ func file_aether_v1_journal_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_journal_proto_rawDesc), len(file_aether_v1_journal_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   18,
+			NumMessages:   19,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

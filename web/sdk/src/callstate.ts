@@ -5,11 +5,10 @@ import type { CallOptions } from "./calls.js";
 import { bytesOf, sameBytes } from "./content.js";
 import type { CallStateResponse, CallStateResponse_Entry as Entry } from "./gen/aether/v1/application_pb.js";
 import { CallStateResponseSchema, CallStateOperation_OpType as Op } from "./gen/aether/v1/application_pb.js";
-import type { Pending, StateChange } from "./journal/changes.js";
+import type { StateChange } from "./journal/changes.js";
 import { storeChange } from "./journal/changes.js";
 import { byCodePoint, digest } from "./journal/digests.js";
 import type { Engine } from "./journal/engine.js";
-import { Kind, newEntry } from "./journal/order.js";
 import { invalid } from "./options.js";
 import { checkLabel } from "./output.js";
 import type { Run } from "./run.js";
@@ -88,9 +87,9 @@ export class CallState {
       return step.signal.aborted ? step.refuse() : undefined;
     }
     await this.#operate("put", [change.delete ? "delete" : "put", change.key], options, async (own): Promise<Uint8Array> => {
-      const included: Uint8Array | undefined = engine?.changes.overwrite(change.key);
-      if (engine?.records && included?.length) {
-        engine.log.append(newEntry({ kind: Kind.RESULT, id: "included:#0", result: { included } }));
+      const included = engine?.changes.overwrite(change.key);
+      if (engine?.records && included) {
+        engine.log.append(included);
         await engine.log.flush();
       }
       await storeChange(this.#run, change, own);
@@ -115,19 +114,25 @@ export class CallState {
   /** Adds the changes of the running steps to a page. */
   async #readWithChanges(query: Query, options: CallOptions): Promise<CallStateResponse> {
     const covers = (key: string): boolean => (query.op === Op.GET ? key === query.key : key.startsWith(query.key) && byCodePoint(key, query.after) > 0);
-    const changes = this.#run.engine?.changes;
-    const step: StepRun | undefined = this.#run.step?.ended === false ? this.#run.step : undefined;
-    const before: Pending[] = changes?.visible(step, covers) ?? []; // their steps may end during the request
+    const { engine } = this.#run;
+    const step: StepRun | undefined = engine?.ordered ? this.#run.step : undefined;
+    const visible = (): StateChange[] => engine?.changes.visible(step?.ended ? undefined : step, covers) ?? [];
+    const before: StateChange[] = visible(); // their steps may end during the request
     const { entries, more } = await this.#fetch(query, options);
-    const pending = new Map<string, Pending>([...before, ...(changes?.visible(step, covers) ?? [])].map((value) => [value.change.key, value]));
+    const changes: StateChange[] = [...before, ...visible()];
     const lastKey: string = entries.at(-1)?.key ?? "";
     const values = new Map<string, Uint8Array>(entries.map(({ key, value }) => [key, value]));
-    for (const { change } of pending.values()) {
+    for (const change of changes) {
       if (change.delete) values.delete(change.key);
       else if (!more || byCodePoint(change.key, lastKey) <= 0) values.set(change.key, change.value);
     }
     if (more && values.size === 0) return this.#readWithChanges({ ...query, after: lastKey }, options);
-    for (const key of query.op === Op.GET ? [query.key] : values.keys()) changes?.noteRead(step, key, values.get(key), pending.get(key)?.included);
+    if (step && !step.ended) {
+      const keys: string[] = query.op === Op.GET ? [query.key] : [...values.keys(), ...changes.map(({ key }) => key)];
+      for (const key of new Set(keys)) engine?.changes.noteRead(step, key, values.get(key));
+    }
+    const seen = engine?.records && query.op === Op.GET && engine.changes.noteSeen(step, query.key);
+    if (seen) engine.log.append(seen);
     return create(CallStateResponseSchema, { entries: [...values].sort(([a], [b]) => byCodePoint(a, b)).map(([key, value]) => ({ key, value })), more });
   }
 

@@ -72,6 +72,9 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		if err != nil {
 			return "", err
 		}
+		if err := p.perform(ctx, call, f.Script); err != nil {
+			return "", err
+		}
 		value := string(old) + f.Text
 		return value, call.State().Put(ctx, f.Key, []byte(value))
 	case "receive":

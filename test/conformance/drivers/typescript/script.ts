@@ -45,6 +45,7 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
       return callFrom(call, c, stage.session);
     case "remember": {
       const value: string = decode(await call.state.get(c.key)) + c.text;
+      await perform(call, c.script, stage);
       await call.state.put(c.key, value);
       return value;
     }

@@ -1,7 +1,7 @@
 // Folds a journal's entries into what a run needs. docs/reference/journal.md has the rules.
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { create, fromBinary } from "@bufbuild/protobuf";
-import type { JournalEntry as Entry, JournalResult as Result, JournalChange_StateChange as StateChange } from "../gen/aether/v1/journal_pb.js";
+import type { IncludedChanges_Access as Access, JournalEntry as Entry, JournalResult as Result } from "../gen/aether/v1/journal_pb.js";
 import { IncludedChangesSchema, JournalEntrySchema, JournalResultSchema, JournalEntry_Kind as Kind } from "../gen/aether/v1/journal_pb.js";
 
 export type { Entry, Result };
@@ -50,14 +50,14 @@ export class Order {
   readonly reopened = new Set<string>();
   /** The last TRY of each step that has no result yet. */
   readonly tries = new Map<string, Entry>();
-  /** By step and key, the changes of the state that stored values include. */
-  readonly included = new Map<string, Map<string, StateChange[]>>();
+  /** By interrupted step and key, the accesses to the state that stored values include. */
+  readonly included = new Map<string, Map<string, Access[]>>();
 
   apply(entry: Entry): void {
     const { kind } = entry;
     if (kind === Kind.CUT) this.#diverge(entry);
     else if (kind === Kind.REOPEN) this.reopened.add(entry.id);
-    else if (kind === Kind.TRY) this.tries.set(entry.id, entry);
+    else if (kind === Kind.TRY) this.#failTry(entry);
     else if (kind === Kind.RETRY) this.#retry(entry);
     else if (kind !== Kind.RESULT) this.entries.push(entry);
     if (kind === Kind.BEGIN) this.#begin(entry);
@@ -96,6 +96,7 @@ export class Order {
       this.results.set(id, result);
       this.tries.delete(id);
       this.unanswered.delete(id);
+      if (typeOf(id) === "step") this.included.delete(nameOf(id));
       if (result.included.length > 0) this.#include(result.included);
     }
     if (this.showing?.id === id) this.showing = undefined;
@@ -104,8 +105,17 @@ export class Order {
     if (typeOf(id) === "ask" && !wasLoose) this.strikes = 0;
   }
 
+  #failTry(entry: Entry): void {
+    this.tries.set(entry.id, entry);
+    this.included.delete(nameOf(entry.id));
+  }
+
   #include(encoded: Uint8Array): void {
-    for (const { step, key, seen } of fromBinary(IncludedChangesSchema, encoded).keys) this.included.set(step, (this.included.get(step) ?? new Map()).set(key, seen));
+    for (const { step, key, offset, accesses } of fromBinary(IncludedChangesSchema, encoded).keys) {
+      const byKey: Map<string, Access[]> = this.included.get(step) ?? new Map();
+      const known: Access[] = byKey.get(key) ?? [];
+      if (offset <= known.length) this.included.set(step, byKey.set(key, known.slice(0, offset).concat(accesses)));
+    }
   }
 
   #diverge({ position, atMs }: Entry): void {

@@ -153,8 +153,9 @@ export class StepAction implements Action {
   /** Withdraws the output and the changes of the state that a try has made. */
   async #discard(step: StepRun): Promise<void> {
     const { changes, run, over } = this.engine;
+    if (over) return; // a step that still succeeds may have built on the changes
     changes.drop(step);
-    if (step.wrote && !over) await run.output.withdraw({ step: step.name });
+    if (step.wrote) await run.output.withdraw({ step: step.name });
   }
 
   async #storeValue(operation: Operation, step: StepRun, value: unknown, copy: StepCopy | undefined): Promise<Result> {
@@ -183,7 +184,7 @@ export class StepAction implements Action {
     const store = async (events: Part[]): Promise<void> => {
       committed = changes.commit(step);
       result.wrote = run.output.writers.has(step.name);
-      result.included = committed.included;
+      if (this.engine.ordered) result.included = committed.included;
       await this.#store(operation, result, content, { events, state: committed.state });
     };
     try {

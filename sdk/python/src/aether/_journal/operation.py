@@ -74,14 +74,20 @@ class Request(Operation):
     """A request to the gateway that is safe to repeat."""
 
     def __init__(
-        self, id: str, send: Callable[[], Awaitable[bytes | None]], *, has_effect: bool
+        self,
+        id: str,
+        send: Callable[[], Awaitable[bytes | None]],
+        *,
+        has_effect: bool,
+        history: int = 0,
     ) -> None:
         super().__init__(id)
         self.has_effect = has_effect
+        self.history = history
         self._send = send
 
     async def perform(self) -> pb.JournalResult:
-        return pb.JournalResult(data=await self._send())
+        return pb.JournalResult(data=await self._send(), history=self.history)
 
 
 def failure(error: BaseException) -> pb.JournalResult:

@@ -2,7 +2,6 @@
 
 import collections
 import copy
-from collections.abc import Sequence
 
 from .. import proto as pb
 
@@ -63,8 +62,10 @@ class Order:
         """The failures before the tail that the next RETRY voids."""
         self.tries: dict[str, Entry] = {}
         """The last TRY of each step that has no result yet."""
-        self.included: dict[str, dict[str, Sequence[pb.JournalChange.StateChange]]] = {}
-        """By step and key, the changes of the state that stored values include."""
+        self.included: dict[str, dict[str, list[pb.IncludedChanges.Access]]] = {}
+        """By interrupted step and key, the accesses to the state that stored values include."""
+        self.reordered: set[str] = set()
+        """The operations that a RETRY has made loose."""
 
     def apply(self, entry: Entry) -> None:
         kind = entry.kind
@@ -75,6 +76,7 @@ class Order:
             self.reopened.add(entry.id)
         elif kind == TRY:
             self.tries[entry.id] = entry
+            self.included.pop(name_of(entry.id), None)
         elif kind == RETRY:
             self._retry(entry)
         elif kind != RESULT:
@@ -133,9 +135,7 @@ class Order:
             self.results[entry.id] = entry.result
             self.tries.pop(entry.id, None)
             self.unanswered.pop(entry.id, None)
-            if entry.result.included:
-                for changes in pb.IncludedChanges.FromString(entry.result.included).keys:
-                    self.included.setdefault(changes.step, {})[changes.key] = changes.seen
+            self._include(entry)
         if self.showing and self.showing.id == entry.id:
             self.showing = None
         if entry.kind == RESULT:
@@ -145,6 +145,15 @@ class Order:
         was_loose = self.loose.pop(entry.id, None)
         if type_of(entry.id) == "ask" and not was_loose:
             self.strikes = 0
+
+    def _include(self, entry: Entry) -> None:
+        if self.included and type_of(entry.id) == "step":
+            self.included.pop(name_of(entry.id), None)
+        if entry.result.included:
+            for use in pb.IncludedChanges.FromString(entry.result.included).keys:
+                known = self.included.setdefault(use.step, {}).setdefault(use.key, [])
+                if use.offset <= len(known):
+                    known[use.offset :] = use.accesses
 
     def _cut(self, position: int, at_ms: int) -> bool:
         """Returns whether a question has lost its reply."""
@@ -205,6 +214,7 @@ class Order:
         ends = {e.id: at for at, e in enumerate(self.entries) if e.kind == END and e.id in void}
         if ends:
             self._cut(min(ends.values()), retry.at_ms)
+            self.reordered.update(self.loose)
         for op_id in ends:
             self.results.pop(op_id, None)
             self.loose.pop(op_id, None)

@@ -1,7 +1,7 @@
 """The private state of a conversation."""
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator
 from typing import Any
 
 from .. import proto as pb
@@ -11,10 +11,9 @@ from .._calls.hold import Hold
 from .._connection.session import JOURNAL
 from ..errors import AetherError, TurnEnded
 from .changes import Changes
-from .identity import digest
+from .histories import History
 from .log import StateChange, change_state
-from .operation import Request
-from .order import RESULT, Entry, Order
+from .order import Order
 from .run import Run
 from .scope import Step, current_step
 
@@ -35,6 +34,7 @@ class CallState:
         self._hold = hold
         self._run = run
         self._changes = Changes(run.order if run else Order())
+        self._histories: dict[str, History] = {}
         self._ahead: tuple[_Op, asyncio.Task[Any]] | None = None
 
     async def get(self, key: str) -> bytes | None:
@@ -65,17 +65,9 @@ class CallState:
                 return
 
     async def _change(self, change: StateChange) -> None:
-        async def send() -> None:
-            result = self._changes.overwrite(change.key)
-            if result.included and self._run and self._run.ordered:
-                self._run.log.append(Entry(kind=RESULT, id="included:#0", result=result))
-                await self._run.log.flush()
-            await change_state(self._hold, change)
-
         step = current_step(self._hold)
         if step is None:
-            verb = "delete" if change.delete else "put"
-            await self._operate(f"put:{digest(verb, change.key)}", send)
+            await self._change_outside_steps(change)
             return
         await asyncio.sleep(0)  # A loop of writes must not block the event loop.
         if step.source.open:
@@ -84,40 +76,62 @@ class CallState:
         if not step.source.open:
             raise TurnEnded(f"the step {step.name!r} has ended")
 
+    async def _change_outside_steps(self, change: StateChange) -> None:
+        if self._run is None or not self._run.ordered:
+            await self._store(change)
+        else:
+            history = self._histories.setdefault(change.key, History())
+            history.add(self._run, change)
+            await self._store_once(self._run, history, change)
+
+    async def _store_once(self, run: Run, history: History, change: StateChange) -> None:
+        name = ["delete" if change.delete else "put", change.key]
+        while await history.operate(run, "put", name, lambda: self._store(change)) is None:
+            pass
+
+    async def _store(self, change: StateChange) -> None:
+        entry = self._changes.overwrite(change.key)
+        if entry and self._run and self._run.ordered:
+            self._run.log.append(entry)
+            await self._run.log.flush()
+        await change_state(self._hold, change)
+
     async def _read(self, request: _Op) -> pb.CallStateResponse:
-        step = current_step(self._hold)
+        run, step = self._run, current_step(self._hold)
+        if run is None or not run.ordered or step:
+            return await self._read_with_changes(request, step)
 
         async def send() -> bytes:
-            return (await self._read_with_changes(request, step)).SerializeToString()
+            return (await self._read_with_changes(request, None)).SerializeToString()
 
-        verb = "get" if request.op == _Op.OP_TYPE_GET else "list"
-        data = await self._operate(f"get:{digest(verb, request.key, request.after)}", send)
+        is_get = request.op == _Op.OP_TYPE_GET
+        name = ["get" if is_get else "list", request.key, request.after]
+        history = self._histories.get(request.key, History()) if is_get else History()
+        while (data := await history.operate(run, "get", name, send)) is None:
+            assert history.last is not None
+            await self._store_once(run, history, history.last)
         return pb.CallStateResponse.FromString(data)
-
-    async def _operate(self, prefix: str, send: Callable[[], Awaitable[bytes | None]]) -> bytes:
-        run = self._run
-        if run is None or not run.ordered or current_step(self._hold):
-            return await send() or b""
-        request = Request(run.numbers.take(prefix), send, has_effect=prefix.startswith("put:"))
-        await run.execute(request)
-        return request.data()
 
     async def _read_with_changes(self, request: _Op, step: Step | None) -> pb.CallStateResponse:
         changes = self._changes.visible(step, request)  # Their steps may end during the request.
         page = await self._fetch(request)
         changes |= self._changes.visible(step, request)
         values = {entry.key: entry.value for entry in page.entries}
-        for key, pending in changes.items():
-            if pending.change.delete:
+        for key, change in changes.items():
+            if change.delete:
                 values.pop(key, None)
             elif not page.more or key <= page.entries[-1].key:
-                values[key] = pending.change.value
+                values[key] = change.value
         if page.more and not values:
             following = _Op(op=request.op, key=request.key, after=page.entries[-1].key)
             return await self._read_with_changes(following, step)
-        for key in [request.key] if request.op == _Op.OP_TYPE_GET else values:
-            included = changes[key].included if key in changes else {}
-            self._changes.note_read(step, key, values.get(key), included)
+        if self._run and self._run.ordered:
+            is_get = request.op == _Op.OP_TYPE_GET
+            if step and step.source.open:
+                for key in {request.key} if is_get else {*values, *changes}:
+                    self._changes.note_read(step, key, values.get(key))
+            if is_get and (entry := self._changes.note_seen(step, request.key)):
+                self._run.log.append(entry)
         if not changes:
             return page
         entries = [page.Entry(key=key, value=values[key]) for key in sorted(values)]

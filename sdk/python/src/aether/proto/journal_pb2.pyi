@@ -10,15 +10,24 @@ DESCRIPTOR: _descriptor.FileDescriptor
 
 class IncludedChanges(_message.Message):
     __slots__ = ["keys"]
+    class Access(_message.Message):
+        __slots__ = ["checksum", "read"]
+        CHECKSUM_FIELD_NUMBER: _ClassVar[int]
+        READ_FIELD_NUMBER: _ClassVar[int]
+        checksum: int
+        read: JournalChange.StateChange
+        def __init__(self, read: _Optional[_Union[JournalChange.StateChange, _Mapping]] = ..., checksum: _Optional[int] = ...) -> None: ...
     class OfKey(_message.Message):
-        __slots__ = ["key", "seen", "step"]
+        __slots__ = ["accesses", "key", "offset", "step"]
+        ACCESSES_FIELD_NUMBER: _ClassVar[int]
         KEY_FIELD_NUMBER: _ClassVar[int]
-        SEEN_FIELD_NUMBER: _ClassVar[int]
+        OFFSET_FIELD_NUMBER: _ClassVar[int]
         STEP_FIELD_NUMBER: _ClassVar[int]
+        accesses: _containers.RepeatedCompositeFieldContainer[IncludedChanges.Access]
         key: str
-        seen: _containers.RepeatedCompositeFieldContainer[JournalChange.StateChange]
+        offset: int
         step: str
-        def __init__(self, step: _Optional[str] = ..., key: _Optional[str] = ..., seen: _Optional[_Iterable[_Union[JournalChange.StateChange, _Mapping]]] = ...) -> None: ...
+        def __init__(self, step: _Optional[str] = ..., key: _Optional[str] = ..., offset: _Optional[int] = ..., accesses: _Optional[_Iterable[_Union[IncludedChanges.Access, _Mapping]]] = ...) -> None: ...
     KEYS_FIELD_NUMBER: _ClassVar[int]
     keys: _containers.RepeatedCompositeFieldContainer[IncludedChanges.OfKey]
     def __init__(self, keys: _Optional[_Iterable[_Union[IncludedChanges.OfKey, _Mapping]]] = ...) -> None: ...
@@ -148,12 +157,13 @@ class JournalRecord(_message.Message):
     def __init__(self, entries: _Optional[_Iterable[_Union[JournalEntry, _Mapping]]] = ..., late: _Optional[_Union[LateOutput, _Mapping]] = ...) -> None: ...
 
 class JournalResult(_message.Message):
-    __slots__ = ["at_ms", "data", "error", "failed", "first_seq", "included", "last", "last_seq", "size", "wrote"]
+    __slots__ = ["at_ms", "data", "error", "failed", "first_seq", "history", "included", "last", "last_seq", "size", "wrote"]
     AT_MS_FIELD_NUMBER: _ClassVar[int]
     DATA_FIELD_NUMBER: _ClassVar[int]
     ERROR_FIELD_NUMBER: _ClassVar[int]
     FAILED_FIELD_NUMBER: _ClassVar[int]
     FIRST_SEQ_FIELD_NUMBER: _ClassVar[int]
+    HISTORY_FIELD_NUMBER: _ClassVar[int]
     INCLUDED_FIELD_NUMBER: _ClassVar[int]
     LAST_FIELD_NUMBER: _ClassVar[int]
     LAST_SEQ_FIELD_NUMBER: _ClassVar[int]
@@ -164,12 +174,13 @@ class JournalResult(_message.Message):
     error: JournalError
     failed: bool
     first_seq: int
+    history: int
     included: bytes
     last: bool
     last_seq: int
     size: int
     wrote: bool
-    def __init__(self, data: _Optional[bytes] = ..., failed: bool = ..., error: _Optional[_Union[JournalError, _Mapping]] = ..., at_ms: _Optional[int] = ..., wrote: bool = ..., size: _Optional[int] = ..., first_seq: _Optional[int] = ..., last_seq: _Optional[int] = ..., last: bool = ..., included: _Optional[bytes] = ...) -> None: ...
+    def __init__(self, data: _Optional[bytes] = ..., failed: bool = ..., error: _Optional[_Union[JournalError, _Mapping]] = ..., at_ms: _Optional[int] = ..., wrote: bool = ..., size: _Optional[int] = ..., first_seq: _Optional[int] = ..., last_seq: _Optional[int] = ..., last: bool = ..., included: _Optional[bytes] = ..., history: _Optional[int] = ...) -> None: ...
 
 class LateOutput(_message.Message):
     __slots__ = ["events"]

@@ -22,7 +22,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/journal.proto.
  */
 export const file_aether_v1_journal: GenFile = /*@__PURE__*/
-  fileDesc("ChdhZXRoZXIvdjEvam91cm5hbC5wcm90bxIJYWV0aGVyLnYxIoUECgxKb3VybmFsRW50cnkSKgoEa2luZBgBIAEoDjIcLmFldGhlci52MS5Kb3VybmFsRW50cnkuS2luZBIKCgJpZBgCIAEoCRIPCgd3YWl0X21zGAMgASgDEg0KBWF0X21zGAQgASgDEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBWNhdXNlGAYgASgHEhAKCHBvc2l0aW9uGAcgASgNEiUKBm91dHB1dBgIIAEoCzIVLmFldGhlci52MS5PdXRwdXRNYXJrEg0KBWxhYmVsGAkgASgJEigKBnJlc3VsdBgKIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVzdWx0Eg8KB2F0dGVtcHQYCyABKAUSDgoGcHJvbXB0GAwgASgIEg0KBWJ1aWxkGA0gASgHEgwKBHR1cm4YDiABKAQiyAEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEg4KCktJTkRfQkVHSU4QARIMCghLSU5EX0VORBACEhAKDEtJTkRfQUJBTkRPThADEg4KCktJTkRfV1JJVEUQBBINCglLSU5EX1NIT1cQBRIPCgtLSU5EX1JFU1VMVBAGEgwKCEtJTkRfQ1VUEAcSDgoKS0lORF9SRVRSWRAIEg0KCUtJTkRfUEFSVBAJEg8KC0tJTkRfUkVPUEVOEAoSDAoIS0lORF9UUlkQCyLGAQoNSm91cm5hbFJlc3VsdBIMCgRkYXRhGAEgASgMEg4KBmZhaWxlZBgCIAEoCBImCgVlcnJvchgDIAEoCzIXLmFldGhlci52MS5Kb3VybmFsRXJyb3ISDQoFYXRfbXMYBCABKAMSDQoFd3JvdGUYBSABKAgSDAoEc2l6ZRgGIAEoBBIRCglmaXJzdF9zZXEYByABKAQSEAoIbGFzdF9zZXEYCCABKAQSDAoEbGFzdBgJIAEoCBIQCghpbmNsdWRlZBgKIAEoDCKZAQoPSW5jbHVkZWRDaGFuZ2VzEi4KBGtleXMYASADKAsyIC5hZXRoZXIudjEuSW5jbHVkZWRDaGFuZ2VzLk9mS2V5GlYKBU9mS2V5EgwKBHN0ZXAYASABKAkSCwoDa2V5GAIgASgJEjIKBHNlZW4YAyADKAsyJC5hZXRoZXIudjEuSm91cm5hbENoYW5nZS5TdGF0ZUNoYW5nZSK/AQoMSm91cm5hbEVycm9yEgwKBGNvZGUYASABKAkSDwoHbWVzc2FnZRgCIAEoCRIRCglyZXRyeWFibGUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMSNQoHZGV0YWlscxgFIAMoCzIkLmFldGhlci52MS5Kb3VybmFsRXJyb3IuRGV0YWlsc0VudHJ5Gi4KDERldGFpbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIjoKCk91dHB1dE1hcmsSDAoEc2l6ZRgBIAEoBBIOCgZkaWdlc3QYAiABKAwSDgoGcGllY2VzGAMgASgHIl4KDUpvdXJuYWxSZWNvcmQSKAoHZW50cmllcxgBIAMoCzIXLmFldGhlci52MS5Kb3VybmFsRW50cnkSIwoEbGF0ZRgCIAEoCzIVLmFldGhlci52MS5MYXRlT3V0cHV0IjQKCkxhdGVPdXRwdXQSJgoGZXZlbnRzGAEgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50IoYCCg1Kb3VybmFsQ2hhbmdlEigKBnJlY29yZBgBIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVjb3JkEiIKBXN0ZXBzGAIgAygLMhMuYWV0aGVyLnYxLkNhbGxTdGVwEjMKBXN0YXRlGAMgAygLMiQuYWV0aGVyLnYxLkpvdXJuYWxDaGFuZ2UuU3RhdGVDaGFuZ2USDwoHc2hvd2luZxgEIAEoCRImCgZldmVudHMYBSADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQaOQoLU3RhdGVDaGFuZ2USCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMEg4KBmRlbGV0ZRgDIAEoCCLPAQoMV3JpdGVKb3VybmFsEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEgsKA3NlcRgEIAEoBBIOCgZkaWdlc3QYBSABKAwSDgoGY2hhbmdlGAYgASgMEgwKBHBhcnQYByABKA0SDAoEbW9yZRgIIAEoCBIOCgZvZmZzZXQYCSABKAQSJQoDZW5kGAogASgLMhguYWV0aGVyLnYxLlRhc2tPcGVyYXRpb24SDAoEbGF0ZRgLIAEoCCJjCgtPcGVuSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIRCglhZnRlcl9zZXEYBCABKAQSDgoGZGlnZXN0GAUgASgMIswCCgtKb3VybmFsUGFnZRISCgpyZXF1ZXN0X2lkGAEgASgJEhEKCWFmdGVyX3NlcRgCIAEoBBIpCgdyZWNvcmRzGAMgAygLMhguYWV0aGVyLnYxLkpvdXJuYWxSZWNvcmQSDgoGZGlnZXN0GAQgASgMEgwKBG1vcmUYBSABKAgSEQoJdW5vcmRlcmVkGAYgASgIEicKB2Nsb3NpbmcYByABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSIQoDb3duGAggAygLMhQuYWV0aGVyLnYxLk93bk91dHB1dBIoCgdzb3VyY2VzGAkgAygLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZRIsCgxtaXNzZWRfcmVwbHkYCiABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSFgoObWlzc2VkX3Nob3dpbmcYCyABKAkiYQoJT3duT3V0cHV0EikKB3dyaXR0ZW4YASABKAsyGC5hZXRoZXIudjEuV3JpdHRlbk91dHB1dBITCgt0ZXh0X3NoYTI1NhgCIAEoDBIUCgxwYXJ0c19zaGEyNTYYAyABKAwiVQoMT3V0cHV0U291cmNlEgwKBHN0ZXAYASABKAkSEAoIY2hpbGRfaWQYAiABKAkSEQoJY2hpbGRfc2VxGAMgASgEEhIKCm93bl9iZWZvcmUYBCABKAQiTQoJUmVhZFN0ZXBzEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEg0KBW5hbWVzGAQgAygJInsKDFJlcGFpck91dHB1dBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIoCgdyZXN0b3JlGAQgASgLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZRIOCgZvZmZzZXQYBSABKARCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_application, file_aether_v1_task]);
+  fileDesc("ChdhZXRoZXIvdjEvam91cm5hbC5wcm90bxIJYWV0aGVyLnYxIoUECgxKb3VybmFsRW50cnkSKgoEa2luZBgBIAEoDjIcLmFldGhlci52MS5Kb3VybmFsRW50cnkuS2luZBIKCgJpZBgCIAEoCRIPCgd3YWl0X21zGAMgASgDEg0KBWF0X21zGAQgASgDEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBWNhdXNlGAYgASgHEhAKCHBvc2l0aW9uGAcgASgNEiUKBm91dHB1dBgIIAEoCzIVLmFldGhlci52MS5PdXRwdXRNYXJrEg0KBWxhYmVsGAkgASgJEigKBnJlc3VsdBgKIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVzdWx0Eg8KB2F0dGVtcHQYCyABKAUSDgoGcHJvbXB0GAwgASgIEg0KBWJ1aWxkGA0gASgHEgwKBHR1cm4YDiABKAQiyAEKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEg4KCktJTkRfQkVHSU4QARIMCghLSU5EX0VORBACEhAKDEtJTkRfQUJBTkRPThADEg4KCktJTkRfV1JJVEUQBBINCglLSU5EX1NIT1cQBRIPCgtLSU5EX1JFU1VMVBAGEgwKCEtJTkRfQ1VUEAcSDgoKS0lORF9SRVRSWRAIEg0KCUtJTkRfUEFSVBAJEg8KC0tJTkRfUkVPUEVOEAoSDAoIS0lORF9UUlkQCyLXAQoNSm91cm5hbFJlc3VsdBIMCgRkYXRhGAEgASgMEg4KBmZhaWxlZBgCIAEoCBImCgVlcnJvchgDIAEoCzIXLmFldGhlci52MS5Kb3VybmFsRXJyb3ISDQoFYXRfbXMYBCABKAMSDQoFd3JvdGUYBSABKAgSDAoEc2l6ZRgGIAEoBBIRCglmaXJzdF9zZXEYByABKAQSEAoIbGFzdF9zZXEYCCABKAQSDAoEbGFzdBgJIAEoCBIQCghpbmNsdWRlZBgKIAEoDBIPCgdoaXN0b3J5GAsgASgHIvoBCg9JbmNsdWRlZENoYW5nZXMSLgoEa2V5cxgBIAMoCzIgLmFldGhlci52MS5JbmNsdWRlZENoYW5nZXMuT2ZLZXkaTgoGQWNjZXNzEjIKBHJlYWQYASABKAsyJC5hZXRoZXIudjEuSm91cm5hbENoYW5nZS5TdGF0ZUNoYW5nZRIQCghjaGVja3N1bRgCIAEoBxpnCgVPZktleRIMCgRzdGVwGAEgASgJEgsKA2tleRgCIAEoCRIOCgZvZmZzZXQYAyABKA0SMwoIYWNjZXNzZXMYBCADKAsyIS5hZXRoZXIudjEuSW5jbHVkZWRDaGFuZ2VzLkFjY2VzcyK/AQoMSm91cm5hbEVycm9yEgwKBGNvZGUYASABKAkSDwoHbWVzc2FnZRgCIAEoCRIRCglyZXRyeWFibGUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMSNQoHZGV0YWlscxgFIAMoCzIkLmFldGhlci52MS5Kb3VybmFsRXJyb3IuRGV0YWlsc0VudHJ5Gi4KDERldGFpbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIjoKCk91dHB1dE1hcmsSDAoEc2l6ZRgBIAEoBBIOCgZkaWdlc3QYAiABKAwSDgoGcGllY2VzGAMgASgHIl4KDUpvdXJuYWxSZWNvcmQSKAoHZW50cmllcxgBIAMoCzIXLmFldGhlci52MS5Kb3VybmFsRW50cnkSIwoEbGF0ZRgCIAEoCzIVLmFldGhlci52MS5MYXRlT3V0cHV0IjQKCkxhdGVPdXRwdXQSJgoGZXZlbnRzGAEgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50IoYCCg1Kb3VybmFsQ2hhbmdlEigKBnJlY29yZBgBIAEoCzIYLmFldGhlci52MS5Kb3VybmFsUmVjb3JkEiIKBXN0ZXBzGAIgAygLMhMuYWV0aGVyLnYxLkNhbGxTdGVwEjMKBXN0YXRlGAMgAygLMiQuYWV0aGVyLnYxLkpvdXJuYWxDaGFuZ2UuU3RhdGVDaGFuZ2USDwoHc2hvd2luZxgEIAEoCRImCgZldmVudHMYBSADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQaOQoLU3RhdGVDaGFuZ2USCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMEg4KBmRlbGV0ZRgDIAEoCCLPAQoMV3JpdGVKb3VybmFsEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEgsKA3NlcRgEIAEoBBIOCgZkaWdlc3QYBSABKAwSDgoGY2hhbmdlGAYgASgMEgwKBHBhcnQYByABKA0SDAoEbW9yZRgIIAEoCBIOCgZvZmZzZXQYCSABKAQSJQoDZW5kGAogASgLMhguYWV0aGVyLnYxLlRhc2tPcGVyYXRpb24SDAoEbGF0ZRgLIAEoCCJjCgtPcGVuSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIRCglhZnRlcl9zZXEYBCABKAQSDgoGZGlnZXN0GAUgASgMIswCCgtKb3VybmFsUGFnZRISCgpyZXF1ZXN0X2lkGAEgASgJEhEKCWFmdGVyX3NlcRgCIAEoBBIpCgdyZWNvcmRzGAMgAygLMhguYWV0aGVyLnYxLkpvdXJuYWxSZWNvcmQSDgoGZGlnZXN0GAQgASgMEgwKBG1vcmUYBSABKAgSEQoJdW5vcmRlcmVkGAYgASgIEicKB2Nsb3NpbmcYByABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSIQoDb3duGAggAygLMhQuYWV0aGVyLnYxLk93bk91dHB1dBIoCgdzb3VyY2VzGAkgAygLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZRIsCgxtaXNzZWRfcmVwbHkYCiABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSFgoObWlzc2VkX3Nob3dpbmcYCyABKAkiYQoJT3duT3V0cHV0EikKB3dyaXR0ZW4YASABKAsyGC5hZXRoZXIudjEuV3JpdHRlbk91dHB1dBITCgt0ZXh0X3NoYTI1NhgCIAEoDBIUCgxwYXJ0c19zaGEyNTYYAyABKAwiVQoMT3V0cHV0U291cmNlEgwKBHN0ZXAYASABKAkSEAoIY2hpbGRfaWQYAiABKAkSEQoJY2hpbGRfc2VxGAMgASgEEhIKCm93bl9iZWZvcmUYBCABKAQiTQoJUmVhZFN0ZXBzEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEg0KBW5hbWVzGAQgAygJInsKDFJlcGFpck91dHB1dBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIoCgdyZXN0b3JlGAQgASgLMhcuYWV0aGVyLnYxLk91dHB1dFNvdXJjZRIOCgZvZmZzZXQYBSABKARCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_application, file_aether_v1_task]);
 
 /**
  * JournalEntry is one fact about the runs of a handler.
@@ -295,11 +295,18 @@ export type JournalResult = Message<"aether.v1.JournalResult"> & {
   last: boolean;
 
   /**
-   * An encoded IncludedChanges, of the values of the state that are stored with this result.
+   * An encoded IncludedChanges, for the changes of the state that are stored with this result.
    *
    * @generated from field: bytes included = 10;
    */
   included: Uint8Array;
+
+  /**
+   * Of a get or a put, optional: a checksum of the handler's changes of that key so far.
+   *
+   * @generated from field: fixed32 history = 11;
+   */
+  history: number;
 };
 
 /**
@@ -310,8 +317,8 @@ export const JournalResultSchema: GenMessage<JournalResult> = /*@__PURE__*/
   messageDesc(file_aether_v1_journal, 1);
 
 /**
- * IncludedChanges are changes of the state by steps without a result. Another branch has read them, and
- * has stored values that build on them. So a later try of those steps must not make them again.
+ * IncludedChanges are changes of the state by running steps, which another branch has followed with a
+ * stored change of the same key. If such a step is interrupted, its next run must not make them again.
  *
  * @generated from message aether.v1.IncludedChanges
  */
@@ -330,7 +337,35 @@ export const IncludedChangesSchema: GenMessage<IncludedChanges> = /*@__PURE__*/
   messageDesc(file_aether_v1_journal, 2);
 
 /**
- * OfKey is the first changes that one step has made to one key.
+ * Access is a read or a change.
+ *
+ * @generated from message aether.v1.IncludedChanges.Access
+ */
+export type IncludedChanges_Access = Message<"aether.v1.IncludedChanges.Access"> & {
+  /**
+   * What a read has returned; delete stands for a missing key. A change does not have it.
+   *
+   * @generated from field: aether.v1.JournalChange.StateChange read = 1;
+   */
+  read?: JournalChange_StateChange | undefined;
+
+  /**
+   * Of a change: the CRC-32 of the first 4 KiB of its value.
+   *
+   * @generated from field: fixed32 checksum = 2;
+   */
+  checksum: number;
+};
+
+/**
+ * Describes the message aether.v1.IncludedChanges.Access.
+ * Use `create(IncludedChanges_AccessSchema)` to create a new message.
+ */
+export const IncludedChanges_AccessSchema: GenMessage<IncludedChanges_Access> = /*@__PURE__*/
+  messageDesc(file_aether_v1_journal, 2, 0);
+
+/**
+ * OfKey is how one step has used one key.
  *
  * @generated from message aether.v1.IncludedChanges.OfKey
  */
@@ -346,12 +381,16 @@ export type IncludedChanges_OfKey = Message<"aether.v1.IncludedChanges.OfKey"> &
   key: string;
 
   /**
-   * One for each change: what the step had read of the key since its last one. delete stands for a
-   * missing key. An empty message means that the step had read nothing, or too much to store.
+   * The number of accesses before these, which earlier results have.
    *
-   * @generated from field: repeated aether.v1.JournalChange.StateChange seen = 3;
+   * @generated from field: uint32 offset = 3;
    */
-  seen: JournalChange_StateChange[];
+  offset: number;
+
+  /**
+   * @generated from field: repeated aether.v1.IncludedChanges.Access accesses = 4;
+   */
+  accesses: IncludedChanges_Access[];
 };
 
 /**
@@ -359,7 +398,7 @@ export type IncludedChanges_OfKey = Message<"aether.v1.IncludedChanges.OfKey"> &
  * Use `create(IncludedChanges_OfKeySchema)` to create a new message.
  */
 export const IncludedChanges_OfKeySchema: GenMessage<IncludedChanges_OfKey> = /*@__PURE__*/
-  messageDesc(file_aether_v1_journal, 2, 0);
+  messageDesc(file_aether_v1_journal, 2, 1);
 
 /**
  * JournalError is the error that the handler gets in each run.

@@ -1,0 +1,68 @@
+package conformance
+
+import "time"
+
+// In these scenarios, the branches of one handler share a key of the state.
+
+func addItem(item string) Frame    { return Frame{Op: "remember", Key: "items", Text: item} }
+func all(branches ...Frame) Frame  { return Frame{Op: "all", Script: branches} }
+func locked(action ...Frame) Frame { return Frame{Op: "lock", Script: action} }
+
+// A step adds an item and goes on. Another step or the handler adds one more, and then the first step runs again.
+func sharedStateKey(w *world) {
+	caller, agent := w.stage()
+	for _, second := range []Frame{silent("second", addItem("b")), addItem("b")} {
+		others := block(silent("gate", hold("gate")), second, silent("last", hold("last")))
+		call := caller.start(agent.address, all(silent("first", addItem("a"), hold("first")), others), write(" "), addItem("c"))
+		agent.finish(agent.heldAll(2)["gate"])
+		agent.held("last")
+		agent.crash()
+
+		agent = w.scripted(w.agent("a"))
+		for _, held := range agent.heldAll(2) {
+			agent.finish(held)
+		}
+		caller.want("read", call, Frame{Text: "aba abc"}) // "ab" of the second, and "a" of the first
+	}
+}
+
+// The worker dies between the handler's read of a running step's item and its change.
+func crashBeforeASharedChange(w *world) {
+	caller, agent := w.stage()
+	second := addItem("b")
+	second.Script = []Frame{silent("price", hold("price"))}
+	first := silent("first", hold("start"), addItem("a"), hold("first"))
+	call := caller.start(agent.address, all(first, block(silent("gate", hold("gate")), second, step("added"))), addItem("c"))
+	holds := agent.heldAll(2)
+	agent.finish(holds["start"])
+	agent.held("first")
+	agent.finish(holds["gate"])
+	agent.held("price")
+	agent.crash()
+
+	agent = w.scripted(w.agent("a"))
+	holds = agent.heldAll(2)
+	agent.finish(holds["price"])
+	reading := caller.submit("read", call)
+	caller.awaitOutput("added")
+	agent.finish(holds["start"])
+	agent.finish(agent.held("first"))
+	equal(w.T, "the answer", caller.wait(reading), Frame{Text: "abadded aabc"})
+}
+
+// The question is overdue, so the SDK holds back new work. A step needs the lock of a branch that uses the state.
+func workBesideAQuestion(w *world) {
+	const patience = 5 * time.Second
+	caller, agent := w.stage()
+	waiting := silent("waiting", hold("waiting"), locked(addItem("a")))
+	work := block(all(waiting, locked(silent("holding", hold("holding")), addItem("b"))), step("last"))
+	work.Name = "work"
+	call := caller.start(agent.address, Frame{Op: "first", Script: []Frame{ask("Abort?"), work}})
+	holds := agent.heldAll(2)
+	<-time.After(patience + time.Second)
+	agent.finish(holds["waiting"])
+	agent.finish(holds["holding"])
+
+	eventually(w.T, "the end of the call", func() bool { return caller.do("getTask", call).Status == "completed" })
+	caller.want("read", call, Frame{Text: "bbalast work"})
+}
