@@ -87,13 +87,16 @@ func (r *Run) startOperations() {
 	expired := slices.ContainsFunc(r.open, func(op *Operation) bool {
 		return op.Type == Timeout && op.loose == nil && r.dueMS(op) <= r.nowMS()
 	})
-	admits := r.admitsWork() && !expired && !r.holdsWork()
+	held, admits := expired || r.holdsWork(), r.admitsWork()
+	stepRuns := slices.ContainsFunc(r.open, func(op *Operation) bool { return op.Type == Step && op.phase == performing })
 	for _, op := range r.open {
-		if op.phase != idle || op.Perform == nil || op.loose != nil || op.isCancelled() || r.resultOf(op) != nil {
+		if !r.awaitsStart(op) {
 			continue
 		}
 		if op.Type.keepsWorker() {
-			if !admits {
+			// A release waits for the running steps, and those may need a lock that a branch holds around the state.
+			unblocks := stepRuns && (op.Type == Get || op.Type == Put)
+			if held || !admits && !unblocks {
 				continue
 			}
 			r.working.Add(1)
@@ -101,6 +104,10 @@ func (r *Run) startOperations() {
 		op.phase = performing
 		op.start <- r.ordered && op.Type.hasEffect() && !r.isImplied(op)
 	}
+}
+
+func (r *Run) awaitsStart(op *Operation) bool {
+	return op.phase == idle && op.Perform != nil && op.loose == nil && !op.isCancelled() && r.resultOf(op) == nil
 }
 
 // isImplied reports whether any later run begins an operation too, even without the unstored entries.

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -14,6 +15,8 @@ const (
 	MaxWait = 365 * 24 * time.Hour
 	// questionPatience is how long other branches may start new work while a question waits to be shown.
 	questionPatience = 5 * time.Second
+	// questionPauseMS is how long a call then waits at the question, before those branches go on.
+	questionPauseMS = 1000
 	// startTime precedes a release, so that a goroutine that the handler has just started can begin its operation.
 	startTime  = 2 * time.Millisecond
 	maxStrikes = 3
@@ -172,7 +175,7 @@ func (r *Run) considerRelease() {
 			return
 		}
 	}
-	waiting := r.waitUntil(r.quietAt(question))
+	waiting := r.waitUntil(r.quietAt(question)) || !r.admitsWork() && r.waitForReaction()
 	if waiting {
 		return
 	}
@@ -227,6 +230,12 @@ func (r *Run) reviewYielding() {
 	}
 }
 
+// interruptsWork reports whether a release for an overdue question stops a branch that could go on.
+func (r *Run) interruptsWork() bool {
+	mayWork := r.branches.running > 0 || r.branches.hasStrays || slices.ContainsFunc(r.open, r.awaitsStart)
+	return r.ordered && !r.admitsWork() && mayWork
+}
+
 // propose returns the wait that ends at the first reply, timer or child. question may be nil.
 func (r *Run) propose(question *Operation) *aetherv1.TaskOperation {
 	timer, children := r.firstTimer(), r.children()
@@ -249,7 +258,11 @@ func (r *Run) propose(question *Operation) *aetherv1.TaskOperation {
 	spec := op.GetWaitSpec()
 	spec.Ordered, spec.WakeAfterMs = r.ordered, delayMS
 	// The parents above a call cannot pass a reply down to it while it is awake.
-	if question == nil || question.Type == Ask && r.Assignment.GetCall().GetParentId() == "" {
+	mayWake := question != nil && question.Type == Ask && r.Assignment.GetCall().GetParentId() == ""
+	if mayWake && r.interruptsWork() {
+		spec.WakeAfterMs = min(cmp.Or(delayMS, questionPauseMS), questionPauseMS)
+	}
+	if question == nil || mayWake {
 		spec.DependsOn, spec.WakeOnAny = children, len(children) > 0
 	}
 	return op

@@ -15,6 +15,8 @@ import type { Receive } from "./receive.js";
 export const maxWaitMs: number = 365 * 86_400_000;
 /** How long other branches may start new work while a question waits to be shown. */
 const patienceMs: number = 5000;
+/** How long a call then waits at the question, before those branches go on. */
+const pauseMs: bigint = 1000n;
 const maxStrikes: number = 3;
 
 export type WaitSpec = Exclude<TaskOperation["waitSpec"], { $typeName: string } | undefined>;
@@ -130,7 +132,9 @@ export class Waits {
     const { work, open, ordered, clock } = this.engine;
     const wait: Wait | undefined = this.#nextWait();
     const overdue: boolean = wait !== undefined && (!ordered || clock.now() > wait.since + patienceMs);
-    work.admit(!this.draining && !overdue && !(this.catchingUp.size + this.receives.size > 0 && this.hasMissedTimer()));
+    const missed: boolean = this.catchingUp.size + this.receives.size > 0 && this.hasMissedTimer();
+    work.admit(!this.draining && !overdue && !missed);
+    if (!missed) work.admitState();
     if (work.busy && !(this.draining && work.rests)) return;
     if (work.stalled.size > 0 && !this.draining) {
       work.checkStalled();
@@ -211,7 +215,7 @@ export class Waits {
   }
 
   #propose(wait: Wait | undefined): TaskOperation {
-    const { ordered, order, run } = this.engine;
+    const { ordered, order, run, work } = this.engine;
     const [timer, children] = [this.#firstTimer(), this.#children()];
     const delayMs: bigint = timer && ordered ? BigInt(Math.min(Math.max(Number(this.#due(timer) - this.engine.nowMs()), 1), maxWaitMs)) : 0n;
     // Of two waits for one callback, the lower position counts.
@@ -222,8 +226,10 @@ export class Waits {
     if (!wait && receives.length > 0 && children.length === 0) return hibernation(BigInt(maxWaitMs), "callback", callbacks);
     const showing: string = wait && order.showing?.id === wait.id ? order.showing.label : "";
     // The parents above a call cannot pass a reply down to it while it is awake.
-    const childWakes: boolean = children.length > 0 && (!wait || (showing !== "" && !run.assignment.call?.parentId));
-    const waitSpec: WaitSpec = { reason: WaitReason.DEPENDENCY, ...wait?.spec, ordered, wakeAfterMs: delayMs, showing, callbacks, ...(childWakes && { dependsOn: children, wakeOnAny: true }) };
+    const mayWake: boolean = showing !== "" && !run.assignment.call?.parentId;
+    const childWakes: boolean = children.length > 0 && (!wait || mayWake);
+    const pauses: boolean = mayWake && work.holdsBack && (delayMs === 0n || delayMs > pauseMs);
+    const waitSpec: WaitSpec = { reason: WaitReason.DEPENDENCY, ...wait?.spec, ordered, wakeAfterMs: pauses ? pauseMs : delayMs, showing, callbacks, ...(childWakes && { dependsOn: children, wakeOnAny: true }) };
     return { op: Op.WAIT_FOR, reason: wait?.text ?? "", waitSpec };
   }
 

@@ -49,6 +49,11 @@ export class Work {
     return this.#resting.size === this.#busy.size;
   }
 
+  /** Some work waits only for a release. */
+  get holdsBack(): boolean {
+    return this.#held.size > 0;
+  }
+
   add(operation: Operation): void {
     const { order, waits, clock } = this.engine;
     const { id } = operation;
@@ -91,6 +96,14 @@ export class Work {
     if (!admitting) return;
     for (const operation of this.#held) this.#start(operation);
     this.#held.clear();
+  }
+
+  /** Starts the held accesses to the state while a step runs, which may need their lock. */
+  admitState(): void {
+    if (this.#held.size === 0 || ![...this.engine.open.values()].some(({ id, running }) => running && typeOf(id) === "step")) return;
+    for (const operation of this.#held) {
+      if (["get", "put"].includes(typeOf(operation.id)) && this.#held.delete(operation)) this.#start(operation);
+    }
   }
 
   /** Keeps the call on its worker until `vacate`. */

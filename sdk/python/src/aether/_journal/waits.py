@@ -30,6 +30,8 @@ _QUESTION_TIMEOUT_MS = 7 * 86400 * 1000
 
 _PATIENCE = 5.0
 """The seconds for which other branches may start new work while a question waits to be shown."""
+_PAUSE_MS = 1000
+"""How long a call then waits at the question, before those branches go on."""
 
 _MAX_STRIKES = 3
 
@@ -150,6 +152,8 @@ class Waits:
         overdue = wait and (not run.ordered or time.monotonic() > wait.since + _PATIENCE)
         missed = (self.catching_up or self.receives) and self.has_missed_timer(self.timers)
         run.work.admit(not (self.draining or overdue or missed))
+        if not missed:
+            run.work.admit_state()
         if run.work.busy and not (self.draining and run.work.busy <= run.work.resting):
             return
         if run.work.stalled and not self.draining:
@@ -349,7 +353,10 @@ class Waits:
             if run.rehearsal and wait.text in run.rehearsal.unanswered:
                 self._skip_question(spec, showing)
         # The parents above a call cannot pass a reply down to it while it is awake.
-        if children and (wait is None or (spec.showing and not run.has_parent)):
+        may_wake = bool(spec.showing) and not run.has_parent
+        if may_wake and run.work.holds_back():
+            spec.wake_after_ms = min(spec.wake_after_ms or _PAUSE_MS, _PAUSE_MS)
+        if children and (wait is None or may_wake):
             spec.depends_on.extend(children)
             spec.wake_on_any = True
         return wait_for(spec, wait.text if wait else "")

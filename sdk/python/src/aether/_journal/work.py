@@ -102,6 +102,18 @@ class Work:
         for operation in held:
             self._start(operation)
 
+    def admit_state(self) -> None:
+        """Starts the held accesses to the state while a step runs, which may need their lock."""
+        running = (o for o in self._run.open.values() if o.task in self.busy)
+        if self._held and any(type_of(operation.id) == "step" for operation in running):
+            for operation in [o for o in self._held if type_of(o.id) in ("get", "put")]:
+                del self._held[operation]
+                self._start(operation)
+
+    def holds_back(self) -> bool:
+        """Whether some work waits only for a release."""
+        return bool(self._held)
+
     def occupy(self, work: asyncio.Future[Any]) -> None:
         """Keeps the call on its worker until some work has ended."""
         if work not in self.busy:
