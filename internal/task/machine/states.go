@@ -178,6 +178,9 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, ""
 	case NextAttempt, Retry:
 		t.Attempt++
+		if e == Retry && from == store.TaskCancelled && t.Replay.Resumable {
+			t.MaxAttempts++ // the cancelled attempt has not failed
+		}
 		if e == Retry {
 			t.MaxAttempts = max(t.MaxAttempts, t.Attempt) // an explicit retry may exceed the limit
 		}

@@ -195,3 +195,39 @@ async def test_clean_up_that_a_deploy_has_reworded_runs_once(world):
     assert await (await agent.attach(children[1].id)).text() == "free the room"
     with pytest.raises(aether.AetherError, match="another clean-up"):
         await (await agent.attach(children[0].id)).text()
+
+
+@pytest.mark.parametrize("attempts", [1, 2])
+async def test_stop_uses_no_attempt_and_makes_no_failure_final(world, attempts):
+    tries, running = [], asyncio.Event()
+
+    async def pay(name):
+        tries.append(name)
+        if tries == ["a"]:
+            fail()
+        if tries == ["a", "b"]:
+            running.set()
+            await asyncio.Event().wait()
+
+    async def handle(call):
+        turn = asyncio.Lock()
+
+        async def branch(name):
+            async with turn:
+                await call.step(name, pay, name)
+
+        for result in await asyncio.gather(*map(branch, "ab"), return_exceptions=True):
+            if result is not None:
+                raise result
+
+    agent, user = await world.serving(handle, attempts=attempts), await world.user()
+    answer = await user.call(agent.address, "")
+    await running.wait()
+    await answer.cancel()
+    await world.command("tasks", "retry", answer.id)
+    if attempts == 1:
+        with pytest.raises(aether.CallFailed, match=r"ValueError: broken$"):
+            await (await user.attach(answer.id)).text()
+        await world.command("tasks", "retry", answer.id)
+    await (await user.attach(answer.id)).text()
+    assert tries == ["a", "b", "b", "a"]

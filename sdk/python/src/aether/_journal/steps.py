@@ -94,7 +94,7 @@ class Steps:
         """Completes the reason of an attempt that has ended at a step's final failure."""
         run, order = self._run, self._run.order
         replayed = run.failures.within(error) & order.inherited
-        final = [op_id for op_id in replayed if type_of(op_id) == "step"]
+        final = [op_id for op_id in replayed - order.reopened if type_of(op_id) == "step"]
         when = " in an earlier attempt" if final else ""
         if not final and run.ordered and not self._not_final(error):
             final = [op_id for op_id in self._causes(error) if order.repeats[op_id] < MAX_REPEATS]
