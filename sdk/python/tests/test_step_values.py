@@ -46,6 +46,31 @@ async def test_secret_is_not_replaced_by_its_mask(world):
         await complete(world, lambda call: str(call.step("login", Login, password="pw")))
 
 
+class Score(pydantic.BaseModel):
+    best: float
+    note: str | None = None
+
+
+@pytest.mark.parametrize(
+    ("kind", "value"),
+    [
+        (float, float("inf")),
+        (float | None, float("nan")),
+        (list[float], [1.5, float("-inf")]),
+        (Score, Score(best=float("inf"))),
+    ],
+)
+async def test_typed_result_keeps_numbers_that_json_lacks(world, kind, value):
+    runs = []
+
+    async def handle(call):
+        runs.append(repr(await call.step(aether.StepOptions("score", type=kind), lambda: value)))
+        await call.sleep(0)
+
+    await complete(world, handle)
+    assert runs == [repr(value)] * 2
+
+
 async def test_declared_type_keeps_integer_keys(world):
     runs = []
 

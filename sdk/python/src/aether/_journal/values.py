@@ -72,6 +72,10 @@ class Codec:
         adapter = _adapter(kind)
         value = adapter.validate_python(value)
         data = adapter.dump_json(value, by_alias=True, round_trip=True)
+        if b"null" in data:  # Pydantic writes that for an infinity and for NaN.
+            plain = adapter.dump_python(value, mode="json", by_alias=True, round_trip=True)
+            exact = json.dumps(plain, separators=(",", ":")).encode()
+            data = exact if exact.count(b"null") < data.count(b"null") else data
         decoded = adapter.validate_json(data)
         if _MASKED in data and decoded != value:
             raise InvalidArgument("the result has a secret, which Pydantic does not store")
