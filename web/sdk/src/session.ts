@@ -161,7 +161,7 @@ export class Session {
   ) {
     this.windowId = tab?.windowId ?? "";
     this.checkpoints = new Checkpoints(this.#execute);
-    const log = (reason: unknown) => console.error("aether: a listener failed:", reason);
+    const log = (reason: unknown) => console.error("aether: a handler or a listener failed:", reason);
     const failed = (reason: unknown) => {
       try {
         (options.onListenerError ?? log)(reason);
