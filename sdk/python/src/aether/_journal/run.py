@@ -265,7 +265,9 @@ class Run:
         if self.ordered and not self.replay:
             tail = {entry.id for entry in self.order.tail()}
             for op_id in self.failures.behind(error):
-                is_safe = self.failures.is_collected(op_id) or self.order.reopens_cleanly(op_id)
+                # An earlier attempt has seen who knew of its failure, and a replay may not.
+                is_hidden = op_id not in self.order.inherited and self.order.reopens_cleanly(op_id)
+                is_safe = self.failures.is_collected(op_id) or is_hidden
                 if op_id not in tail and is_safe:
                     self.log.append(Entry(kind=REOPEN, id=op_id))
 
