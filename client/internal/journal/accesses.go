@@ -31,7 +31,7 @@ type Accesses struct {
 	all              []*access
 	times            []int
 	stored, position int
-	hasRepeatedRead  bool
+	hasRead          bool
 	readBytes        int
 }
 
@@ -112,8 +112,9 @@ func (a *Accesses) EarlierRead() *StateChange {
 
 // NoteRead takes the value that a read returns.
 func (a *Accesses) NoteRead(value []byte, found bool, time int) {
+	a.hasRead = true
 	if a.EarlierRead() != nil {
-		a.position, a.hasRepeatedRead = a.position+1, true
+		a.position++
 	} else if a.position == len(a.all) {
 		if a.readBytes += len(value); a.readBytes <= maxReadBytes {
 			a.append(&access{Read: &StateChange{Key: a.key, Value: bytes.Clone(value), Delete: !found}}, time)
@@ -121,10 +122,10 @@ func (a *Accesses) NoteRead(value []byte, found bool, time int) {
 	}
 }
 
-// NoteChange reports whether a change is new. One that comes from an old read must not be.
+// NoteChange reports whether a change is new. After a read, a repeated one may have another value.
 func (a *Accesses) NoteChange(value []byte, time int) (isNew bool) {
-	checksum, isDerived := crc32.ChecksumIEEE(value[:min(len(value), checkedBytes)]), a.hasRepeatedRead
-	a.hasRepeatedRead = false
+	checksum, isDerived := crc32.ChecksumIEEE(value[:min(len(value), checkedBytes)]), a.hasRead
+	a.hasRead = false
 	for a.EarlierRead() != nil {
 		a.position++
 	}

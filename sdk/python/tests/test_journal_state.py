@@ -205,6 +205,72 @@ async def test_retry_of_a_collected_failure_loses_no_other_branchs_change(world,
     assert sorted(paid) == list("abcd")
 
 
+@pytest.mark.parametrize("seed", range(16))
+async def test_each_branch_adds_one_item_whatever_a_retry_reorders(world, seed):
+    rng, names = random.Random(seed), "abcde"
+    failures, slots = (
+        rng.sample(names, rng.randint(1, 2)) * rng.randint(1, 2),
+        rng.choice([1, 2, 5]),
+    )
+    pays_under_the_lock = {name: rng.random() < 0.4 for name in names}
+    beginning = rng.choice(["", "-", "-+"])
+
+    async def pay(name):
+        await asyncio.sleep(rng.choice([0, 0.005, 0.03]))
+        if name in failures:
+            failures.remove(name)
+            raise aether.RetryAfter(0)
+
+    async def handle(call):
+        lock, semaphore = asyncio.Lock(), asyncio.Semaphore(slots)
+
+        async def branch(name):
+            async with semaphore:
+                if not pays_under_the_lock[name]:
+                    await call.step(name, pay, name)
+                async with lock:
+                    before = await items(call)
+                    if pays_under_the_lock[name]:
+                        await call.step(name, pay, name)
+                    await call.state.put("items", before + name)
+
+        if "-" in beginning:
+            await call.state.put("items", "-")
+        if "+" in beginning:
+            await call.step("fill", append, call, "+")
+        results = await asyncio.gather(*map(branch, names), return_exceptions=True)
+        seen = await items(call)
+        for error in filter(None, results):
+            raise error
+        return f"{seen} {await call.step('check', items, call)}"
+
+    seen, stored = (await (await start(world, handle)).text()).split()
+    assert seen == stored
+    assert sorted(stored) == sorted(beginning + names)
+
+
+async def test_step_that_reads_by_a_list_changes_its_key_once(world):
+    added, stored = asyncio.Event(), asyncio.Event()
+
+    async def handle(call):
+        async def first():
+            listed = {key: value async for key, value in call.state.items()}
+            await call.state.put("items", listed.get("items", b"") + b"a")
+            if not added.is_set():
+                added.set()
+                await forever()
+
+        async def second():
+            await call.step("gate", added.wait)
+            await call.step("second", append, call, "b")
+            stored.set()
+
+        await asyncio.gather(call.step("first", first), second())
+        return await items(call)
+
+    assert await crash_at(world, handle, stored) == "ab"
+
+
 def lock_shared_with_a_step(entered: asyncio.Event, resumed: asyncio.Event, effects: list[str]):
     """Returns a handler in which a running step needs the lock of a branch that uses the state."""
 

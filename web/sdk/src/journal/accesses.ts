@@ -19,7 +19,7 @@ export class Accesses {
   readonly #all: { access: Access; time: number }[];
   #stored: number;
   #position: number = 0;
-  #hasRepeatedRead: boolean = false;
+  #hasRead: boolean = false;
   #readBytes: number;
 
   constructor(
@@ -39,19 +39,19 @@ export class Accesses {
   }
 
   noteRead(value: Uint8Array | undefined, time: number): void {
+    this.#hasRead = true;
     if (this.earlierRead) {
       this.#position++;
-      this.#hasRepeatedRead = true;
     } else if (this.#position === this.#all.length) {
       this.#readBytes += value?.length ?? 0;
       if (this.#readBytes <= maxReadBytes) this.#append(create(AccessSchema, { read: { key: this.key, value: value?.slice() ?? new Uint8Array(), delete: !value } }), time);
     }
   }
 
-  /** Returns whether the change is new. One that comes from an old read must not be. */
+  /** Returns whether the change is new. After a read, a repeated one may have another value. */
   noteChange(value: Uint8Array, time: number): boolean {
-    const [checksum, isDerived] = [crc32(value.subarray(0, checkedBytes)), this.#hasRepeatedRead];
-    this.#hasRepeatedRead = false;
+    const [checksum, isDerived] = [crc32(value.subarray(0, checkedBytes)), this.#hasRead];
+    this.#hasRead = false;
     while (this.earlierRead) this.#position++;
     const earlier: Access | undefined = this.#all[this.#position]?.access;
     if (earlier && (isDerived || earlier.checksum === checksum)) {

@@ -28,7 +28,7 @@ class Accesses:
         self._times = [0] * len(self._all)
         self._stored = len(self._all)
         self._position = 0
-        self._has_repeated_read = False
+        self._has_read = False
         self._read_bytes = sum(len(access.read.value) for access in self._all)
 
     def earlier_read(self) -> StateChange | None:
@@ -37,9 +37,9 @@ class Accesses:
         return self._all[self._position].read if repeats else None
 
     def note_read(self, value: bytes | None, time: int) -> None:
+        self._has_read = True
         if self.earlier_read() is not None:
             self._position += 1
-            self._has_repeated_read = True
         elif self._position == len(self._all):
             self._read_bytes += len(value or b"")
             if self._read_bytes <= _MAX_READ_BYTES:
@@ -47,9 +47,9 @@ class Accesses:
                 self._append(Access(read=read), time)
 
     def note_change(self, change: StateChange, time: int) -> bool:
-        """Returns whether the change is new. One that comes from an old read must not be."""
-        checksum, is_derived = zlib.crc32(change.value[:_CHECKED_BYTES]), self._has_repeated_read
-        self._has_repeated_read = False
+        """Returns whether the change is new. After a read, a repeat may have another value."""
+        checksum, is_derived = zlib.crc32(change.value[:_CHECKED_BYTES]), self._has_read
+        self._has_read = False
         while self.earlier_read() is not None:
             self._position += 1
         if self._position < len(self._all):

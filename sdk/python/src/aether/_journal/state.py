@@ -12,7 +12,9 @@ from .._connection.session import JOURNAL
 from ..errors import AetherError, TurnEnded
 from .changes import Changes
 from .histories import History
+from .identity import digest
 from .log import StateChange, change_state
+from .operation import Request
 from .order import Order
 from .run import Run
 from .scope import Step, current_step
@@ -80,14 +82,10 @@ class CallState:
         if self._run is None or not self._run.ordered:
             await self._store(change)
         else:
-            history = self._histories.setdefault(change.key, History())
-            history.add(self._run, change)
-            await self._store_once(self._run, history, change)
+            await self._history(change.key).change(self._run, change, self._store)
 
-    async def _store_once(self, run: Run, history: History, change: StateChange) -> None:
-        name = ["delete" if change.delete else "put", change.key]
-        while await history.operate(run, "put", name, lambda: self._store(change)) is None:
-            pass
+    def _history(self, key: str) -> History:
+        return self._histories.setdefault(key, History(key))
 
     async def _store(self, change: StateChange) -> None:
         entry = self._changes.overwrite(change.key)
@@ -104,12 +102,13 @@ class CallState:
         async def send() -> bytes:
             return (await self._read_with_changes(request, None)).SerializeToString()
 
-        is_get = request.op == _Op.OP_TYPE_GET
-        name = ["get" if is_get else "list", request.key, request.after]
-        history = self._histories.get(request.key, History()) if is_get else History()
-        while (data := await history.operate(run, "get", name, send)) is None:
-            assert history.last is not None
-            await self._store_once(run, history, history.last)
+        if request.op == _Op.OP_TYPE_GET:
+            data = await self._history(request.key).get(run, send, self._store)
+        else:
+            op_id = run.numbers.take(f"get:{digest('list', request.key, request.after)}")
+            listing = Request(op_id, send, has_effect=False)
+            await run.execute(listing)
+            data = listing.data()
         return pb.CallStateResponse.FromString(data)
 
     async def _read_with_changes(self, request: _Op, step: Step | None) -> pb.CallStateResponse:
