@@ -2,14 +2,16 @@ package conformance
 
 import "time"
 
-// In these scenarios, the branches of one handler share a key of the state.
+// In these scenarios, the branches of one handler share a key of the state. Python has them in its own suite.
 
 func addItem(item string) Frame    { return Frame{Op: "remember", Key: "items", Text: item} }
 func all(branches ...Frame) Frame  { return Frame{Op: "all", Script: branches} }
 func locked(action ...Frame) Frame { return Frame{Op: "lock", Script: action} }
 
-// A step adds an item and goes on. Another step or the handler adds one more, and then the first step runs again.
+// A step adds an item and goes on. Another step or the handler adds one more, and then the first step runs again
+// in the other SDK.
 func sharedStateKey(w *world) {
+	other := map[string]string{golang: typescript, typescript: golang}
 	caller, agent := w.stage()
 	for _, second := range []Frame{silent("second", addItem("b")), addItem("b")} {
 		others := block(silent("gate", hold("gate")), second, silent("last", hold("last")))
@@ -18,7 +20,7 @@ func sharedStateKey(w *world) {
 		agent.held("last")
 		agent.crash()
 
-		agent = w.scripted(w.agent("a"))
+		agent = w.connectAt(w.drivers[other[agent.driver.program.sdk]], 0, w.agent("a")).serveScripts()
 		for _, held := range agent.heldAll(2) {
 			agent.finish(held)
 		}
