@@ -119,17 +119,15 @@ func (s *Service) passDown(ctx context.Context, top *store.Task, reply *machine.
 }
 
 // wakeAbove resumes the calls that wait at a question which has just got its reply, so that their
-// readers do not see it again. A check of their dependencies makes up for a failure.
-func (s *Service) wakeAbove(ctx context.Context, id string) {
-	for next, n := []string{id}, 0; len(next) > 0 && n < maxPassed; n++ {
-		waiters, err := s.o.Store.TaskWaiters(ctx, next[0], "", maxWaiters)
-		s.logFailure("reading a call's dependents failed", err)
-		next = next[1:]
-		for _, waiter := range waiters {
-			if t, err := s.endWait(ctx, waiter); err == nil && t.State == store.TaskQueued {
-				next = append(next, waiter)
-			}
+// readers do not see it again. It checks each ancestor, because a concurrent check may have resumed
+// only the lower ones. A check of their dependencies makes up for a failure.
+func (s *Service) wakeAbove(ctx context.Context, t store.Task) {
+	for n := 0; t.Link != "" && n < maxPassed; n++ {
+		parent, err := s.endWait(ctx, t.ParentID)
+		if err != nil {
+			return
 		}
+		t = parent
 	}
 }
 

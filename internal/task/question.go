@@ -57,9 +57,7 @@ func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task
 	if rejected != nil {
 		return nil, rejected
 	}
-	if t.Link != "" {
-		s.wakeAbove(ctx, id)
-	}
+	s.wakeAbove(ctx, t)
 	return &t, nil
 }
 
