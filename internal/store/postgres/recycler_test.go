@@ -13,9 +13,20 @@ const emptyTables = `do $$
 declare name text;
 begin
 	set local session_replication_role = replica;
-	for name in select tablename from pg_tables where schemaname = 'public' and tablename not in ('gateway_schema_version', 'callback_key') loop
+	for name in select tablename from pg_tables where schemaname = 'public' and tablename not in ('gateway_schema_version', 'gateway_schema_additions', 'callback_key') loop
 		execute format('delete from %I', name);
 	end loop;
+end $$`
+
+// addColumns stands for the migrations of the next release, beside which each statement must still work.
+// The names in tasks are also aliases in queries.
+const addColumns = `do $$
+declare name text;
+begin
+	for name in select tablename from pg_tables where schemaname = 'public' loop
+		execute format('alter table %I add column if not exists of_next_release text', name);
+	end loop;
+	alter table tasks add column name text, add column call_id text;
 end $$`
 
 // recycler lends databases with empty tables to the subtests of owner. Creating a database takes
@@ -38,6 +49,9 @@ func (r *recycler) take(t *testing.T) (url string) {
 			t.Fatal(err)
 		}
 		r.owner.Cleanup(func() { _ = conn.Close(context.Background()) })
+		if _, err := conn.Exec(t.Context(), addColumns); err != nil {
+			t.Fatal(err)
+		}
 		r.free = append(r.free, conn)
 	}
 	conn := r.free[0]

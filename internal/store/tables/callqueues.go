@@ -13,13 +13,13 @@ import (
 // The query of NextCalls skips from one caller to the next in the queue's index, and ends when it
 // meets a caller again. It also returns one call of a lower precedence, as a sign that there are more.
 const (
-	followingCaller = `coalesce((select root_caller from {level} and root_caller > name order by root_caller limit 1), (select root_caller from head))`
+	followingCaller = `coalesce((select root_caller from {level} and root_caller > ring.name order by root_caller limit 1), (select root_caller from head))`
 	callersOfQueue  = `with recursive
 		head as (select precedence, root_caller from {queue} order by precedence desc, root_caller limit 1),
 		ring (name) as (
-			select ` + followingCaller + ` from (select cast({after} as text) as name) as start
+			select ` + followingCaller + ` from (select cast({after} as text) as name) as ring
 			union select ` + followingCaller + ` from ring`
-	callsOfCaller = `select id from {level} and root_caller = name order by priority desc, tree_id, created_at, id`
+	callsOfCaller = `select id from {level} and root_caller = callers.name order by priority desc, tree_id, created_at, id`
 	callsEach     = `(select cast({wanted} as integer) / count(*) + 1 from callers)`
 	lowerCall     = `select (select id from {queue} and precedence < (select precedence from head) order by precedence desc limit 1)`
 
@@ -28,7 +28,7 @@ const (
 		chosen (call_id) as (
 			select id from callers, lateral (select id from (` + callsOfCaller + ` limit {most}) as front limit ` + callsEach + `) as own
 			union all ` + lowerCall + `)
-		select calls.* from chosen, lateral ({select} where id = call_id limit 1) as calls`
+		select calls.* from chosen, lateral ({select} where id = chosen.call_id limit 1) as calls`
 	nextCallsNested = callersOfQueue + ` limit {callers}), callers as materialized (select name from ring)
 		{select} where id in (
 			select p.id from callers cross join tasks p where p.id in (` + callsOfCaller + ` limit ` + callsEach + `)

@@ -380,7 +380,7 @@ var (
 	queuedTargets = `with recursive queues (name) as (
 			select (select target from tasks where ` + inTargetQueue + ` and target > $1 order by target limit 1)
 			union all
-			select (select target from tasks where ` + inTargetQueue + ` and target > name order by target limit 1)
+			select (select target from tasks where ` + inTargetQueue + ` and target > queues.name order by target limit 1)
 			from queues where name is not null)
 		select name from queues where name is not null limit $2`
 	queuedPools = `with recursive queues (head) as (

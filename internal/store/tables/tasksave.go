@@ -69,8 +69,8 @@ var appendEvents = &Bulk{
 			on conflict do nothing returning ` + eventColumns + `
 		)
 		select * from added union all
-		select e.* from (select * from pending where id not in (select task_id from added) offset 0) as p,
-			append_task_event(p.id, p.attempt, p.kind, p.name, p.data, p.at, p.size, p.detail) as e`,
+		select ` + eventColumns + ` from (select e.* from (select * from pending where id not in (select task_id from added) offset 0) as p,
+			append_task_event(p.id, p.attempt, p.kind, p.name, p.data, p.at, p.size, p.detail) as e) as appended`,
 }
 
 var selectWritten = &Bulk{
