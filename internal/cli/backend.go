@@ -73,7 +73,7 @@ func openEmbedded(ctx context.Context, cfg *config.Config, log *slog.Logger) (_ 
 	if err := sqlite.Migrate(ctx, file); err != nil {
 		return nil, err
 	}
-	positions, err := sqlite.Open(ctx, file, sqlite.Options{})
+	positions, err := sqlite.Open(ctx, file, sqlite.Options{Log: log})
 	if err != nil {
 		return nil, err
 	}
@@ -173,6 +173,6 @@ func openDatabase(ctx context.Context, cfg *config.Config, process string, log *
 		}
 	}
 	o := postgresOptions(cfg)
-	o.Process = process
+	o.Process, o.Log = process, log
 	return postgres.Open(ctx, cfg.Postgres.URL, o)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
@@ -71,7 +72,7 @@ func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {
 		if cfg.Postgres.Migrate {
 			level, fix = levelWarning, "start a gateway, which migrates"
 		}
-		if schema.Have > 0 {
+		if schema.Have > 0 && schema.Have < migrate.LastExclusive {
 			fix = "stop all gateways, then " + fix
 		}
 		r.add(level, fmt.Sprintf("the schema has version %d, and this gateway needs %d", schema.Have, schema.Want), fix)
@@ -86,6 +87,9 @@ func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {
 		return
 	}
 	r.ok("version %s, writable; schema %s is current; running gateways: %d", f.Version, f.Schema, f.Gateways)
+	if f.Migrations.Final < f.Migrations.Known {
+		r.ok("the previous release can still use this database; when you no longer need a rollback, run `gateway migrate finalize`")
+	}
 	if f.Pooled {
 		r.ok("queries pass a pooler; locks and notifications keep their session")
 	} else if f.Free < f.Needed {

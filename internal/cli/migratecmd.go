@@ -15,9 +15,10 @@ import (
 )
 
 type migrateCmd struct {
-	Up     migrateUpCmd     `cmd:"" help:"Apply all pending migrations."`
-	Down   migrateDownCmd   `cmd:"" help:"Roll back the latest migration, while no gateway runs. This deletes data that the older schema cannot hold."`
-	Status migrateStatusCmd `cmd:"" help:"List the migrations and their status."`
+	Up       migrateUpCmd       `cmd:"" help:"Apply all pending migrations. Gateways of the previous release keep serving."`
+	Finalize migrateFinalizeCmd `cmd:"" help:"Finish an upgrade, once no older gateway runs. Afterwards the previous release cannot start on this database."`
+	Down     migrateDownCmd     `cmd:"" help:"Roll back the latest migration, while no gateway runs. This deletes data that the older schema cannot hold."`
+	Status   migrateStatusCmd   `cmd:"" help:"List the migrations and their status."`
 }
 
 // databaseFlags select the database.
@@ -73,6 +74,25 @@ func (c *migrateUpCmd) Run(p *program) error {
 			return err
 		}
 		_, err = fmt.Fprintf(p.stdout, "%d migrations applied, schema version %d\n", after.count-before.count, after.version)
+		if !after.final {
+			fmt.Fprintln(p.stderr, "The previous release can still use this database. When you no longer need a rollback, run `gateway migrate finalize`.")
+		}
+		return err
+	})
+}
+
+type migrateFinalizeCmd struct{ databaseFlags }
+
+func (c *migrateFinalizeCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, url string, db *sql.DB) error {
+		if err := postgres.Finalize(ctx, url, newLogger(p.stderr, "info", "text")); err != nil {
+			return err
+		}
+		after, err := applied(ctx, db)
+		if err != nil {
+			return err
+		}
+		_, err = fmt.Fprintf(p.stdout, "schema version %d is final\n", after.version)
 		return err
 	})
 }
@@ -116,6 +136,7 @@ func (c *migrateDownCmd) Run(p *program) error {
 type schema struct {
 	count   int
 	version int64
+	final   bool
 }
 
 func applied(ctx context.Context, db *sql.DB) (schema, error) {
@@ -123,7 +144,7 @@ func applied(ctx context.Context, db *sql.DB) (schema, error) {
 	var s schema
 	for _, m := range list {
 		if !m.AppliedAt.IsZero() {
-			s.count, s.version = s.count+1, max(s.version, m.Version)
+			s = schema{count: s.count + 1, version: m.Version, final: m.Final}
 		}
 	}
 	return s, err
@@ -145,10 +166,12 @@ func (c *migrateStatusCmd) Run(p *program) error {
 				Version   int64   `json:"version"`
 				Name      string  `json:"name"`
 				AppliedAt *string `json:"applied_at"`
+				Additive  bool    `json:"additive"`
+				Final     bool    `json:"final"`
 			}
 			rows := make([]row, len(list))
 			for i, m := range list {
-				rows[i] = row{Version: m.Version, Name: m.Name}
+				rows[i] = row{Version: m.Version, Name: m.Name, Additive: m.Additive(), Final: m.Final}
 				if !m.AppliedAt.IsZero() {
 					at := m.AppliedAt.UTC().Format(time.RFC3339)
 					rows[i].AppliedAt = &at
@@ -161,7 +184,11 @@ func (c *migrateStatusCmd) Run(p *program) error {
 			if !m.AppliedAt.IsZero() {
 				at = m.AppliedAt.UTC().Format(time.RFC3339)
 			}
-			if _, err := fmt.Fprintf(p.stdout, "%4d  %-20s  %s\n", m.Version, at, m.Name); err != nil {
+			note := ""
+			if m.Additive() && !m.Final {
+				note = "  (additive, not final)"
+			}
+			if _, err := fmt.Fprintf(p.stdout, "%4d  %-20s  %s%s\n", m.Version, at, m.Name, note); err != nil {
 				return err
 			}
 		}

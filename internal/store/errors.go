@@ -57,3 +57,14 @@ func (e *SchemaError) Error() string {
 	return fmt.Sprintf("store: the database has schema version %d, this gateway needs %d: "+
 		`run "gateway migrate up"`, e.Have, e.Want)
 }
+
+// NotFinalError reports a feature that cannot be used while a rollback to the previous release is possible.
+type NotFinalError struct {
+	// Feature is the name that users know, such as a configuration key.
+	Feature string
+}
+
+func (e *NotFinalError) Error() string {
+	return e.Feature + " needs a finalised database, because a gateway of the previous release would not respect it: " +
+		`upgrade all gateways without it, and then run "gateway migrate finalize"`
+}

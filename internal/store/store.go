@@ -88,6 +88,9 @@ type Store interface {
 	KV
 	Files
 	Webhooks
+	// RequireFinal returns a [NotFinalError] while a gateway that lacks a migration can still use the database.
+	// A feature calls it if such a gateway would undo the feature, or fail to enforce it.
+	RequireFinal(ctx context.Context, version int64, feature string) error
 	// Shares returns how much work of each kind the engine takes at once.
 	Shares() Shares
 	// Ping checks that the engine responds.

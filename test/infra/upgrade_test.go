@@ -37,13 +37,13 @@ func TestRollingRestartLosesNothing(t *testing.T) {
 	}
 }
 
-// The record of the newest migration is removed, so that the running gateway looks like an older one.
+// The records of the newest migrations are removed, so that the running gateway looks like one before 0.4.0.
 func TestNewerGatewayRefusesToStartBesideAnOlderOne(t *testing.T) {
 	begin(t)
 	db := testservices.Postgres(t)
 	d := deploy(t, "AETHER_POSTGRES_URL="+db.URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL())
 	g := d.serve()
-	execute(t, db, "delete from gateway_schema_version where version_id = (select max(version_id) from gateway_schema_version)")
+	execute(t, db, "delete from gateway_schema_version where version_id >= 40")
 	wantText(t, "the error of serve --migrate", d.start().awaitExit(false), "earlier release is running", "stop all gateways")
 	wantText(t, "the error of migrate", d.run(1, "migrate", "up"), "stop all gateways")
 	wantText(t, "the error of serve", d.with("AETHER_POSTGRES_MIGRATE=false").start().awaitExit(false), "gateway migrate up")

@@ -1,7 +1,7 @@
 // Package migrate applies and reverts the schema migrations of package migrations, and reports
 // a database's schema version.
 //
-// It migrates only when it is called. An engine does not open a database of another version.
+// It migrates only when it is called. An engine opens only a database that passes [Check].
 package migrate
 
 import (
@@ -12,12 +12,9 @@ import (
 	"io/fs"
 	"log/slog"
 	"slices"
-	"time"
 
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/migrations"
 	"github.com/pressly/goose/v3"
-	"github.com/pressly/goose/v3/lock"
 )
 
 // Engine is a kind of database.
@@ -30,35 +27,21 @@ const (
 	SQLite Engine = "sqlite"
 )
 
-// VersionTable is the table that records the applied migrations.
-const VersionTable = "gateway_schema_version"
+var silent = slog.New(slog.DiscardHandler)
 
-// Migration is one step of the schema.
-type Migration struct {
-	Version int64
-	// Name is the name of the migration's file.
-	Name string
-	// AppliedAt is zero if it is not applied.
-	AppliedAt time.Time
-}
-
-// Up applies all pending migrations. On PostgreSQL, concurrent calls run one after another.
+// Up applies all pending migrations. It finalises a new database, and SQLite, which no second
+// gateway can share. On PostgreSQL, concurrent calls take turns.
 func Up(ctx context.Context, engine Engine, db *sql.DB) error {
-	p, err := provider(engine, db)
+	before, err := ReadVersions(ctx, engine, getter(db))
 	if err != nil {
 		return err
 	}
-	_, err = p.Up(ctx)
-	return upError(err)
-}
-
-// upError names the migration that failed. It returns nil for nil.
-func upError(err error) error {
-	if failed, ok := errors.AsType[*goose.PartialError](err); ok {
-		return fmt.Errorf("migration %d was not applied: %w", failed.Failed.Source.Version, failed.Err)
-	}
+	err = To(ctx, engine, db, before.Known, silent)
 	if err != nil {
-		return fmt.Errorf("migrate: up: %w", err)
+		return err
+	}
+	if engine == SQLite || before.Applied == 0 {
+		return Finalize(ctx, engine, db, nil)
 	}
 	return nil
 }
@@ -66,127 +49,92 @@ func upError(err error) error {
 // Down reverts the newest applied migration, and drops the data that the older schema cannot
 // hold. It does nothing if none is applied.
 func Down(ctx context.Context, engine Engine, db *sql.DB) error {
-	p, err := provider(engine, db)
+	versions, err := ReadVersions(ctx, engine, getter(db))
 	if err != nil {
 		return err
 	}
-	version, err := p.GetDBVersion(ctx)
-	if err != nil {
-		return fmt.Errorf("migrate: down: %w", err)
-	}
-	if version == 0 {
-		return nil
-	}
-	if _, err := p.Down(ctx); err != nil {
-		return fmt.Errorf("migrate: down: %w", err)
-	}
-	return nil
+	return To(ctx, engine, db, versions.Applied-1, silent)
 }
 
 // To applies or reverts migrations until the schema has a version, and logs each before it begins.
-// After an error, the earlier steps stay. The caller keeps other migrations from running meanwhile.
+// After an error, the earlier steps stay. It does not finalise. Gateways may serve only while it
+// applies additive migrations; otherwise the caller keeps them out.
 func To(ctx context.Context, engine Engine, db *sql.DB, version int64, log *slog.Logger) error {
-	p, err := provider(engine, db)
-	if err != nil {
-		return err
-	}
 	all, err := Status(ctx, engine, db)
 	if err != nil {
 		return err
 	}
+	files, err := fs.Sub(migrations.Files, string(engine))
+	if err != nil {
+		return err
+	}
+	r := runner{engine: engine, db: db, files: files, log: log}
 	for _, m := range slices.Backward(all) {
 		if m.Version > version && !m.AppliedAt.IsZero() {
-			log.Info("reverting a migration", "name", m.Name)
-			if _, err := p.Down(ctx); err != nil {
+			if err := r.revert(ctx, m); err != nil {
 				return fmt.Errorf("migration %d was not reverted: %w", m.Version, err)
 			}
 		}
 	}
 	for _, m := range all {
 		if m.Version <= version && m.AppliedAt.IsZero() {
-			log.Info("applying a migration", "name", m.Name)
-			if _, err := p.UpTo(ctx, m.Version); err != nil {
-				return upError(err)
+			if err := r.apply(ctx, m); err != nil {
+				return fmt.Errorf("migration %d was not applied: %w", m.Version, err)
 			}
 		}
 	}
 	return nil
 }
 
-// Status returns all migrations that this program knows, in their order.
-func Status(ctx context.Context, engine Engine, db *sql.DB) ([]Migration, error) {
-	p, err := provider(engine, db)
-	if err != nil {
-		return nil, err
-	}
-	all, err := p.Status(ctx)
-	if err != nil {
-		return nil, fmt.Errorf("migrate: status: %w", err)
-	}
-	steps := make([]Migration, 0, len(all))
-	for _, s := range all {
-		steps = append(steps, Migration{Version: s.Source.Version, Name: s.Source.Path, AppliedAt: s.AppliedAt})
-	}
-	return steps, nil
+// runner runs the migrations in files on one database.
+type runner struct {
+	engine Engine
+	db     *sql.DB
+	files  fs.FS
+	log    *slog.Logger
 }
 
-// Check returns a [store.SchemaError] unless the database has exactly this program's schema
-// version. get runs a query whose result is one number.
-func Check(ctx context.Context, engine Engine, get func(ctx context.Context, query string, dest *int64) error) error {
-	want, err := latest(engine)
-	if err != nil {
-		return err
+// The directions of a migration, as goose takes them.
+const up, down = true, false
+
+func (r runner) apply(ctx context.Context, m Migration) error {
+	r.log.Info("applying a migration", "name", m.Name)
+	if r.engine == Postgres && m.Additive() {
+		return r.applyBesideGateways(ctx, m)
 	}
-	exists := "select count(*) from sqlite_schema where name = '" + VersionTable + "'"
-	if engine == Postgres {
-		exists = "select count(to_regclass('" + VersionTable + "'))"
-	}
-	var tables, have int64
-	if err := get(ctx, exists, &tables); err != nil {
-		return err
-	}
-	if tables > 0 {
-		if err := get(ctx, "select coalesce(max(version_id), 0) from "+VersionTable, &have); err != nil {
+	return r.run(ctx, m, up, session{log: r.log})
+}
+
+func (r runner) revert(ctx context.Context, m Migration) error {
+	r.log.Info("reverting a migration", "name", m.Name)
+	if m.Additive() {
+		// This comes first, because the previous release can use the schema with or without the migration.
+		_, err := r.db.ExecContext(ctx, "delete from "+VersionTable+" where version_id = $1", m.Version)
+		if err != nil {
 			return err
 		}
 	}
-	if have != want {
-		return &store.SchemaError{Have: have, Want: want}
-	}
-	return nil
+	return r.run(ctx, m, down, session{log: r.log})
 }
 
-// latest returns the version of the newest file.
-func latest(engine Engine) (int64, error) {
-	files, err := fs.ReadDir(migrations.Files, string(engine))
-	if err != nil || len(files) == 0 {
-		return 0, fmt.Errorf("migrate: engine %q has no migrations", engine)
-	}
-	return goose.NumericComponent(files[len(files)-1].Name())
-}
-
-func provider(engine Engine, db *sql.DB) (*goose.Provider, error) {
-	options := []goose.ProviderOption{
-		goose.WithTableName(VersionTable),
-		goose.WithDisableGlobalRegistry(true),
-	}
+// run executes one file and records that. Only PostgreSQL uses the session.
+func (r runner) run(ctx context.Context, m Migration, direction bool, s session) error {
+	options := []goose.ProviderOption{goose.WithTableName(m.table()), goose.WithDisableGlobalRegistry(true)}
 	dialect := goose.DialectSQLite3
-	if engine == Postgres {
+	if r.engine == Postgres {
 		dialect = goose.DialectPostgres
-		// Try the lock once a second for five minutes, because a migration can be slow.
-		locker, err := lock.NewPostgresSessionLocker(lock.WithLockTimeout(1, 300))
-		if err != nil {
-			return nil, fmt.Errorf("migrate: %w", err)
-		}
-		options = append(options, goose.WithSessionLocker(locker))
+		options = append(options, goose.WithSessionLocker(s))
 	}
-	files, err := fs.Sub(migrations.Files, string(engine))
+	provider, err := goose.NewProvider(dialect, r.db, r.files, options...)
 	if err != nil {
-		return nil, fmt.Errorf("migrate: %w", err)
+		return err
 	}
-	p, err := goose.NewProvider(dialect, db, files, options...)
-	if err != nil {
-		return nil, fmt.Errorf("migrate: %w", err)
+	_, err = provider.ApplyVersion(ctx, m.Version, direction)
+	if errors.Is(err, goose.ErrAlreadyApplied) {
+		return nil // by another process
 	}
-	return p, nil
+	if failed, ok := errors.AsType[*goose.PartialError](err); ok {
+		return failed.Err
+	}
+	return err
 }

@@ -66,12 +66,12 @@ func each(t *testing.T, test func(t *testing.T, engine migrate.Engine, db *sql.D
 // schema describes the database's objects, except the version table.
 func schema(t *testing.T, engine migrate.Engine, db *sql.DB) []string {
 	t.Helper()
-	query := "select type || ' ' || name || ' ' || coalesce(sql, '') from sqlite_schema where tbl_name not like 'gateway_schema_version%' and name not like 'sqlite_%'"
+	query := "select type || ' ' || name || ' ' || coalesce(sql, '') from sqlite_schema where tbl_name not like 'gateway_schema_%' and name not like 'sqlite_%'"
 	if engine == migrate.Postgres {
 		query = `select 'column ' || table_name || ' ' || column_name || ' ' || data_type || ' ' || is_nullable || ' ' || coalesce(collation_name, '')
-				from information_schema.columns where table_schema = 'public' and table_name <> 'gateway_schema_version'
-			union all select indexdef from pg_indexes where schemaname = 'public' and tablename <> 'gateway_schema_version'
-			union all select conname || pg_get_constraintdef(oid) from pg_constraint where connamespace = 'public'::regnamespace and conrelid <> 'gateway_schema_version'::regclass
+				from information_schema.columns where table_schema = 'public' and table_name not like 'gateway_schema_%'
+			union all select indexdef from pg_indexes where schemaname = 'public' and tablename not like 'gateway_schema_%'
+			union all select conname || pg_get_constraintdef(oid) from pg_constraint where connamespace = 'public'::regnamespace and conrelid::regclass::text not like 'gateway_schema_%'
 			union all select pg_get_functiondef(oid) from pg_proc where pronamespace = 'public'::regnamespace
 			union all select pg_get_triggerdef(oid) from pg_trigger where not tgisinternal`
 	}

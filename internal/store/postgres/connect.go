@@ -203,9 +203,11 @@ func locate(ctx context.Context, q rowQuerier) (p location, err error) {
 	return p, err
 }
 
-// checkSchema returns a [store.SchemaError] unless the tables have this program's version.
+// checkSchema returns a [store.SchemaError] unless this program can use the tables.
 func checkSchema(ctx context.Context, q rowQuerier) error {
-	return migrate.Check(ctx, migrate.Postgres, func(ctx context.Context, query string, dest *int64) error {
-		return q.QueryRow(ctx, query).Scan(dest)
-	})
+	return migrate.Check(ctx, migrate.Postgres, getter(q))
+}
+
+func getter(q rowQuerier) migrate.Getter {
+	return func(ctx context.Context, query string, dest *int64) error { return q.QueryRow(ctx, query).Scan(dest) }
 }

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/aether-gateway/gateway/internal/store/migrate"
 )
 
 // Facts describe a database server and this store's use of it.
@@ -20,6 +22,8 @@ type Facts struct {
 	Needed, Free int
 	// Durable is false if the server may confirm a commit before it is on disk.
 	Durable bool
+	// Migrations are the versions of the schema.
+	Migrations migrate.Versions
 }
 
 // ownConnections are those beside the pool: for the lock, and for notifications.
@@ -37,7 +41,11 @@ func (s *Store) Inspect(ctx context.Context) (Facts, error) {
 	err := s.onConn(ctx, "inspect", func(ctx context.Context, conn *pgx.Conn) error {
 		var pid uint32
 		err := conn.QueryRow(ctx, query, int64(lockClass), int64(s.location.lockKey())).Scan(&f.Version, &pid, &f.Gateways, &f.Free, &f.Durable)
+		if err != nil {
+			return err
+		}
 		f.Pooled = pid != conn.PgConn().PID()
+		f.Migrations, err = migrate.ReadVersions(ctx, migrate.Postgres, getter(conn))
 		return err
 	})
 	return f, err

@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/migrate"
 )
 
 // ErrDatabaseInUse is returned by [Store.LockSingleGateway] while any other gateway uses the
@@ -19,7 +20,7 @@ import (
 var ErrDatabaseInUse = errors.New("postgres: another gateway is using this database")
 
 // lockClass and [place.lockKey] name the advisory lock of a deployment. A gateway that serves alone
-// holds it exclusively, as does a migration. Gateways that share leases hold it together.
+// holds it exclusively, as does a migration that is not additive. Gateways that share leases hold it together.
 const lockClass = 0x61657468
 
 // lockKey depends on the schema, because advisory locks apply to a whole database.
@@ -68,7 +69,7 @@ func (s *Store) takeLock(ctx context.Context, try string) (*GatewayLock, error) 
 }
 
 // Lost receives the reason why this gateway must stop: [ErrDatabaseInUse], or a
-// [store.SchemaError] if a newer gateway has migrated the tables. Either can happen only after
+// [store.SchemaError] if a newer release has finalised the schema. Either can happen only after
 // the connection to the database was lost.
 func (l *GatewayLock) Lost() <-chan error { return l.lost }
 
@@ -100,6 +101,15 @@ func (l *GatewayLock) lock(ctx context.Context, conn *pgx.Conn) error {
 	const endOwn = `SELECT pg_terminate_backend(pid, 1000) FROM pg_stat_activity
 		WHERE application_name = $1 AND pid <> pg_backend_pid()`
 	if _, err := conn.Exec(ctx, endOwn, l.name); err != nil {
+		return err
+	}
+	// The announcement comes first, so that [Finalize] never takes this gateway for an older one.
+	version, err := migrate.Latest(migrate.Postgres)
+	if err != nil {
+		return err
+	}
+	_, err = conn.Exec(ctx, "SELECT pg_advisory_lock_shared($1)", l.s.location.versionKey(version))
+	if err != nil {
 		return err
 	}
 	var taken bool

@@ -22,7 +22,7 @@ var ErrGatewaysRunning = errors.New("a gateway is running on this database, and 
 const (
 	// earlierKey is the advisory lock that earlier releases hold, in whichever schema they serve.
 	earlierKey = 0x61657468_65720001
-	// migrationKey is the advisory lock that serialises the migrations of a database.
+	// migrationKey is the advisory lock that serialises the changes of a database's final version.
 	migrationKey = 0x61657468_65720002
 )
 
@@ -55,41 +55,45 @@ func withHandles(ctx context.Context, url string, fn func(*pgx.Conn, *sql.DB) er
 	return passwords.wrap("migrate", errors.Join(fn(conn, db), db.Close()))
 }
 
-// Migrate applies the pending migrations. It returns [ErrEarlierRelease] and changes nothing while
-// a gateway serves on the old tables, and it keeps gateways from starting until it is done.
-// It logs each step, and the sessions that block it.
+// Migrate applies the pending migrations, and logs each step and the sessions that block it. It
+// finalises only a new database.
+//
+// Gateways serve and start during additive migrations. If an earlier migration is pending, Migrate returns
+// [ErrEarlierRelease] and changes nothing while a gateway serves, and keeps gateways from starting.
 func Migrate(ctx context.Context, url string, log *slog.Logger) error {
-	return withHandles(ctx, url, func(conn *pgx.Conn, db *sql.DB) error {
-		if err := lockMigrations(ctx, conn, log); err != nil {
-			return err
-		}
-		err := checkSchema(ctx, conn)
-		schema, ok := errors.AsType[*store.SchemaError](err)
-		if !ok || schema.Have > schema.Want {
-			return err
-		}
-		if schema.Have > 0 {
+	return withMigrationLock(ctx, url, log, func(conn *pgx.Conn, db *sql.DB, versions migrate.Versions) error {
+		switch {
+		case versions.Applied >= versions.Known:
+			return nil
+		case versions.Applied == 0:
+			if err := migrateTo(ctx, conn, db, versions.Known, log); err != nil {
+				return err
+			}
+			return migrate.Finalize(ctx, migrate.Postgres, db, nil)
+		case versions.Applied < migrate.LastExclusive:
 			if err := excludeGateways(ctx, conn, ErrEarlierRelease); err != nil {
 				return err
 			}
+			if err := migrateTo(ctx, conn, db, migrate.LastExclusive, log); err != nil {
+				return err
+			}
 		}
-		return migrateTo(ctx, conn, db, schema.Want, log)
+		// A gateway of the previous release needs these locks to restart with --migrate.
+		_, err := conn.Exec(ctx, "select pg_advisory_unlock_all()")
+		if err != nil {
+			return err
+		}
+		return migrateTo(ctx, conn, db, versions.Known, log)
 	})
 }
 
 // Revert rolls back the migrations above a version, which must not exceed the current one. It returns
 // [ErrGatewaysRunning] and changes nothing while a gateway serves. It logs as [Migrate] does.
 func Revert(ctx context.Context, url string, version int64, log *slog.Logger) error {
-	return withHandles(ctx, url, func(conn *pgx.Conn, db *sql.DB) error {
-		if err := lockMigrations(ctx, conn, log); err != nil {
-			return err
-		}
+	return withMigrationLock(ctx, url, log, func(conn *pgx.Conn, db *sql.DB, versions migrate.Versions) error {
 		// Only a newer program knows how to revert a newer schema.
-		err := checkSchema(ctx, conn)
-		schema, differs := errors.AsType[*store.SchemaError](err)
-		older := differs && schema.Have < schema.Want
-		if err != nil && !older {
-			return err
+		if versions.Applied > versions.Known {
+			return &store.SchemaError{Have: versions.Applied, Want: versions.Known}
 		}
 		if err := excludeGateways(ctx, conn, ErrGatewaysRunning); err != nil {
 			return err
@@ -98,27 +102,26 @@ func Revert(ctx context.Context, url string, version int64, log *slog.Logger) er
 	})
 }
 
-// lockMigrations waits until no other migration runs, and excludes them for the rest of the session.
-func lockMigrations(ctx context.Context, conn *pgx.Conn, log *slog.Logger) error {
-	var taken bool
-	err := conn.QueryRow(ctx, "select pg_try_advisory_lock($1)", int64(migrationKey)).Scan(&taken)
-	if err != nil || taken {
-		return err
-	}
-	log.Info("waiting for another migration of this database")
-	_, err = conn.Exec(ctx, "select pg_advisory_lock($1)", int64(migrationKey))
-	return err
+// withMigrationLock calls fn once its connection holds migrationKey. It returns a [store.SchemaError] if a
+// newer release has finalised the database.
+func withMigrationLock(ctx context.Context, url string, log *slog.Logger, fn func(*pgx.Conn, *sql.DB, migrate.Versions) error) error {
+	return withHandles(ctx, url, func(conn *pgx.Conn, db *sql.DB) error {
+		if err := migrate.AwaitLock(ctx, migrationKey, log, getter(conn)); err != nil {
+			return err
+		}
+		versions, err := migrate.ReadVersions(ctx, migrate.Postgres, getter(conn))
+		if err != nil {
+			return err
+		}
+		if versions.Final > versions.Known {
+			return versions.Err()
+		}
+		return fn(conn, db, versions)
+	})
 }
 
-// migrateTo changes the schema through db, while conn looks for the sessions that block it.
 func migrateTo(ctx context.Context, conn *pgx.Conn, db *sql.DB, version int64, log *slog.Logger) error {
-	var application string
-	if err := db.QueryRowContext(ctx, "show application_name").Scan(&application); err != nil {
-		return err
-	}
-	stop := watchBlockers(ctx, conn, application, log)
-	defer stop()
-	return migrate.To(ctx, migrate.Postgres, db, version, log)
+	return reportingBlockers(ctx, conn, db, log, func() error { return migrate.To(ctx, migrate.Postgres, db, version, log) })
 }
 
 // excludeGateways takes the deployment's lock for the rest of the session, or returns inUse.

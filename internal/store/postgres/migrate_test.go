@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"log/slog"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -21,6 +22,17 @@ func execute(t *testing.T, url, statement string) {
 	err := postgres.WithDB(t.Context(), url, func(ctx context.Context, db *sql.DB) error {
 		_, err := db.ExecContext(ctx, statement)
 		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// revertTo ignores the gateways, so that a running one looks like an older one.
+func revertTo(t *testing.T, url string, version int64) {
+	t.Helper()
+	err := postgres.WithDB(t.Context(), url, func(ctx context.Context, db *sql.DB) error {
+		return migrate.To(ctx, migrate.Postgres, db, version, slog.New(slog.DiscardHandler))
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -44,9 +56,7 @@ func TestMigrationFailsWhileAGatewayServes(t *testing.T) {
 	if err := postgres.Migrate(t.Context(), url, slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatalf("without a pending migration: %v", err)
 	}
-	if err := postgres.WithDB(t.Context(), url, func(ctx context.Context, db *sql.DB) error { return migrate.Down(ctx, migrate.Postgres, db) }); err != nil {
-		t.Fatal(err)
-	}
+	revertTo(t, url, migrate.LastExclusive-1)
 	if err := postgres.Migrate(t.Context(), url, slog.New(slog.DiscardHandler)); !errors.Is(err, postgres.ErrEarlierRelease) || postgres.IsTransient(err) {
 		t.Fatalf("beside a gateway: %v", err)
 	}
@@ -93,5 +103,19 @@ func TestSchemasAreSeparateDeployments(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { _ = lock.Close() })
+	}
+}
+
+func TestStatementThatKeepsFailingIsLogged(t *testing.T) {
+	t.Parallel()
+	url := withTables(t).URL()
+	var text strings.Builder
+	s := open(t, url, postgres.Options{Log: slog.New(slog.NewTextHandler(&text, nil))})
+	execute(t, url, "alter table positions rename to moved")
+	for range 10 {
+		_, _, _ = s.Position(t.Context(), "identity", "address")
+	}
+	if strings.Count(text.String(), "keeps failing") != 1 || !strings.Contains(text.String(), "does not exist") {
+		t.Errorf("the log:\n%s", &text)
 	}
 }

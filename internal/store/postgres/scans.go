@@ -29,8 +29,5 @@ func (d scans) Read(ctx context.Context, what string, fn func(tables.Reader) err
 	defer cancel()
 	err = fn(conn{ctx, tx})
 	_ = tx.Rollback(ctx) // a failure closes the connection
-	if err != nil {
-		return d.s.secret.wrap(what, err)
-	}
-	return nil
+	return d.s.failed(what, err)
 }

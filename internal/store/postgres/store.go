@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"log/slog"
 	"net"
 	"strconv"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
@@ -31,6 +33,8 @@ type Options struct {
 	// DirectURL reaches the same database without a transaction pooler. If it is set, the store
 	// listens and locks there, and keeps no session state on its other connections.
 	DirectURL string
+	// Log gets the statements that keep failing. Default: none.
+	Log *slog.Logger
 }
 
 const (
@@ -49,6 +53,7 @@ type Store struct {
 	secret   secret
 	o        Options
 	listener listener
+	failures tables.FailureLog
 }
 
 var _ store.Store = (*Store)(nil)
@@ -79,7 +84,7 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 	config.MinConns = min(config.MinConns, o.MaxConns)
 	config.PingTimeout = o.Timeout
 
-	s := &Store{o: o, direct: pooled}
+	s := &Store{o: o, direct: pooled, failures: tables.FailureLog{Log: o.Log}}
 	config.AfterConnect = func(ctx context.Context, conn *pgx.Conn) error {
 		if o.DirectURL == "" {
 			if err := pooled.configure(ctx, conn); err != nil {
@@ -182,7 +187,17 @@ func (s *Store) call(caller context.Context, what string, fn func(context.Contex
 		}
 		s.pool.Reset()
 	}
-	return s.secret.wrap(what, s.explainTimeout(caller, ctx, err))
+	return s.failed(what, s.explainTimeout(caller, ctx, err))
+}
+
+// failed returns the [Error] of a call, or nil for nil. It counts a statement that the server has rejected,
+// unless an outage or overload is the cause.
+func (s *Store) failed(what string, err error) error {
+	err = s.secret.wrap(what, err)
+	if _, rejected := errors.AsType[*pgconn.PgError](err); rejected && !IsTransient(err) {
+		s.failures.Rejected(what, err)
+	}
+	return err
 }
 
 // onConn is call for a function that needs one connection of the pool.

@@ -3,6 +3,10 @@ package sqlite
 import (
 	"context"
 	"database/sql"
+	"errors"
+
+	"modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/feed"
@@ -13,9 +17,10 @@ import (
 // database is the [tables.DB] of a store. Each write is one job of the file's writer, and
 // therefore atomic.
 type database struct {
-	file  *sqlitefile.File
-	hub   *feed.Hub
-	reads *statements
+	file     *sqlitefile.File
+	hub      *feed.Hub
+	reads    *statements
+	failures *tables.FailureLog
 }
 
 // batch bounds the rows of one job. They take the writer about 5 ms, so the log's appends are
@@ -24,7 +29,7 @@ const batch = 500
 
 // Read implements [tables.DB].
 func (d database) Read(ctx context.Context, what string, fn func(tables.Reader) error) error {
-	return wrap(what, fn(reader{ctx, d.reads}))
+	return d.failed(what, fn(reader{ctx, d.reads}))
 }
 
 // Write implements [tables.DB].
@@ -36,6 +41,14 @@ func (d database) Write(ctx context.Context, what string, fn func(tables.Writer)
 	})
 	if err == nil {
 		d.hub.Changed(w.changed...)
+	}
+	return d.failed(what, err)
+}
+
+// failed returns the error of a call, or nil for nil. It counts a statement that SQLite has rejected.
+func (d database) failed(what string, err error) error {
+	if failure, ok := errors.AsType[*sqlite.Error](err); ok && failure.Code() != sqlite3.SQLITE_INTERRUPT {
+		d.failures.Rejected(what, err)
 	}
 	return wrap(what, err)
 }

@@ -10,6 +10,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"log/slog"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -26,6 +27,8 @@ const maxScrubBytes = 128 << 20
 type Options struct {
 	// Now is the clock for the times of rows. Default [time.Now].
 	Now func() time.Time
+	// Log gets the statements that keep failing. Default: none.
+	Log *slog.Logger
 }
 
 // Store is a [store.Store] in a SQLite file. It is safe for concurrent use.
@@ -64,7 +67,7 @@ func Open(ctx context.Context, file *sqlitefile.File, o Options) (*Store, error)
 	if !ok {
 		return nil, wrap("open", errors.New("the file's shared state has an unexpected type"))
 	}
-	db := database{file, hub, newStatements(file.Read())}
+	db := database{file, hub, newStatements(file.Read()), &tables.FailureLog{Log: o.Log}}
 	return &Store{Tables: tables.New(db, tables.Options{Now: o.Now, Batch: batch}), db: db, hub: hub, file: file}, nil
 }
 

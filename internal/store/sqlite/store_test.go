@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"log/slog"
 	"strings"
 	"testing"
 	"time"
@@ -194,5 +195,28 @@ func TestPingReportsAClosedFile(t *testing.T) {
 	}
 	if err := s.Ping(ctx); !errors.Is(err, sqlitefile.ErrClosed) {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestStatementThatKeepsFailingIsLogged(t *testing.T) {
+	t.Parallel()
+	file := openTables(t, t.TempDir()+"/gateway.db")
+	var text strings.Builder
+	s, err := sqlite.Open(t.Context(), file, sqlite.Options{Log: slog.New(slog.NewTextHandler(&text, nil))})
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = file.Exclusive(t.Context(), func(db *sql.DB) error {
+		_, err := db.Exec("drop table positions")
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for range 10 {
+		_, _, _ = s.Position(t.Context(), "identity", "address")
+	}
+	if strings.Count(text.String(), "keeps failing") != 1 || !strings.Contains(text.String(), "no such table") {
+		t.Errorf("the log:\n%s", &text)
 	}
 }

@@ -1,0 +1,20 @@
+package tables
+
+import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// RequireFinal implements [store.Store].
+func (t *Tables) RequireFinal(ctx context.Context, version int64, feature string) error {
+	var final int64
+	err := t.db.Read(ctx, "read the schema version", func(r Reader) error {
+		_, err := one(r, "select max(version_id) from gateway_schema_version", nil, &final)
+		return err
+	})
+	if err != nil || final >= version {
+		return err
+	}
+	return &store.NotFinalError{Feature: feature}
+}
