@@ -26,7 +26,7 @@ begin
 	for name in select tablename from pg_tables where schemaname = 'public' loop
 		execute format('alter table %I add column if not exists of_next_release text', name);
 	end loop;
-	alter table tasks add column name text, add column call_id text;
+	alter table tasks add column name text, add column call_id text, add column head text;
 end $$`
 
 // recycler lends databases with empty tables to the subtests of owner. Creating a database takes

@@ -391,12 +391,12 @@ var (
 			select coalesce(
 				(select id from tasks where ` + inPoolQueue + ` and workspace = p.workspace and implementation > p.implementation` + firstPool + `),
 				(select id from tasks where ` + inPoolQueue + ` and workspace > p.workspace` + firstPool + `))
-			from queues join tasks p on p.id = head)
-		select (select workspace from tasks where id = head), (select implementation from tasks where id = head)
+			from queues join tasks p on p.id = queues.head)
+		select (select workspace from tasks where id = queues.head), (select implementation from tasks where id = queues.head)
 		from queues where head is not null limit $3`
 	firstPool        = ` order by workspace, implementation limit 1`
 	targetsWithQueue = `with asked (name) as (values %s) select name from asked
-		where (select 1 from tasks where ` + inTargetQueue + ` and target = name order by owner limit 1) is not null`
+		where (select 1 from tasks where ` + inTargetQueue + ` and target = asked.name order by owner limit 1) is not null`
 	// No other query has the condition changed_at > 0, so none takes this one's index.
 	queuedBefore = selectTasks + `where state = 'queued' and changed_at > 0 and changed_at < $1 order by changed_at limit $2`
 	taskHolds    = `select id, holder_session, rev,
