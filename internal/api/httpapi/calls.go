@@ -225,23 +225,24 @@ func (c *Caller) operate(ctx context.Context, op *aetherv1.TaskOperation) error 
 }
 
 // List returns a page of the caller's own calls to a target. It is limited like [Caller.Read].
-func (c *Caller) List(ctx context.Context, f task.CallFilter) (*task.CallPage, error) {
+func (c *Caller) List(ctx context.Context, f task.CallFilter) (page *task.CallPage, err error) {
+	var worst int64
+	if f.Events {
+		worst = listReserve
+	}
+	err = c.charge.readUpTo(ctx, worst, func(ctx context.Context) (int64, error) {
+		var rejected *wireerr.Error
+		page, rejected = c.s.Tasks.Calls(ctx, c.task, f)
+		if rejected != nil {
+			return 0, rejected
+		}
+		return c.charge.costOfCalls(page.Calls...), nil
+	})
+	if err != nil {
+		return nil, err
+	}
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	var reserved int64
-	if f.Events {
-		reserved = listReserve
-	}
-	if err := c.charge.hold(reserved); err != nil {
-		return nil, err
-	}
-	page, rejected := c.s.Tasks.Calls(ctx, c.task, f)
-	if rejected != nil {
-		return nil, rejected
-	}
-	if err := c.charge.hold(c.charge.costOfCalls(page.Calls...) - reserved); err != nil {
-		return nil, err
-	}
-	_, err := c.completeCalls(ctx, page.Calls...)
+	_, err = c.completeCalls(ctx, page.Calls...)
 	return page, err
 }

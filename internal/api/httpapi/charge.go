@@ -1,10 +1,12 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -60,6 +62,26 @@ func (c *charge) hold(bytes int64) *wireerr.Error {
 	}
 	c.handler.Add(bytes)
 	return nil
+}
+
+// maxReadWait bounds how long a read waits for the reads before it.
+const maxReadWait = 30 * time.Second
+
+// readUpTo runs a read of the store whose size is unknown. It reserves the worst case meanwhile, so that
+// concurrent requests cannot load more than the budget. Then it holds the bytes that read returns.
+func (c *charge) readUpTo(ctx context.Context, worst int64, read func(context.Context) (int64, error)) error {
+	waiting, stop := context.WithTimeout(ctx, maxReadWait)
+	defer stop()
+	settled, rejected := c.claim.Reserve(waiting, worst)
+	if rejected != nil {
+		return rejected
+	}
+	defer settled()
+	c.handler.Add(worst)
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	bytes, err := read(ctx)
+	return cmp.Or(err, asError(c.hold(bytes-worst)))
 }
 
 // headCost returns the memory of a request without its body. The handler gets a copy of the header.

@@ -17,16 +17,12 @@ type Page struct {
 
 // readPage reads a page of about 2 MiB. It charges before the read, like [Caller.List].
 func readPage[P proto.Message](ctx context.Context, c *Caller, read func(context.Context) (P, *wireerr.Error)) (page P, err error) {
-	ctx, cancel := forStore(ctx)
-	defer cancel()
-	if err := c.charge.hold(listReserve); err != nil {
-		return page, err
-	}
-	page, rejected := read(ctx)
-	if rejected != nil {
-		return page, rejected
-	}
-	return page, asError(c.charge.hold(responseCopies*int64(proto.Size(page)) - listReserve))
+	err = c.charge.readUpTo(ctx, listReserve, func(ctx context.Context) (int64, error) {
+		var rejected *wireerr.Error
+		page, rejected = read(ctx)
+		return responseCopies * int64(proto.Size(page)), asError(rejected)
+	})
+	return page, err
 }
 
 // Questions lists the open questions that the caller may answer.

@@ -50,16 +50,18 @@ func (c *Caller) PutSchedule(ctx context.Context, d schedule.Definition, call Re
 }
 
 // Schedules returns a page of the caller's schedules, or the one with a name. The token is the last id of the previous page.
-func (c *Caller) Schedules(ctx context.Context, name string, p Page) ([]*schedule.Schedule, error) {
-	ctx, cancel := forStore(ctx)
-	defer cancel()
-	if err := c.charge.hold(int64(p.Limit) * decodedCopies * schedule.MaxRequest); err != nil {
-		return nil, err
-	}
+func (c *Caller) Schedules(ctx context.Context, name string, p Page) (found []*schedule.Schedule, err error) {
 	own := c.s.Schedules.Own(c.task, c.workspace, name)
 	own.AfterID = p.Token
-	found, err := c.s.Schedules.List(ctx, own, int(p.Limit))
-	return found, scheduleError(err)
+	worst := int64(p.Limit) * decodedCopies * schedule.MaxRequest
+	err = c.charge.readUpTo(ctx, worst, func(ctx context.Context) (bytes int64, err error) {
+		found, err = c.s.Schedules.List(ctx, own, int(p.Limit))
+		for _, x := range found {
+			bytes += decodedCopies * int64(len(x.Document))
+		}
+		return bytes, scheduleError(err)
+	})
+	return found, err
 }
 
 // DeleteSchedule removes the caller's schedule with a name, if it exists. The name must not be empty.

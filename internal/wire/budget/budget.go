@@ -32,6 +32,8 @@ type Budget struct {
 	mu    sync.Mutex
 	total int64
 	held  map[string]int64 // by caller
+
+	reservations reservations
 }
 
 // New returns a budget of limit bytes; 0 selects [Default].
@@ -39,7 +41,7 @@ func New(limit int64) *Budget {
 	if limit <= 0 {
 		limit = Default
 	}
-	return &Budget{limit: limit, held: map[string]int64{}}
+	return &Budget{limit: limit, held: map[string]int64{}, reservations: reservations{held: map[string]int64{}}}
 }
 
 // Claim is the charge of one request or session. It is safe for concurrent use, and must be released.
@@ -67,9 +69,18 @@ func (c *Claim) Grow(n int64) *wireerr.Error {
 	if c == nil || n <= 0 {
 		return nil
 	}
+	c.of.mu.Lock()
+	defer c.of.mu.Unlock()
+	err := c.checkRoom(n)
+	if err == nil {
+		c.add(n)
+	}
+	return err
+}
+
+// checkRoom returns the error of [Claim.Grow]. It needs the budget's lock.
+func (c *Claim) checkRoom(n int64) *wireerr.Error {
 	b := c.of
-	b.mu.Lock()
-	defer b.mu.Unlock()
 	own, needed := c.bytes+n, b.held[c.caller]-c.bytes
 	if most := b.limit / 2; own > most {
 		return wireerr.New(wireerr.PayloadTooLarge, "the request needs %d bytes of memory once it is decoded; the limit is %d", own, most)
@@ -80,7 +91,6 @@ func (c *Claim) Grow(n int64) *wireerr.Error {
 	if needed > b.limit-b.total-n {
 		return wireerr.New(wireerr.RateLimited, "the caller's open requests hold its share of the memory; retry").After(time.Second)
 	}
-	c.add(n)
 	return nil
 }
 
