@@ -173,10 +173,10 @@ bench-bounds:
 soak:
 	scripts/go.sh run -C bench . -soak $(or $(MINUTES),30)m
 
-# Print and check the statements, rows, blocks and bytes that stored calls cost
+# Print and check the statements, rows, blocks and bytes that stored calls cost, with up to ten times CALLS calls
 .PHONY: storage-costs
 storage-costs:
-	@AETHER_TEST_INFRA=1 AETHER_TEST_LONG=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -v -run 'TestCostOf' ./internal/store/tables
+	@AETHER_TEST_INFRA=1 AETHER_TEST_LONG=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -timeout 30m -v -run 'TestCostOf' ./internal/store/tables -calls $(or $(CALLS),50000)
 
 .PHONY: deps
 deps: ## Install the test dependencies: C compiler, RabbitMQ, PostgreSQL, Redis, HAProxy, Python with gRPC, Chromium

@@ -325,6 +325,9 @@ type Tasks interface {
 	QueuedTasks(ctx context.Context, f TaskFilter, limit int) ([]Task, error)
 	// CountTasks counts tasks, up to most.
 	CountTasks(ctx context.Context, f TaskFilter, most int) (int, error)
+	// SearchTasks is Tasks and CountTasks in one. For an operator's filter of calls, it first finds out which
+	// field matches the fewest, and reads only those. It then ignores ByID.
+	SearchTasks(ctx context.Context, f TaskFilter, after TaskPage, limit, most int) (tasks []Task, total int, err error)
 	// DueTasks returns up to limit tasks whose deadline has passed, earliest first. The caller
 	// moves or clears each DueAt.
 	DueTasks(ctx context.Context, now time.Time, limit int) ([]Task, error)

@@ -115,11 +115,7 @@ func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f sto
 	if err != nil {
 		return nil, err
 	}
-	all, failed := s.o.Store.Tasks(ctx, f, after, offset+limit+1)
-	if failed != nil {
-		return nil, s.filterError(failed)
-	}
-	total, failed := s.o.Store.CountTasks(ctx, f, MaxTotal)
+	all, total, failed := s.o.Store.SearchTasks(ctx, f, after, offset+limit+1, MaxTotal)
 	if failed != nil {
 		return nil, s.filterError(failed)
 	}

@@ -8,7 +8,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-var reportTests = []test{{"TotalsOutliveTheirCalls", totalsOutliveTheirCalls}}
+var reportTests = []test{
+	{"TotalsOutliveTheirCalls", totalsOutliveTheirCalls},
+	{"SearchEqualsList", searchEqualsList},
+	{"EndUsersMatchByWholeName", endUsersMatchByWholeName},
+}
 
 func totalsOutliveTheirCalls(t *testing.T, b *fixture) {
 	ctx, first, later := t.Context(), linked("first", "", ""), linked("later", "", "")

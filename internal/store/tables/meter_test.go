@@ -102,23 +102,39 @@ func (e *engine) settle() {
 // measure returns the cost of f, and rolls its changes back.
 func (e *engine) measure(f func(*tables.Tables) error) cost {
 	e.t.Helper()
+	return e.measureWith(&meter{e: e}, f)
+}
+
+func (e *engine) measureWith(m *meter, f func(*tables.Tables) error) cost {
+	e.t.Helper()
 	conn, err := e.db.Conn(e.t.Context())
 	e.must(err)
 	defer func() { e.must(conn.Close()) }()
-	m := &meter{e: e, conn: conn}
+	m.conn = conn
 	m.run("begin")
 	defer m.run("rollback")
 	m.run("select 1 from tasks limit 0") // loads the schema
-	m.pages()
+	before := m.pages()
 	e.must(f(tables.New(m, tables.Options{Now: time.Now, Lateral: e.postgres})))
-	m.blocks += m.pages()
+	m.blocks += m.pages() - before
 	return m.cost
+}
+
+// blocksOf is measure for a whole job. On PostgreSQL it also counts the blocks of triggers, and those of the
+// plan that a prepared statement gets.
+func (e *engine) blocksOf(f func(*tables.Tables)) int {
+	e.t.Helper()
+	return e.measureWith(&meter{e: e, whole: true}, func(s *tables.Tables) error {
+		f(s)
+		return nil
+	}).blocks
 }
 
 // meter is a [tables.DB] within one transaction.
 type meter struct {
-	e    *engine
-	conn *sql.Conn
+	e     *engine
+	conn  *sql.Conn
+	whole bool // see blocksOf
 	cost
 }
 
@@ -127,12 +143,17 @@ func (m *meter) run(query string) {
 	m.e.must(err)
 }
 
-// pages returns the pages that SQLite has fetched since the last call.
+// pages returns a counter of the pages that the connection has fetched. It is 0 if explain counts them.
 func (m *meter) pages() (n int) {
+	if m.whole && m.e.postgres {
+		const fetched = `select sum(pg_stat_get_xact_blocks_fetched(oid)) from pg_class where relnamespace = current_schema()::regnamespace`
+		m.e.must(m.conn.QueryRowContext(m.e.t.Context(), fetched).Scan(&n))
+		return n
+	}
 	m.e.must(m.conn.Raw(func(conn any) error {
 		if counters, ok := conn.(driver.DBStatus); ok {
-			hits, _, _ := counters.Status(driver.DBStatusCacheHit, true)
-			misses, _, _ := counters.Status(driver.DBStatusCacheMiss, true)
+			hits, _, _ := counters.Status(driver.DBStatusCacheHit, false)
+			misses, _, _ := counters.Status(driver.DBStatusCacheMiss, false)
 			n = hits + misses
 		}
 		return nil
@@ -157,7 +178,7 @@ func (m *meter) explain(query string, args []any) int {
 }
 
 func (m *meter) Query(query string, args []any, row func(tables.Scan) error) error {
-	if m.statements++; m.e.postgres {
+	if m.statements++; m.e.postgres && !m.whole {
 		m.blocks += m.explain(query, args)
 	}
 	rows, err := m.conn.QueryContext(m.e.t.Context(), query, args...)

@@ -32,6 +32,11 @@ type query struct {
 
 func list(f filter) query { return query{"Tasks", []any{f, store.TaskPage{}, 1}} }
 
+func search(f filter) query {
+	f.Calls = true
+	return query{"SearchTasks", []any{f, store.TaskPage{}, 1, 1}}
+}
+
 // taskIndexes has a query for each index of the table tasks.
 var taskIndexes = []struct {
 	name, finds string
@@ -72,6 +77,11 @@ var taskIndexes = []struct {
 	{"tasks_by_target", "the other tasks for an identity", list(filter{Around: "a"})},
 	{"tasks_by_caller", "the calls in a user's trees", list(filter{RootCaller: "u"})},
 	{"tasks_by_owner", "an owner's calls to one agent, for A2A", list(filter{Owner: "u", Workspaces: []string{"w"}, Implementation: "i", Target: "t", ByChange: true})},
+	{"tasks_by_context", "the calls with a context id, of any owner", search(filter{ContextID: "c"})},
+	{"tasks_by_end_user", "the calls of the end users with a name, of any service", search(filter{Person: "u"})},
+	{"tasks_by_agent", "the calls to an implementation, by state", search(filter{Implementation: "i"})},
+	{"tasks_calls", "the calls of all workspaces, by state", search(filter{})},
+	{"tasks_failed", "the calls that have failed recently, for the metrics", query{"CallCounts", []any{time.Now()}}},
 	{"tasks_by_subject", "the tasks that run on behalf of a principal", list(filter{SeenBy: []string{"a"}, Subjects: [][2]string{{"user", "u"}}})},
 }
 

@@ -119,15 +119,15 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.ParentID != "" && f.Descendants {
 		q.with = fmt.Sprintf(descendants, q.arg(f.ParentID))
 		q.where = append(q.where, "id in (select id from below)")
-	} else {
-		q.is("parent_id", f.ParentID)
+	} else if f.ParentID != "" {
+		q.where = append(q.where, "parent_id = "+q.arg(f.ParentID), "parent_id <> ''")
 	}
 	q.seen(f)
 	q.children(f)
 	q.callers(f)
 	q.split = q.ranges(f)
 	if f.Awaits != "" {
-		q.where = append(q.where, "id in (select task from task_waits where awaited = "+q.arg(f.Awaits)+")")
+		q.where = append(q.where, q.awaits(f.Awaits))
 	}
 	if f.Creator != "" {
 		q.where = append(q.where, q.identity("creator", f.Creator))
@@ -229,13 +229,18 @@ var inPhase = map[store.TaskPhase]string{
 	store.PhaseWorking:   "state <> 'waiting_authority' and not " + isSubmitted + " and not " + isAsking,
 }
 
+// conditions returns all that a task must meet.
+func (q *taskQuery) conditions() []string {
+	if len(q.split) == 0 {
+		return q.where
+	}
+	return append(slices.Clip(q.where), "("+strings.Join(q.split, " or ")+")")
+}
+
 // text builds the query from its select clause, the conditions, and the clauses after them.
 func (q *taskQuery) text(selected, rest string) string {
-	where, all := "", slices.Clip(q.where)
-	if len(q.split) > 0 {
-		all = append(all, "("+strings.Join(q.split, " or ")+")")
-	}
-	if len(all) > 0 {
+	where := ""
+	if all := q.conditions(); len(all) > 0 {
 		where = "where " + strings.Join(all, " and ")
 	}
 	return q.with + selected + where + rest
@@ -255,15 +260,16 @@ func (t *Tables) Tasks(ctx context.Context, f store.TaskFilter, after store.Task
 		order = "changed_at"
 	}
 	if f.ByID {
+		q.fromQuestions(&f)
 		if after.ID != "" {
 			q.where = append(q.where, "id < "+q.arg(after.ID))
 		}
 		return t.listTasks(ctx, q.text(selectTasks, " order by id desc limit "+q.arg(max(limit, 1))), q.args)
 	}
 	if after != (store.TaskPage{}) {
-		q.where = append(q.where, "("+order+", id) < ("+q.arg(millis(after.CreatedAt))+", "+q.arg(after.ID)+")")
+		q.after(order, after)
 	}
-	return t.listNewest(ctx, q, order, limit)
+	return t.listNewest(ctx, q, order, q.arg(max(limit, 1)))
 }
 
 // QueuedTasks implements [store.Tasks].
@@ -363,9 +369,13 @@ func (t *Tables) CountTasks(ctx context.Context, f store.TaskFilter, most int) (
 		return 0, err
 	}
 	query := q.counting(most)
+	return t.countTasks(ctx, query, q.args)
+}
+
+func (t *Tables) countTasks(ctx context.Context, query string, args []any) (int, error) {
 	var n int64
-	err = t.db.Read(ctx, "count tasks", func(r Reader) error {
-		_, err := one(r, query, q.args, &n)
+	err := t.db.Read(ctx, "count tasks", func(r Reader) error {
+		_, err := one(r, query, args, &n)
 		return err
 	})
 	return int(n), err

@@ -29,6 +29,23 @@ func (q *taskQuery) ranges(f *store.TaskFilter) (ranges []string) {
 	return ranges
 }
 
+// awaits returns the condition that a task has a dependency.
+func (q *taskQuery) awaits(key string) string {
+	return "id in (select task from task_waits where awaited = " + q.arg(key) + ")"
+}
+
+// fromQuestions makes a list of questions start from those of its owner or its approver. The engines could
+// otherwise read all tasks of the workspace, or all open ones.
+func (q *taskQuery) fromQuestions(f *store.TaskFilter) {
+	switch {
+	case f.Phase != store.PhaseAsking:
+	case f.Owner != "":
+		q.where = []string{"owner = " + q.arg(f.Owner), "owner <> ''", isAsking, unplanned(q.where...)}
+	case f.Awaits != "":
+		q.where = []string{q.awaits(f.Awaits), unplanned(q.where...)}
+	}
+}
+
 // union returns a query for some columns of the matching tasks. rest follows the conditions of each range.
 func (q *taskQuery) union(columns, rest string) string {
 	var parts []string
@@ -38,14 +55,23 @@ func (q *taskQuery) union(columns, rest string) string {
 	return strings.Join(parts, " union all ")
 }
 
-// listNewest reads the first tasks in descending order of a column.
-func (t *Tables) listNewest(ctx context.Context, q *taskQuery, column string, limit int) ([]store.Task, error) {
+// after adds the condition that a task follows a position, in descending order of a column.
+func (q *taskQuery) after(column string, p store.TaskPage) {
+	q.where = append(q.where, "("+column+", id) < ("+q.arg(millis(p.CreatedAt))+", "+q.arg(p.ID)+")")
+}
+
+// listNewest reads the first tasks in descending order of a column. limit is an expression.
+func (t *Tables) listNewest(ctx context.Context, q *taskQuery, column, limit string) ([]store.Task, error) {
 	order := " order by " + column + " desc, id desc"
-	rest := order + " limit " + q.arg(max(limit, 1))
+	rest := order + " limit " + limit
 	if len(q.split) == 0 {
 		return t.listTasks(ctx, q.text(selectTasks, rest), q.args)
 	}
-	ids := "(select id from (" + q.union("id, "+column, rest) + ") as found" + rest + ")"
+	ofRange := rest
+	if t.o.Lateral { // the indexes lack the id, and PostgreSQL could sort a whole range to order by it
+		ofRange = " order by " + column + " desc fetch first (" + limit + ") rows with ties"
+	}
+	ids := "(select id from (" + q.union("id, "+column, ofRange) + ") as found" + rest + ")"
 	condition := "id in " + ids
 	if t.o.Lateral {
 		condition = "id = any(array" + ids + ")" // a join could scan the table

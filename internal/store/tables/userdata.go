@@ -2,6 +2,7 @@ package tables
 
 import (
 	"context"
+	"strings"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -20,7 +21,8 @@ const (
 // endUser returns the condition that the root caller is an end user with a name.
 func (q *taskQuery) endUser(name string) string {
 	suffix := "cast(" + q.arg(store.EndUserMark+name) + " as text)"
-	return "substr(root_caller, length(root_caller) - length(" + suffix + ") + 1) = " + suffix
+	service := "substr(root_caller, 1, abs(length(root_caller) - length(" + suffix + ")))" // PostgreSQL rejects a negative length
+	return service + " || " + suffix + " = root_caller and " + service + " not like '%#%'"
 }
 
 // callers adds the conditions of Person, Roots and RootIDs.
@@ -36,9 +38,17 @@ func (q *taskQuery) callers(f *store.TaskFilter) {
 		q.where = append(q.where, "link = ''")
 	}
 	if len(f.RootIDs) > 0 {
-		among(q, "root_id", " in ", f.RootIDs)
-		q.where = append(q.where, "root_id <> id")
+		q.where = append(q.where, q.belowRoots(f.RootIDs))
 	}
+}
+
+// belowRoots returns the condition that a task descends from one of some roots.
+func (q *taskQuery) belowRoots(ids []string) string {
+	names := make([]string, len(ids))
+	for i, id := range ids {
+		names[i] = q.arg(id)
+	}
+	return "root_id in (" + strings.Join(names, ", ") + ") and root_id <> id"
 }
 
 // EndUsersNamed implements [store.Reports].
@@ -47,8 +57,8 @@ func (t *Tables) EndUsersNamed(ctx context.Context, name string, limit int) ([]s
 		return nil, err
 	}
 	q := &taskQuery{}
-	q.where = []string{q.identity("creator", "sv::"), q.endUser(name)}
-	query := q.text("select distinct root_caller from tasks ", " order by 1 limit "+q.arg(max(limit, 1)))
+	q.split = t.endUserRanges(q, name)
+	query := "select distinct root_caller from (" + q.union("root_caller", "") + ") as named order by 1 limit " + q.arg(max(limit, 1))
 	return t.scans().texts(ctx, "list end users", query, q.args...)
 }
 
