@@ -57,15 +57,23 @@ type openCalls struct {
 // The release's gateway and SDKs began these calls. The current ones finish them.
 func TestReleasedApplicationsContinue(t *testing.T) {
 	slow(t)
-	eachRelease(t, applications, func(t *testing.T, r *release) {
+	eachOpenFixture(t, applications, "applications", leaveCallsOpen, func(t *testing.T, g *gateway, open openCalls) {
+		g.startShop(t, current, fixtureSleep).finish(t, open)
+	})
+}
+
+// eachOpenFixture starts the current gateway on the fixtures dev-KIND and serve-KIND of each release that
+// has the features.
+func eachOpenFixture(t *testing.T, with feature, kind string, fill filler, test func(*testing.T, *gateway, openCalls)) {
+	t.Helper()
+	eachRelease(t, with, func(t *testing.T, r *release) {
 		for name, mode := range map[string]fixtureMode{"dev": devFixture, "serve": serveFixture} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				fixture := r.file(name + "-applications")
-				mode.update(t, r, fixture, leaveCallsOpen)
+				fixture := r.file(name + "-" + kind)
+				mode.update(t, r, fixture, fill)
 				open := readJSON[openCalls](t, filepath.Join(fixture, "manifest.json"))
-				g := mode.open(t, r, fixture, newShift(open.Written, upgradeTime))
-				g.startShop(t, current, fixtureSleep).finish(t, open)
+				test(t, mode.open(t, r, fixture, newShift(open.Written, upgradeTime)), open)
 			})
 		}
 	})

@@ -110,6 +110,9 @@ func (o *opened) known(events []client.AnswerEvent) []client.AnswerEvent {
 		if o.release.has(applications) {
 			events[i].Question, events[i].OriginSeq, events[i].Choices, events[i].By = e.Question, e.OriginSeq, e.Choices, e.By
 		}
+		if o.release.has(journals) {
+			events[i].QuestionToken = e.QuestionToken
+		}
 	}
 	return events
 }
@@ -125,6 +128,9 @@ func (o *opened) expectConversation(t *testing.T) {
 			known := client.ChatMessage{CallID: m.CallID, Role: m.Role, Text: m.Text, Question: m.Question, Parts: o.known(m.Parts)}
 			if o.release.has(applications) {
 				known.QuestionID, known.Status = m.QuestionID, m.Status
+			}
+			if o.release.has(journals) {
+				known.QuestionToken, known.Unread = m.QuestionToken, m.Unread
 			}
 			got = append(got, known)
 		}

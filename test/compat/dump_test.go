@@ -76,6 +76,10 @@ func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir stri
 		by.waits(t, db)
 		by.openings(t, db)
 	}
+	if r.has(journals) {
+		by.journals(t, db)
+		by.schedules(t, db)
+	}
 	return dir
 }
 
@@ -114,6 +118,10 @@ func (s *servers) restorePostgres(t *testing.T, r *release, dump string, by shif
 	if r.has(applications) {
 		by.waits(t, db)
 		by.openings(t, db)
+	}
+	if r.has(journals) {
+		by.journals(t, db)
+		by.schedules(t, db)
 	}
 }
 

@@ -54,11 +54,14 @@ func openDev(t *testing.T, r *release, fixture string, by shift) *gateway {
 	return startDev(t, testservices.Gateway(t), restoreDirectory(t, r, filepath.Join(fixture, "data.zip"), by))
 }
 
+// publicURL enables callbacks. The tests use only the paths of their URLs.
+const publicURL = "AETHER_HTTP_PUBLIC_URL=http://127.0.0.1"
+
 // recordServe saves a `serve` deployment after SIGKILL.
 func recordServe(t *testing.T, r *release, fixture string, fill filler) {
 	t.Helper()
 	s, files := newServers(t), t.TempDir()
-	g := s.serve(t, try(r.gateway()).or(t), append([]string{"AETHER_FILES_URL=" + files}, fewAttempts...)...)
+	g := s.serve(t, try(r.gateway()).or(t), append([]string{"AETHER_FILES_URL=" + files, publicURL}, fewAttempts...)...)
 	writeJSON(t, filepath.Join(fixture, "manifest.json"), fill(t, r, g))
 	g.Kill()
 	check(t, os.WriteFile(filepath.Join(fixture, "redis.txt"), []byte(s.dumpRedis(t)), 0o644))
@@ -76,7 +79,7 @@ func openServe(t *testing.T, r *release, fixture string, by shift) *gateway {
 	var env []string
 	files := filepath.Join(fixture, "files.zip")
 	if _, err := os.Stat(files); err == nil {
-		env = append(env, "AETHER_FILES_URL="+unzip(t, files))
+		env = append(env, "AETHER_FILES_URL="+unzip(t, files), publicURL)
 	}
 	return s.serve(t, testservices.Gateway(t), env...)
 }

@@ -156,6 +156,7 @@ func TestReleasedConfigurationFileIsAccepted(t *testing.T) {
 	var env []string
 	for name, content := range map[string]string{
 		"AETHER_TLS_CERT_FILE": cert, "AETHER_TLS_KEY_FILE": key, "AETHER_TLS_CLIENT_CA": authority.PEM(), "COMPAT_TOKEN_FILE": "token",
+		"COMPAT_SECRET_FILE": strings.Repeat("c2VjcmV0", 8),
 	} {
 		path := filepath.Join(t.TempDir(), name)
 		check(t, os.WriteFile(path, []byte(content), 0o600))

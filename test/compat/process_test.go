@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -63,7 +64,10 @@ var anyPorts = []string{"--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:
 func startGateway(t *testing.T, program, keyFile string, env []string, args ...string) *gateway {
 	t.Helper()
 	g := &gateway{program: program, keyFile: keyFile}
-	g.process = start(t, program, append(append([]string{}, settings...), env...), append(args, anyPorts...)...)
+	if !slices.Contains(args, "--grpc-addr") {
+		args = append(args, anyPorts...)
+	}
+	g.process = start(t, program, append(append([]string{}, settings...), env...), args...)
 	var err error
 	g.grpc, g.http, err = g.AwaitGateway()
 	check(t, err)

@@ -53,9 +53,9 @@ func pythonNames(t *testing.T, v version, wanted []string) []string {
 	return lines(try(run(cmd)).or(t))
 }
 
-// adapterNames is pythonNames for the adapters, which import their frameworks.
+// adapterNames is pythonNames for the adapters and aether.testing, which import other packages.
 func adapterNames(t *testing.T, v version, wanted []string) []string {
-	cmd := exec.CommandContext(t.Context(), try(frameworkPython()).or(t), "testdata/python_names.py", "aether.langgraph", "aether.pydantic_ai")
+	cmd := exec.CommandContext(t.Context(), try(frameworkPython()).or(t), "testdata/python_names.py", "aether.langgraph", "aether.pydantic_ai", "aether.testing")
 	cmd.Env, cmd.Stdin = []string{pythonPath(t, v)}, strings.NewReader(strings.Join(wanted, "\n"))
 	return lines(try(run(cmd)).or(t))
 }

@@ -22,6 +22,10 @@ const (
 	pythonSDK
 	// applications: resumable handlers, children, the state of conversations, the adapters and files.
 	applications
+	// journals: ordered journals, schedules, callbacks and the adapter of the AI SDK.
+	journals
+	// sideBySide: the release serves during and after the migrations of later ones.
+	sideBySide
 )
 
 // releases lists every release, oldest first.
@@ -29,6 +33,7 @@ var releases = []*release{
 	newRelease("0.1.0", "3a30d863f73b7a0d89fbf1764e8cb13aa6f04b3d", 0),
 	newRelease("0.2.0", "c7019b13bb2a80251cd54798af2eb3a1c8a937d7", storedPools|calls|pythonSDK),
 	newRelease("0.3.0", "6a4096a426398583c88555a564ecf794d47af9cb", storedPools|calls|pythonSDK|applications),
+	newRelease("0.4.0", "9f88d0d96bdc1d1dcdc91b6d6492a65c41f64875", storedPools|calls|pythonSDK|applications|journals|sideBySide),
 }
 
 // newest is the release whose files -update records. Those of the others never change.

@@ -23,15 +23,18 @@ import (
 //	RPC      a gRPC-Web method
 //	REST     followed by an HTTP method: A2A over HTTP+JSON
 //	A2A-V    followed by a JSON-RPC method of A2A version V
+//	API      followed by an HTTP method: the HTTP API and Chat Completions
 //	TOOL     followed by an MCP tool, or by TOOL.ARGUMENT
 var inventedRoutes = []string{
 	"http GET /vanished", "ops POST /metrics", "http RPC /aether.admin.v1.Admin/Vanish",
 	"http REST " + poolURL + "vanished GET", "http A2A-1.0 " + poolURL + " Vanish", "http A2A-0.3 " + poolURL + " tasks/vanish",
 	"http TOOL " + workspaceURL + " ask.vanished",
+	"http API " + apiPath + "/vanished GET", "http API " + apiPath + "/calls PUT", "http API " + apiPath + "/openai/vanished GET",
 }
 
 const (
 	poolURL      = "/a2a/tb/acme/carded/"
+	apiPath      = "/v1/ws/acme"
 	workspaceURL = "/mcp/ws/acme"
 )
 
@@ -45,7 +48,14 @@ func releasedRoutes(t *testing.T, g *gateway, v version) []string {
 		"http GET /.well-known/oauth-protected-resource", "http GET /.well-known/oauth-protected-resource" + workspaceURL,
 		"http GET /console/signin", "http POST /console/signin", "http GET /console/agents/acme",
 		"http GET /demand/acme/carded", "ops GET /demand/acme/carded",
-		"http PUT /files/ws/acme/name", "http POST /files/ws/acme/name",
+		"http PUT /files/ws/acme/name", "http POST /files/ws/acme/name", "http GET /v1/openapi.json",
+	}
+	for _, route := range []string{
+		"calls POST", "calls/1 GET", "calls/1/events GET", "calls/1/questions/1 POST", "calls/1/messages POST", "calls/1/cancel POST",
+		"agents GET", "questions GET", "conversations GET", "conversations/1 GET", "conversations/1 PATCH", "conversations/1 DELETE",
+		"schedules GET", "schedules/1 GET", "schedules/1 PUT", "schedules/1 DELETE", "openai/models GET", "openai/chat/completions POST",
+	} {
+		names = append(names, "http API "+apiPath+"/"+route)
 	}
 	for _, url := range []string{poolURL, "/a2a/ag/acme/carded/1/", "/a2a/tu/acme/carded/1/"} {
 		names = append(names, "http REST "+url+" GET", "http REST "+url+".well-known/agent-card.json GET", "http A2A-1.0 "+url+" GetTask")
@@ -70,8 +80,8 @@ func releasedRoutes(t *testing.T, g *gateway, v version) []string {
 	check(t, proto.Unmarshal(try(os.ReadFile(filepath.Join(try(v.tree()).or(t), "proto/baseline.binpb"))).or(t), &set))
 	for _, file := range set.GetFile() {
 		for _, service := range file.GetService() {
-			if service.GetName() == "AetherFiles" {
-				continue // The HTTP port has /files/ in its place.
+			if service.GetName() == "AetherFiles" || service.GetName() == "AetherLiveness" {
+				continue // Only the gRPC port has these. The HTTP port has /files/.
 			}
 			for _, method := range service.GetMethod() {
 				if !method.GetClientStreaming() {
@@ -102,6 +112,10 @@ func routes(t *testing.T, v version, wanted []string) []string {
 		case "A2A-1.0", "A2A-0.3":
 			status, body := g.asCaller(t, "POST", path, strings.TrimPrefix(method, "A2A-"), rpcRequest(words[3], `{"id": "1"}`))
 			return status == http.StatusOK && !bytes.Contains(body, []byte("-32601")) // method not found
+		case "API":
+			// A 404 counts if it is about the call, the conversation or the schedule with the id 1.
+			status, body := g.asCaller(t, words[3], path, "", "{}")
+			return found(status) || status == http.StatusNotFound && strings.Contains(path, "/1") && !bytes.Contains(body, []byte("no such route"))
 		case "TOOL":
 			return slices.Contains(g.tools(t, path), words[3])
 		default:

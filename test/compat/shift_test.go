@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"bytes"
 	"database/sql"
 	"encoding/binary"
 	"fmt"
@@ -75,6 +76,54 @@ func (s shift) openings(t *testing.T, db *sql.DB) {
 			binary.BigEndian.PutUint64(at, uint64(s.number(int64(binary.BigEndian.Uint64(at)))))
 		}
 		try(db.Exec("update task_events set data = $1 where task_id = $2 and kind = 'opening'", data, id)).or(t)
+	}
+}
+
+// journals shifts the times in the records of journals and in the results of their operations.
+func (s shift) journals(t *testing.T, db *sql.DB) {
+	t.Helper()
+	for _, table := range []string{"call_journal", "call_steps"} {
+		for _, data := range pairs[int64, []byte](t, db, "select row_number() over (), data from "+table+" where length(data) > 0") {
+			shifted := bytes.Clone(data)
+			s.message(shifted)
+			try(db.Exec("update "+table+" set data = $1 where data = $2", shifted, data)).or(t)
+		}
+	}
+}
+
+// message shifts the times of a protobuf message in place, at any depth. It stops where data is no message.
+func (s shift) message(data []byte) {
+	for len(data) > 0 {
+		_, kind, size := protowire.ConsumeField(data)
+		if size < 0 {
+			return
+		}
+		_, _, tag := protowire.ConsumeTag(data)
+		switch field := data[tag:size]; kind {
+		case protowire.VarintType:
+			value, _ := protowire.ConsumeVarint(field)
+			if moved := uint64(s.number(int64(value))); moved != value {
+				protowire.AppendVarint(field[:0], moved)
+			}
+		case protowire.BytesType:
+			inner, _ := protowire.ConsumeBytes(field)
+			s.message(inner)
+		}
+		data = data[size:]
+	}
+}
+
+var textTime = regexp.MustCompile(`\d{4}-\d\d-\d\dT[^"]+`)
+
+// schedules shifts the times of schedules, which a release stores in JSON as RFC 3339.
+func (s shift) schedules(t *testing.T, db *sql.DB) {
+	t.Helper()
+	for id, document := range pairs[string, string](t, db, "select id, document from schedules") {
+		shifted := textTime.ReplaceAllStringFunc(document, func(match string) string {
+			at := try(time.Parse(time.RFC3339, match)).or(t)
+			return time.UnixMilli(s.number(at.UnixMilli())).UTC().Format(time.RFC3339Nano)
+		})
+		try(db.Exec("update schedules set document = $1 where id = $2", shifted, id)).or(t)
 	}
 }
 

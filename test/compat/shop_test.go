@@ -43,24 +43,36 @@ func buildShop(tree, pkg, name string) (shopCommands, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := nodeModules(); err != nil {
-		return nil, err
-	}
-	workingTree, err := filepath.Abs(root)
-	if err != nil {
-		return nil, err
-	}
 	node, err := exec.LookPath("node")
 	if err != nil {
 		return nil, err
 	}
-	source, modules := filepath.Join(workingTree, "test/compat/testdata/shop"), filepath.Join(workingTree, "node_modules")
-	bundle := filepath.Join(scratch, "shop-"+name+".mjs")
-	esbuild := exec.Command(filepath.Join(modules, ".bin/esbuild"), filepath.Join(source, "shop.ts"), "--outfile="+bundle,
-		"--bundle", "--format=esm", "--platform=node", "--alias:@aether-gateway/sdk=./web/sdk/src/index.ts")
+	script, err := filepath.Abs("testdata/shop/shop.py")
+	if err != nil {
+		return nil, err
+	}
+	bundled, err := bundle(tree, "testdata/shop/shop.ts", filepath.Join(scratch, "shop-"+name+".mjs"))
+	return shopCommands{"go": {program}, "python": {python, script}, "typescript": {node, bundled}}, err
+}
+
+// bundle writes a program with the TypeScript SDK of a tree to the file target, and returns that path.
+func bundle(tree, source, target string) (string, error) {
+	if err := nodeModules(); err != nil {
+		return "", err
+	}
+	here, err := os.Getwd()
+	if err != nil {
+		return "", err
+	}
+	// A dependency of the AI SDK loads Node's modules with require.
+	const banner = `import { createRequire as requireFrom } from "node:module"; const require = requireFrom(import.meta.url);`
+	modules := filepath.Join(here, root, "node_modules")
+	esbuild := exec.Command(filepath.Join(modules, ".bin/esbuild"), filepath.Join(here, source), "--outfile="+target,
+		"--bundle", "--format=esm", "--platform=node", "--banner:js="+banner,
+		"--alias:@aether-gateway/sdk=./web/sdk/src/index.ts", "--alias:@aether-gateway/sdk/agent=./web/sdk/src/agent/index.ts")
 	esbuild.Dir, esbuild.Env = tree, append(os.Environ(), "NODE_PATH="+modules)
 	_, err = run(esbuild)
-	return shopCommands{"go": {program}, "python": {python, filepath.Join(source, "shop.py")}, "typescript": {node, bundle}}, err
+	return target, err
 }
 
 // shop is the running agents of one version, and their user.
@@ -73,15 +85,21 @@ type shop struct {
 	effectsFile string
 }
 
+// newShop prepares the environment of agents that use the SDKs of a version.
+func (g *gateway) newShop(t *testing.T, v version) *shop {
+	t.Helper()
+	s := &shop{gateway: g, effectsFile: filepath.Join(t.TempDir(), "effects")}
+	check(t, os.WriteFile(s.effectsFile, nil, 0o600))
+	s.env = []string{pythonPath(t, v), "AETHER_ADDR=" + g.grpc, "AETHER_URL=http://" + g.http, "EFFECTS=" + s.effectsFile}
+	return s
+}
+
 // startShop starts the agents. sleep is how long their handlers sleep.
 func (g *gateway) startShop(t *testing.T, v version, sleep time.Duration) *shop {
 	t.Helper()
-	s := &shop{gateway: g, commands: try(v.shop()).or(t), effectsFile: filepath.Join(t.TempDir(), "effects")}
-	check(t, os.WriteFile(s.effectsFile, nil, 0o600))
-	s.env = []string{
-		pythonPath(t, v), "AETHER_ADDR=" + g.grpc, "AETHER_URL=http://" + g.http,
-		"EFFECTS=" + s.effectsFile, fmt.Sprint("SLEEP_SECONDS=", sleep.Seconds()),
-	}
+	s := g.newShop(t, v)
+	s.commands = try(v.shop()).or(t)
+	s.env = append(s.env, fmt.Sprint("SLEEP_SECONDS=", sleep.Seconds()))
 	for sdk, line := range s.commands {
 		start(t, line[0], s.envWithToken(t, agentClaims(sdk)), slices.Concat(line[1:], []string{"serve"})...)
 	}

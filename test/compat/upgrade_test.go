@@ -52,8 +52,8 @@ func upgradeWithPendingJobs(t *testing.T, r *release) {
 	drained.terminate(t)
 	worker.Kill()
 
-	// The remaining gateway blocks a migration, and keeps serving. Without one, both versions run together.
-	if r.needsMigration(t) {
+	// The remaining gateway blocks a migration, and keeps serving. Since 0.4.0, both versions run together.
+	if !r.has(sideBySide) {
 		s.expectMigrationRefused(t, r)
 	} else {
 		s.serve(t, program).terminate(t)
@@ -67,7 +67,7 @@ func upgradeWithPendingJobs(t *testing.T, r *release) {
 		return err == nil
 	})
 	// A supervisor may restart a gateway of the release. It must not serve.
-	if r.needsMigration(t) {
+	if !r.has(sideBySide) {
 		ready, err := command(t, old, append(s.env(), settings...), append([]string{"serve"}, anyPorts...)...)
 		if err == nil || ready != "" {
 			t.Fatalf("the release on the migrated database printed %q and returned %v, want a refusal", ready, err)

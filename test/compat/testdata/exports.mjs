@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import ts from "typescript";
 
 const src = resolve(process.argv[2], "src");
-const modules = readdirSync(src, { recursive: true }).filter((f) => /^(index|ai\/index|gen\/.*)\.ts$/.test(f));
+const modules = readdirSync(src, { recursive: true }).filter((f) => /^(index|(ai|agent)\/index|gen\/.*)\.ts$/.test(f));
 const program = ts.createProgram(
   modules.map((m) => join(src, m)),
   { module: ts.ModuleKind.NodeNext, noLib: true, types: [] },
