@@ -245,6 +245,7 @@ bounds)
 	stages=${2:-.}
 	build_gateway
 	measure broker ./test/e2e '^(TestBrokerOutages|TestLeaderKilled)$'
+	measure upgrade ./test/compat '^TestTwoReleasesSideBySide$'
 	measure "live delivery" ./test/e2e '^TestServeFaults$/^held_confirms$'
 	measure "slow reader" ./test/e2e '^TestOneSlowReader$'
 	measure driver ./internal/streams/rabbitmq '^(TestBlackHole|TestCutConnections|TestFullConnection)$'

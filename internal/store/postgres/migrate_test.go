@@ -119,3 +119,46 @@ func TestStatementThatKeepsFailingIsLogged(t *testing.T) {
 		t.Errorf("the log:\n%s", &text)
 	}
 }
+
+func TestOnlyANewDatabaseIsFinalByItself(t *testing.T) {
+	t.Parallel()
+	ctx, log, url := t.Context(), slog.New(slog.DiscardHandler), testservices.Postgres(t).URL()
+	migrateAndRequire := func() error {
+		t.Helper()
+		if err := postgres.Migrate(ctx, url, log); err != nil {
+			t.Fatal(err)
+		}
+		return open(t, url, postgres.Options{}).RequireFinal(ctx, migrate.LastExclusive+1, "the feature")
+	}
+	if err := migrateAndRequire(); err != nil {
+		t.Errorf("a new database: %v", err)
+	}
+	for _, version := range []int64{migrate.LastExclusive, migrate.LastExclusive - 1} {
+		revertTo(t, url, version)
+		notFinal, ok := errors.AsType[*store.NotFinalError](migrateAndRequire())
+		if !ok || !strings.Contains(notFinal.Error(), "gateway migrate finalize") {
+			t.Errorf("from version %d: %v", version, notFinal)
+		}
+	}
+	lockShared(t, url) // A gateway of this release is no obstacle.
+	for range 2 {
+		if err := errors.Join(postgres.Finalize(ctx, url, log), migrateAndRequire()); err != nil {
+			t.Errorf("after the finalisation: %v", err)
+		}
+	}
+}
+
+func TestGatewayRunsOnTheSchemaOfTheNextRelease(t *testing.T) {
+	t.Parallel()
+	ctx, log, url := t.Context(), slog.New(slog.DiscardHandler), withTables(t).URL()
+	execute(t, url, `insert into gateway_schema_additions (version_id, is_applied) values (9999, true);
+		delete from gateway_schema_version where version_id > 40`)
+	if err := errors.Join(postgres.Migrate(ctx, url, log), postgres.Finalize(ctx, url, log)); err != nil {
+		t.Fatal(err)
+	}
+	_ = lockShared(t, url).Close()
+	err := postgres.Revert(ctx, url, migrate.LastExclusive, log)
+	if schema, ok := errors.AsType[*store.SchemaError](err); !ok || schema.Have != 9999 {
+		t.Errorf("reverting below an unknown migration: %v", err)
+	}
+}
