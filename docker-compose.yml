@@ -5,6 +5,7 @@
 #
 # The gateway is then at 127.0.0.1:50051 (gRPC) and 127.0.0.1:8080 (HTTP). Containers in the stack's
 # network use the host name balancer. The stack has no TLS: add it before you expose these ports.
+# docs/operate/upgrading.md shows how to replace one gateway at a time.
 name: aether
 
 x-gateway: &gateway

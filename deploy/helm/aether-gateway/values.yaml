@@ -10,7 +10,8 @@ imagePullSecrets: []
 # More than one gateway needs config.redis.url.
 replicas: 2
 
-# RollingUpdate, or Recreate for a release with database migrations. Without Redis, the chart uses Recreate.
+# RollingUpdate replaces one gateway at a time. Only an upgrade from 0.3.0 or earlier needs Recreate.
+# Without Redis, the chart uses Recreate.
 strategy: RollingUpdate
 
 # The gateway's configuration file; see docs/reference/configuration.md. Leave the passwords out of the URLs.
@@ -21,7 +22,7 @@ config: {}
 #  rabbitmq: {stream_url: "rabbitmq-stream://aether@rabbitmq:5552/%2f"}
 #  redis: {url: "redis://redis:6379"}
 
-# Apply pending database migrations at the start.
+# Apply pending database migrations at the start. The pods of the previous release keep serving.
 migrate: true
 
 # The chart creates no secret. It mounts these in /run/secrets/aether and /run/secrets/aether-tls.
