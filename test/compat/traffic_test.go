@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // traffic is steady work on a pair of gateways: chats, approvals, messages and schedules. Its clients
@@ -196,14 +197,14 @@ func (tr *traffic) await(what string, holds func() bool) {
 }
 
 // advance waits until each caller has finished further rounds. It returns the longest round since its last call.
-func (tr *traffic) advance(after string, rounds int) (slowest time.Duration) {
+func (tr *traffic) advance(after string) (slowest time.Duration) {
 	tr.t.Helper()
 	tr.mu.Lock()
 	before := maps.Clone(tr.rounds)
 	tr.mu.Unlock()
 	tr.await("all callers go on after "+after, func() bool {
 		for name, done := range tr.rounds {
-			if done < before[name]+rounds {
+			if done < before[name]+testtier.Size(3, 50) {
 				return false
 			}
 		}
