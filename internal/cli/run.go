@@ -130,6 +130,7 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	defer cancel()
 	select {
 	case <-ctx.Done():
+		g.handingOver = b.presence != nil
 		return nil
 	case err := <-g.failed:
 		return err

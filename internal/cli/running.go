@@ -35,7 +35,9 @@ type running struct {
 	files  atomic.Pointer[ops.Result] // the last check of the file store; nil without one
 
 	stopping atomic.Bool
-	waits    *waits
+	// handingOver is set if a signal stops a gateway whose peers can take its requests.
+	handingOver bool
+	waits       *waits
 
 	tls      *tls.Config // of the gRPC port; nil: plain text
 	backend  *backend
@@ -250,6 +252,11 @@ func (g *running) stop() {
 	g.health.Drain()
 	ctx, cancel := context.WithTimeout(context.Background(), g.cfg.Shutdown.Timeout)
 	defer cancel()
+	if g.handingOver {
+		half, cancel := context.WithTimeout(ctx, g.cfg.Shutdown.Timeout/2)
+		g.routes.Frontend.AwaitQuiet(half)
+		cancel()
+	}
 	var errs []error
 	if core := g.core.Load(); core != nil {
 		errs = append(errs, core.Stop(ctx))

@@ -3,7 +3,10 @@ package infra
 import (
 	"context"
 	"fmt"
+	"io"
+	"net/http"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -23,6 +26,7 @@ type load struct {
 	sent     atomic.Int64
 	received atomic.Int64
 	calls    atomic.Int64
+	posts    atomic.Int64
 	runs     atomic.Int64
 }
 
@@ -63,6 +67,30 @@ func (d *deployment) startLoad(addrs ...string) *load {
 	})
 	l.advance()
 	return l
+}
+
+// addHTTPCaller also calls the worker over plain HTTP, without any retry.
+func (l *load) addHTTPCaller(addr, token string) {
+	ctx := l.t.Context()
+	l.repeat(ctx, "POST", &l.posts, func(n string) error {
+		call := fmt.Sprintf(`{"to": "worker", "text": %q}`, n)
+		request, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+addr+"/v1/ws/"+workspace+"/calls?wait=60", strings.NewReader(call))
+		if err != nil {
+			return err
+		}
+		request.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
+		response, err := http.DefaultClient.Do(request)
+		if err != nil {
+			return err
+		}
+		defer response.Body.Close()
+		body, err := io.ReadAll(response.Body)
+		if response.StatusCode != http.StatusOK {
+			return fmt.Errorf("%s: %s", response.Status, body)
+		}
+		return err
+	})
+	eventually(l.t, "HTTP calls to reach both gateways", func() bool { return l.posts.Load() >= 10 })
 }
 
 func (l *load) check(ctx context.Context, what string, err error) {
@@ -148,7 +176,7 @@ func (l *load) finish() {
 	}
 	l.senders.Wait()
 	eventually(l.t, "the last message", func() bool { return l.received.Load() == l.sent.Load() })
-	if runs, calls := l.runs.Load(), l.calls.Load()+1; runs != calls {
+	if runs, calls := l.runs.Load(), l.calls.Load()+l.posts.Load()+1; runs != calls {
 		l.t.Errorf("%d runs of the handler for %d calls", runs, calls)
 	}
 	l.t.Logf("%d messages and %d calls", l.sent.Load(), l.calls.Load()+1)

@@ -4,19 +4,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestRollingRestartLosesNothing(t *testing.T) {
 	testtier.Setup(t)
-	for name, front := range map[string]func(t *testing.T, a, b *gateway) []string{
-		"direct":  func(_ *testing.T, a, b *gateway) []string { return []string{a.grpc, b.grpc} },
-		"HAProxy": func(t *testing.T, a, b *gateway) []string { return []string{haproxy(t, a, b).grpc} },
-		"nginx": func(t *testing.T, a, b *gateway) []string {
-			return []string{nginx(t, shipped(t, "deploy/nginx.conf"), a, b).grpc}
-		},
-	} {
+	for _, name := range []string{"direct", "HAProxy", "nginx"} {
 		t.Run(name, func(t *testing.T) {
 			if name != "HAProxy" {
 				testtier.Infra(t)
@@ -24,7 +19,17 @@ func TestRollingRestartLosesNothing(t *testing.T) {
 			t.Parallel()
 			d := deploy(t, "AETHER_REDIS_URL="+testservices.Redis(t).URL())
 			a, b := d.pair()
-			traffic := d.startLoad(front(t, a, b)...)
+			var traffic *load
+			switch name {
+			case "direct":
+				traffic = d.startLoad(a.grpc, b.grpc)
+			case "nginx":
+				traffic = d.startLoad(nginx(t, shipped(t, "deploy/nginx.conf"), a, b).grpc)
+			default: // Only this one checks the gateways' readiness, on which HTTP callers depend.
+				balancer := haproxy(t, a, b)
+				traffic = d.startLoad(balancer.grpc)
+				traffic.addHTTPCaller(balancer.http, d.token(auth.Claims{Kind: auth.KindUser, User: "ann"}))
+			}
 			for _, g := range []*gateway{a, b, a, b} {
 				g.stop()
 				traffic.advance()

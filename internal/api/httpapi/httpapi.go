@@ -83,6 +83,7 @@ type Frontend struct {
 	host     string // of the public URL
 	services atomic.Pointer[Services]
 	posting  chan struct{} // a semaphore of maxPosting
+	activity activity
 
 	mu      sync.Mutex
 	closing chan struct{} // closed under mu
@@ -266,6 +267,7 @@ func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, ne
 		return errStopping()
 	}
 	defer f.open.Done()
+	defer f.activity.begin(r.Method)()
 	held := &charge{decoded: route.Decoded}
 	r = r.WithContext(context.WithValue(r.Context(), chargeKey{}, held))
 	if route.Public {
