@@ -14,7 +14,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-var storedCalls = flag.Int("calls", 1600, "the smaller size of the store in TestCostOfGrowth")
+const fewCalls = 1600
+
+var storedCalls = flag.Int("calls", fewCalls, "the smaller size of the store in TestCostOfGrowth")
 
 // rareCalls is the number of calls with each rare value of pastCalls, such as the end user ann.
 const rareCalls, ann = 52, "sv::web#ann"
@@ -221,7 +223,11 @@ func TestCostOfGrowth(t *testing.T) {
 			if !j.grows && result[0] != result[1] {
 				t.Errorf("%s: the result has changed", j.name)
 			}
-			if cost[1] == 0 || cost[1] > 2*cost[0] {
+			allowed := 2 * cost[0]
+			if !e.postgres && !j.grows && *storedCalls == fewCalls {
+				allowed = cost[0] * 6 / 5 // this file has so few pages that even a scan of them would not double the cost
+			}
+			if cost[1] == 0 || cost[1] > allowed {
 				t.Errorf("%s: the cost grows with the store", j.name)
 			}
 		}
