@@ -84,6 +84,14 @@ func TestAStreamHasTheSameMessageAsAWholeResponse(t *testing.T) {
 	}
 }
 
+func TestLangChainJSGetsAFailureThatItDoesNotRetry(t *testing.T) {
+	t.Parallel()
+	ann := start(t).Serve().User("ann")
+	for userAgent, status := range map[string]int{"langchainjs-openai/1.0.0 (node/v20; linux; x64)": 400, "OpenAI/JS 6.0.0": 424} {
+		ann.With("User-Agent", userAgent).Post(completions, chat("fail")).Want(status, "error.code=call_failed", "error.message=out of ink")
+	}
+}
+
 func TestHistoryComesFromTheCallerOrFromTheConversation(t *testing.T) {
 	t.Parallel()
 	s := start(t).Serve()

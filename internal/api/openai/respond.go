@@ -59,7 +59,7 @@ func complete(w http.ResponseWriter, r *http.Request) error {
 	if c.stream {
 		c.respondInChunks(r.Context(), w)
 	} else {
-		c.respondWhole(r.Context(), w)
+		c.respondWhole(r.Context(), w, failureStatus(r))
 	}
 	return nil
 }
@@ -69,14 +69,23 @@ func (c *completion) emptyResponse(object string) response {
 	return response{ID: fmt.Sprintf("chatcmpl-%s-%d", c.callID, c.after), Object: object, Created: c.caller.Now().Unix(), Model: c.model}
 }
 
-// respondWhole reports each error as 424. Clients repeat a request after a 5xx, which could run the agent again.
-func (c *completion) respondWhole(ctx context.Context, w http.ResponseWriter) {
+// failureStatus returns a status after which the client does not repeat its request, which could run the agent again.
+// All clients repeat it after a 5xx, and LangChain.js also after 424.
+func failureStatus(r *http.Request) int {
+	if strings.Contains(r.UserAgent(), "langchainjs") {
+		return http.StatusBadRequest
+	}
+	return http.StatusFailedDependency
+}
+
+// respondWhole reports each error with errorStatus.
+func (c *completion) respondWhole(ctx context.Context, w http.ResponseWriter, errorStatus int) {
 	call, status, err := c.awaitSettled(ctx)
 	if err != nil {
 		cause := wireerr.From(err)
 		w.Header().Set(shouldRetryHeader, strconv.FormatBool(cause.Retryable && c.repeatable))
 		httpapi.SetRetryAfter(w.Header(), cause.RetryAfter)
-		httpapi.WriteJSON(w, http.StatusFailedDependency, failureOf(cause))
+		httpapi.WriteJSON(w, errorStatus, failureOf(cause))
 		return
 	}
 	var content, reasoning strings.Builder
@@ -87,7 +96,7 @@ func (c *completion) respondWhole(ctx context.Context, w http.ResponseWriter) {
 	a.addCall(call)
 	failed := a.finish(status)
 	if failed != nil {
-		httpapi.WriteJSON(w, http.StatusFailedDependency, failed)
+		httpapi.WriteJSON(w, errorStatus, failed)
 		return
 	}
 	whole := c.emptyResponse("chat.completion")
