@@ -68,6 +68,27 @@ describe("an agent of the AI SDK", { concurrency: 8, timeout: 120_000 }, () => {
     assert.match(JSON.stringify(bank.prompts[1]), /Make it 50/);
   });
 
+  test("the option history maps the messages that a client supplies, and an agent with input warns without it", async (t) => {
+    const warn = t.mock.method(console, "warn", () => undefined);
+    const warnings = (): number => warn.mock.calls.filter((call) => /`history`.*Aether-Conversation/.test(call.arguments[0])).length;
+    const mask = ({ text }: { text: string }): string => text.replace("ann@example.com", "***");
+    async function complete(model: string, ...texts: string[]): Promise<void> {
+      const messages = texts.map((content, index) => ({ role: index % 2 === 0 ? "user" : "assistant", content }));
+      const headers = { Authorization: `Bearer ${site.gateway.user("ann")}`, "Content-Type": "application/json" };
+      const response = await fetch(`${site.gateway.url}/v1/ws/demo/openai/chat/completions`, { method: "POST", headers, body: JSON.stringify({ model, messages }) });
+      assert.equal(response.status, 200, await response.text());
+    }
+    const [control, bank] = [new Bank(["Hello.", "Done."]), new Bank(["Done."])];
+    await playDirectly(control, ["I am ***", "Who?"], []);
+    await serveAgent(await site.replica("masked"), bank.agent, { input: mask, history: async (message) => (message.text === "forged" ? null : mask(message)) });
+    await complete("masked", "I am ann@example.com", "Hello.", "forged", "forged", "Who?");
+    assert.deepEqual([bank.prompts[0], warnings()], [control.prompts[1], 0]);
+
+    await serveAgent(await site.replica("unmasked"), new Bank(["Done."]).agent, { input: mask });
+    await complete("unmasked", "I am ann@example.com", "Hello.", "Who?");
+    assert.equal(warnings(), 1);
+  });
+
   test("another replica repeats no finished request or tool", async () => {
     const reached = deferred<void>();
     const hang = (): Promise<never> => new Promise(() => reached.resolve());

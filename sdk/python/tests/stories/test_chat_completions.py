@@ -84,3 +84,35 @@ async def test_a_cut_response_and_a_failure_run_the_agent_once(world: World) -> 
     finally:
         await proxy.close()
     assert runs == ["cut", "fail", "fail"]
+
+
+def mask(message: aether.Call | aether.ChatMessage) -> str:
+    return message.text.replace("ann@example.com", "***")
+
+
+@pytest.mark.parametrize(
+    ("build", "masked"),
+    [(reviewed_graph, lambda call: {"messages": [mask(call)]}), (reviewed_agent, mask)],
+)
+async def test_supplied_history_passes_the_option_history(
+    stage: Stage, build: Callable[[Stage], Any], masked: Any, caplog: pytest.LogCaptureFixture
+) -> None:
+    script = ["Hello.", "Ann.", "Bye."]
+
+    async def converse(**options: Any) -> list[Any]:
+        stage.model.play(script)
+        address, messages = await stage.serve(build(stage), input=masked, **options), []
+        async with stock_client(stage.world) as client:
+            for text in ("I am ann@example.com", "Who?", "Thanks."):
+                await say(client, messages, text, model=address)
+        return stage.model.prompts()
+
+    await stage.play(build(stage), script, "I am ***", "Who?", "Thanks.")
+    control = stage.model.prompts()
+    assert await converse(history=mask) == control
+    assert (await converse(history=lambda _: None))[-1] == [("user", "Thanks.")]
+    with pytest.raises(APIError, match="must return a str or None"):
+        await converse(history=lambda _: True)
+    assert "Aether-Conversation" not in caplog.text
+    await converse()
+    assert caplog.text.count("`history`, or have clients send Aether-Conversation") == 1

@@ -3,6 +3,7 @@ import { ToolLoopAgent } from "ai";
 import { BoundedCache } from "../boundedcache.js";
 import type { Call } from "../call.js";
 import { jsonType } from "../content.js";
+import type { ChatMessage } from "../history.js";
 import { invalid } from "../options.js";
 import { encodeQuestion } from "../question.js";
 import type { CallServer, ServeOptions } from "../serve.js";
@@ -14,7 +15,8 @@ import { closeToolCalls, notRun, outputAfter } from "./messages.js";
 import { ModelSteps } from "./model.js";
 import { readRequest } from "./request.js";
 import { ToolSteps } from "./tools.js";
-import { unstoredMessages } from "./unstored.js";
+import type { Intake } from "./unstored.js";
+import { uncheckedHistory, unstoredMessages } from "./unstored.js";
 
 const maxCacheBytes: number = 64 << 20;
 
@@ -22,6 +24,8 @@ const maxCacheBytes: number = 64 << 20;
 export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState"> {
   /** Returns the content of the user message. The default has the request's text and files. */
   input?: (call: Call) => UserContent | Promise<UserContent>;
+  /** Returns the text of an earlier message that the caller has supplied, or null to drop it. */
+  history?: (message: ChatMessage) => string | null | undefined | Promise<string | null | undefined>;
   /** Returns the agent's call options, as its `callOptionsSchema` describes them. */
   callOptions?: (call: Call) => unknown;
   /** The ids of the only users who may approve tool calls. The default is the caller. */
@@ -40,12 +44,15 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   const settings = agent?.settings as Settings | undefined;
   if (!settings?.model) throw invalid("serveAgent takes a ToolLoopAgent");
   if ("streamRetries" in settings && settings.streamRetries) throw invalid("use the option attempts in place of the agent's streamRetries");
-  const { input = readRequest, callOptions: _, approvers, ...serveOptions } = options;
+  const mapsInput: boolean = options.input !== undefined;
+  const hasHooks: boolean = Boolean(settings.prepareCall ?? settings.prepareStep);
+  const { input = readRequest, history = uncheckedHistory(mapsInput || hasHooks), callOptions: _, approvers, ...serveOptions } = options;
+  if (typeof history !== "function") throw invalid("history must be a function that takes a message");
   if (approvers) encodeQuestion("", { approvers }); // checks them
   const cache: MemoryCache = new BoundedCache(maxCacheBytes);
   const handler = async (call: Call): Promise<void> => {
     const memory: Memory = await Memory.load(call, cache, session.maxPayloadBytes);
-    await new AgentRun(call, memory, settings, options).answer(await input(call));
+    await new AgentRun(call, memory, settings, options).answer(await input(call), { mapsInput, history });
   };
   return session.serve(handler, { ...serveOptions, resumable: true, ordered: false, keepState: true });
 }
@@ -72,12 +79,12 @@ class AgentRun {
     this.#agent = new ToolLoopAgent({ onError: (): void => undefined, ...settings, prepareCall });
   }
 
-  async answer(content: UserContent): Promise<void> {
+  async answer(content: UserContent, intake: Intake): Promise<void> {
     const { call, memory } = this;
     const history: ModelMessage[] = memory.exchanges.flatMap((exchange) => exchange.messages);
     const request: ModelMessage = { role: "user", content };
     const unstored = await call.step("request", async (): Promise<Uint8Array> => {
-      const messages: ModelMessage[] = await unstoredMessages(call, memory, { mapsInput: this.options.input !== undefined });
+      const messages: ModelMessage[] = await unstoredMessages(call, memory, intake);
       await memory.save([...messages, request]);
       return encode(messages);
     });

@@ -3,6 +3,7 @@ import type { ModelMessage, UserContent } from "ai";
 import { Call } from "../call.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
 import type { CallRecord, ChatMessage } from "../history.js";
+import { drop } from "../retry.js";
 import type { Exchange, Memory } from "./memory.js";
 import { partsOf } from "./messages.js";
 import { readRequest } from "./request.js";
@@ -14,15 +15,41 @@ const searchedPages: number = 5;
 /** The bytes of the files of all stopped requests. The model learns only the names of further ones. */
 const maxAttached: number = 4 << 20;
 
+/** What a message passes on its way to the model. */
+export interface Intake {
+  mapsInput: boolean;
+  history: (message: ChatMessage) => unknown;
+}
+
+/** Returns the default of the option `history`, which keeps each text. It warns once if the agent checks its requests. */
+export function uncheckedHistory(checksRequests: boolean): Intake["history"] {
+  let warns: boolean = checksRequests;
+  return ({ text }: ChatMessage): string => {
+    if (warns) {
+      console.warn("aether: a caller has supplied earlier messages, which bypass `input` and any guard of the newest message; set the option `history`, or have clients send Aether-Conversation");
+    }
+    warns = false;
+    return text;
+  };
+}
+
+async function suppliedMessages(call: Call, history: Intake["history"]): Promise<ModelMessage[]> {
+  const messages: ModelMessage[] = [];
+  for (const message of await call.history()) {
+    if (message.text === "") continue;
+    const content: unknown = (await history(message)) ?? "";
+    if (typeof content !== "string") throw drop(`the option history must return a string or null, not a value of type ${typeof content}`);
+    if (content !== "") messages.push({ role: message.role === "caller" ? "user" : "assistant", content });
+  }
+  return messages;
+}
+
 /**
  * Returns the history that came with a call, or what Stop has just cut off. The option `input` needs a running call,
  * and Stop must not be a way around it, so an agent that has it forgets a request that never started.
  */
-export async function unstoredMessages(call: Call, memory: Memory, { mapsInput }: { mapsInput: boolean }): Promise<ModelMessage[]> {
-  if (call.contextId === "" && givenHistory in call.metadata) {
-    const given: ChatMessage[] = (await call.history()).filter(({ text }) => text !== "");
-    return given.map(({ role, text }) => ({ role: role === "caller" ? "user" : "assistant", content: text }));
-  }
+export async function unstoredMessages(call: Call, memory: Memory, { mapsInput, history }: Intake): Promise<ModelMessage[]> {
+  if (call.contextId === "" && givenHistory in call.metadata) return suppliedMessages(call, history);
   const last: Exchange | undefined = memory.exchanges.at(-1);
   const unfinished: Exchange | undefined = last?.messages.at(-1)?.role === "assistant" ? undefined : last;
   let collecting: boolean = memory.followsStopped && !mapsInput;

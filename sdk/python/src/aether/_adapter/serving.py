@@ -10,6 +10,7 @@ from pydantic_core import to_json
 
 from .._base import checks as check
 from .._calls.answer import WhenBusy
+from .._calls.conversation import ChatMessage
 from .._calls.question import build_question
 from .._client import Client, connect
 from .._connection.card import Card
@@ -26,6 +27,8 @@ class AdapterOptions(TypedDict, total=False):
 
     input: Callable[[Call], Any]
     """Returns the framework's input. The default is a user message with the text and the files."""
+    history: Callable[[ChatMessage], Any]
+    """Returns the text of an earlier message that the caller has supplied, or None to drop it."""
     approvers: Sequence[str]
     """The ids of the only users who may reply to questions. The default is the caller."""
     stream: bool
@@ -43,6 +46,8 @@ def register(
         raise InvalidArgument("serve needs a client from aether.connect, not a blocking one")
     if unknown := options.keys() - known.__annotations__.keys():
         raise InvalidArgument(f"unknown option {min(unknown)!r}")
+    if "history" in options and not callable(options["history"]):
+        raise InvalidArgument("history must be a function that takes a message")
     build_question("?", None, None, options.get("approvers"), None)  # Checks the approvers.
     passed: Any = {
         k: v for k, v in options.items() if k in ("concurrency", "attempts", "when_busy")

@@ -13,9 +13,11 @@ from ..errors import NotFound
 from .answer import SEPARATOR
 from .chat import Chat
 from .content import Attachment
+from .hints import hint
 from .memory import Memory
 from .records import Records
 from .request import read_request
+from .serving import resolve
 
 _GIVEN_HISTORY = "aether.history"
 """The metadata key of a call that has no conversation, and brings its earlier messages."""
@@ -42,6 +44,10 @@ class Intake:
     """The option `input`. It needs a running call, so a stopped request is forgotten."""
     guarded: bool = False
     """Hooks, which may check only the newest message. A stopped request becomes part of that."""
+    takes_json: bool = False
+    """A request may be a graph's input and no message, so a stopped one is forgotten."""
+    history: Callable[[ChatMessage], Any] | None = None
+    """The option `history`."""
 
 
 async def unstored_messages(
@@ -56,14 +62,14 @@ async def unstored_messages(
     if any(segment.call_id == call.id for segment in records.segments):
         return []
     if _GIVEN_HISTORY in call.metadata and not call.context_id:
-        return [Unstored([m.text], m.role == "agent") for m in await call.history() if m.text]
+        return await _supplied(call, intake)
     cut, stopped = await _find_stopped(records)
     found = []
     if cut:
         shown = (m.text for m in cut.messages if m.role == "agent" and not m.question)
         if rest := _after("".join(shown), map(said, chat.turn_of(cut.task.id))):
             found.append(Unstored([rest], by_agent=True))
-    if intake.mapped:
+    if intake.mapped or intake.takes_json:
         return found
     requests = []
     room = _MAX_ATTACHED
@@ -83,6 +89,24 @@ async def read_prompt(records: Records) -> list[str | Attachment]:
     if joined and parts and isinstance(parts[0], str):
         return [SEPARATOR.join([*joined, parts[0]]), *parts[1:]]
     return [*joined, *parts]
+
+
+async def _supplied(call: Call, intake: Intake) -> list[Unstored]:
+    messages = [message for message in await call.history() if message.text]
+    if messages and not intake.history and (intake.mapped or intake.guarded):
+        hint(
+            call,
+            "the caller has supplied earlier messages, which bypass `input` and any guard of the "
+            "newest message; set the option `history`, or have clients send Aether-Conversation",
+        )
+    found = []
+    for message in messages:
+        text = await resolve(intake.history, message) if intake.history else message.text
+        if not isinstance(text, str | None):
+            raise Drop(f"`history` must return a str or None, not a {type(text).__name__}")
+        if text:
+            found.append(Unstored([text], by_agent=message.role == "agent"))
+    return found
 
 
 async def _find_stopped(records: Records) -> tuple[CallRecord | None, list[ChatMessage]]:

@@ -168,7 +168,12 @@ def _earlier(graph: Graph, state: StateSnapshot, request: object, known: list[st
 
 def _intake(graph: Graph, options: Options) -> Intake:
     has_hooks = any(name.endswith(_HOOKS) for name in graph.nodes)
-    return Intake(mapped="input" in options or not _takes_messages(graph), guarded=has_hooks)
+    return Intake(
+        mapped="input" in options,
+        guarded=has_hooks,
+        takes_json=not _takes_messages(graph),
+        history=options.get("history"),
+    )
 
 
 async def _input(graph: Graph, records: Records) -> object:

@@ -12,6 +12,7 @@ from langgraph.pregel import Pregel
 from .._adapter.serving import AdapterOptions
 from .._worker.call import Call
 from ..errors import InvalidArgument
+from ._compat import require_tool_hooks
 
 Graph: TypeAlias = Pregel[Any, Any, Any, Any]
 
@@ -36,6 +37,7 @@ class Options(AdapterOptions, total=False):
 
 def check_source(source: GraphSource, options: Options) -> None:
     """Rejects what no call could run. The graph of a factory is checked when it is built."""
+    require_tool_hooks()
     if isinstance(options.get("nodes"), str):
         raise InvalidArgument("nodes must be a list of names, not a str")
     if callable(source):

@@ -5,10 +5,10 @@ from collections.abc import Callable
 from typing import Any
 
 from langchain_core.runnables import RunnableConfig
-from langgraph._internal._constants import CONFIG_KEY_RUNTIME
 from langgraph.runtime import Runtime
 from pydantic import BaseModel
 
+from ._compat import CONFIG_KEY_RUNTIME
 from ._options import Graph
 
 

@@ -10,13 +10,13 @@ from typing import Any
 
 from langchain_core.messages import BaseMessage
 from langchain_core.runnables import RunnableConfig
-from langgraph._internal._constants import CONFIG_KEY_RESUMING
 from langgraph.checkpoint.base import CheckpointTuple
 from langgraph.checkpoint.serde.types import TASKS
 from langgraph.constants import START
 
 from .._adapter.chat import Chat
 from .._adapter.memory import Memory
+from ._compat import CONFIG_KEY_RESUMING
 from ._saver import CHECKPOINTS, WRITES, has_memory, namespace_of
 from ._unfinished import Progress
 from ._values import Values, id_of

@@ -1,8 +1,9 @@
 """Observes the single tools of a ToolNode, which writes their results only when all have ended.
 
 A tool's callback does not show the result: the node's wrappers may redact it, or replace an error.
-LangGraph has no public hook after those, so this module wraps two methods of each ToolNode. The
-wrappers do nothing outside a call.
+LangGraph has no public hook after those, so this module wraps private methods. It wraps those of the
+class to keep the tools' replies apart, wherever a ToolNode runs, and those of a graph's own nodes to
+see the results. The wrappers do nothing outside a call.
 """
 
 import asyncio
@@ -18,9 +19,10 @@ from langgraph.prebuilt import ToolNode
 from langgraph.pregel import Pregel
 from langgraph.types import Command
 
+from ._compat import hook_tool_classes, hook_tool_node, messages_key
 from ._messages import last_tool_ids
 from ._options import Graph
-from ._replies import Replies
+from ._replies import own_replies
 
 _GRACE = 2.0
 """The seconds for which a graph that has failed or asked waits for the tools that still run."""
@@ -44,14 +46,13 @@ class ToolWatch:
     """Passes on each result of a ToolNode with several tool calls, in the current context."""
 
     def __init__(self, graph: Graph, finished: Callable[[FinishedTool], None]) -> None:
-        self._replies: dict[int, Replies] = {}
-        """By the `id` of the scratchpad, which is new in each run of a node."""
         self._loop = asyncio.get_running_loop()
         self._finished = finished
         self._running: set[asyncio.Task[Any]] = set()
         self._open: dict[str, set[str]] = {}
         """The ids of the unfinished tool calls, by the namespace of their node."""
         _watch.set(self)
+        hook_tool_classes(_begin_batch, _surround_tool)
         for name, tools in _tool_nodes(graph):
             if not hasattr(tools, _NAMES):
                 setattr(tools, _NAMES, _observe(tools))
@@ -60,16 +61,19 @@ class ToolWatch:
     def observes(self, metadata: dict[str, Any]) -> bool:
         return metadata.get(_NAMESPACE) in self._open
 
-    @contextlib.contextmanager
-    def running(
-        self, config: Any, tool_id: str, tool_ids: list[str], key: str
-    ) -> Iterator[Callable[[Any], Any]]:
-        """Surrounds a tool, perhaps in a thread. The block passes its output to the function."""
-        metadata = config["metadata"]
-        others = self._open.setdefault(metadata[_NAMESPACE], set(tool_ids))
+    def running(self, use: Any, config: Any) -> contextlib.AbstractContextManager[None]:
+        """Surrounds a tool, perhaps in a thread."""
         if asyncio._get_running_loop() is self._loop and (task := asyncio.current_task()):
             self._running.add(task)
             task.add_done_callback(self._running.discard)
+        return own_replies(self._loop, use, _batch.get(), config)
+
+    def expect(
+        self, config: Any, tool_id: str, tool_ids: list[str], key: str
+    ) -> Callable[[Any], Any]:
+        """Returns the function that takes a tool's output, perhaps in a thread."""
+        metadata = config["metadata"]
+        others = self._open.setdefault(metadata[_NAMESPACE], set(tool_ids))
 
         def finish(output: object) -> object:
             others.discard(tool_id)
@@ -77,19 +81,29 @@ class ToolWatch:
             self._finished(FinishedTool(metadata, tool_id, not others, writes))
             return output
 
-        replies = Replies(self._loop, config)
-        with self._replies.setdefault(id(replies.scratchpad), replies).only_for(tool_id, config):
-            yield finish
+        return finish
 
     async def settle(self) -> None:
         """Follows a run. A ToolNode leaves its other tools running if one fails or interrupts."""
         if self._running:
             await asyncio.wait(self._running, timeout=_GRACE)
         self._open.clear()
-        self._replies.clear()
 
 
 _watch = contextvars.ContextVar[ToolWatch | None]("tool watch", default=None)
+_batch = contextvars.ContextVar[tuple[str, ...]]("tool call ids", default=())
+
+
+def _begin_batch(uses: Any) -> None:
+    if _watch.get():
+        _batch.set(tuple(use["id"] for use in uses))
+
+
+@contextlib.contextmanager
+def _surround_tool(use: Any, input_type: str, runtime: Any) -> Iterator[Callable[[Any], Any]]:
+    watch = _watch.get()
+    with watch.running(use, runtime.config) if watch else contextlib.nullcontext():
+        yield lambda output: output
 
 
 def _tool_nodes(graph: Graph) -> Iterator[tuple[str, ToolNode]]:
@@ -97,18 +111,17 @@ def _tool_nodes(graph: Graph) -> Iterator[tuple[str, ToolNode]]:
         bound = node.bound
         while isinstance(bound, RunnableBinding | RunnableWithFallbacks):
             bound = bound.bound if isinstance(bound, RunnableBinding) else bound.runnable
-        # A subclass may change the results, and another version may lack the methods.
-        if type(bound) is ToolNode and hasattr(bound, "_arun_one"):
+        if type(bound) is ToolNode:  # A subclass may change the results.
             yield name, bound
         for inner in node.subgraphs:
             if isinstance(inner, Pregel):
                 yield from _tool_nodes(inner)
 
 
-def _observe(tools: Any) -> set[str]:
+def _observe(tools: ToolNode) -> set[str]:
     """Returns the set for the names of its nodes. Other nodes that run it may change a result."""
     names: set[str] = set()
-    run, arun, key = tools._run_one, tools._arun_one, tools._messages_key
+    key = messages_key(tools)
 
     def watching(use: Any, input_type: str, runtime: Any) -> contextlib.AbstractContextManager[Any]:
         watch, metadata = _watch.get(), runtime.config.get("metadata") or {}
@@ -116,17 +129,9 @@ def _observe(tools: Any) -> set[str]:
         tool_ids = last_tool_ids(runtime.state, key) if watch and is_node else []
         if watch is None or len(tool_ids) < 2:
             return contextlib.nullcontext(lambda output: output)
-        return watch.running(runtime.config, use["id"], tool_ids, key)
+        return contextlib.nullcontext(watch.expect(runtime.config, use["id"], tool_ids, key))
 
-    def run_one(*args: Any) -> Any:
-        with watching(*args) as finish:
-            return finish(run(*args))
-
-    async def arun_one(*args: Any) -> Any:
-        with watching(*args) as finish:
-            return finish(await arun(*args))
-
-    tools._run_one, tools._arun_one = run_one, arun_one
+    hook_tool_node(tools, watching)
     return names
 
 

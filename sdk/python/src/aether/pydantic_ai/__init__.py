@@ -118,7 +118,9 @@ async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: 
     if (ended := records.get(_ANSWER)) is not None:
         skip_to(call, ended["bookmark"])
         return ended["bytes"] if "bytes" in ended else json.loads(ended["json"])
-    intake = Intake(mapped="input" in options, guarded=_has_hooks(agent))
+    intake = Intake(
+        mapped="input" in options, guarded=_has_hooks(agent), history=options.get("history")
+    )
     history = await History.open(Memory(records), intake)
     if intake.mapped:
         prompt = await resolve(options["input"], call)

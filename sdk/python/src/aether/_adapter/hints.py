@@ -1,0 +1,18 @@
+"""Warnings about an agent's setup, which each of its calls would repeat."""
+
+import logging
+import weakref
+
+from .._worker.call import Call
+
+log = logging.getLogger("aether")
+
+_given = weakref.WeakKeyDictionary[object, set[str]]()
+
+
+def hint(call: Call, text: str) -> None:
+    """Logs a text once for each client. A caller must not be able to vary the text."""
+    given = _given.setdefault(call._hold.connection, set())
+    if text not in given:
+        given.add(text)
+        log.warning("call %s: %s", call.id, text)

@@ -1,0 +1,115 @@
+"""LangGraph's private names, and the differences between its supported versions."""
+
+import contextlib
+import dataclasses
+import functools
+from collections.abc import Callable
+from typing import Any, TypeAlias
+
+from langgraph._internal._constants import (
+    CONFIG_KEY_CHECKPOINTER,
+    CONFIG_KEY_RESUMING,
+    CONFIG_KEY_RUNTIME,
+    CONFIG_KEY_SCRATCHPAD,
+    CONFIG_KEY_SEND,
+)
+from langgraph._internal._typing import MISSING
+from langgraph.prebuilt import ToolNode
+
+from ..errors import InvalidArgument
+
+__all__ = [
+    "CONFIG_KEY_CHECKPOINTER",
+    "CONFIG_KEY_RESUMING",
+    "CONFIG_KEY_RUNTIME",
+    "CONFIG_KEY_SEND",
+    "MISSING",
+]
+
+ToolHook: TypeAlias = Callable[
+    [Any, str, Any], contextlib.AbstractContextManager[Callable[[Any], Any]]
+]
+"""Takes a tool call, the type of its node's input and its `ToolRuntime`, and surrounds the tool.
+
+The tool's output passes through the function that the context manager yields.
+"""
+
+_HOOKED = "_aether_hooked"
+
+
+def require_tool_hooks() -> None:
+    for name in ("_parse_input", "_run_one", "_arun_one"):
+        if not hasattr(ToolNode, name):
+            raise InvalidArgument(
+                f"this langgraph-prebuilt has no ToolNode.{name}, so one tool could get the "
+                "approval of another; upgrade aether-gateway, or install langgraph-prebuilt 1.2"
+            )
+
+
+def hook_tool_classes(begin: Callable[[Any], None], hook: ToolHook, kind: Any = ToolNode) -> None:
+    """Hooks ToolNode and each subclass once. `begin` gets the tool calls that run together."""
+    if _HOOKED not in vars(kind):
+        setattr(kind, _HOOKED, True)
+        parse = vars(kind).get("_parse_input")
+
+        def parse_input(*args: Any, **kwargs: Any) -> Any:
+            parsed = parse(*args, **kwargs)
+            begin(parsed[0])
+            return parsed
+
+        if parse:
+            kind._parse_input = parse_input
+        for name, wrap in _WRAPPERS.items():
+            if name in vars(kind):
+                setattr(kind, name, wrap(vars(kind)[name], hook))
+    for subclass in kind.__subclasses__():
+        hook_tool_classes(begin, hook, subclass)
+
+
+def hook_tool_node(tools: ToolNode, hook: ToolHook) -> None:
+    for name, wrap in _WRAPPERS.items():
+        setattr(tools, name, functools.partial(wrap(getattr(type(tools), name), hook), tools))
+
+
+def _wrap_blocking(run: Any, hook: ToolHook) -> Any:
+    def run_one(self: Any, call: Any, input_type: str, tool_runtime: Any) -> Any:
+        with hook(call, input_type, tool_runtime) as finish:
+            return finish(run(self, call, input_type, tool_runtime))
+
+    return run_one
+
+
+def _wrap_async(run: Any, hook: ToolHook) -> Any:
+    async def run_one(self: Any, call: Any, input_type: str, tool_runtime: Any) -> Any:
+        with hook(call, input_type, tool_runtime) as finish:
+            return finish(await run(self, call, input_type, tool_runtime))
+
+    return run_one
+
+
+_WRAPPERS = {"_run_one": _wrap_blocking, "_arun_one": _wrap_async}
+
+
+def messages_key(tools: ToolNode) -> str:
+    return tools._messages_key
+
+
+class Scratchpad:
+    """What `interrupt` reads: a node's replies, and a counter that gives the index of the next."""
+
+    def __init__(self, own: Any) -> None:
+        self._own = own
+        self.replies: list[Any] = own.resume
+        self.counter: Callable[[], int] = own.interrupt_counter
+
+    @classmethod
+    def of(cls, config: Any) -> "Scratchpad | None":
+        own = config.get("configurable", {}).get(CONFIG_KEY_SCRATCHPAD)
+        return None if own is None else cls(own)
+
+    def set_counter(self, counter: Callable[[], int]) -> None:
+        object.__setattr__(self._own, "interrupt_counter", counter)
+
+    def with_counter(self, counter: Callable[[], int]) -> dict[str, Any]:
+        """Returns the configuration of a copy that has another counter."""
+        return {CONFIG_KEY_SCRATCHPAD: dataclasses.replace(self._own, interrupt_counter=counter)}
