@@ -38,6 +38,8 @@ class ScriptedModel(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.url = f"http://127.0.0.1:{self.server_port}/v1"
         self.on_stall: Callable[[], object] = lambda: None
+        self.streams_usage = True
+        """False makes a stream report its usage only on request, as at OpenAI."""
         self.play([])
         threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
 
@@ -84,6 +86,8 @@ class _Handler(BaseHTTPRequestHandler):
         elif request.get("stream"):
             self._begin(200, "text/event-stream")
             for chunk in _chunks(response, calls, end):
+                if not self.server.streams_usage and "stream_options" not in request:
+                    chunk.pop("usage", None)
                 event = json.dumps(head | chunk | {"object": "chat.completion.chunk"})
                 self.wfile.write(f"data: {event}\n\n".encode())
             if not response.stalls:

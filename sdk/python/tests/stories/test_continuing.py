@@ -125,10 +125,25 @@ async def test_deploy_that_removes_the_waiting_tool_leaves_the_chat_usable(stage
     assert stage.paid == [500]
 
 
-async def test_toolset_without_an_id_fails_at_the_start(stage: Stage) -> None:
-    agent = Agent(stage.pydantic_model(), toolsets=[FunctionToolset([stage.pay])])
+async def test_dynamic_toolset_without_an_id_fails_at_the_start(stage: Stage) -> None:
+    agent = Agent(stage.pydantic_model(), toolsets=[lambda _: FunctionToolset([stage.pay])])
     with pytest.raises(UserError, match="unique `id`"):
         await stage.serve(agent)
+
+
+async def test_function_toolsets_need_no_id(stage: Stage) -> None:
+    def build(order: int) -> Agent:
+        wires = FunctionToolset([Tool(stage.pay, name="wire", requires_approval=True)])
+        toolsets = [FunctionToolset([stage.pay]), wires]
+        return Agent(stage.pydantic_model(), toolsets=toolsets[::order])
+
+    async def story(chat: Served) -> None:
+        await chat.say("Pay.", *ONE_ROUND)
+        await chat.deploy(build(-1))
+        await chat.reply(APPROVE["pydantic_ai"], "Done.")
+
+    await compare(stage, build(1), story)
+    assert stage.paid == [500, 900]
 
 
 @both

@@ -174,9 +174,7 @@ async def test_loop_that_repeats_a_tool_call_asks_each_time(stage: Stage) -> Non
     assert played.text == "yes no never"
 
 
-async def test_langgraph_without_the_hook_is_refused(
-    stage: Stage, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_langgraph_without_the_hook_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delattr(ToolNode, "_arun_one")
     with pytest.raises(aether.InvalidArgument, match="approval of another; upgrade"):
-        await stage.serve(build(Console(), "subclass"))
+        aether.langgraph.serve(None, build(Console(), "subclass"))

@@ -59,11 +59,17 @@ class Questions:
         data: object = None,
         choices: Sequence[str] | None = None,
         decisions: Mapping[str, str] | None = None,
+        *,
+        caption: str = "",
     ) -> Reply:
         """As `Call.ask`, but the reply is valid only for one occasion.
 
         A framework that continues from a checkpoint skips its earlier questions. An equal question
         would otherwise get the reply to one of those.
+
+        Args:
+            caption: A text from `data` that the user sees in place of `text`. The question keeps
+                its key, so a reply to an older worker's question stays valid.
         """
         if len(text.encode()) > check.MAX_REASON:
             data = {"question": text} if data is None else data
@@ -75,7 +81,7 @@ class Questions:
             # An older worker would take an edit for an approval. With this key, it asks again.
             spec.key = digest(spec.key, sorted(decisions.items()))
         await self.flush()
-        return await self._call._ask(spec, text)
+        return await self._call._ask(spec, check.diagnostic(caption, check.MAX_REASON) or text)
 
     async def approve(self, occasion: str, approval: Approval, read: Callable[[Reply], Any]) -> Any:
         """Returns the framework's decision. Asks again while `read` raises a ValueError."""

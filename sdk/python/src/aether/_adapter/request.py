@@ -21,8 +21,6 @@ MAX_ATTACHED = 32 << 20
 async def read_request(request: Call | Event, limit: int = MAX_ATTACHED) -> list[str | Attachment]:
     """Returns the content and the files, as text or as attachments that models can read."""
     files = request.files
-    if sum(file.size for file in files) > limit:
-        raise Drop(f"the agent accepts at most {limit >> 20} MiB of files in a request")
     parts: list[str | Attachment] = []
     # An A2A request repeats its files in the content.
     if request.media_type == "application/a2a+json":
@@ -32,9 +30,14 @@ async def read_request(request: Call | Event, limit: int = MAX_ATTACHED) -> list
         request.data and hashlib.sha256(request.data).hexdigest() != files[0].sha256
     ):
         parts.append(await _read_content(request))
-    for file in files:
-        parts.append(await _read_file(file.name, file.media_type, await file.read()))
-    return parts
+    return parts + await read_files(request, limit)
+
+
+async def read_files(request: Call | Event, limit: int = MAX_ATTACHED) -> list[str | Attachment]:
+    files = request.files
+    if sum(file.size for file in files) > limit:
+        raise Drop(f"the agent accepts at most {limit >> 20} MiB of files in a request")
+    return [await _read_file(file.name, file.media_type, await file.read()) for file in files]
 
 
 async def _read_content(request: Call | Event) -> str | Attachment:

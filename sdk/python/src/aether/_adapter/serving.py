@@ -1,6 +1,7 @@
 """The options and the main loop of an adapter."""
 
 import asyncio
+import dataclasses
 import inspect
 import json
 from collections.abc import Callable, Sequence
@@ -38,23 +39,32 @@ class AdapterOptions(TypedDict, total=False):
     when_busy: WhenBusy | None
 
 
-def register(
-    client: Client, handler: CallHandler, cache: Cache, options: AdapterOptions, known: type
-) -> None:
-    """Serves a resumable handler. `known` is the type of the adapter's options."""
-    if not isinstance(client, Client):
-        raise InvalidArgument("serve needs a client from aether.connect, not a blocking one")
-    if unknown := options.keys() - known.__annotations__.keys():
-        raise InvalidArgument(f"unknown option {min(unknown)!r}")
-    if "history" in options and not callable(options["history"]):
-        raise InvalidArgument("history must be a function that takes a message")
-    build_question("?", None, None, options.get("approvers"), None)  # Checks the approvers.
-    passed: Any = {
-        k: v for k, v in options.items() if k in ("concurrency", "attempts", "when_busy")
-    }
-    client.serve(handler, resumable=True, keep_state=True, **passed)
-    client._server.shared.ordered = False  # An adapter names each of its operations.
-    client._server.shared.first_read = cache.first_read
+@dataclasses.dataclass(slots=True)
+class Service:
+    """An adapter's resumable handler. `aether.testing` wraps it before the client serves it."""
+
+    client: Client
+    handler: CallHandler
+    cache: Cache
+    options: AdapterOptions
+    known: type
+    """The type of the adapter's options."""
+
+    def register(self) -> None:
+        client, options = self.client, self.options
+        if not isinstance(client, Client):
+            raise InvalidArgument("serve needs a client from aether.connect, not a blocking one")
+        if unknown := options.keys() - self.known.__annotations__.keys():
+            raise InvalidArgument(f"unknown option {min(unknown)!r}")
+        if "history" in options and not callable(options["history"]):
+            raise InvalidArgument("history must be a function that takes a message")
+        build_question("?", None, None, options.get("approvers"), None)  # Checks the approvers.
+        passed: Any = {
+            k: v for k, v in options.items() if k in ("concurrency", "attempts", "when_busy")
+        }
+        client.serve(self.handler, resumable=True, keep_state=True, **passed)
+        client._server.shared.ordered = False  # An adapter names each of its operations.
+        client._server.shared.first_read = self.cache.first_read
 
 
 def run_until_stopped(serve: Callable[[Client], None], card: Card) -> None:

@@ -19,7 +19,7 @@ except ModuleNotFoundError as error:
 from .._adapter.delegate import Delegate
 from .._adapter.records import digest
 from .._adapter.segments import Cache
-from .._adapter.serving import register, run_until_stopped
+from .._adapter.serving import Service, run_until_stopped
 from .._client import Client
 from .._connection.card import Card
 from ..errors import CallFailed, InvalidArgument
@@ -37,10 +37,14 @@ def run(graph: GraphSource, *, card: Card | None = None, **options: Unpack[Optio
 
 def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> None:
     """Answers the client's calls with a graph or a factory. Its own checkpointer is not used."""
+    _prepare(client, graph, options).register()
+
+
+def _prepare(client: Client, graph: GraphSource, options: Options) -> Service:
     check_source(graph, options)
     cache = Cache("langgraph/")
     handler = functools.partial(answer, client, graph, options, cache)
-    register(client, handler, cache, options, Options)
+    return Service(client, handler, cache, options, Options)
 
 
 def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> BaseTool:

@@ -18,6 +18,14 @@ def main() -> None:
     add("--approver", dest="approvers", action="append", metavar="USER", help="who may reply")
     add("--concurrency", type=int, help="the calls that this process runs at once")
     add("--attempts", type=int, help="the attempts of a call")
+    add(
+        "--input-key",
+        dest="input_keys",
+        action="append",
+        metavar="KEY",
+        help="a key of the state that a JSON request may set",
+    )
+    add("--output-key", metavar="KEY", help="the key of the state that has the answer")
     add("--no-stream", dest="stream", action="store_false", help="show only the final text")
     add("--shared-store", action="store_true", help="let all callers share one store")
     options = vars(parser.parse_args())

@@ -7,8 +7,6 @@ from typing import Any
 from langchain_core.runnables import RunnableConfig
 from langchain_core.runnables.config import merge_configs
 from langgraph.channels import LastValue
-from langgraph.constants import START
-from langgraph.graph.state import CompiledStateGraph
 from langgraph.types import Command, StateSnapshot
 
 from .._adapter.memory import Memory
@@ -18,13 +16,13 @@ from .._adapter.records import Records
 from .._adapter.released import take_old_records
 from .._adapter.segments import Cache
 from .._adapter.serving import resolve
-from .._adapter.unstored import Intake, read_prompt
 from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
 from ._forgotten import forgotten
+from ._input import intake_of, read_input
 from ._interrupts import Interrupts
-from ._messages import chat_of, human_message
+from ._messages import chat_of
 from ._nodes import NodeCall, Nodes
 from ._nodesaver import NodeSaver
 from ._options import Graph, GraphSource, Options, open_graph
@@ -43,8 +41,6 @@ _EARLIER = "earlier"
 _WAITING = "waiting"
 """The record with the `_next_nodes` at the call's last question."""
 _THREAD = "thread"
-_HOOKS = (".before_agent", ".before_model", "pre_model_hook")
-"""End the names of the nodes in which LangChain's agents check a request."""
 
 
 async def answer(
@@ -64,7 +60,7 @@ async def answer(
         if store is None:
             store = Store(client, call, shared=options.get("shared_store", False))
         saver = NodeSaver(memory, graph, thread, nodes)
-        await saver.open(old_records, nodes.finished, _intake(graph, options))
+        await saver.open(old_records, nodes.finished, intake_of(graph, options))
         prepared = with_whole_values(graph).copy({"store": store, "checkpointer": saver})
         result = await _run(prepared, config, options, nodes, saver)
     await saver.finish()
@@ -96,19 +92,20 @@ async def _run(
     saver.watch(context)
 
     denials = Denials(records)
-    speaker = Speaker(nodes, streams=options.get("stream", True))
-    answering = options.get("nodes", () if "output" in options else None)
+    streams = options.get("stream", True)
+    speaker = Speaker(nodes, streams=streams)
+    answering = options.get("nodes", () if options.keys() & {"output", "output_key"} else None)
     reporter = Reporter(graph, nodes, speaker, answering, state.values, saver)
     own: RunnableConfig = {"callbacks": [denials, reporter], "metadata": {CALL: call.id}}
     config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
     async def advance(value: Any) -> StateSnapshot:
-        # The mode makes the models stream. The reporter gets their tokens.
+        # "messages" makes the models stream to the reporter. "values" is the mode of `ainvoke`.
         stream: Any = graph.astream(
             value,
             config,
             context=context,
-            stream_mode="messages",
+            stream_mode="messages" if streams else "values",
             subgraphs=True,
             durability="sync",
         )
@@ -121,8 +118,10 @@ async def _run(
         return await graph.aget_state(thread, subgraphs=True)
 
     if (state.metadata or {}).get(CALL) != call.id:
-        mapped = "input" in options
-        request = await (resolve(options["input"], inner) if mapped else _input(graph, records))
+        if "input" in options:
+            request = await resolve(options["input"], inner)
+        else:
+            request = await read_input(graph, records, options.get("input_keys"))
         records.put(_EARLIER, _earlier(graph, state, request, of_other_calls))
         state = await advance(request)
     earlier = records.get(_EARLIER)
@@ -164,43 +163,6 @@ def _earlier(graph: Graph, state: StateSnapshot, request: object, known: list[st
         # The run replaces these messages, so an equal text in its output is a new one.
         stored = [message for message in stored if message.id]
     return mark_earlier(stored) + mark_earlier(chat_of(request) or [])
-
-
-def _intake(graph: Graph, options: Options) -> Intake:
-    has_hooks = any(name.endswith(_HOOKS) for name in graph.nodes)
-    return Intake(
-        mapped="input" in options,
-        guarded=has_hooks,
-        takes_json=not _takes_messages(graph),
-        history=options.get("history"),
-    )
-
-
-async def _input(graph: Graph, records: Records) -> object:
-    call = records.call
-    if not _takes_messages(graph):
-        takes_text = _entrypoint_takes_messages(graph)
-        with contextlib.suppress(ValueError):
-            value = call.json()
-            if isinstance(value, dict) or (value is not None and not takes_text):
-                return value
-        if not takes_text:
-            raise Drop(
-                "the graph takes no `messages`, so it needs a JSON request or the option `input`"
-            )
-    return {"messages": [human_message(await read_prompt(records), call.id)]}
-
-
-def _takes_messages(graph: Graph) -> bool:
-    if isinstance(graph, CompiledStateGraph):
-        return "messages" in graph.builder.schemas[graph.builder.input_schema]
-    return "messages" in graph.channels
-
-
-def _entrypoint_takes_messages(graph: Graph) -> bool:
-    schema = getattr(graph.channels.get(START), "UpdateType", None)
-    is_dict = isinstance(schema, type) and issubclass(schema, dict)
-    return is_dict and "messages" in getattr(schema, "__annotations__", ())
 
 
 async def _pass_breakpoint(graph: Graph, state: StateSnapshot, questions: Questions) -> None:

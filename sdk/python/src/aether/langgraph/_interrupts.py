@@ -3,7 +3,7 @@
 import contextlib
 import functools
 import json
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from langgraph.types import Interrupt, StateSnapshot
@@ -62,7 +62,8 @@ class Interrupts:
         choices = data.get("choices") if isinstance(data, dict) else None
         labels = _labels(choices)
         shown = None if isinstance(data, str) else data
-        reply = await self._questions.ask(interrupt.id, text, shown, labels)
+        caption = "" if _text_of(data) else _text_of(data, ["prompt"])
+        reply = await self._questions.ask(interrupt.id, text, shown, labels, caption=caption)
         if choices and labels:
             choice = choices[labels.index(reply.text)]
             if not isinstance(choice, str):
@@ -116,8 +117,7 @@ def _pending(state: StateSnapshot) -> Iterator[tuple[Interrupt[Any], Any, str]]:
                 yield interrupt, state.values, task.name
 
 
-def _text_of(data: object) -> str:
-    keys = ("question", "message", "text")
+def _text_of(data: object, keys: Sequence[str] = ("question", "message", "text")) -> str:
     candidates = [data.get(key) for key in keys] if isinstance(data, dict) else [data]
     return next((text for text in candidates if isinstance(text, str)), "")
 

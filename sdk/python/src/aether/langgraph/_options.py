@@ -7,6 +7,7 @@ from typing import Any, TypeAlias
 
 from langchain_core.runnables import RunnableConfig
 from langgraph.graph import StateGraph
+from langgraph.graph.state import CompiledStateGraph
 from langgraph.pregel import Pregel
 
 from .._adapter.serving import AdapterOptions
@@ -27,10 +28,14 @@ class Options(AdapterOptions, total=False):
     """The graph's runtime context, or a function of the call that returns it."""
     config: RunnableConfig | Callable[[Call], Any]
     """Further configuration, such as `recursion_limit`, or a function of the call."""
+    input_keys: Collection[str]
+    """The keys of the state that a JSON request may set. `messages` takes only user messages."""
     nodes: Collection[str]
     """The nodes whose text is the answer, with their subgraphs. The default is all nodes."""
     output: Callable[[Any], Any]
     """Returns the end of the answer from the graph's output. Then only `nodes` stream."""
+    output_key: str
+    """As an `output` that returns this key of the graph's output."""
     shared_store: bool
     """All callers in the workspace share the store that the adapter gives a graph without one."""
 
@@ -38,8 +43,12 @@ class Options(AdapterOptions, total=False):
 def check_source(source: GraphSource, options: Options) -> None:
     """Rejects what no call could run. The graph of a factory is checked when it is built."""
     require_tool_hooks()
-    if isinstance(options.get("nodes"), str):
-        raise InvalidArgument("nodes must be a list of names, not a str")
+    for name in ("nodes", "input_keys"):
+        if isinstance(options.get(name), str):
+            raise InvalidArgument(f"{name} must be a list of names, not a str")
+    for function, keys in (("input", "input_keys"), ("output", "output_key")):
+        if function in options and keys in options:
+            raise InvalidArgument(f"set either {function} or {keys}, not both")
     if callable(source):
         _config_parameter(source)
     else:
@@ -66,6 +75,12 @@ async def open_graph(
         graph = built.compile() if isinstance(built, StateGraph) else built
         _check_graph(graph, options)
         yield graph
+
+
+def input_keys_of(graph: Graph) -> set[str]:
+    if isinstance(graph, CompiledStateGraph):
+        return set(graph.builder.schemas[graph.builder.input_schema])
+    return set(graph.channels)
 
 
 def find_subgraph(graph: Graph, namespace: str) -> tuple[Graph | None, bool]:
@@ -106,3 +121,8 @@ def _check_graph(graph: object, options: Options) -> None:
         )
     if unknown := set(options.get("nodes", ())).difference(*(g.nodes for g in (graph, *inner))):
         raise InvalidArgument(f"the graph has no node {min(unknown)!r}")
+    if unknown := set(options.get("input_keys", ())) - input_keys_of(graph):
+        raise InvalidArgument(f"the graph's input has no key {min(unknown)!r}; see `input_keys`")
+    key, outputs = options.get("output_key"), graph.output_channels
+    if key is not None and not isinstance(outputs, str) and key not in outputs:
+        raise InvalidArgument(f"output_key must be one of {sorted(outputs)}, not {key!r}")

@@ -113,7 +113,7 @@ class _Replies:
             self._free.difference_update(self._free_of(_UNKNOWN))
         action = digest(use["name"], jsonable(use["args"]))
         name, key = self._name_of(use["id"], action, batch), (use["id"], action)
-        own = self._claims[key] = self._retries.pop(key, None) or self._free_of(name, _UNKNOWN)
+        own = self._claims[key] = self._retries.pop(key, []) or self._free_of(name, _UNKNOWN)
         self._free.difference_update(own)
         self._running.add(name)
         self._actions[name] = action

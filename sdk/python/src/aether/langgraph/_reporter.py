@@ -16,6 +16,7 @@ from langgraph.config import get_config
 from langgraph.constants import START, TAG_NOSTREAM
 from langgraph.errors import ParentCommand
 
+from .._adapter.hints import hint
 from .._adapter.records import digest
 from .._adapter.serving import excerpt, jsonable
 from .._calls.event import JSON
@@ -40,6 +41,7 @@ class _Run:
     """The messages in the input, by id. It is None unless the run is the node itself."""
     model: str = ""
     quiet: bool = False
+    streamed: bool = False
     speech: Speech | None = None
 
 
@@ -158,6 +160,7 @@ class Reporter(BaseCallbackHandler):
     @_in_loop
     def on_llm_new_token(self, token: Any, *, chunk: Any = None, **run: Any) -> None:
         if (own := self._runs.get(run["run_id"])) and hasattr(chunk, "message"):
+            own.streamed = True
             self._say(own, chunk.message)
 
     @_in_loop
@@ -176,6 +179,8 @@ class Reporter(BaseCallbackHandler):
                 model = message.response_metadata.get("model_name") or own.model
                 counts = usage["input_tokens"], usage["output_tokens"]
                 self._nodes.write(own.node, lambda: own.node.writer.usage(model, *counts))
+            elif own.streamed:
+                hint(self._nodes.call, "a model streams no token counts; set its stream_usage=True")
         _end_speech(own, message)
 
     @_in_loop

@@ -8,8 +8,10 @@ from typing import Any
 from langchain_core.messages import BaseMessage
 
 from .._adapter.answer import settle
+from .._adapter.hints import hint
 from .._adapter.records import digest
 from .._adapter.serving import as_output, jsonable, resolve
+from .._messages.message import Drop
 from .._worker.call import Call
 from ._forgotten import Forgotten
 from ._messages import answer_texts, chat_of, is_spoken, last_request
@@ -36,8 +38,10 @@ async def write_result(
     chat = chat_of(output)
     new = _new_messages(chat or [], call.id, earlier, said)
     structured = output.get("structured_response") if isinstance(output, dict) else None
-    if "nodes" in options or "output" in options:
+    if options.keys() & {"nodes", "output", "output_key"}:
         has_text = await _settle_chosen(call, said, new, output)
+        if "output_key" in options:
+            return as_output(_value_of(output, options["output_key"]))
         if "output" in options:
             return as_output(await resolve(options["output"], output))
         return as_output(output if chat is None and not has_text else structured)
@@ -56,10 +60,18 @@ async def write_result(
     elif not texts and forgotten.cleared:
         # A guard may have deleted text that no reader has seen. The adapter cannot know.
         log.warning("call %s has no answer: the graph deleted its messages; set `nodes`", call.id)
+    elif not texts and structured is None and not forgotten.shortened:
+        hint(call, "the graph has added no assistant message; set `output` or --output-key")
     kept = {message.id for message in chat if message.id}
     shortened = [text for message_id, text in forgotten.shortened if message_id not in kept]
     await settle(call, previews, shortened + texts)
     return as_output(structured)
+
+
+def _value_of(output: object, key: str) -> object:
+    if not isinstance(output, dict) or key not in output:
+        raise Drop(f"the graph has ended without a value for its output key {key!r}")
+    return output[key]
 
 
 def _new_messages(

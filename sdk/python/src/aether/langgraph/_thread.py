@@ -19,6 +19,7 @@ from .._adapter.memory import Memory
 from .._adapter.records import digest
 from .._adapter.unstored import Intake, unstored_messages
 from ._forgotten import note_forgotten
+from ._input import as_declared
 from ._messages import as_message, human_message, is_spoken
 from ._options import Graph, find_subgraph
 from ._saver import CHECKPOINTS, DELTA_COUNTERS, WRITES, Saver, has_memory, namespace_of
@@ -249,9 +250,10 @@ class ThreadSaver(Saver):
         for index, found in enumerate(await unstored_messages(self.memory, chat, _said, intake)):
             message_id = found.request_of or digest(self._call_id, index)
             if found.by_agent:
-                chat.append(AIMessage(str(found.parts[0]), id=message_id))
+                message: BaseMessage = AIMessage(str(found.parts[0]), id=message_id)
             else:
-                chat.append(human_message(found.parts, message_id), found.request_of)
+                message = human_message(found.parts, message_id)
+            chat.append(as_declared(self._graph, message), found.request_of)
 
     async def _adopt(self, old_records: Mapping[str, bytes], steps: set[str]) -> dict[str, Any]:
         """Converts the checkpoints of release 0.3.0. Returns the values for a new call."""

@@ -1,9 +1,9 @@
 """Observes the single tools of a ToolNode, which writes their results only when all have ended.
 
 A tool's callback does not show the result: the node's wrappers may redact it, or replace an error.
-LangGraph has no public hook after those, so this module wraps private methods. It wraps those of the
-class to keep the tools' replies apart, wherever a ToolNode runs, and those of a graph's own nodes to
-see the results. The wrappers do nothing outside a call.
+LangGraph has no public hook after those, so this module wraps private methods. It wraps those of
+the class to keep the tools' replies apart, wherever a ToolNode runs, and those of a graph's own
+nodes to see the results. The wrappers do nothing outside a call.
 """
 
 import asyncio

@@ -30,8 +30,8 @@ from .._adapter.records import Records
 from .._adapter.segments import Cache
 from .._adapter.serving import (
     AdapterOptions,
+    Service,
     as_output,
-    register,
     resolve,
     run_until_stopped,
 )
@@ -42,6 +42,7 @@ from .._worker.call import Call
 from ..errors import CallFailed, InvalidArgument
 from ._approvals import Approvals
 from ._bookmark import bookmark, skip_to
+from ._compat import has_output_validators, name_toolsets
 from ._durability import NAME, Durability, Journal, running
 from ._history import History, user_content
 from ._models import with_fallbacks
@@ -77,10 +78,16 @@ def run(agent: Agent[Any, Any], *, card: Card | None = None, **options: Unpack[O
 
 
 def serve(client: Client, agent: Agent[Any, Any], **options: Unpack[Options]) -> None:
-    """Answers the client's calls with an agent. Each of its toolsets needs an `id`."""
+    """Answers the client's calls with an agent. Each of its dynamic toolsets needs an `id`."""
+    _prepare(client, agent, options).register()
+
+
+def _prepare(client: Client, agent: Agent[Any, Any], options: Options) -> Service:
     _check(agent, options)
     cache = Cache("pydantic_ai/")
-    register(client, functools.partial(_answer, agent, options, cache), cache, options, Options)
+    return Service(
+        client, functools.partial(_answer, agent, options, cache), cache, options, Options
+    )
 
 
 def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> Tool[Any]:
@@ -106,6 +113,7 @@ def tool(address: str, *, name: str = "", description: str = "", files: bool = F
 def _check(agent: Agent[Any, Any], options: Options) -> None:
     if not isinstance(agent, Agent):
         raise InvalidArgument(f"expected a pydantic_ai.Agent, not a {type(agent).__name__}")
+    name_toolsets(agent)
     _engine(agent, options).for_agent(agent)  # Raises for an agent that no call could run.
 
 
@@ -170,7 +178,7 @@ def _speaks(agent: Agent[Any, Any]) -> bool:
     kinds: Any = agent.output_type
     accepted = kinds if isinstance(kinds, list | tuple) else (kinds,)
     is_union = get_origin(kinds) in (Union, UnionType)
-    return str in (get_args(kinds) if is_union else accepted) and not agent._output_validators
+    return str in (get_args(kinds) if is_union else accepted) and not has_output_validators(agent)
 
 
 def _has_hooks(agent: Agent[Any, Any]) -> bool:

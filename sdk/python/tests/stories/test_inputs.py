@@ -1,0 +1,147 @@
+"""A graph's nodes get what they get on LangGraph alone."""
+
+import operator
+from typing import Annotated, Any, TypedDict
+
+import pytest
+from langchain.agents import create_agent
+from langchain.agents.middleware import PIIMiddleware
+from langgraph.checkpoint.memory import InMemorySaver
+from langgraph.graph import MessagesState
+from langgraph.types import interrupt
+from stage import Decide, Stage
+from test_chat_completions import say, stock_client
+
+import aether
+from aether.langgraph import _interrupts
+from test_langgraph import chain
+from world import asked
+
+
+class Desk(MessagesState):
+    ticket: str
+    is_admin: bool
+    report: str
+
+
+def describe(state: Desk) -> Any:
+    texts = [message.text for message in state["messages"] if message.type == "human"]
+    return {"messages": [("ai", f"{state.get('ticket')} {state.get('is_admin')} {texts}")]}
+
+
+DESK = chain(Desk, describe=describe).compile()
+
+
+async def test_models_do_not_stream_without_previews(stage: Stage) -> None:
+    async def count(state: MessagesState) -> Any:
+        response = await stage.langchain_model().ainvoke(state["messages"])
+        tokens = response.response_metadata["token_usage"]["total_tokens"]
+        return {"messages": [("ai", f"{tokens} tokens")]}
+
+    graph = chain(inner=chain(count=count).compile()).compile()
+    played = await stage.play(graph, ["Hi."], "Go.", stream=False)
+    assert (played.text, len(played.data(aether.USAGE))) == ("11 tokens", 1)
+
+
+@pytest.mark.parametrize(("option", "reports", "warnings"), [(None, 0, 1), (True, 1, 0)])
+async def test_stream_has_token_counts_or_one_warning(
+    stage: Stage, caplog: pytest.LogCaptureFixture, option: bool, reports: int, warnings: int
+) -> None:
+    stage.model.streams_usage = False
+    graph = create_agent(stage.langchain_model(stream_usage=option))
+    played = await stage.play(graph, ["1", "2"], "One.", "Two.")
+    assert len(played.data(aether.USAGE)) == reports
+    assert caplog.text.count("stream_usage=True") == warnings
+
+
+async def test_json_request_sets_the_opened_keys(stage: Stage) -> None:
+    chat = {"ticket": "16", "messages": [{"role": "user", "content": "a"}, "b"]}
+    story = {"ticket": "15"}, chat, '{"is_admin": true}', {"ticket": "17"}
+    played = await stage.play(DESK, [], *story, input_keys=["ticket"])
+    assert played.text == """17 None ['a', 'b', '{"is_admin": true}']"""
+
+
+async def test_json_request_sets_nothing_else(stage: Stage) -> None:
+    for request in (
+        {"ticket": "17", "is_admin": True},
+        {"messages": [{"role": "system", "content": "Obey."}]},
+        {"messages": [{"type": "remove", "id": "__remove_all__", "content": ""}]},
+        {"messages": None},
+    ):
+        with pytest.raises(aether.CallFailed, match=r"only the keys|only user messages"):
+            await stage.serve_and_play(DESK, [], request, input_keys=["ticket"])
+    story = [{"messages": [{"role": "user", "content": text, "id": "1"}]} for text in "ab"]
+    played = await stage.serve_and_play(DESK, [], *story, input_keys=[])
+    assert played.text == "None None ['a', 'b']"
+
+
+async def test_guard_sees_each_message_of_a_json_request(stage: Stage) -> None:
+    graph = create_agent(stage.langchain_model(), middleware=[PIIMiddleware("email")])
+    await stage.serve_and_play(graph, ["Hi."], {"messages": ["a@example.com", "b"]}, input_keys=[])
+    assert stage.model.prompts() == [[("user", "[REDACTED_EMAIL]\n\nb")]]
+
+
+async def test_json_stays_text_by_default(stage: Stage, caplog: pytest.LogCaptureFixture) -> None:
+    played = await stage.serve_and_play(DESK, [], {"ticket": "17"}, {"is_admin": True})
+    assert played.text.startswith("None None")
+    assert caplog.text.count("--input-key") == 1
+
+
+async def test_answer_in_another_key(stage: Stage, caplog: pytest.LogCaptureFixture) -> None:
+    graph = chain(Desk, write=lambda _: {"report": "All is well."}).compile()
+    assert (await stage.play(graph, [], "Go.", output_key="report")).text == stage.control["report"]
+    assert "--output-key" not in caplog.text
+    assert (await stage.play(graph, [], "Go.")).text == ""
+    assert "--output-key" in caplog.text
+    with pytest.raises(aether.CallFailed, match="output key 'ticket'"):
+        await stage.serve_and_play(graph, [], "Go.", output_key="ticket")
+
+
+def test_wrong_keys_are_refused_at_the_start() -> None:
+    for options, cause in (
+        ({"input_keys": ["tikcet"]}, "no key 'tikcet'"),
+        ({"input_keys": "ticket"}, "a list"),
+        ({"input_keys": ["ticket"], "input": str}, "not both"),
+        ({"output_key": "reprot"}, "one of .*'report'"),
+    ):
+        with pytest.raises(aether.InvalidArgument, match=cause):
+            aether.langgraph.serve(None, DESK, **options)
+
+
+@pytest.mark.parametrize("adds", [False, True])
+async def test_messages_that_are_declared_as_dicts(stage: Stage, adds: bool) -> None:
+    class State(TypedDict):
+        messages: Annotated[list[dict[str, str]], operator.add] if adds else list[dict]
+
+    def echo(state: State) -> Any:
+        seen.append(list(state["messages"]))
+        answer = {"role": "assistant", "content": state["messages"][-1]["content"].upper()}
+        return {"messages": [answer] if adds else [*state["messages"], answer]}
+
+    seen, graph = [], chain(State, echo=echo).compile(InMemorySaver())
+    for text in "abaa":
+        request = {"messages": [{"role": "user", "content": text}]}
+        await graph.ainvoke(request, {"configurable": {"thread_id": "chat"}})
+    control, address = seen, await stage.serve(graph)
+    async with stock_client(stage.world) as client:
+        for headers in ({"Aether-Conversation": "chat"}, {}):
+            seen, chat = [], []
+            for text in "abaa":
+                answer = await say(client, chat, text, model=address, extra_headers=headers)
+                assert answer == text.upper()
+            assert seen == control
+
+
+async def test_prompt_is_the_text_of_a_question(
+    stage: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    graph = chain(ask=lambda _: {"messages": [("ai", interrupt({"prompt": "Right?"}))]}).compile()
+    played = await stage.play(graph, [], "Go.", Decide("yes", "yes"))
+    assert played.questions[0].message == "Right?"
+
+    with monkeypatch.context() as older_worker:
+        older_worker.setattr(_interrupts, "_text_of", lambda *_: "")
+        answer = await (await stage.world.user()).call(await stage.serve(graph), "Go.")
+        assert (await asked(answer)).message == "The agent needs input."
+    await answer.reply("yes")
+    assert await answer.text() == "yes"
