@@ -1,4 +1,4 @@
-"""Tests a resumable handler on a real gateway, with scripted replies and children.
+"""Tests a handler or a framework's agent on a real gateway, with scripted replies and children.
 
 With `pytest_plugins = ["aether.testing"]`, a test can take the fixture `agent_tester`. It starts
 the program that AETHER_TEST_GATEWAY names, or else `gateway` from the PATH.

@@ -6,7 +6,7 @@ import contextlib
 import dataclasses
 import enum
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, TypeAlias, TypedDict, Unpack
+from typing import Any, TypeAlias, TypedDict, Unpack, overload
 
 from .. import _views
 from .._calls.answer import Answer
@@ -15,6 +15,7 @@ from .._client import Client, connect
 from .._journal.shared import Rehearsal
 from .._worker.call import Call, CallFields
 from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
+from ._adapters import adapter_of
 from ._callbacks import Senders
 from ._gateway import DevGateway
 
@@ -29,6 +30,7 @@ STOP = _Action.STOP
 Handler: TypeAlias = Callable[[Any], Any]
 
 _POLL = 0.01
+_CALL_OPTIONS = ("attempts", "context_id", "end_user")
 
 
 class RunsDiffer(AssertionError):
@@ -51,6 +53,8 @@ class Script(TypedDict, total=False):
     """Calls with the same id share their conversation, also across tests."""
     user: str
     """The caller's id; "tester" by default. An approver replies to a question that has any."""
+    end_user: str
+    """A service makes the call for this person, in place of `user`."""
     replay: bool
     """False runs the handler again only after its waits, and not after each operation."""
     timeout: float
@@ -85,8 +89,19 @@ class AgentTester:
     def __init__(self, gateway: DevGateway) -> None:
         self.gateway = gateway
 
-    def call(self, handler: Handler, request: Content = "", **script: Unpack[Script]) -> Outcome:
+    @overload
+    def call(
+        self, handler: Handler, request: Content = "", **script: Unpack[Script]
+    ) -> Outcome: ...
+
+    @overload
+    def call(self, handler: object, request: Content = "", **script: Any) -> Outcome: ...
+
+    def call(self, handler: object, request: Content = "", **script: Unpack[Script]) -> Outcome:  # type: ignore[misc]
         """Runs a call to its end, and waits for its detached children. It skips all sleeps.
+
+        `handler` may be a compiled graph or an agent of Pydantic AI. The keyword arguments then
+        include the options of its adapter.
 
         Raises:
             CallFailed: The call has failed.
@@ -95,14 +110,29 @@ class AgentTester:
         """
         return asyncio.run(self.acall(handler, request, **script))
 
+    @overload
     async def acall(
         self, handler: Handler, request: Content = "", **script: Unpack[Script]
+    ) -> Outcome: ...
+
+    @overload
+    async def acall(self, handler: object, request: Content = "", **script: Any) -> Outcome: ...
+
+    async def acall(  # type: ignore[misc]
+        self, handler: object, request: Content = "", **script: Unpack[Script]
     ) -> Outcome:
         """As `call`, for an async test."""
-        if unknown := script.keys() - Script.__optional_keys__:
+        adapter = adapter_of(handler)
+        if not adapter and not callable(handler):
+            kind = type(handler).__name__
+            raise InvalidArgument(f"expected a handler, a graph or an agent, not a {kind}")
+        options = {k: v for k, v in script.items() if k not in Script.__optional_keys__}
+        if unknown := options.keys() - (adapter.Options.__optional_keys__ if adapter else ()):
             raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
+        if adapter and script.get("messages"):
+            raise InvalidArgument("an adapter reads no messages; call again with the context_id")
         async with contextlib.AsyncExitStack() as clients:
-            return await _Play(self.gateway, script, clients).run(handler, request)
+            return await _Play(self.gateway, script, clients).run(handler, request, options)
 
 
 class _Play:
@@ -118,6 +148,8 @@ class _Play:
             )
         if isinstance(script.get("messages"), str):
             raise InvalidArgument("messages takes a list")
+        if "user" in script and "end_user" in script:
+            raise InvalidArgument("set either user or end_user, not both")
         self._by_text = replies if isinstance(replies, Mapping) else {}
         self._in_order = collections.deque(() if isinstance(replies, Mapping) else replies)
         self._children = script.get("children", {})
@@ -134,13 +166,13 @@ class _Play:
         self._outcome = Outcome()
         self._ended: set[str] = set()
 
-    async def run(self, handler: Handler, request: Content) -> Outcome:
+    async def run(self, handler: object, request: Content, options: dict[str, Any]) -> Outcome:
         outcome, address = self._outcome, f"ag::{self._workspace}::tested::1"
-        runs = await self._serve(address, handler)
-        children = {to: await self._serve(to, child) for to, child in self._children.items()}
-        user = await self._user(self._script.get("user", "tester"))
-        context_id, attempts = self._script.get("context_id", ""), self._script.get("attempts")
-        answer = await user.call(address, request, context_id=context_id, attempts=attempts)
+        runs = await self._serve(address, handler, options)
+        children = {to: await self._serve(to, child, {}) for to, child in self._children.items()}
+        caller = await self._caller()
+        passed: Any = {k: v for k, v in self._script.items() if k in _CALL_OPTIONS}
+        answer = await caller.call(address, request, **passed)
         conversation = asyncio.create_task(self._converse(answer))
         try:
             async with asyncio.timeout(self._script.get("timeout", 60)):
@@ -214,7 +246,7 @@ class _Play:
                 f"the gateway rejects the reply {reply!r} to {text!r}: {error.message}"
             ) from None
 
-    async def _serve(self, address: str, behaviour: Content | Exception | Handler) -> list[Call]:
+    async def _serve(self, address: str, behaviour: object, options: dict[str, Any]) -> list[Call]:
         """Serves an address, and returns the list of the runs there."""
         match address.split("::"):
             case ["ag" | "tb", self._workspace, name, *specifier]:
@@ -224,7 +256,11 @@ class _Play:
                 )
             case _:
                 raise InvalidArgument(f"{address!r} is no agent or pool of {self._workspace!r}")
-        handler = client._adapt(behaviour, _views.Call) if callable(behaviour) else None
+        if adapter := adapter_of(behaviour):
+            service = adapter._prepare(client, behaviour, options)
+            handler = service.handler
+        else:
+            handler = client._adapt(behaviour, _views.Call) if callable(behaviour) else None
         runs: list[Call] = []
 
         async def handle(call: Call) -> object:
@@ -242,8 +278,17 @@ class _Play:
                     self._ended.add(call.id)
 
         client._server.shared.rehearsal = self._rehearsal
-        client.serve(handle, resumable=True, messages=True)
+        if adapter:
+            dataclasses.replace(service, handler=handle).register()
+        else:
+            client.serve(handle, resumable=True, messages=True)
         return runs
+
+    async def _caller(self) -> Client:
+        if "end_user" not in self._script:
+            return await self._user(self._script.get("user", "tester"))
+        claims = {"kind": "service", "impl": "tester", "spec": "*"}
+        return await self._connect(claims, service="tester")
 
     async def _user(self, name: str) -> Client:
         return await self._connect(
