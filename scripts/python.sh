@@ -4,6 +4,7 @@
 #   scripts/python.sh             lint, then test
 #   scripts/python.sh lint        the generated modules, ruff and mypy
 #   scripts/python.sh test [ARG]  pytest, against the gateway that AETHER_TEST_GATEWAY names or a new build
+#   scripts/python.sh test-lowest [ARG]  the same, on the lowest supported versions of the frameworks
 #   scripts/python.sh install     only create the environment, and print the path of its interpreter
 #   scripts/python.sh install-bench  the same for the benchmark's environment
 #   scripts/python.sh fmt         format the code
@@ -78,6 +79,20 @@ run_tests() {
 	(cd sdk/python && "$venv/bin/python" -m pytest -q "$@")
 }
 
+# Puts the packages of tools/python-lowest.txt before those of the environment.
+prefer_lowest() {
+	environment
+	lowest=$root/.cache/python-lowest
+	if ! cmp -s tools/python-lowest.txt "$lowest/.state"; then
+		rm -rf "$lowest"
+		"$venv/bin/python" -m pip install --quiet --disable-pip-version-check --no-deps --no-compile --target "$lowest" -r tools/python-lowest.txt >&2
+		# As a namespace package, it would also have the modules of the newest version.
+		touch "$lowest/langgraph/__init__.py"
+		cp tools/python-lowest.txt "$lowest/.state"
+	fi
+	export PYTHONPATH="$lowest"
+}
+
 command=${1:-all}
 [ $# = 0 ] || shift
 case "$command" in
@@ -87,6 +102,10 @@ all)
 	;;
 lint) lint ;;
 test) run_tests "$@" ;;
+test-lowest)
+	prefer_lowest
+	run_tests "$@"
+	;;
 install)
 	environment
 	echo "$venv/bin/python"
@@ -106,5 +125,5 @@ generate)
 	rm -f "$modules"/*_pb2.py "$modules"/*_pb2.pyi
 	cp "$temp"/aether/v1/* "$modules"
 	;;
-*) fail "unknown command $command; use lint, test, install, install-bench, fmt or generate" ;;
+*) fail "unknown command $command; use lint, test, test-lowest, install, install-bench, fmt or generate" ;;
 esac

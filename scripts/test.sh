@@ -204,6 +204,7 @@ installed_packages() {
 	stage "TypeScript package" scripts/web.sh package
 	stage "Python package" scripts/python.sh test tests/test_install.py
 	stage "Python frameworks" scripts/python.sh test tests/frameworks
+	stage "Python lowest versions" scripts/python.sh test-lowest tests/test_langgraph.py tests/test_pydantic_ai.py tests/stories/test_tool_replies.py tests/stories/test_mcp.py
 }
 
 # measure NAME PACKAGE TESTS is a stage of the bounds tier. It prints each measurement.
@@ -237,6 +238,7 @@ long)
 	stage suites go_test -race -count=1 -p 2 -parallel 4 -timeout 1h $(slow /test/ | grep -vE '/test/(e2e|packages|sim)')
 	stage TypeScript scripts/web.sh
 	stage Python scripts/python.sh test
+	stage "Python lowest versions" scripts/python.sh test-lowest $adapters
 	stage benchmark bench_test -race -count=1
 	stage release go_test -count=1 -p 1 -timeout 1h ./test/packages ./scripts
 	;;

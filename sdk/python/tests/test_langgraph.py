@@ -10,7 +10,7 @@ import pytest
 from langchain_core.language_models import BaseChatModel, GenericFakeChatModel
 from langchain_core.messages import AIMessage, AIMessageChunk, ToolMessage
 from langchain_core.outputs import ChatGenerationChunk
-from langgraph.channels import DeltaChannel
+from langgraph import channels
 from langgraph.func import entrypoint, task
 from langgraph.graph import START, MessagesState, StateGraph
 from langgraph.prebuilt import ToolNode
@@ -19,6 +19,7 @@ from langgraph.types import Command, RetryPolicy, interrupt
 import aether
 import aether.langgraph
 from aether.langgraph._nodes import Nodes
+from versions import LOWEST, require_newest
 from world import asked, crash, forever, kinds, outline, read_until
 
 
@@ -322,12 +323,20 @@ async def test_each_use_of_an_agent_is_one_child_whose_question_reaches_the_call
     assert answer.partial_text.endswith("no such thing")
 
 
-class Deltas(TypedDict):
-    messages: Annotated[list, DeltaChannel(lambda old, new: old + [m for w in new for m in w])]
+def with_deltas():
+    require_newest("DeltaChannel")
+    channel = channels.DeltaChannel(lambda old, new: old + [m for w in new for m in w])
+
+    class Deltas(TypedDict):
+        messages: Annotated[list, channel]
+
+    return Deltas
 
 
-@pytest.mark.parametrize("schema", [MessagesState, Deltas])
-async def test_thread_is_the_conversation_of_one_caller(world, schema):
+@pytest.mark.parametrize("deltas", [False, True])
+async def test_thread_is_the_conversation_of_one_caller(world, deltas):
+    schema = with_deltas() if deltas else MessagesState
+
     def recall(state):
         texts = [m.content for m in state["messages"] if m.type == "human"]
         assert texts[-1] != "fail"
@@ -375,7 +384,9 @@ async def test_functional_graph_takes_and_returns_json(world):
 
     @entrypoint()
     async def flow(request):
-        return {"sum": await double(request["n"]) + interrupt("More?", response_schema=int)}
+        doubled = await double(request["n"])
+        more = int(interrupt("More?")) if LOWEST else interrupt("More?", response_schema=int)
+        return {"sum": doubled + more}
 
     agent, user, answer = await start(world, flow, {"n": 2})
     await asked(answer)

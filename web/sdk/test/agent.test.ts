@@ -4,6 +4,7 @@ import { Output, tool } from "ai";
 import { z } from "zod";
 import { decode, encode } from "../src/agent/codec.js";
 import { serveAgent } from "../src/agent/index.js";
+import { requireSupportedVersion } from "../src/agent/version.js";
 import { deferred } from "../src/events.js";
 import type { Answer, Session } from "../src/index.js";
 import { InputRequired, standardEventOf, withNote } from "../src/index.js";
@@ -14,6 +15,11 @@ import { collect, Site } from "./sessions.js";
 test("stored values keep their bytes, dates and URLs", () => {
   const value = { bytes: Uint8Array.of(0, 255), at: new Date(5), url: new URL("https://example.com/"), own: { $aether: ["url", "none"] } };
   assert.deepEqual(decode(encode(value)), value);
+});
+
+test("an unsupported release of the AI SDK is refused by name", () => {
+  assert.throws(() => requireSupportedVersion(() => ({ specificationVersion: "v3" })), /ai 6; install ai@7/);
+  assert.throws(() => requireSupportedVersion(() => ({ specificationVersion: "v5" })), /v5; install ai@7/);
 });
 
 describe("an agent of the AI SDK", { concurrency: 8, timeout: 120_000 }, () => {

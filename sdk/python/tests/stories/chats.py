@@ -8,7 +8,6 @@ from typing import Any
 
 import openai
 from langchain.agents import create_agent
-from langchain.agents.middleware import HumanInTheLoopMiddleware
 from langchain_core.messages import ToolMessage
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.types import Command
@@ -27,6 +26,7 @@ from stage import Decide, Stage
 
 import aether
 from aether._adapter.opentools import NOT_RUN
+from versions import resuming, reviewing
 
 RATE_LIMIT = Response(status=429)
 STOP = Response(stalls=True)
@@ -45,7 +45,7 @@ def bank(stage: Stage, framework: str, *tools: Callable[..., Any]) -> Any:
     if framework == "pydantic_ai":
         all_tools = [stage.pay, Tool(wire, requires_approval=True), *tools]
         return Agent(stage.pydantic_model(), tools=all_tools, system_prompt="Be brief.")
-    review = HumanInTheLoopMiddleware({"wire": True}, interrupt_mode="per_call")
+    review = reviewing({"wire": True})
     model, all_tools = stage.langchain_model(), [stage.pay, wire, *tools]
     return create_agent(model, all_tools, middleware=[review], system_prompt="Be brief.")
 
@@ -110,7 +110,7 @@ class Direct(Chat):
             results = DeferredToolResults(approvals=approvals)
             await self._run(script, self._run_agent(deferred_tool_results=results))
         else:
-            await self._run(script, self._run_graph(Command(resume=decision.native)))
+            await self._run(script, self._run_graph(Command(resume=resuming(decision.native))))
 
     def _closed(self) -> list[Any]:
         messages = list(self._messages)

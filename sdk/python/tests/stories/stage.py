@@ -19,6 +19,7 @@ from scripted_model import ScriptedModel
 import aether
 import aether.langgraph
 import aether.pydantic_ai
+from versions import resuming
 from world import World, crash
 
 
@@ -129,7 +130,9 @@ class Stage:
         graph = graph.copy({"checkpointer": InMemorySaver(), "store": InMemoryStore()})
         for action in story:
             if isinstance(action, Decide):
-                request = Command(resume={self.control["__interrupt__"][0].id: action.native})
+                request = Command(
+                    resume={self.control["__interrupt__"][0].id: resuming(action.native)}
+                )
             else:
                 request = {"messages": [("user", action)]} if isinstance(action, str) else action
             config = {"configurable": {"thread_id": "chat"}}

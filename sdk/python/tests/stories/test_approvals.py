@@ -4,7 +4,6 @@ import random
 
 import pytest
 from langchain.agents import create_agent
-from langchain.agents.middleware import HumanInTheLoopMiddleware
 from langgraph.types import interrupt
 from pydantic_ai import (
     Agent,
@@ -20,6 +19,7 @@ from stage import Decide, Stage
 
 import aether
 from test_langgraph import chain
+from versions import LOWEST, require_newest, reviewing
 from world import asked
 
 SCRIPT = [use("pay", amount=500), "Done."]
@@ -33,8 +33,10 @@ GRAPH_DECISIONS = [
     (EDIT, EDIT, [50]),
     ({"choice": "approve", "note": "Make it 5."}, {"type": "approve"}, [500]),
     ({"choice": "deny", "note": "Too much."}, {"type": "reject", "message": "Too much."}, []),
-    ({"type": "respond", "message": "Paid."}, {"type": "respond", "message": "Paid."}, []),
 ]
+if not LOWEST:
+    RESPOND = {"type": "respond", "message": "Paid."}
+    GRAPH_DECISIONS.append((RESPOND, RESPOND, []))
 AGENT_DECISIONS = [
     ("deny", False, []),
     (OVERRIDE, ToolApproved(override_args={"amount": 50}), [50]),
@@ -49,9 +51,7 @@ AGENT_DECISIONS = [
 
 
 def reviewed_graph(stage: Stage, mode: str = "batched", **config):
-    review = HumanInTheLoopMiddleware(
-        {"pay": {"allowed_decisions": ALL} | config}, interrupt_mode=mode
-    )
+    review = reviewing({"pay": {"allowed_decisions": ALL} | config}, mode)
     return create_agent(stage.langchain_model(), [stage.pay], middleware=[review])
 
 
@@ -76,7 +76,7 @@ async def test_decisions_of_the_middleware(stage: Stage, mode: str) -> None:
         "reads_note": True,
     }
     stored = [event.data for event in played.events if event.kind == "input"]
-    assert stored == [b"deny", b"approve", b"approve", b"deny", b"deny"]
+    assert stored == [b"deny", b"approve", b"approve", b"deny", b"deny"][: len(replies)]
 
 
 async def test_decisions_and_metadata_of_pydantic_ai(stage: Stage) -> None:
@@ -178,6 +178,7 @@ async def test_denial_is_final_when_the_limit_rises(stage: Stage, answered: int)
 
 @pytest.mark.parametrize("reply", ["deny", EDIT])
 async def test_graph_cannot_ignore_a_decision_when_the_limit_rises(stage: Stage, reply) -> None:
+    require_newest("the option `when`")
     rules = {"limit": 100}
     graph = reviewed_graph(stage, when=lambda r: r.tool_call["args"]["amount"] > rules["limit"])
     story = "Pay.", lambda: rules.update(limit=1000), Decide(reply, None)

@@ -16,6 +16,7 @@ from test_memory import PAY, WIRE, both
 
 import aether
 import aether.pydantic_ai
+from versions import reviewing
 
 APPROVE = {
     "langgraph": Decide("approve", {"type": "approve"}),
@@ -101,7 +102,7 @@ async def test_graph_that_a_deploy_changes_repeats_no_tool(stage: Stage) -> None
     class Payments(AgentMiddleware):
         tools = (tool(stage.pay),)
 
-    review = HumanInTheLoopMiddleware({"wire": True}, interrupt_mode="per_call")
+    review = reviewing({"wire": True})
     model, middleware = stage.langchain_model(), [review, Payments()]
     moved = create_agent(model, [wire], middleware=middleware, system_prompt="Be brief.")
 
@@ -158,7 +159,7 @@ async def test_history_processor_runs_once_for_each_request(stage: Stage, framew
         tools = [Tool(stage.pay, requires_approval=True)]
         agent = Agent(stage.pydantic_model(), tools=tools, capabilities=[ProcessHistory(shorten)])
     else:
-        review = HumanInTheLoopMiddleware({"pay": True}, interrupt_mode="per_call")
+        review = reviewing({"pay": True})
         count = before_model(lambda state, _: runs.append(len(state["messages"])), name="count")
         agent = create_agent(stage.langchain_model(), [stage.pay], middleware=[count, review])
     script = [use("pay", "Wait.", amount=5)] * 5 + ["Done."]

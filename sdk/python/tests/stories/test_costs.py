@@ -7,7 +7,6 @@ import sqlite3
 from typing import Any
 
 import pytest
-from deepagents import create_deep_agent
 from langchain.agents import create_agent
 from langchain_core.language_models import GenericFakeChatModel
 from langchain_core.messages import AIMessage
@@ -19,6 +18,7 @@ from aether import proto as pb
 from aether._connection.link import Link
 from aether.langgraph._values import Values
 from test_langgraph import chain
+from versions import create_deep_agent
 
 BOUND = 5
 

@@ -5,7 +5,6 @@ import operator
 from typing import Annotated, TypedDict
 
 import pytest
-from deepagents import create_deep_agent
 from langchain.agents import create_agent
 from langchain.agents.middleware import (
     ModelFallbackMiddleware,
@@ -27,6 +26,7 @@ from stage import Decide, Stage
 
 import aether
 from test_langgraph import chain
+from versions import LOWEST, create_deep_agent
 
 SECRET, REFUSAL = "Our cost is 3.", "I cannot say."
 
@@ -113,7 +113,9 @@ async def test_stock_middleware_redacts_and_summarises_unseen(stage: Stage) -> N
     played = await stage.play(
         agent, ["Hi.", "A summary.", "Ask ann@example.com now."], "Hi.", "Who?"
     )
-    assert played.text == played.seen == "Ask [REDACTED_EMAIL] now."
+    assert played.text == "Ask [REDACTED_EMAIL] now."
+    # The older middleware redacts only the finished message, also on LangGraph alone.
+    assert played.seen == ("Ask ann@example.com now." if LOWEST else "") + played.text
 
 
 async def test_fan_out_returns_its_json(stage: Stage) -> None:

@@ -8,7 +8,6 @@ from typing import Annotated, Any
 import openai
 import pytest
 from chats import RATE_LIMIT, STOP, Direct, Served
-from deepagents import create_deep_agent
 from langchain.tools import ToolRuntime
 from langchain_core.messages import AIMessage, HumanMessage, RemoveMessage, ToolMessage
 from langgraph.checkpoint.memory import InMemorySaver
@@ -24,6 +23,7 @@ from test_results import talking
 import aether
 from aether._adapter.opentools import UNKNOWN
 from test_langgraph import chain
+from versions import create_deep_agent
 from world import forever
 
 THREAD = {"configurable": {"thread_id": "chat"}}

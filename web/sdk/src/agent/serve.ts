@@ -1,5 +1,6 @@
 import type { ModelMessage, ToolApprovalRequestOutput, ToolApprovalResponse, ToolSet, UserContent } from "ai";
-import { ToolLoopAgent } from "ai";
+// A named import would fail on an old version, before serveAgent can name it.
+import * as ai from "ai";
 import { BoundedCache } from "../boundedcache.js";
 import type { Call } from "../call.js";
 import { jsonType } from "../content.js";
@@ -17,6 +18,7 @@ import { readRequest } from "./request.js";
 import { ToolSteps } from "./tools.js";
 import type { Intake } from "./unstored.js";
 import { uncheckedHistory, unstoredMessages } from "./unstored.js";
+import { requireSupportedVersion } from "./version.js";
 
 const maxCacheBytes: number = 64 << 20;
 
@@ -32,7 +34,7 @@ export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered"
   approvers?: readonly string[];
 }
 
-type Agent = ToolLoopAgent<unknown, ToolSet>;
+type Agent = ai.ToolLoopAgent<unknown, ToolSet>;
 type Settings = Agent["settings"];
 type Result = Awaited<ReturnType<Agent["stream"]>>;
 
@@ -41,6 +43,7 @@ type Result = Awaited<ReturnType<Agent["stream"]>>;
  * Each model request and each tool is a step, so any replica continues a call without repeating a finished one.
  */
 export async function serveAgent(session: Session, agent: { readonly settings: object }, options: AgentOptions = {}): Promise<CallServer> {
+  requireSupportedVersion(ai.wrapLanguageModel);
   const settings = agent?.settings as Settings | undefined;
   if (!settings?.model) throw invalid("serveAgent takes a ToolLoopAgent");
   if ("streamRetries" in settings && settings.streamRetries) throw invalid("use the option attempts in place of the agent's streamRetries");
@@ -76,7 +79,7 @@ class AgentRun {
     // The agent's own prepareCall may replace its model and its tools.
     const prepareCall: Settings["prepareCall"] = async (given) => this.#withSteps((await settings.prepareCall?.(given)) ?? given);
     // The call reports an error, so the AI SDK need not print it.
-    this.#agent = new ToolLoopAgent({ onError: (): void => undefined, ...settings, prepareCall });
+    this.#agent = new ai.ToolLoopAgent({ onError: (): void => undefined, ...settings, prepareCall });
   }
 
   async answer(content: UserContent, intake: Intake): Promise<void> {

@@ -4,8 +4,10 @@ import contextlib
 import dataclasses
 import functools
 from collections.abc import Callable
-from typing import Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias
 
+from langchain_core.messages import BaseMessage
+from langgraph import channels, types
 from langgraph._internal._constants import (
     CONFIG_KEY_CHECKPOINTER,
     CONFIG_KEY_RESUMING,
@@ -24,7 +26,24 @@ __all__ = [
     "CONFIG_KEY_RUNTIME",
     "CONFIG_KEY_SEND",
     "MISSING",
+    "DeltaChannel",
 ]
+
+if TYPE_CHECKING or hasattr(channels, "DeltaChannel"):
+    from langgraph.channels import DeltaChannel
+else:
+
+    class DeltaChannel:
+        """No graph of this version has one."""
+
+
+if TYPE_CHECKING:
+    AnyInterrupt: TypeAlias = types.Interrupt[Any]
+else:
+    AnyInterrupt = types.Interrupt  # It is not generic in older versions.
+
+REPEATS_INTERRUPT_IDS = not hasattr(types, "_interrupt_id")
+"""Older versions give all interrupts of a task the same id."""
 
 ToolHook: TypeAlias = Callable[
     [Any, str, Any], contextlib.AbstractContextManager[Callable[[Any], Any]]
@@ -35,6 +54,26 @@ The tool's output passes through the function that the context manager yields.
 """
 
 _HOOKED = "_aether_hooked"
+
+
+def response_schema(interrupt: AnyInterrupt) -> Any:
+    return getattr(interrupt, "response_schema", None)
+
+
+def has_timeout(send: types.Send) -> bool:
+    return getattr(send, "timeout", None) is not None
+
+
+def is_middleware_request(metadata: dict[str, Any]) -> bool:
+    """Older versions of LangChain mark only the request for a summary."""
+    return bool(metadata.get("lc_internal_call")) or metadata.get("lc_source") == "summarization"
+
+
+def detached(piece: BaseMessage) -> BaseMessage:
+    """Older versions of LangChain add a stream's later pieces to the content of its first."""
+    if isinstance(piece.content, str):
+        return piece
+    return piece.model_copy(update={"content": list(piece.content)})
 
 
 def require_tool_hooks() -> None:

@@ -133,7 +133,7 @@ async def _run(
     while state.tasks:
         records.put(_WAITING, _next_nodes(state))
         await _pass_breakpoint(graph, state, questions)
-        replies = await interrupts.collect_replies(state, saver.answered_interrupts())
+        replies = await interrupts.collect_replies(state, saver)
         await saver.flush()
         state = await advance(Command(resume=replies) if replies else None)
     output = _output(graph, state)

@@ -1,19 +1,22 @@
 """Turns a graph's interrupts into questions."""
 
 import contextlib
+import dataclasses
 import functools
 import json
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from langgraph.types import Interrupt, StateSnapshot
+from langgraph.types import StateSnapshot
 
 from .._adapter.questions import Approval, Questions, value_of
 from .._adapter.serving import jsonable
 from .._base.checks import MAX_NAME
 from .._calls.question import MAX_ITEMS
+from ._compat import AnyInterrupt, response_schema
 from ._messages import last_tool_ids
 from ._review import CHOICES, Denials, allowed_by, read_decision
+from ._saver import Saver
 
 _BEFORE_TOOLS = (".after_model", "post_model_hook")
 """End the names of the nodes that LangChain's agents run between a response and its tools."""
@@ -27,10 +30,15 @@ class Interrupts:
         self._denials = denials
         self._old_call = old_call
 
-    async def collect_replies(self, state: StateSnapshot, answered: set[str]) -> dict[str, Any]:
+    async def collect_replies(self, state: StateSnapshot, saver: Saver) -> dict[str, Any]:
         """Asks about each pending interrupt, and returns the values that resume them, by id."""
-        pending = [found for found in _pending(state) if found[0].id not in answered]
-        for interrupt, values, node in pending:
+        answered = saver.answered_interrupts()
+        pending = {
+            item.id: (dataclasses.replace(item, id=saver.unique_id(item.id)), values, node)
+            for item, values, node in _pending(state)
+            if item.id not in answered
+        }
+        for interrupt, values, node in pending.values():
             tool_ids = [tool_call["id"] for tool_call in _tool_calls(interrupt, values)]
             self._questions.open_tools.withhold(interrupt.id, tool_ids)
             if node.endswith(_BEFORE_TOOLS):
@@ -38,11 +46,13 @@ class Interrupts:
                 self._questions.open_tools.withhold(interrupt.id, others)
                 for tool_id in others:
                     self._questions.clear_tool(interrupt.id, tool_id)
-        replies = {item.id: await self._reply(item, values) for item, values, _ in pending}
+        replies = {
+            key: await self._reply(item, values) for key, (item, values, _) in pending.items()
+        }
         self._questions.end_round()
         return replies
 
-    async def _reply(self, interrupt: Interrupt[Any], values: Any) -> Any:
+    async def _reply(self, interrupt: AnyInterrupt, values: Any) -> Any:
         data, tool_calls = jsonable(interrupt.value), _tool_calls(interrupt, values)
         match data:
             case {"tool_call": {"name": str()}}:
@@ -51,13 +61,13 @@ class Interrupts:
             case {"action_requests": list(actions), "review_configs": list(configs)}:
                 return await self._review_all(interrupt.id, actions, configs, tool_calls)
         if tool_calls and not self._old_call:
-            config = {"allowed_decisions": list(allowed_by(interrupt.response_schema))}
+            config = {"allowed_decisions": list(allowed_by(response_schema(interrupt)))}
             return await self._review(interrupt.id, tool_calls[0], data, config)
         for tool_call in tool_calls:  # The adapter cannot tell what the reply permits.
             self._questions.clear_tool(interrupt.id, tool_call["id"])
         return await self._ask(interrupt, data)
 
-    async def _ask(self, interrupt: Interrupt[Any], data: Any) -> Any:
+    async def _ask(self, interrupt: AnyInterrupt, data: Any) -> Any:
         text = _text_of(data) or "The agent needs input."
         choices = data.get("choices") if isinstance(data, dict) else None
         labels = _labels(choices)
@@ -68,7 +78,7 @@ class Interrupts:
             choice = choices[labels.index(reply.text)]
             if not isinstance(choice, str):
                 return choice
-        schema = interrupt.response_schema
+        schema = response_schema(interrupt)
         if isinstance(schema, dict):
             if schema.get("type") != "string":
                 with contextlib.suppress(ValueError):
@@ -103,7 +113,7 @@ class Interrupts:
         return decision
 
 
-def _pending(state: StateSnapshot) -> Iterator[tuple[Interrupt[Any], Any, str]]:
+def _pending(state: StateSnapshot) -> Iterator[tuple[AnyInterrupt, Any, str]]:
     """Yields each interrupt with the values of its graph and the name of its node."""
     unanswered = {interrupt.id for interrupt in state.interrupts}
     for task in state.tasks:
@@ -139,7 +149,7 @@ def _label(choice: object) -> str:
     return choice if isinstance(choice, str) else json.dumps(choice, ensure_ascii=False)
 
 
-def _tool_calls(interrupt: Interrupt[Any], values: Any) -> list[dict[str, Any]]:
+def _tool_calls(interrupt: AnyInterrupt, values: Any) -> list[dict[str, Any]]:
     """Returns the tool calls whose approval an interrupt requests."""
     found: list[dict[str, Any]] = []
     match jsonable(interrupt.value):

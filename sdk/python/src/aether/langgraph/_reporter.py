@@ -20,6 +20,7 @@ from .._adapter.hints import hint
 from .._adapter.records import digest
 from .._adapter.serving import excerpt, jsonable
 from .._calls.event import JSON
+from ._compat import detached, is_middleware_request
 from ._messages import as_message, copies_among, find_messages, is_spoken, last_tool_ids
 from ._nodes import Node, Nodes, task_id_of
 from ._nodesaver import NodeSaver
@@ -157,11 +158,15 @@ class Reporter(BaseCallbackHandler):
             own.model = run["metadata"].get("ls_model_name") or "unknown"
             own.quiet = _is_internal(run)
 
-    @_in_loop
     def on_llm_new_token(self, token: Any, *, chunk: Any = None, **run: Any) -> None:
-        if (own := self._runs.get(run["run_id"])) and hasattr(chunk, "message"):
+        if hasattr(chunk, "message"):
+            self._take_piece(run["run_id"], detached(chunk.message))
+
+    @_in_loop
+    def _take_piece(self, run_id: UUID, piece: BaseMessage) -> None:
+        if own := self._runs.get(run_id):
             own.streamed = True
-            self._say(own, chunk.message)
+            self._say(own, piece)
 
     @_in_loop
     def on_llm_end(self, response: LLMResult, **run: Any) -> None:
@@ -266,7 +271,7 @@ def _is_internal(run: dict[str, Any]) -> bool:
         {TAG_NOSTREAM, "langsmith:nostream"}.intersection(run.get("tags") or ())
         or (run.get("options") or {}).get("ls_structured_output_format")
         or response_format not in (None, {"type": "text"})
-        or run["metadata"].get("lc_internal_call")
+        or is_middleware_request(run["metadata"])
     )
 
 

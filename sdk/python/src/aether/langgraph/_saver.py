@@ -21,6 +21,7 @@ from langgraph.types import Interrupt
 
 from .._adapter.records import Records, digest
 from ..errors import InvalidArgument
+from ._compat import REPEATS_INTERRUPT_IDS
 from ._values import Values
 
 T = TypeVar("T")
@@ -126,6 +127,12 @@ class Saver(BaseCheckpointSaver[int]):
         tasks = map(self._records.get, self._records.names(WRITES))
         return {key for task in tasks for key, answered in task["answered"].items() if answered}
 
+    def unique_id(self, interrupt_id: str) -> str:
+        """Tells a task's interrupts apart, so that an equal question gets no earlier reply."""
+        tasks = map(self._records.get, self._records.names(WRITES))
+        replies = sum(task.get("replies", 0) for task in tasks if interrupt_id in task["answered"])
+        return f"{interrupt_id}.{replies}" if replies else interrupt_id
+
     # A plain node runs in a thread, and its subgraphs use the blocking methods.
 
     def get_tuple(self, config: RunnableConfig) -> CheckpointTuple | None:
@@ -186,12 +193,17 @@ class Saver(BaseCheckpointSaver[int]):
             index = WRITES_IDX_MAP.get(channel, position)
             if index < 0 or index not in merged:
                 merged[index] = [index, channel, self._values.encode(value)]
-        record = {
+        record: dict[str, Any] = {
             "task": task_id,
             "path": path,
             "answered": _answered(earlier.get("answered", {}), dict(writes)),
             "writes": [merged[index] for index in sorted(merged)],
         }
+        if REPEATS_INTERRUPT_IDS:
+            replies = dict(writes).get(RESUME)
+            record["replies"] = (
+                len(replies) if isinstance(replies, list) else earlier.get("replies", 0)
+            )
         self._records.put(name, record)
 
     def _compact(self, config: RunnableConfig) -> None:

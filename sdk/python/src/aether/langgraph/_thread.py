@@ -6,7 +6,7 @@ from typing import Any
 import ormsgpack
 from langchain_core.messages import AIMessage, BaseMessage
 from langchain_core.runnables import RunnableConfig
-from langgraph.channels import BinaryOperatorAggregate, DeltaChannel
+from langgraph.channels import BinaryOperatorAggregate
 from langgraph.checkpoint.base import (
     Checkpoint,
     CheckpointMetadata,
@@ -18,6 +18,7 @@ from .._adapter.chat import Chat
 from .._adapter.memory import Memory
 from .._adapter.records import digest
 from .._adapter.unstored import Intake, unstored_messages
+from ._compat import DeltaChannel
 from ._forgotten import note_forgotten
 from ._input import as_declared
 from ._messages import as_message, human_message, is_spoken
@@ -163,7 +164,7 @@ class ThreadSaver(Saver):
         omitted = {n: c for n, c in (metadata.get(DELTA_COUNTERS) or {}).items() if n not in state}
         return {**checkpoint, "channel_values": state}, {**metadata, DELTA_COUNTERS: omitted}
 
-    def _deltas(self, namespace: str) -> dict[str, DeltaChannel[Any]]:
+    def _deltas(self, namespace: str) -> "dict[str, DeltaChannel[Any]]":
         graph = find_subgraph(self._graph, namespace)[0] if namespace else self._graph
         channels = graph.channels.items() if graph else ()
         return {name: channel for name, channel in channels if isinstance(channel, DeltaChannel)}
@@ -282,6 +283,8 @@ class ThreadSaver(Saver):
     async def _replay_deltas(self, saved: CheckpointTuple) -> None:
         state = saved.checkpoint["channel_values"]
         deltas = self._deltas(namespace_of(saved.config))
+        if not deltas:
+            return
         written = deltas.keys() & saved.checkpoint["channel_versions"].keys()
         absent = [name for name in written if name not in state]
         histories = await self.aget_delta_channel_history(config=saved.config, channels=absent)

@@ -11,12 +11,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from langchain_core.messages import BaseMessage
-from langgraph.channels import BinaryOperatorAggregate, DeltaChannel, LastValue
+from langgraph.channels import BinaryOperatorAggregate, LastValue
 from langgraph.checkpoint.base import WRITES_IDX_MAP
 
 from .._adapter.opentools import OpenTools
 from .._adapter.records import Records, digest
-from ._compat import MISSING
+from ._compat import MISSING, DeltaChannel
 from ._options import Graph, find_subgraph
 from ._turn import Turn
 from ._values import Values, id_of

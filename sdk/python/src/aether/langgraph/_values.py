@@ -6,6 +6,7 @@ from langgraph.checkpoint.serde.base import SerializerProtocol
 from langgraph.types import Send
 
 from .._adapter.chat import Format
+from ._compat import has_timeout
 
 _MAX_DEPTH = 3
 _SCALARS = (int, float, bool, type(None))
@@ -26,8 +27,9 @@ class Values:
             pairs = value.items()
             if all(type(key) is str for key in value):
                 return {"dict": [[self.serialize(k), self.encode(v, depth - 1)] for k, v in pairs]}
-        if depth and type(value) is Send and value.timeout is None:
-            return {"send": value.node, "argument": self.encode(value.arg, depth - 1)}
+        if depth and type(value) is Send and not has_timeout(value):
+            # Its argument may wrap the whole state.
+            return {"send": value.node, "argument": self.encode(value.arg, depth)}
         return self.serialize(value)
 
     def decode(self, encoded: Any) -> Any:

@@ -10,7 +10,10 @@ from collections.abc import Callable, Mapping
 from types import UnionType
 from typing import Any, Union, Unpack, get_args, get_origin
 
+from .._adapter.versions import require_version
+
 try:
+    require_version("pydantic-ai-slim", "2.81", "3")
     from pydantic_ai import Agent, AgentRunResult, Tool
     from pydantic_ai.capabilities import ReinjectSystemPrompt
     from pydantic_ai.durable_exec import replay_scope

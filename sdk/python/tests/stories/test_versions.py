@@ -1,0 +1,25 @@
+"""An adapter refuses a version of its framework that it does not support."""
+
+import importlib.metadata
+import runpy
+
+import pytest
+
+import aether
+
+
+@pytest.mark.parametrize(
+    ("adapter", "version", "remedy"),
+    [
+        ("langgraph", "1.0.9", "langgraph>=1.0.10,<2"),
+        ("langgraph", "2.0.0a1", "langgraph>=1.0.10,<2"),
+        ("pydantic_ai", "2.9.0", "pydantic-ai-slim>=2.81,<3"),
+    ],
+)
+def test_unsupported_version_is_named(
+    monkeypatch: pytest.MonkeyPatch, adapter: str, version: str, remedy: str
+) -> None:
+    module = getattr(aether, adapter)
+    monkeypatch.setattr(importlib.metadata, "version", lambda _: version)
+    with pytest.raises(ImportError, match=f"{version}; install '{remedy}'"):
+        runpy.run_module(f"{module.__name__}.__init__")
