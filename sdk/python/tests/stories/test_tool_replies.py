@@ -58,10 +58,13 @@ def build(console: Console, form: str) -> Any:
     class Subclass(ToolNode):
         pass
 
-    class Reviewing(ToolNode):
+    class Review:
         async def _arun_one(self, call: Any, *args: Any) -> Any:
             await console.act(**call["args"])
             return await super()._arun_one(call, *args)
+
+    class Reviewing(Review, ToolNode):
+        pass
 
     async def asking(state: Any) -> Any:
         console.ask("Begin?")

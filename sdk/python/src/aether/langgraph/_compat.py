@@ -54,6 +54,7 @@ The tool's output passes through the function that the context manager yields.
 """
 
 _HOOKED = "_aether_hooked"
+"""The attribute by which a wrapper names itself. `functools.wraps` would copy a plain flag."""
 
 
 def response_schema(interrupt: AnyInterrupt) -> Any:
@@ -87,20 +88,9 @@ def require_tool_hooks() -> None:
 
 def hook_tool_classes(begin: Callable[[Any], None], hook: ToolHook, kind: Any = ToolNode) -> None:
     """Hooks ToolNode and each subclass once. `begin` gets the tool calls that run together."""
-    if _HOOKED not in vars(kind):
-        setattr(kind, _HOOKED, True)
-        parse = vars(kind).get("_parse_input")
-
-        def parse_input(*args: Any, **kwargs: Any) -> Any:
-            parsed = parse(*args, **kwargs)
-            begin(parsed[0])
-            return parsed
-
-        if parse:
-            kind._parse_input = parse_input
-        for name, wrap in _WRAPPERS.items():
-            if name in vars(kind):
-                setattr(kind, name, wrap(vars(kind)[name], hook))
+    _wrap_once(kind, "_parse_input", _wrap_parser, begin)
+    for name, wrap in _WRAPPERS.items():
+        _wrap_once(kind, name, wrap, hook)
     for subclass in kind.__subclasses__():
         hook_tool_classes(begin, hook, subclass)
 
@@ -108,6 +98,23 @@ def hook_tool_classes(begin: Callable[[Any], None], hook: ToolHook, kind: Any = 
 def hook_tool_node(tools: ToolNode, hook: ToolHook) -> None:
     for name, wrap in _WRAPPERS.items():
         setattr(tools, name, functools.partial(wrap(getattr(type(tools), name), hook), tools))
+
+
+def _wrap_once(kind: type, name: str, wrap: Callable[[Any, Any], Any], hook: object) -> None:
+    method = getattr(kind, name)  # It may come from a mixin.
+    if getattr(method, _HOOKED, None) is not method:
+        wrapper = wrap(method, hook)
+        setattr(wrapper, _HOOKED, wrapper)
+        setattr(kind, name, wrapper)
+
+
+def _wrap_parser(parse: Any, begin: Callable[[Any], None]) -> Any:
+    def parse_input(*args: Any, **kwargs: Any) -> Any:
+        parsed = parse(*args, **kwargs)
+        begin(parsed[0])
+        return parsed
+
+    return parse_input
 
 
 def _wrap_blocking(run: Any, hook: ToolHook) -> Any:

@@ -17,7 +17,6 @@ from langgraph.config import get_config
 from langgraph.errors import GraphInterrupt
 
 from .._adapter.records import Records, digest
-from .._adapter.serving import jsonable
 from ._compat import CONFIG_KEY_CHECKPOINTER, CONFIG_KEY_SEND, Scratchpad
 from ._thread import ThreadSaver
 
@@ -111,7 +110,7 @@ class _Replies:
         """Reserves the replies of a tool call while it runs."""
         if len(batch) != 1:  # Any of the tools may have asked, so that tool must ask again.
             self._free.difference_update(self._free_of(_UNKNOWN))
-        action = digest(use["name"], jsonable(use["args"]))
+        action = digest(use["name"], use["args"])
         name, key = self._name_of(use["id"], action, batch), (use["id"], action)
         own = self._claims[key] = self._retries.pop(key, []) or self._free_of(name, _UNKNOWN)
         self._free.difference_update(own)
