@@ -18,7 +18,7 @@ from aether import proto as pb
 from aether._connection.link import Link
 from aether.langgraph._values import Values
 from test_langgraph import chain
-from versions import create_deep_agent
+from versions import create_deep_agent, require_newest
 
 BOUND = 5
 
@@ -140,4 +140,5 @@ async def test_later_turn_of_a_graph_needs_no_more_work(
         # The request, the tool call and the result precede the text.
         assert sent[:5] == ["call_state_op", "claimed", *["write_journal"] * 3]
         assert sent[5:] in (["write_journal"], ["append_task_events", "write_journal"])
+    require_newest("a create_agent that does not send the whole state to each tool")
     assert work[4] == work[2]
