@@ -28,6 +28,7 @@ type gateway struct {
 func newDeployment(t *testing.T, settings ...string) *deployment {
 	d := &deployment{keyFile: testkey.File(t, testkey.New())}
 	d.env = append([]string{"AETHER_JWT_KEY_FILE=" + d.keyFile, "AETHER_OPS_ADDR=off", "AETHER_FILES_MAX_SIZE=1000000", "AETHER_LOG_LEVEL=warn", "AETHER_WORKSPACES_AUTO_CREATE=true"}, settings...)
+	d.env = append(d.env, "AETHER_SESSION_INIT_TIMEOUT="+longestWait.String()) // a driver may be slow
 	return d
 }
 

@@ -103,6 +103,7 @@ func (d *driver) read(output io.ReadCloser) error {
 		delete(d.results, f.ID)
 		d.mu.Unlock()
 		if f.Event != "" {
+			driverEvents.Add(1)
 			p.record(f)
 		} else {
 			f.ID = 0

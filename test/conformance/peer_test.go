@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // world is a workspace that one test has to itself.
@@ -133,14 +132,16 @@ func (p *peer) submit(op string, f Frame) <-chan Frame {
 
 func (p *peer) wait(result <-chan Frame) Frame {
 	p.t.Helper()
-	select {
-	case f := <-result:
-		return f
-	case <-p.driver.exited:
-		p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.cmd.ProcessState)
-	case <-time.After(testtier.HangGuard):
-		p.t.Fatal("timed out waiting for the result of a command")
+	for g := newGuard(&driverEvents); !g.expired(); {
+		select {
+		case f := <-result:
+			return f
+		case <-p.driver.exited:
+			p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.cmd.ProcessState)
+		case <-g.tick():
+		}
 	}
+	p.t.Fatal("timed out waiting for the result of a command")
 	panic("unreachable")
 }
 
@@ -210,17 +211,19 @@ func (p *peer) logEvents() {
 // next waits for the first event of a kind that it has not yet returned.
 func (p *peer) next(kind string) Frame {
 	p.t.Helper()
-	for timeout := time.After(testtier.HangGuard); ; {
+	for g := newGuard(&driverEvents); ; {
 		if events := p.all(kind); len(events) > p.taken[kind] {
 			p.taken[kind]++
 			return events[p.taken[kind]-1]
+		}
+		if g.expired() {
+			p.t.Fatalf("%s timed out waiting for %s event %d", p.address, kind, p.taken[kind]+1)
 		}
 		select {
 		case <-p.changed:
 		case <-p.driver.exited:
 			p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.cmd.ProcessState)
-		case <-timeout:
-			p.t.Fatalf("%s timed out waiting for %s event %d", p.address, kind, p.taken[kind]+1)
+		case <-g.tick():
 		}
 	}
 }

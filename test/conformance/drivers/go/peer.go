@@ -32,6 +32,7 @@ func (p *peer) connect(ctx context.Context, f frame) (frame, error) {
 	opts := client.Options{
 		Addr: f.Addrs[0], Others: f.Addrs[1:], Workspace: f.Workspace, Token: f.Token, TaskToken: f.TaskToken, Durable: f.Durable,
 		Concurrency: f.Concurrency, Unordered: f.Unordered, MaxTasks: f.MaxTasks, Handler: p.onMessage, OnNotice: p.onNotice,
+		ConnectTimeout: 10 * time.Minute, // the scenario bounds the wait
 	}
 	switch part := strings.Split(f.Identity, "::"); part[0] {
 	case "ag":

@@ -77,6 +77,7 @@ class Peer:
             durable="durable",
             max_tasks="maxTasks",
         )
+        options["connect_timeout"] = 600  # The scenario bounds the wait.
         if f.tokenSource:
             options["token"] = self.on_token
         if f.identity.startswith("orc::"):

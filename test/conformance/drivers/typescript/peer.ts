@@ -197,6 +197,8 @@ export class Peer {
     const tokenProvider = async (): Promise<string> => (await this.wait({}, "token", {})).text;
     const session: Session = await connect({
       url: c.urls,
+      connectTimeoutMs: 600_000, // the scenario bounds the wait
+      attemptTimeoutMs: 600_000,
       ...identityOf(c.identity),
       ...(c.tokenSource ? { tokenProvider } : given({ token: c.token ?? c.taskToken })),
       ...given({ workspace: c.workspace, durable: c.durable, concurrency: c.concurrency, unordered: c.unordered, maxTasks: c.maxTasks }),
