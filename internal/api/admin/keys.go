@@ -257,6 +257,13 @@ func (s *Service) Revoke(ctx context.Context, r *adminv1.RevokeRequest) (*adminv
 	if err != nil {
 		return nil, err
 	}
+	// A schedule outlives its token, so it must pause before the gateways forget the revocation.
+	if !x.Until.IsZero() && s.o.Schedules != nil {
+		err = s.o.Schedules.PauseDenied(ctx)
+		if err != nil {
+			return nil, s.keyError("pause the schedules of the revoked credential", err)
+		}
+	}
 	return &adminv1.RevokeResponse{}, nil
 }
 

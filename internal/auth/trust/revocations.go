@@ -79,6 +79,9 @@ func (c *Credentials) Revoke(ctx context.Context, r store.Revocation) error {
 	if r.What != store.RevokedToken && r.Before.IsZero() {
 		r.Before = c.o.Now()
 	}
+	if now := c.o.Now(); !r.Until.IsZero() && r.Until.Before(now) {
+		r.Until = now // the caches would drop it at once, but schedules still act for an expired token
+	}
 	if err := c.o.Store.Revoke(ctx, r); err != nil {
 		return err
 	}

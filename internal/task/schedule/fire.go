@@ -20,6 +20,8 @@ const (
 	// batchSize bounds the schedules that a gateway reads and fires at once. Further ones wait in the store.
 	batchSize    = 16
 	batchTimeout = 30 * time.Second
+	// checkPage bounds the schedules that [Service.PauseDenied] reads at once.
+	checkPage = 256
 	// retryAfter is the delay after a call that a limit or an outage has prevented.
 	retryAfter = 15 * time.Second
 )
@@ -53,7 +55,34 @@ func (s *Service) fireBatch(ctx context.Context) (more bool, err error) {
 	return len(due) == batchSize, cmp.Or(failures...)
 }
 
-// visit deletes, checks or fires a schedule that is due, and stores the result.
+// PauseDenied pauses the schedules whose owners may no longer act, without waiting until they are due.
+// It reads all schedules.
+func (s *Service) PauseDenied(ctx context.Context) error {
+	for f := (store.ScheduleFilter{}); ; {
+		page, err := s.List(ctx, f, checkPage)
+		if err != nil || len(page) == 0 {
+			return err
+		}
+		if !s.o.Ready() {
+			return wireerr.New(wireerr.Unavailable, "the gateway cannot check schedules now")
+		}
+		for _, x := range page {
+			f.AfterID = x.ID
+			if x.Paused != "" || x.Next.IsZero() {
+				continue
+			}
+			if _, rejected := s.o.Admit(x); rejected == nil {
+				continue
+			}
+			err = s.visit(ctx, x, s.now())
+			if err != nil {
+				return err
+			}
+		}
+	}
+}
+
+// visit deletes, checks or fires a schedule, and stores the result.
 func (s *Service) visit(ctx context.Context, seen *Schedule, now time.Time) error {
 	if seen.expiredAt(now) {
 		_, err := s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{ID: seen.ID, Version: seen.Version})

@@ -73,7 +73,7 @@ func inShop(t *testing.T, run func(*shop)) {
 
 // send makes a request as a user, with a token that expires after ten seconds.
 func (s *shop) send(user, method, path, body string) httpapitest.JSON {
-	token := s.Token(auth.Claims{Kind: auth.KindUser, User: user, Workspaces: []string{"w"}, IssuedAt: time.Now(), ExpiresAt: time.Now().Add(10 * time.Second)})
+	token := s.Token(auth.Claims{ID: "token-of-" + user, Kind: auth.KindUser, User: user, Workspaces: []string{"w"}, IssuedAt: time.Now(), ExpiresAt: time.Now().Add(10 * time.Second)})
 	request, response := httptest.NewRequest(method, "http://localhost/v1/ws/w/"+path, strings.NewReader(body)), httptest.NewRecorder()
 	request.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
 	rest.New(s.frontend.Load()).ServeHTTP(response, request)
@@ -203,6 +203,44 @@ func TestAScheduleEndsWithTheAccessOfItsOwner(t *testing.T) {
 		s.ahead.Store(int64(90 * 24 * time.Hour))
 		time.Sleep(10 * time.Second)
 		s.wantSchedules(0)
+	})
+}
+
+func TestRevokingAnExpiredTokenPausesItsSchedules(t *testing.T) {
+	inShop(t, func(s *shop) {
+		const day = 24 * time.Hour
+		expired := time.Now().Add(10 * time.Second)
+		revoke := func(user string) error {
+			_, err := s.Operator(s.Gateways[0]).Revoke(s.t.Context(), &adminv1.RevokeRequest{What: "token", Id: "token-of-" + user, Until: expired.Unix()})
+			return err
+		}
+		skip := func(d time.Duration) {
+			s.ahead.Add(int64(d))
+			time.Sleep(10 * time.Second)
+		}
+		for _, user := range []string{"ann", "bob", "eve"} {
+			s.put(user, `"every":172800`, "hi")
+		}
+		skip(day)
+
+		// If the command cannot pause the schedule, the next periodic check does.
+		s.failSaves.Store(true)
+		if err := revoke("bob"); err == nil {
+			s.t.Error("the command hides that the schedule has not paused")
+		}
+		s.failSaves.Store(false)
+		skip(31 * time.Minute)
+
+		// After an outage, the gateways have forgotten a revocation before they check the schedule.
+		s.must(nil, revoke("eve"))
+		s.ahead.Add(int64(day))
+		for _, g := range s.Gateways { // any change makes a cache drop its old entries
+			s.must(nil, g.Core().Trust.Revoke(s.t.Context(), store.Revocation{What: store.RevokedUser, ID: "other"}))
+		}
+		skip(0)
+		s.wantCalls("ann", 1)
+		s.wantCalls("bob", 0)
+		s.wantCalls("eve", 0)
 	})
 }
 
