@@ -82,6 +82,10 @@ func openEmbedded(ctx context.Context, cfg *config.Config, log *slog.Logger) (_ 
 	if err := settlePlacement(ctx, cfg, log, positions); err != nil {
 		return nil, err
 	}
+	err = settleRetention(ctx, cfg, log, positions)
+	if err != nil {
+		return nil, err
+	}
 	driver, err := embedded.Open(file, embedded.Options{
 		Partitions: gateway.Placement(cfg).Count(), Extra: 1, MaxAge: cfg.Streams.Retention.MaxAge, MaxBytes: int64(cfg.Streams.Retention.MaxBytes),
 	})
@@ -130,6 +134,11 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 		b.closers = append(b.closers, right.Close)
 		return nil
 	}, postgres.IsTransient)
+	if err != nil {
+		return nil, err
+	}
+	// Only a gateway that may use the database changes the retention of the others.
+	err = w.until(ctx, onPostgres, func() error { return settleRetention(ctx, cfg, log, positions) }, postgres.IsTransient)
 	if err != nil {
 		return nil, err
 	}

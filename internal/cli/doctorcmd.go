@@ -110,7 +110,8 @@ func (c *doctorCmd) Run(p *program) error {
 	}
 	if sound("postgres") {
 		r := report{subject: "deployment"}
-		examineDeployment(ctx, &r, cfg, examined{placement: usable("streams"), redis: sound("redis"), files: sound("files"), noStreams: noStreams, blobs: opened.files})
+		retention := usable("tasks") && usable("conversations") && usable("audit") && usable("streams")
+		examineDeployment(ctx, &r, cfg, examined{placement: usable("streams"), retention: retention, redis: sound("redis"), files: sound("files"), noStreams: noStreams, blobs: opened.files})
 		findings = append(findings, r.findings...)
 	}
 	return c.print(p, findings)

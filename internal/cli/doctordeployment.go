@@ -24,8 +24,8 @@ const (
 
 // examined holds the results of the per-server checks that the deployment check needs.
 type examined struct {
-	// placement, redis and files are set if those settings can be used.
-	placement, redis, files bool
+	// placement, retention, redis and files are set if those settings can be used.
+	placement, retention, redis, files bool
 	// blobs is the file store, if there is one.
 	blobs blob.Store
 	// noStreams is set if the broker has none of the streams.
@@ -51,6 +51,9 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 		r.ok("the placement is that of the stored messages")
 	default:
 		r.failed(errPlacement(d.Placement, own))
+	}
+	if x.retention {
+		examineRetention(ctx, r, cfg, s)
 	}
 	if x.files {
 		examineStoredFiles(ctx, r, s, x.blobs)

@@ -122,10 +122,7 @@ func assign(k *Key, field, raw any) error {
 		}
 		return err
 	case *time.Duration:
-		v, err := ParseDuration(text)
-		if err == nil {
-			err = inRange(k, int64(v), func(n int64) string { return FormatDuration(time.Duration(n)) })
-		}
+		v, err := parseKeyDuration(k, text)
 		if err == nil {
 			*to = v
 		}
@@ -152,6 +149,29 @@ const maxPath = 4096
 
 // auto is the keyword for a value that is derived from other keys.
 const auto = "auto"
+
+// forever is the keyword for [Forever].
+const forever = "forever"
+
+// Forever is a duration that no data reaches.
+const Forever time.Duration = math.MaxInt64
+
+func parseKeyDuration(k *Key, text string) (time.Duration, error) {
+	switch {
+	case k.Auto && Keyword(text) == auto:
+		return -1, nil
+	case k.Forever && Keyword(text) == forever:
+		return Forever, nil
+	}
+	v, err := ParseDuration(text)
+	if err == nil {
+		err = inRange(k, int64(v), func(n int64) string { return FormatDuration(time.Duration(n)) })
+	}
+	if err != nil && k.Forever {
+		return 0, fmt.Errorf("%w, or %s", err, forever)
+	}
+	return v, err
+}
 
 func parseText(k *Key, text string) (string, error) {
 	switch {

@@ -181,6 +181,10 @@ type Config struct {
 		MaxOpen, MaxTreeDepth, MaxTreeCalls                                         int64
 		HideErrors                                                                  bool
 	}
+	Conversations struct {
+		// Retention is negative for that of tasks; see [Config.ConversationRetention].
+		Retention time.Duration
+	}
 	Files struct {
 		// URL has the scheme file or s3, or is empty.
 		URL     string

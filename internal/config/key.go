@@ -46,6 +46,11 @@ type Key struct {
 	// Auto allows the keyword auto, which is stored as -1. The value is then derived from other
 	// keys.
 	Auto bool
+	// Forever allows the keyword forever for a duration, which is stored as [Forever].
+	Forever bool
+	// Remembered marks a duration or a size beyond which the gateway deletes data. The store
+	// remembers an explicit value; see [Config.ApplyRetention].
+	Remembered bool
 	// Values lists the allowed strings. An empty list allows any.
 	Values []string
 	// Schemes lists the allowed URL schemes.

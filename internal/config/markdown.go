@@ -119,6 +119,9 @@ func (k *Key) rangeCell() string {
 		return ""
 	}
 	text := show(k.Min) + " – " + show(k.Max)
+	if k.Forever {
+		text += ", `forever`"
+	}
 	if k.Auto {
 		text += ", or `auto`"
 	}
@@ -130,6 +133,9 @@ func (k *Key) rangeCell() string {
 
 func (k *Key) docCell() string {
 	text := k.Doc
+	if k.Remembered {
+		text += " The store [remembers](../operate/retention.md#the-store-remembers-your-settings) it."
+	}
 	if k.Required != "" {
 		text += " Required for `" + string(k.Required) + "`."
 	}

@@ -81,6 +81,12 @@ func (c *Config) text(k *Key) string {
 		}
 		return strconv.FormatInt(*v, 10)
 	case *time.Duration:
+		if k.Auto && *v < 0 {
+			return auto
+		}
+		if k.Forever && *v == Forever {
+			return forever
+		}
 		return FormatDuration(*v)
 	case *Size:
 		if k.Auto && *v < 0 {

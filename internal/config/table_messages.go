@@ -16,12 +16,12 @@ var messageKeys = []Key{
 		field: func(c *Config) any { return &c.Streams.Placement },
 	},
 	{
-		Name: "streams.retention.max_age", Type: TypeDuration, Default: "7d", Min: seconds(1), Max: int64(10 * 365 * day), ZeroOff: true,
+		Name: "streams.retention.max_age", Type: TypeDuration, Default: "7d", Min: seconds(1), Max: int64(10 * 365 * day), ZeroOff: true, Remembered: true,
 		Doc:   "How long a stream keeps messages. 0 is no limit.",
 		field: func(c *Config) any { return &c.Streams.Retention.MaxAge },
 	},
 	{
-		Name: "streams.retention.max_bytes", Type: TypeSize, Default: "20GiB", DevDefault: "1GiB", Min: 1 * kib, Max: 1024 * tib, ZeroOff: true,
+		Name: "streams.retention.max_bytes", Type: TypeSize, Default: "20GiB", DevDefault: "1GiB", Min: 1 * kib, Max: 1024 * tib, ZeroOff: true, Remembered: true,
 		Doc:   "The maximum size of a stream. 0 is no limit.",
 		field: func(c *Config) any { return &c.Streams.Retention.MaxBytes },
 	},

@@ -5,7 +5,7 @@ import "time"
 // operationKeys are the keys of the audit, tracing, the shutdown and the log.
 var operationKeys = []Key{
 	{
-		Name: "audit.retention", Type: TypeDuration, Default: "90d", Min: seconds(60), Max: int64(10 * 365 * day), ZeroOff: true,
+		Name: "audit.retention", Type: TypeDuration, Default: "90d", Min: seconds(60), Max: int64(10 * 365 * day), ZeroOff: true, Remembered: true,
 		Doc:   "Retention of the audit log (connections, denials, operator actions). 0 is no limit.",
 		field: func(c *Config) any { return &c.Audit.Retention },
 	},

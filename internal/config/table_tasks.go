@@ -36,14 +36,14 @@ var taskKeys = []Key{
 		field: func(c *Config) any { return &c.Tasks.MaxOpen },
 	},
 	{
-		Name: "tasks.retention", Type: TypeDuration, Default: "7d", Min: seconds(60), Max: int64(10 * 365 * day),
+		Name: "tasks.retention", Type: TypeDuration, Default: "7d", Min: seconds(60), Max: int64(10 * 365 * day), Remembered: true,
 		Doc:   "How long ended tasks are kept, and how long a task waits for a worker before it fails.",
 		field: func(c *Config) any { return &c.Tasks.Retention },
 	},
 	{
-		Name: "tasks.max_age", Type: TypeDuration, Default: "90d", Min: seconds(60), Max: int64(10 * 365 * day),
+		Name: "tasks.max_age", Type: TypeDuration, Default: "90d", Min: seconds(60), Max: int64(10 * 365 * day), Remembered: true,
 		Doc: "The longest time for which a [conversation](../build/conversations.md#retention) that is in use keeps a call after its end. " +
-			"A longer `tasks.retention` takes precedence.",
+			"A longer `tasks.retention` or `conversations.retention` takes precedence.",
 		field: func(c *Config) any { return &c.Tasks.MaxAge },
 	},
 	{
@@ -68,5 +68,11 @@ var taskKeys = []Key{
 			"worker that was launched for a backlog even if that backlog is now empty. A worker launched for a task completes the task " +
 			"immediately by disconnecting cleanly.",
 		field: func(c *Config) any { return &c.Tasks.GraceWindow },
+	},
+	{
+		Name: "conversations.retention", Type: TypeDuration, Default: auto, Min: seconds(60), Max: int64(10 * 365 * day), Auto: true, Forever: true, Remembered: true,
+		Doc: "How long a [conversation](../build/conversations.md#retention) is kept after its last call has ended. `auto` is `tasks.retention`. " +
+			"After an upgrade from 0.4.0, any other value needs `gateway migrate finalize`.",
+		field: func(c *Config) any { return &c.Conversations.Retention },
 	},
 }

@@ -25,13 +25,13 @@ func Configured(cfg *config.Config) Options {
 			PerSubject: int(cfg.Grants.MaxPerSubject), Lifetime: min(cfg.Grants.Lifetime, cfg.Grants.MaxLifetime), MaxLifetime: cfg.Grants.MaxLifetime,
 		},
 		TaskGrace:     max(cfg.Tasks.GraceWindow, time.Millisecond), // 0 would select the default
-		StartDeadline: cfg.Tasks.StartDeadline, TaskRetention: cfg.Tasks.Retention, TaskMaxAge: cfg.Tasks.MaxAge,
+		StartDeadline: cfg.Tasks.StartDeadline, TaskRetention: cfg.Tasks.Retention, Keep: retentionOf(cfg),
 		MaxOpenTasks: int(cfg.Tasks.MaxOpen), MaxTreeDepth: int(cfg.Tasks.MaxTreeDepth), MaxTreeCalls: int(cfg.Tasks.MaxTreeCalls),
 		HideErrors:    cfg.Tasks.HideErrors,
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),
 		},
-		PublicCards: cfg.HTTP.PublicCards, AuditRetention: cfg.Audit.Retention,
+		PublicCards: cfg.HTTP.PublicCards, LogSegments: cfg.Mode == config.Serve,
 		MaxPayload: int(cfg.MaxPayload), MaxFileSize: int64(cfg.Files.MaxSize), CacheBytes: int(cfg.Streams.RecentBytes),
 		Retention: cfg.Streams.Retention.MaxAge, RetentionBytes: int64(cfg.Streams.Retention.MaxBytes),
 		Shared: broadcast.Limits{

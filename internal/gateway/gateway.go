@@ -75,13 +75,11 @@ type Options struct {
 	Failures *auth.Failures
 	// TLS encrypts connections; nil serves in plain text.
 	TLS *tls.Config
-	// AuditRetention is how long audit events are kept; 0 keeps them forever.
-	AuditRetention time.Duration
+	// Keep returns the retention of tasks and audit records, given the values that the store remembers.
+	Keep func(remembered map[string]int64) store.Retention
 	// TaskGrace is how long a disconnected worker may take to reconnect, StartDeadline how long a
-	// launched one may take to connect, and TaskRetention how long finished tasks are kept.
+	// launched one may take to connect, and TaskRetention how long a task waits for a worker.
 	TaskGrace, StartDeadline, TaskRetention time.Duration
-	// TaskMaxAge is how long a conversation can keep a finished call; 0 selects the default.
-	TaskMaxAge time.Duration
 	// ClaimWait is [task.Options.ClaimWait].
 	ClaimWait time.Duration
 	// MaxOpenTasks is [task.Options.MaxOpen].
@@ -123,6 +121,8 @@ type Options struct {
 	PublishTimeout time.Duration
 	Retention      time.Duration
 	RetentionBytes int64
+	// LogSegments is [admin.Options.LogSegments].
+	LogSegments bool
 	// ByteQuota and AddressQuota bound each workspace; 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
@@ -232,7 +232,7 @@ func New(o Options) *Gateway {
 	g.Maintenance = maintenance.New(o.Presence, o.Logger)
 	g.Quota = quota.New(quota.Options{Limit: o.ByteQuota, Store: o.Store, Gateways: gateways(o.Presence)})
 	o.Store = g.Quota.Guard(o.Store) // every part writes through it
-	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Retention: o.AuditRetention, Logger: o.Logger})
+	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Keep: retentionSource(o), Logger: o.Logger})
 	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, Logger: o.Logger, Now: o.Now})
 	o.Verifier = o.Verifier.WithAPIKeys(g.Trust)
 	operators := trust.Operators{Verifier: o.Verifier, Trust: g.Trust} // before task tokens are added
@@ -284,7 +284,7 @@ func New(o Options) *Gateway {
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
-		State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, AuditRetention: o.AuditRetention,
+		State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, LogSegments: o.LogSegments, Keep: retentionSource(o),
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
 	g.Trust.OnChange(func() {

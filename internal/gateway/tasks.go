@@ -19,7 +19,7 @@ func (g *Gateway) startTasks(o Options) {
 		Store: o.Store, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 		Exists: g.Router.Workspaces().Exists, Creator: g.creator, Removed: g.Router.Members().Removals, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
 		Accepting: g.accepting, Reserve: g.Quota.ReserveEvents, HasRoom: g.Quota.HasRoom, Emit: g.Router.Emit,
-		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, MaxAge: o.TaskMaxAge,
+		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, Keep: retentionSource(o),
 		MaxOpen: o.MaxOpenTasks, MaxDepth: o.MaxTreeDepth, MaxTreeCalls: o.MaxTreeCalls, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),
 		Feed: o.Store, Tracer: o.Tracer, HideErrors: o.HideErrors, CallbackBase: o.Frontend.CallbackBase(),
 	})

@@ -76,6 +76,7 @@ type Store interface {
 	Implementations
 	Cards
 	Placement
+	Retentions
 	Workspaces
 	Feed
 	Audit

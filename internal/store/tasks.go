@@ -367,8 +367,7 @@ type Tasks interface {
 	// BeatTasks records heartbeats. It ignores unknown tasks and times before the recorded one,
 	// and does not change revisions.
 	BeatTasks(ctx context.Context, beats []TaskBeat) error
-	// ExpireTasks deletes the tasks that ended before a time, and returns their number. It keeps a
-	// child for as long as its parent exists. It keeps a call for up to linger longer, while a call of
-	// its conversation is open or has ended at or after that time.
-	ExpireTasks(ctx context.Context, before time.Time, linger time.Duration) (int64, error)
+	// ExpireTasks deletes the tasks whose retention was over before now, and returns their number. It keeps
+	// a child for as long as its parent exists. A conversation with an open call has not ended.
+	ExpireTasks(ctx context.Context, now time.Time, keep Retention) (int64, error)
 }

@@ -395,7 +395,8 @@ func TestResumableCallHasOneHistoryInAllTurns(t *testing.T) {
 func TestCallsOfAConversationExpireTogether(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		const retention = 2 * time.Minute // the expiry runs every minute
-		c := newChat(t, func(o *task.Options) { o.Retention, o.MaxAge = retention, 3*retention })
+		keep := store.Retention{Tasks: retention, Conversations: retention, MaxAge: 3 * retention}
+		c := newChat(t, func(o *task.Options) { o.Keep = keep.Fixed })
 		c.serve(&aetherv1.ServeCalls{Concurrency: 8, WhenBusy: busyQueue})
 		first, alone := c.say("first"), c.say("alone", inContext(""))
 		c.starts("first", "alone")

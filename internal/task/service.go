@@ -101,12 +101,10 @@ type Options struct {
 	Grace time.Duration
 	// StartDeadline is how long a launched worker may take to connect; default 60 s.
 	StartDeadline time.Duration
-	// Retention is how long an ended task is kept, and how long a queued task waits for a
-	// worker before it fails; default 7 days.
+	// Retention is how long a queued task waits for a worker; default 7 days.
 	Retention time.Duration
-	// MaxAge is how long its conversation can keep an ended call, if that is longer than Retention;
-	// default 90 days.
-	MaxAge time.Duration
+	// Keep says how long ended tasks are kept; default Retention, and up to 90 days in a conversation.
+	Keep store.RetentionSource
 	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000. Callers with few
 	// calls may exceed it; see [Service.checkOpenLimit].
 	MaxOpen int
@@ -127,7 +125,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.Grace, 30*time.Second, o.Grace <= 0)
 	setDefault(&o.StartDeadline, time.Minute, o.StartDeadline <= 0)
 	setDefault(&o.Retention, 7*24*time.Hour, o.Retention <= 0)
-	setDefault(&o.MaxAge, 90*24*time.Hour, o.MaxAge <= 0)
+	setDefault(&o.Keep, store.Retention{Tasks: o.Retention, Conversations: o.Retention, MaxAge: 90 * 24 * time.Hour}.Fixed, o.Keep == nil)
 	setDefault(&o.MaxOpen, 100_000, o.MaxOpen <= 0)
 	setDefault(&o.MaxDepth, 16, o.MaxDepth <= 0)
 	setDefault(&o.MaxTreeCalls, 1000, o.MaxTreeCalls <= 0)

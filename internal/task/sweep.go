@@ -65,6 +65,10 @@ func (s *Service) purgeEvents(ctx context.Context) error {
 }
 
 func (s *Service) expireTasks(ctx context.Context) error {
-	_, err := s.o.Store.ExpireTasks(ctx, s.o.Now().Add(-s.o.Retention), max(s.o.MaxAge-s.o.Retention, 0))
+	keep, err := s.o.Keep(ctx)
+	if err != nil {
+		return err
+	}
+	_, err = s.o.Store.ExpireTasks(ctx, s.o.Now(), keep)
 	return err
 }

@@ -111,7 +111,6 @@ func floodOfOneCaller(w *world) {
 	mistyped := Frame{To: "tb::" + w.ws + "::mistyped"}
 	first, queued := ann.do("call", mistyped), 1
 	ann.wantQueued(first, "unknown")
-	// One by one, the calls could take longer than the deployment's short retention on a slow machine.
 	var burst []<-chan Frame
 	for range openCalls - 1 {
 		burst = append(burst, ann.submit("call", mistyped))

@@ -42,9 +42,10 @@ const (
 	retention = time.Minute
 )
 
-// scaledDown are the settings for scenarios that would otherwise take days or 100,000 calls.
+// scaledDown are the settings for scenarios that would otherwise take days or 100,000 calls. The
+// retention is only that of conversations, so that the other calls of a slow scenario neither fail nor expire.
 var scaledDown = []string{
-	"AETHER_TASKS_GRACE_WINDOW=1s", fmt.Sprint("AETHER_TASKS_RETENTION=", retention), fmt.Sprint("AETHER_TASKS_MAX_OPEN=", openCalls),
+	"AETHER_TASKS_GRACE_WINDOW=1s", fmt.Sprint("AETHER_CONVERSATIONS_RETENTION=", retention), fmt.Sprint("AETHER_TASKS_MAX_OPEN=", openCalls),
 }
 
 var scenarios = []scenario{

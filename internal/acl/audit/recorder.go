@@ -19,9 +19,9 @@ type Options struct {
 	// Gateway is this gateway's configured name. Origin is unique to this process, among all
 	// that have ever written to the store.
 	Gateway, Origin string
-	// Retention is how long records are kept. Zero keeps them forever.
-	Retention time.Duration
-	Logger    *slog.Logger
+	// Keep says how long records are kept. Nil keeps them forever.
+	Keep   store.RetentionSource
+	Logger *slog.Logger
 	// Now is the wall clock; default [time.Now].
 	Now func() time.Time
 }
@@ -193,14 +193,18 @@ func (r *Recorder) flush(ctx context.Context) error {
 
 // Jobs returns the job that deletes the records beyond the retention.
 func (r *Recorder) Jobs() []maintenance.Job {
-	if r.o.Retention <= 0 {
+	if r.o.Keep == nil {
 		return nil
 	}
 	return []maintenance.Job{{Name: "expire audit records", Every: expireEvery, Elected: true, Timeout: writeTimeout, Run: r.expire}}
 }
 
 func (r *Recorder) expire(ctx context.Context) error {
-	_, err := r.o.Store.ExpireAudit(ctx, r.o.Now().Add(-r.o.Retention))
+	keep, err := r.o.Keep(ctx)
+	if err != nil || keep.Audit <= 0 {
+		return err
+	}
+	_, err = r.o.Store.ExpireAudit(ctx, r.o.Now().Add(-keep.Audit))
 	return err
 }
 

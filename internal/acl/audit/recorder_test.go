@@ -83,7 +83,7 @@ func (m *memory) counts() (records int, events map[string]int64) {
 }
 
 func start(m *memory) *Recorder {
-	return New(Options{Store: m, Gateway: "gw", Origin: "boot", Retention: 24 * time.Hour})
+	return New(Options{Store: m, Gateway: "gw", Origin: "boot", Keep: store.Retention{Audit: 24 * time.Hour}.Fixed})
 }
 
 func closeRecorder(t *testing.T, r *Recorder) {

@@ -76,6 +76,10 @@ func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*
 	if err != nil {
 		return nil, err
 	}
+	keep, err := s.o.Keep(ctx)
+	if err != nil {
+		return nil, s.keyError("erase the user", err)
+	}
 	erased, err := s.userData(ctx, p)
 	if err == nil {
 		err = s.erase(ctx, p, erased)
@@ -91,7 +95,7 @@ func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*
 	if err != nil {
 		s.o.Logger.Warn("erased data remains in the database's freed pages", "error", err)
 	}
-	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(ctx, p, scrubbed)}, nil
+	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(ctx, p, keep, scrubbed)}, nil
 }
 
 // erase keeps no progress: each step finds its data in the store, so a repetition finishes the erasure.
@@ -216,16 +220,20 @@ func (s *Service) purgeDeadLetters(ctx context.Context, f deadletter.Filter) err
 }
 
 // remaining lists the data that an erasure leaves.
-func (s *Service) remaining(ctx context.Context, p person, scrubbed bool) []*adminv1.RemainingData {
+func (s *Service) remaining(ctx context.Context, p person, keep store.Retention, scrubbed bool) []*adminv1.RemainingData {
 	retained := func(what string, retention time.Duration) *adminv1.RemainingData {
 		if retention <= 0 {
 			return &adminv1.RemainingData{What: what, Until: "no time limit"}
 		}
 		return &adminv1.RemainingData{What: what, UntilMs: s.o.Now().Add(retention).UnixMilli()}
 	}
-	list := []*adminv1.RemainingData{retained("audit records that name the user", s.o.AuditRetention), retained("daily usage totals, without the user's name", usageRetention)}
+	list := []*adminv1.RemainingData{retained("audit records that name the user", keep.Audit), retained("daily usage totals, without the user's name", usageRetention)}
 	if !p.endUser {
-		list = append(list, retained("bytes of the user's messages in the broker's log, undeliverable", s.o.LogRetention),
+		messages := retained("bytes of the user's messages in the broker's log, undeliverable", s.o.LogRetention)
+		if s.o.LogSegments {
+			messages.UntilMs, messages.Until = 0, "the broker's retention removes their segment; no time limit on a quiet stream"
+		}
+		list = append(list, messages,
 			retained("revoked API keys and grants", trust.KeepKeys), retained("the user id in the revocation, ended memberships, positions and rules", 0),
 			&adminv1.RemainingData{What: "active launches that the user triggered", Until: "they end, and expire or you repeat the erasure"})
 	}

@@ -72,10 +72,15 @@ type Options struct {
 	Rules       Rules
 	Spaces      Spaces
 	Schedules   *schedule.Service
-	// Store and Files hold the data of users. An erasure reports the two retentions; 0 is no limit.
-	Store                        store.Store
-	Files                        *file.Service
-	LogRetention, AuditRetention time.Duration
+	// Store and Files hold the data of users.
+	Store store.Store
+	Files *file.Service
+	// LogRetention is how long the log keeps messages; 0 is no limit. LogSegments reports that the log
+	// removes only whole, closed segments, so that a message can stay for any time beyond that.
+	LogRetention time.Duration
+	LogSegments  bool
+	// Keep says how long audit records are kept; nil is no limit.
+	Keep store.RetentionSource
 	// Tasks manages the tasks of all clients. If it is nil, task calls fail.
 	Tasks Tasks
 	// Grants manages authority grants. If it is nil, grant calls fail.
@@ -132,6 +137,9 @@ func New(o Options) *Service {
 	}
 	if o.Now == nil {
 		o.Now = time.Now
+	}
+	if o.Keep == nil {
+		o.Keep = store.Retention{}.Fixed
 	}
 	if o.Revoked == nil {
 		o.Revoked = func(*auth.Credential) error { return nil }

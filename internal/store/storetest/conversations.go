@@ -30,6 +30,9 @@ var conversationTests = []test{
 	{"DescendantsOfReplacedCalls", descendantsOfReplacedCalls},
 	{"CallStateLimit", callStateLimit},
 	{"ExpireConversations", expireConversations},
+	{"KeepConversations", keepConversations},
+	{"ExpireConversationsBeforeTasks", expireConversationsBeforeTasks},
+	{"RememberRetention", rememberRetention},
 }
 
 var trip = store.ConversationKey{Workspace: "w", Owner: "us::u::", ContextID: "trip"}
@@ -347,7 +350,7 @@ func callState(t *testing.T, b *fixture) {
 
 	// The old calls expire, and only the current values remain.
 	third := b.addCall(tripCall(7, "third"))
-	if n, err := b.s.ExpireTasks(t.Context(), task(7, "").CreatedAt, 0); n != 3 || err != nil {
+	if n, err := b.s.ExpireTasks(t.Context(), task(7, "").CreatedAt, store.Retention{}); n != 3 || err != nil {
 		t.Fatal(n, err)
 	}
 	b.wantState(third, store.StateRange{}, "a=1 b/1=1 b/2= b/3=3")
@@ -401,7 +404,7 @@ func expireConversations(t *testing.T, b *fixture) {
 	const linger = 20 * time.Second
 	expire := func(before int, want ...string) {
 		t.Helper()
-		_, err := b.s.ExpireTasks(t.Context(), task(before, "").CreatedAt, linger)
+		_, err := b.s.ExpireTasks(t.Context(), task(before, "").CreatedAt, store.Retention{MaxAge: linger})
 		b.succeeds(err)
 		left, err := b.s.Tasks(t.Context(), store.TaskFilter{}, store.TaskPage{}, 10)
 		if got := idsIn(left); err != nil || !slices.Equal(got, want) {

@@ -207,7 +207,7 @@ func eventsExpireWithTheirTask(t *testing.T, b *fixture) {
 	wantBytes(5000, 5500)
 	b.change("a", func(t *store.Task) { t.State, t.EndedAt = store.TaskCompleted, sec(1) })
 	wantBytes(5000, 5500)
-	if _, err := b.s.ExpireTasks(ctx, sec(1).Add(time.Hour), 0); err != nil {
+	if _, err := b.s.ExpireTasks(ctx, sec(1).Add(time.Hour), store.Retention{}); err != nil {
 		t.Fatal(err)
 	}
 	wantBytes(0, 0)

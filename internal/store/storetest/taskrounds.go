@@ -92,7 +92,7 @@ func openTasks(t *testing.T, b *fixture) {
 	want(1)
 	b.change("ended", func(x *store.Task) { x.EndedAt = time.Time{} })
 	want(2)
-	if _, err := b.s.ExpireTasks(ctx, sec(3), 0); err != nil {
+	if _, err := b.s.ExpireTasks(ctx, sec(3), store.Retention{}); err != nil {
 		t.Fatal(err)
 	}
 	want(2)
@@ -195,7 +195,7 @@ func expireTasks(t *testing.T, b *fixture) {
 			t.Fatal(err)
 		}
 	}
-	if n, err := b.s.ExpireTasks(ctx, sec(3), 0); n != 1 || err != nil {
+	if n, err := b.s.ExpireTasks(ctx, sec(3), store.Retention{}); n != 1 || err != nil {
 		t.Errorf("%d, %v", n, err)
 	}
 	if diff := cmp.Diff([]string{"fresh", "active"}, b.listed(store.TaskFilter{})); diff != "" {

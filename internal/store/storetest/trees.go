@@ -129,7 +129,7 @@ func childrenExpireAfterTheirParent(t *testing.T, b *fixture) {
 	want := func(ids ...string) {
 		t.Helper()
 		for range 3 { // a run may remove only one level
-			if _, err := b.s.ExpireTasks(t.Context(), old.Add(time.Second), 0); err != nil {
+			if _, err := b.s.ExpireTasks(t.Context(), old.Add(time.Second), store.Retention{}); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -73,7 +73,7 @@ func tasksCountUntilTheyExpire(t *testing.T, b *fixture) {
 	save()
 	b.wantUsage("w", store.UsageTasks, alone.Size()+saved.Size())
 
-	if _, err := b.s.ExpireTasks(t.Context(), sec(2), 0); err != nil {
+	if _, err := b.s.ExpireTasks(t.Context(), sec(2), store.Retention{}); err != nil {
 		t.Fatal(err)
 	}
 	b.wantUsage("w", store.UsageTasks, alone.Size())
@@ -91,7 +91,7 @@ func inputsOfAQueuedCallCount(t *testing.T, b *fixture) {
 		b.wantUsage("w", store.UsageTaskEvents, events[0].Bytes)
 	}
 	b.change("a", func(x *store.Task) { x.State, x.EndedAt = store.TaskCancelled, sec(1) })
-	if _, err := b.s.ExpireTasks(t.Context(), sec(2), 0); err != nil {
+	if _, err := b.s.ExpireTasks(t.Context(), sec(2), store.Retention{}); err != nil {
 		t.Fatal(err)
 	}
 	// A second task shows a count that has become negative.
@@ -134,7 +134,7 @@ func stepsCountUntilTheyArePurged(t *testing.T, b *fixture) {
 	}
 
 	b.change("a", func(x *store.Task) { x.State, x.EndedAt = store.TaskCancelled, sec(1) })
-	if _, err := b.s.ExpireTasks(t.Context(), sec(2), 0); err != nil {
+	if _, err := b.s.ExpireTasks(t.Context(), sec(2), store.Retention{}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := b.s.PurgeTaskEvents(t.Context(), 100); err != nil {

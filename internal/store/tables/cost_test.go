@@ -120,7 +120,7 @@ func TestCostOfAnswers(t *testing.T) {
 				t.Errorf("%d calls fit into 10 kB: %v", len(some), err)
 			}
 			deletion[i] = e.measure(func(s *tables.Tables) error {
-				_, err := s.ExpireTasks(ctx, time.UnixMilli(1.7e12+page+1), 0)
+				_, err := s.ExpireTasks(ctx, time.UnixMilli(1.7e12+page+1), store.Retention{})
 				e.must(err)
 				deleted, err := s.PurgeTaskEvents(ctx, math.MaxInt64)
 				if deleted != 2*page {

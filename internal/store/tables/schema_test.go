@@ -61,7 +61,7 @@ var taskIndexes = []struct {
 	{"tasks_deadline", "the calls whose deadline is near", query{"ExpiringCalls", []any{time.Now(), 1}}},
 	{"tasks_queued_since", "the tasks that have found no worker for too long", query{"TasksQueuedBefore", []any{time.Now(), 1}}},
 	{"tasks_untold", "the tasks whose creator lacks a notice", query{"UnnotifiedTasks", []any{time.Now(), 1}}},
-	{"tasks_ended", "the tasks whose retention is over", query{"ExpireTasks", []any{time.Now(), time.Hour}}},
+	{"tasks_ended", "the tasks whose retention is over", query{"ExpireTasks", []any{time.Now(), store.Retention{}}}},
 	{"tasks_by_parent", "the children of a call", list(filter{ChildrenOf: []string{"p"}})},
 	{"tasks_open_children", "the open children of ended calls", query{"EndedParents", []any{"", 1}}},
 	{"tasks_by_tree", "the size of a tree, for its limit", query{"CountChildren", []any{"t", 1}}},

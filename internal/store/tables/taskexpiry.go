@@ -10,11 +10,24 @@ import (
 // The retention of a task runs from its end, or from its expires_from if that is later. The expiry sets
 // that column when it finds a call that its conversation keeps. It thus visits such a call once in each
 // retention period, not in each run.
+//
+// Conversations and other tasks can have different retentions, but they share one index. Each task starts in
+// the index's common band, which the expiry reads up to the shorter retention. It moves a task with the longer
+// one to the band of its kind, by adding the band's offset to expires_from. It reads that band only up to the
+// kind's current retention, so kept tasks cost nothing, and a changed retention applies to them at once.
+//
+// The offsets are stored. Gateways before 0.5.0 read only the common band.
+const (
+	commonBand       int64 = 0
+	conversationBand int64 = 1 << 50
+	taskBand         int64 = 2 << 50
+)
 
 const (
-	retainedSince = `(case when expires_from > ended_at then expires_from else ended_at end)`
-	selectExpired = `select id, ended_at, workspace, conversation_owner, case when owner = '' or gate = 'replaced' then '' else context_id end
-		from tasks where ended_at > 0 and kept = 0 and ` + retainedSince + ` < $1 order by ` + retainedSince + ` limit $2`
+	retainedSince   = `(case when expires_from > ended_at then expires_from else ended_at end)`
+	retainedBetween = ` from tasks where ended_at > 0 and kept = 0 and ` + retainedSince + ` >= $1 and ` + retainedSince + ` < $2 order by ` + retainedSince
+	selectExpired   = `select id, ended_at, workspace, conversation_owner, case when owner = '' or gate = 'replaced' then '' else context_id end` +
+		retainedBetween + ` limit $3`
 
 	// expireWaits deletes the dependencies of tasks that no longer exist.
 	expireWaits = `delete from task_waits where (task, awaited) in
@@ -44,7 +57,7 @@ var postponeExpiry = &Bulk{
 	Rows: `update tasks t set expires_from = u.at from unnest($1::text[], $2::bigint[]) as u (id, at) where t.id = u.id`,
 }
 
-// expiredTask is a task whose own retention is over. Its key has no ContextID if it is in no conversation.
+// expiredTask is a task whose retention may be over. Its key has no ContextID if it is in no conversation.
 type expiredTask struct {
 	id    string
 	ended int64
@@ -58,21 +71,39 @@ type expiredBatch struct {
 	withState map[store.ConversationKey]bool
 }
 
+// expiry holds the limits of one run, in milliseconds.
+type expiry struct {
+	// before has the time for each band before which a retention must have begun to be over.
+	before map[int64]int64
+	// linger is how long after a call's end its conversation can still restart its retention.
+	linger int64
+}
+
+func newExpiry(now time.Time, keep store.Retention) expiry {
+	tasks, conversations := now.Add(-keep.Tasks).UnixMilli(), now.Add(-keep.Conversations).UnixMilli()
+	return expiry{
+		before: map[int64]int64{commonBand: max(tasks, conversations), conversationBand: conversations, taskBand: tasks},
+		linger: (max(keep.MaxAge, keep.Tasks, keep.Conversations) - keep.Conversations).Milliseconds(),
+	}
+}
+
+// bandOf returns the band that has a task's retention.
+func (x expiry) bandOf(e expiredTask) int64 {
+	band := conversationBand
+	if e.key.ContextID == "" {
+		band = taskBand
+	}
+	if x.before[band] == x.before[commonBand] {
+		return commonBand
+	}
+	return band
+}
+
 // ExpireTasks implements [store.Tasks].
-func (t *Tables) ExpireTasks(ctx context.Context, before time.Time, linger time.Duration) (total int64, err error) {
-	for {
-		var b *expiredBatch
-		err := t.db.Read(ctx, "list expired tasks", func(r Reader) (err error) {
-			b, err = readExpired(r, before.UnixMilli(), t.now())
-			return err
-		})
-		if err != nil {
-			return total, err
-		}
-		if len(b.tasks) == 0 { // a deletion releases children, so even a short batch is not the last
-			break
-		}
-		removed, err := t.expireBatch(ctx, b, before.UnixMilli(), linger.Milliseconds())
+func (t *Tables) ExpireTasks(ctx context.Context, now time.Time, keep store.Retention) (total int64, err error) {
+	x := newExpiry(now, keep)
+	for _, band := range []int64{conversationBand, taskBand, commonBand} { // released children are in the last
+		removed, err := t.expireBand(ctx, x, band)
 		if total += removed; err != nil {
 			return total, err
 		}
@@ -83,13 +114,32 @@ func (t *Tables) ExpireTasks(ctx context.Context, before time.Time, linger time.
 	})
 }
 
-func readExpired(r Reader, before, now int64) (*expiredBatch, error) {
+func (t *Tables) expireBand(ctx context.Context, x expiry, band int64) (total int64, err error) {
+	for {
+		var b *expiredBatch
+		err := t.db.Read(ctx, "list expired tasks", func(r Reader) (err error) {
+			b, err = readExpired(r, x, band, t.now())
+			return err
+		})
+		if err != nil || len(b.tasks) == 0 { // a deletion releases children, so even a short batch is not the last
+			return total, err
+		}
+		removed, err := t.expireBatch(ctx, x, b)
+		if total += removed; err != nil {
+			return total, err
+		}
+	}
+}
+
+// readExpired reads a batch. It reads a conversation's other calls only for a call that is old enough to be deleted.
+func readExpired(r Reader, x expiry, band, now int64) (*expiredBatch, error) {
+	before := x.before[conversationBand]
 	b := &expiredBatch{lastEnd: map[store.ConversationKey]int64{}, withState: map[store.ConversationKey]bool{}}
 	var workspaces, owners, contexts []string
-	err := r.Query(selectExpired, []any{before, expireBatch}, func(scan Scan) error {
+	err := r.Query(selectExpired, []any{band, band + x.before[band], expireBatch}, func(scan Scan) error {
 		var e expiredTask
 		err := scan(&e.id, &e.ended, &e.key.Workspace, &e.key.Owner, &e.key.ContextID)
-		if _, seen := b.lastEnd[e.key]; !seen && e.key.ContextID != "" {
+		if _, seen := b.lastEnd[e.key]; !seen && e.key.ContextID != "" && e.ended < before {
 			b.lastEnd[e.key] = 0
 			workspaces, owners, contexts = append(workspaces, e.key.Workspace), append(owners, e.key.Owner), append(contexts, e.key.ContextID)
 		}
@@ -110,14 +160,17 @@ func readExpired(r Reader, before, now int64) (*expiredBatch, error) {
 }
 
 // expireBatch deletes each task of a batch or postpones its expiry, and returns the number that it deleted.
-func (t *Tables) expireBatch(ctx context.Context, b *expiredBatch, before, linger int64) (removed int64, err error) {
+func (t *Tables) expireBatch(ctx context.Context, x expiry, b *expiredBatch) (removed int64, err error) {
 	const what = "expire tasks"
+	before := x.before[commonBand]
 	var plain []string
 	postponed, stateful := map[string]int64{}, map[store.ConversationKey][]string{}
 	for _, e := range b.tasks {
-		switch from := min(b.lastEnd[e.key], e.ended+linger); {
-		case from >= before:
-			postponed[e.id] = from
+		band := x.bandOf(e)
+		from := max(e.ended, min(b.lastEnd[e.key], e.ended+x.linger))
+		switch {
+		case from >= x.before[band]:
+			postponed[e.id] = band + from
 		case b.withState[e.key]:
 			stateful[e.key] = append(stateful[e.key], e.id)
 		default:

@@ -142,7 +142,7 @@ func TestLifetimes(t *testing.T) {
 		f.sweepAfter(time.Minute)
 		f.want(1)
 		for i := range 2 {
-			must(f.db.ExpireTasks(ctx, start.Add(time.Second+time.Duration(i)*time.Minute), 0))
+			must(f.db.ExpireTasks(ctx, start.Add(time.Second+time.Duration(i)*time.Minute), store.Retention{}))
 			f.sweepAfter(0)
 			f.want(1 - i)
 		}

@@ -1,0 +1,76 @@
+package config
+
+import (
+	"math"
+	"time"
+)
+
+// ConversationRetention returns how long an idle conversation is kept, which may be [Forever].
+func (c *Config) ConversationRetention() time.Duration {
+	if c.Conversations.Retention < 0 {
+		return c.Tasks.Retention
+	}
+	return c.Conversations.Retention
+}
+
+// RetentionValues returns the values of the [Key.Remembered] keys, in nanoseconds or bytes.
+func (c *Config) RetentionValues() map[string]int64 {
+	values := map[string]int64{}
+	for i := range table {
+		if k := &table[i]; k.Remembered {
+			values[k.Name] = *c.number(k)
+		}
+	}
+	return values
+}
+
+// RetentionChange is a key for which the store's value has replaced the configuration's.
+type RetentionChange struct {
+	Key, Configured, Remembered string
+	// KeepsMore reports that the remembered value keeps more data than the configured one.
+	KeepsMore bool
+}
+
+// ApplyRetention gives the [Key.Remembered] keys the values by which the gateway deletes data. A key that
+// is set takes the remembered value, which is that of the last gateway that has started with it. Any other
+// key takes the remembered value or its default, whichever keeps more.
+func (c *Config) ApplyRetention(remembered map[string]int64) (changes []RetentionChange) {
+	for i := range table { // tasks.retention precedes the key whose default it is
+		k := &table[i]
+		value, found := remembered[k.Name]
+		if !found || !k.Remembered {
+			continue
+		}
+		if !c.IsSet(k.Name) {
+			_ = assign(k, k.field(c), k.DefaultIn(c.Mode)) // undoes an earlier call; Load has checked the default
+		}
+		own := c.number(k)
+		keepsMore := c.extent(k, value) > c.extent(k, *own)
+		if value == *own || !keepsMore && !c.IsSet(k.Name) {
+			continue
+		}
+		configured := c.text(k)
+		*own = value
+		changes = append(changes, RetentionChange{Key: k.Name, Configured: configured, Remembered: c.text(k), KeepsMore: keepsMore})
+	}
+	return changes
+}
+
+// number returns the field of a size or a duration.
+func (c *Config) number(k *Key) *int64 {
+	if k.Type == TypeSize {
+		return (*int64)(k.field(c).(*Size))
+	}
+	return (*int64)(k.field(c).(*time.Duration))
+}
+
+// extent orders the values of a retention by how much they keep.
+func (c *Config) extent(k *Key, value int64) int64 {
+	switch {
+	case k.ZeroOff && value == 0:
+		return math.MaxInt64
+	case k.Auto && value < 0:
+		return int64(c.Tasks.Retention)
+	}
+	return value
+}
