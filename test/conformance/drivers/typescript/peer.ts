@@ -4,6 +4,9 @@ import type { Command, Result } from "./frame.js";
 import { callOptions, decode, emit, given } from "./frame.js";
 import { runScript } from "./script.js";
 
+/** Replaces the SDK's limits, which a busy driver can exceed. The scenario bounds the wait. */
+const timeoutMs: number = 600_000;
+
 /** A run of a handler or token source. */
 interface Run {
   message?: Message;
@@ -97,7 +100,7 @@ export class Peer {
         return;
       }
       case "call":
-        return this.keep(await session.call(c.to, c.text, callOptions(c)));
+        return this.keep(await session.call(c.to, c.text, { ...callOptions(c), timeoutMs }));
       case "attach":
         return this.keep(await session.attach(c.task, given({ afterSeq: c.number, endUser: c.endUser })));
       case "read":
@@ -105,7 +108,7 @@ export class Peer {
       case "sendToCall":
         return answer.send(c.text);
       case "answer":
-        return answer.reply(c.text, given({ question: c.number }));
+        return answer.reply(c.text, given({ question: c.number, timeoutMs }));
       case "cancelCall":
         return answer.cancel();
       default:
@@ -197,8 +200,8 @@ export class Peer {
     const tokenProvider = async (): Promise<string> => (await this.wait({}, "token", {})).text;
     const session: Session = await connect({
       url: c.urls,
-      connectTimeoutMs: 600_000, // the scenario bounds the wait
-      attemptTimeoutMs: 600_000,
+      connectTimeoutMs: timeoutMs,
+      attemptTimeoutMs: timeoutMs,
       ...identityOf(c.identity),
       ...(c.tokenSource ? { tokenProvider } : given({ token: c.token ?? c.taskToken })),
       ...given({ workspace: c.workspace, durable: c.durable, concurrency: c.concurrency, unordered: c.unordered, maxTasks: c.maxTasks }),
