@@ -34,7 +34,7 @@ const (
 // exemptTables has the bound of each table that the view workspace_usage does not cover.
 var exemptTables = map[string]string{
 	"api_keys": byOperator, "revocations": byOperator, "rules": byOperator, "agent_controls": byOperator, "implementations": byOperator,
-	"gateway_schema_version": byDeployment, "settings": byDeployment, "callback_key": byDeployment, "counters": byDeployment, "index_marks": byDeployment,
+	"gateway_schema_version": byDeployment, "gateway_schema_additions": byDeployment, "settings": byDeployment, "callback_key": byDeployment, "counters": byDeployment, "index_marks": byDeployment,
 	"positions": byAddresses, "notes": byAddresses, "marks": byAddresses, "pools": byAddresses,
 	"segments": byMessages, "retries": byMessages, "message_ids": byMessages,
 	"members": byTokens, "workspaces": byTokens,
