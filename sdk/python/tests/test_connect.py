@@ -1,7 +1,9 @@
 """Options, credentials, reconnects and failover."""
 
 import asyncio
+import json
 import signal
+import socket
 import subprocess
 
 import grpc
@@ -69,6 +71,37 @@ async def test_environment_supplies_address_and_api_key(world, monkeypatch):
     async with aether.connect(agent=f"{world.name}/bot/1") as client:
         assert client.address == world.agent_address()
     assert client.closed
+
+
+@pytest.mark.parametrize("ending", ["connect times out", "never closed"])
+async def test_ended_loop_causes_no_error_in_another(world, ending):
+    """gRPC completes the cancelled operations of a loop after that loop has closed."""
+    program = """
+import asyncio, gc, json, sys
+import aether
+
+ending, silent, options = sys.argv[1], sys.argv[2], json.loads(sys.argv[3])
+
+async def main(last):
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: print(context))
+    if ending == "connect times out" and not last:
+        try:
+            await aether.connect(**options | {"addr": silent}, connect_timeout=0.02)
+        except aether.Unavailable:
+            return
+    client = await aether.connect(**options, connect_timeout=60)
+    if last:
+        await client.close()
+
+for left in reversed(range(20)):
+    asyncio.run(main(last=not left))
+    gc.collect(1)  # The completions must also outlast their channel.
+print("done")
+"""
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        addr, options = f"127.0.0.1:{silent.getsockname()[1]}", json.dumps(world.user_options())
+        process = await world.python("-c", program, ending, addr, options)
+        assert (await process.communicate())[0] == b"done\n"
 
 
 def test_options_do_not_show_credentials():

@@ -11,6 +11,7 @@ from .._base import fork
 from .._base.checks import MAX_FRAME
 from .._version import __version__
 from ..errors import InvalidArgument
+from .channelloop import channel_loop
 
 T = TypeVar("T")
 
@@ -52,7 +53,7 @@ class Endpoint:
     channel_options: Sequence[tuple[str, str | int]]
 
     def open_channel(self) -> grpc.aio.Channel:
-        with fork.starting_grpc():
+        with fork.starting_grpc(), channel_loop():
             return fork.track(self._open(grpc.aio.insecure_channel, grpc.aio.secure_channel))
 
     def open_blocking_channel(self) -> grpc.Channel:
