@@ -107,7 +107,8 @@ func (s *Service) SubscribeExpected(session string, r *aetherv1.SubscribeTaskEve
 	}
 	x := &subscription{session: session, request: r, sink: sink, allowed: allowed, fresh: slices.Clip(e.events), pieces: e.pieces}
 	e.pieces = pieceQueue{}
-	if h.add(x) != nil {
+	const news = true // it starts before the first event
+	if h.add(x, news) != nil {
 		return nil, 0
 	}
 	h.enqueue(x)

@@ -30,6 +30,7 @@ type job struct {
 	fail    *wireerr.Error
 	verify  bool         // a read begins with the event at the cursor
 	explain *QueueReason // nil unless it is new
+	yield   bool         // another subscription has displaced it
 }
 
 // serve is the one goroutine that moves cursors and calls sinks.
@@ -59,7 +60,7 @@ func (h *hub) take() []job {
 	jobs := make([]job, 0, len(h.queue))
 	for _, x := range h.queue {
 		if !x.removed && !x.repairing {
-			jobs = append(jobs, job{x, x.stale, x.fresh, x.failure, x.doubtful || x.fresh != nil, x.takeReason()})
+			jobs = append(jobs, job{x, x.stale, x.fresh, x.failure, x.doubtful || x.fresh != nil, x.takeReason(), x.displaced})
 		}
 		if pieces := x.pieces.take(); x.live != nil {
 			x.live.pending.add(pieces...)
@@ -106,6 +107,8 @@ func (s *Service) round(jobs []job) (later []*subscription, backoff time.Duratio
 			s.finish(x, &aetherv1.TaskEventBatch{
 				End: aetherv1.TaskEventBatch_END_ERROR, ErrorCode: string(j.fail.Code), ErrorMessage: j.fail.Message,
 			})
+		case j.yield:
+			s.finish(x, &aetherv1.TaskEventBatch{End: aetherv1.TaskEventBatch_END_LIMIT})
 		case !x.sink.Ready():
 			later = append(later, x)
 		case !j.read && (j.events == nil || j.events[0].Seq == x.last.Seq+1):

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// maxSubscriptions bounds the subscriptions of a session; further ones are rejected. The first one
+	// maxSubscriptions bounds the subscriptions of a session; further ones take turns (displace.go). The first one
 	// to each linked call does not count, or parents could take all that their children need. The limit of
 	// open tasks bounds those.
 	maxSubscriptions = 1024
@@ -60,6 +60,8 @@ type subscription struct {
 	newReason bool
 	parent    string // see [Service.Await]
 	exempt    bool   // it counts in hub.exempt
+	began     time.Time
+	displaced bool // it is about to end with END_LIMIT
 }
 
 // hub holds the subscriptions of a gateway. Its lock is a leaf.
@@ -94,15 +96,15 @@ func (s *Service) Subscribe(session, parent string, r *aetherv1.SubscribeTaskEve
 	x, h := &subscription{session: session, parent: parent, request: r, sink: sink, allowed: allowed, last: start}, &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	err := h.add(x)
+	err := h.add(x, hasNews(r, &last))
 	if err == nil {
 		h.wake(x)
 	}
 	return err
 }
 
-// add validates and registers a subscription. The caller holds h.mu.
-func (h *hub) add(x *subscription) *wireerr.Error {
+// add validates and registers a subscription. With news, it may displace another. The caller holds h.mu.
+func (h *hub) add(x *subscription, news bool) *wireerr.Error {
 	session, r := x.session, x.request
 	id := r.GetSubscriptionId()
 	_, known := aetherv1.SubscribeTaskEvents_Until_name[int32(r.GetUntil())]
@@ -114,9 +116,12 @@ func (h *hub) add(x *subscription) *wireerr.Error {
 	case own[id] != nil:
 		return wireerr.New(wireerr.InvalidArgument, "a subscription with that id already exists")
 	case len(own)-h.exempt[session] >= maxSubscriptions && !h.mayExempt(x):
-		return wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions to task events", maxSubscriptions).After(pollEvery)
+		madeRoom := news && h.displaceOldest(session)
+		if !madeRoom {
+			return wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions to task events", maxSubscriptions).After(pollEvery)
+		}
 	}
-	x.live = newLiveReader(r)
+	x.live, x.began = newLiveReader(r), time.Now()
 	h.tryExempt(x)
 	h.sessions.put(session, id, x)
 	h.tasks.put(r.GetTaskId(), x, struct{}{})

@@ -143,6 +143,27 @@ func TestInvalidSubscriptionsAreRejected(t *testing.T) {
 	})
 }
 
+func TestReaderWithNewsDisplacesTheOldestOfAFullSession(t *testing.T) {
+	run(t, func(t *testing.T, c *cluster) {
+		for range maxSubscriptions - 2 {
+			c.subscribe(c.here, &request{AfterSeq: 2}) // these expect no END_LIMIT
+		}
+		oldest := c.subscribe(c.here, &request{AfterSeq: 2, MaxBytes: 1000})
+		time.Sleep(time.Millisecond)
+		younger := c.subscribe(c.here, &request{AfterSeq: 2, MaxBytes: 1000})
+		wantCode(t, c.trySubscribe(c.here, &request{SubscriptionId: "too early"}, &sink{}), wireerr.RateLimited)
+		time.Sleep(minTurn)
+		wantCode(t, c.trySubscribe(c.here, &request{SubscriptionId: "no news", AfterSeq: 2}, &sink{}), wireerr.RateLimited)
+
+		c.subscribe(c.here, &request{}).want(t, "QUEUED", "RUNNING")
+		oldest.want(t, "END_LIMIT")
+		younger.want(t)
+		c.subscribe(c.here, &request{AfterSeq: 1}).want(t, "RUNNING")
+		younger.want(t, "END_LIMIT")
+		wantCode(t, c.trySubscribe(c.here, &request{SubscriptionId: "none left"}, &sink{}), wireerr.RateLimited)
+	})
+}
+
 func TestEndedSessionGetsNothing(t *testing.T) {
 	run(t, func(t *testing.T, c *cluster) {
 		k, f := c.subscribe(c.here, &request{AfterSeq: 2}), c.follow(c.here, &followOp{}, "a")

@@ -373,3 +373,19 @@ async def test_reader_ends_with_its_client(world):
     await user.close()
     with pytest.raises(aether.Closed):
         await reading
+
+
+async def test_client_that_awaits_many_calls_reads_another_answer(world):
+    async def echo(call):
+        return call.text
+
+    user, quick = await world.user(), await world.serving(echo, "quick")
+    # A session has 1,024 subscriptions.
+    calls = [user.call(world.agent_address("late"), "late") for _ in range(1100)]
+    answers = await asyncio.gather(*calls)
+    gathered = asyncio.gather(*(answer.text() for answer in answers))
+    while not any(answer.queue_reason for answer in answers):  # noqa: ASYNC110
+        await asyncio.sleep(0.05)
+    assert await (await user.call(quick.address, "now")).text() == "now"
+    await world.serving(echo, "late", resumable=False, concurrency=256)
+    assert await gathered == ["late"] * 1100

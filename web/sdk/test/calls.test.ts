@@ -40,6 +40,20 @@ async function firstText(answer: Answer): Promise<string> {
 const transcript = (messages: ChatMessage[]): string => messages.map((m) => `${m.role}:${m.text}`).join("|");
 
 describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
+  test("a client that awaits many calls reads another answer", async () => {
+    const caller = await user("gatherer");
+    await (await agent("prompt")).serve((call) => call.write(call.text));
+    // A session has 1,024 subscriptions.
+    const answers = await Promise.all(Array.from({ length: 1100 }, () => caller.call("ag::demo::belated::1", "late")));
+    let gathered: Promise<string[]> | undefined;
+    await new Promise((onQueued) => {
+      gathered = Promise.all(answers.map((answer) => answer.text({ onQueued })));
+    });
+    assert.equal(await (await caller.call("ag::demo::prompt::1", "now")).text(), "now");
+    await (await agent("belated")).serve((call) => call.write(call.text), { concurrency: 256 });
+    assert.deepEqual(await gathered, Array(1100).fill("late"));
+  });
+
   test("an answer is exact across reconnects, a killed gateway and a second reading", async (t) => {
     const own = await Gateway.start();
     const [near, far] = [await Network.to(own), await Network.to(own)];

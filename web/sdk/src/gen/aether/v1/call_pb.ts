@@ -283,7 +283,8 @@ export const AppendTaskEventsResponseSchema: GenMessage<AppendTaskEventsResponse
 /**
  * SubscribeTaskEvents streams the stored events of a task and then new ones, in order, each once.
  * The sender must be allowed to read the task. A session can have 1,024 subscriptions, which end
- * with it.
+ * with it. A further one that has something to read displaces the oldest one that has max_bytes and
+ * has lasted two seconds. That one ends early with END_LIMIT.
  *
  * Errors:
  *
