@@ -155,7 +155,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A webhook has waited for more than ten minutes.
-          description: The gateway's log names the endpoint and its error.
+          description: "`gateway status` shows the endpoint's backlog, and the gateway's log its error."
       - alert: AetherFirstTokenSlow
         expr: histogram_quantile(0.95, sum by (job, namespace, le) (rate(aether_call_first_token_seconds_bucket[10m]))) > 30
         for: 5m
@@ -163,3 +163,29 @@ groups:
         annotations:
           summary: More than 5% of the answers begin after 30 seconds.
           description: Add replicas, or keep one running.
+
+  - name: aether-limits
+    rules:
+      - alert: AetherStorageNearQuota
+        expr: |
+          max by (job, namespace) (
+            sum without (kind) (aether_storage_fullest_workspace_bytes) / (aether_storage_quota_bytes > 0)) >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: A workspace uses {{ $value | humanizePercentage }} of its storage quota.
+          description: "`gateway status` names it. Raise limits.stored_bytes_per_workspace, or make room."
+      - alert: AetherOpenTasksNearLimit
+        expr: max by (job, namespace) (aether_tasks_open_fullest_workspace / aether_tasks_open_limit) >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: A workspace uses {{ $value | humanizePercentage }} of its limit of open tasks.
+          description: "`gateway status` names it. Add workers, or raise tasks.max_open."
+      - alert: AetherQuotaExceeded
+        expr: sum by (job, namespace) (increase(aether_refusals_total{code="ERR_QUOTA_EXCEEDED"}[5m])) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: A quota makes the gateway refuse requests.
+          description: "`gateway status` names the full workspaces, and `gateway audit list` the refusals."

@@ -301,4 +301,43 @@ tests:
           - exp_labels: {severity: warning, job: a}
             exp_annotations:
               summary: A webhook has waited for more than ten minutes.
-              description: The gateway's log names the endpoint and its error.
+              description: "`gateway status` shows the endpoint's backlog, and the gateway's log its error."
+
+  - interval: 1m
+    input_series:
+      - {series: 'aether_storage_fullest_workspace_bytes{job="a", instance="1", kind="tasks"}', values: 50x15}
+      - {series: 'aether_storage_fullest_workspace_bytes{job="a", instance="1", kind="files"}', values: 29x5 30x9}
+      - {series: 'aether_storage_fullest_workspace_bytes{job="a", instance="2", kind="tasks"}', values: 50x15}
+      - {series: 'aether_storage_fullest_workspace_bytes{job="unlimited", kind="tasks"}', values: 50x15}
+      - {series: 'aether_storage_quota_bytes{job="a", instance="1"}', values: 100x15}
+      - {series: 'aether_storage_quota_bytes{job="a", instance="2"}', values: 100x15}
+      - {series: 'aether_storage_quota_bytes{job="unlimited"}', values: 0x15}
+      - {series: 'aether_tasks_open_fullest_workspace{job="a"}', values: 79x5 80x9}
+      - {series: 'aether_tasks_open_limit{job="a"}', values: 100x15}
+      - {series: 'aether_refusals_total{job="a", code="ERR_QUOTA_EXCEEDED"}', values: 0x5 1+1x9}
+      - {series: 'aether_refusals_total{job="a", code="ERR_NOT_FOUND"}', values: 0+1x15}
+    alert_rule_test:
+      - {alertname: AetherStorageNearQuota, eval_time: 5m}
+      - alertname: AetherStorageNearQuota
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: A workspace uses 80% of its storage quota.
+              description: "`gateway status` names it. Raise limits.stored_bytes_per_workspace, or make room."
+      - {alertname: AetherOpenTasksNearLimit, eval_time: 5m}
+      - alertname: AetherOpenTasksNearLimit
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: A workspace uses 80% of its limit of open tasks.
+              description: "`gateway status` names it. Add workers, or raise tasks.max_open."
+      - {alertname: AetherQuotaExceeded, eval_time: 5m}
+      - alertname: AetherQuotaExceeded
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a}
+            exp_annotations:
+              summary: A quota makes the gateway refuse requests.
+              description: "`gateway status` names the full workspaces, and `gateway audit list` the refusals."

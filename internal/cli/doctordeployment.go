@@ -55,6 +55,9 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 	if x.retention {
 		examineRetention(ctx, r, cfg, s)
 	}
+	if x.placement {
+		examineLimits(ctx, r, cfg, s)
+	}
 	if x.files {
 		examineStoredFiles(ctx, r, s, x.blobs)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/api/admin/census"
 )
 
 // statusBacklogs is how many backlogs the status shows.
@@ -21,7 +22,7 @@ type statusCmd struct {
 func (c *statusCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.timeout = max(o.timeout, logTimeout)
-		t, err := once(ctx, o, o.Totals, &adminv1.TotalsRequest{})
+		t, err := once(ctx, o, o.Totals, &adminv1.TotalsRequest{WithWarnings: true})
 		if err != nil {
 			return err
 		}
@@ -44,12 +45,20 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 		}
 		return []string{name, strconv.FormatInt(n, 10), ago(oldestMS / 1000)}
 	}
-	err := printRows(o.p, []string{"WAITING", "COUNT", "OLDEST"}, [][]string{
+	rows := [][]string{
 		row("pending messages", "backlog", t.GetBacklogMessages(), t.GetOldestMessageMs()),
 		row("addresses with a backlog", "backlog", t.GetBacklogAddresses(), 0),
 		row("queued tasks", "tasks", t.GetQueuedTasks(), t.GetOldestQueuedTaskMs()),
 		row("dead letters", "dead_letters", t.GetDeadLetters(), 0),
-	})
+	}
+	for _, w := range t.GetWebhooks() {
+		rows = append(rows, row("webhooks for "+w.GetEndpoint(), "webhooks", w.GetEvents(), w.GetOldestMs()))
+	}
+	err := printRows(o.p, []string{"WAITING", "COUNT", "OLDEST"}, rows)
+	for _, n := range t.GetNearLimits() {
+		text, fix := describeLimit(census.NearLimit{Workspace: n.GetWorkspace(), Key: n.GetKey(), Used: n.GetUsed(), Limit: n.GetLimit()})
+		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", lines(text), lines(fix))
+	}
 	if err != nil || t.GetBacklogAddresses() == 0 {
 		return err
 	}

@@ -54,6 +54,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/webhook"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Options configure a [Gateway]. Driver, Placement, Store and Verifier are required. Other zero
@@ -206,6 +207,7 @@ type Gateway struct {
 
 	frontend       *httpapi.Frontend
 	memory         *budget.Budget
+	refusals       wireerr.Counter
 	behindFrontend httpapi.Services
 	// announcements coalesces the requests of [Gateway.announceMembers].
 	announcements *cache.Lookups
@@ -229,6 +231,7 @@ func New(o Options) *Gateway {
 	if o.Boot == 0 {
 		o.Boot = router.NewBoot()
 	}
+	g.refusals = wireerr.NewCounter()
 	g.Maintenance = maintenance.New(o.Presence, o.Logger)
 	g.Quota = quota.New(quota.Options{Limit: o.ByteQuota, Store: o.Store, Gateways: gateways(o.Presence)})
 	o.Store = g.Quota.Guard(o.Store) // every part writes through it
@@ -240,7 +243,7 @@ func New(o Options) *Gateway {
 	g.Router = router.New(router.Options{
 		Driver: o.Driver, Placement: o.Placement, Store: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
 		Workspaces: o.Store, AutoCreate: o.AutoCreate,
-		Presence: o.Presence, Boot: o.Boot,
+		Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals,
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable, BesideMessages: g.Quota.BesideMessages,
@@ -276,9 +279,13 @@ func New(o Options) *Gateway {
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow, TaskGrace: o.TaskGrace, Peers: g.Peers,
-		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.startRelay(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
+		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.startRelay(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV, Refusals: g.refusals,
 	})
-	g.Census = census.New(census.Options{Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Storage: g.Quota.Report})
+	g.Census = census.New(census.Options{
+		Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Storage: g.Quota.Report,
+		Limits: census.Limits{StoredBytes: o.ByteQuota, OpenTasks: int64(g.Tasks.MaxOpen())},
+	})
+	g.Maintenance.Add(g.Census.LogNearLimits(o.Logger))
 	g.Admin = admin.New(admin.Options{
 		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Census: g.Census, Storage: g.Quota, Implementations: g.Registry, Demand: g.Orchestration, Cards: g.Cards,
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
@@ -294,7 +301,7 @@ func New(o Options) *Gateway {
 	g.Maintenance.Add(slices.Concat(g.Admin.Jobs(), g.Audit.Jobs(), g.Trust.Jobs(), g.Grants.Jobs(), g.KV.Jobs(), g.Router.Members().Jobs())...)
 	g.Server = server.New(server.Options{
 		Sessions: g.Sessions, Logger: o.Logger, KeepaliveTime: o.KeepaliveTime, KeepaliveTimeout: o.KeepaliveTimeout,
-		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin, Claim: g.Sessions.Claim, Pulse: g.Sessions.Pulse, Files: g.Files,
+		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin, Claim: g.Sessions.Claim, Pulse: g.Sessions.Pulse, Files: g.Files, Refusals: g.refusals,
 		Gate: &admin.Gate{Verifier: operators, Failures: o.Failures, Refused: g.Audit},
 	})
 	return g

@@ -24,7 +24,7 @@ func (g *Gateway) Counts() metrics.Counts {
 
 func (g *Gateway) countSessions(c *metrics.Counts) {
 	s, limited := g.Sessions.Stats(), g.Limits.Throttled()
-	c.Sessions, c.Refusals, c.RateLimited = g.Sessions.Count(), g.Sessions.Refusals(), limited[:]
+	c.Sessions, c.Refusals, c.RateLimited = g.Sessions.Count(), g.refusals.Read(), limited[:]
 	c.BufferBytes, c.BufferLimit = g.Buffers.Used(), g.Buffers.Limit()
 	c.BrowserStreams, c.BrowserSends, c.BrowserSendsFailed = g.Server.BrowserStreams(), s.Uploads.Load(), s.UploadsFailed.Load()
 	c.Connects, c.Refused, c.Ended, c.SlowReaders = s.Connects.Load(), s.Refused.Load(), s.Ended.Load(), s.SlowReaders.Load()
@@ -70,6 +70,7 @@ func (g *Gateway) countServices(c *metrics.Counts) {
 		c.EndedCalls = loaded(&x.Calls.Completed, &x.Calls.Failed, &x.Calls.Cancelled)
 		c.FirstToken.Count, c.FirstToken.Sum, c.FirstToken.Buckets = x.FirstToken.Histogram()
 		c.AgentCalls = x.Agents.Read()
+		c.OpenTaskLimit = t.MaxOpen()
 		for _, pool := range t.Controls().PausedPools() {
 			c.PausedAgents = append(c.PausedAgents, metrics.Agent(pool))
 		}
@@ -122,6 +123,7 @@ func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
 	var counts sync.WaitGroup
 	defer counts.Wait()
 	counts.Go(func() { c.Storage = countStorage(ctx, from, quota) })
+	counts.Go(func() { c.MostOpenTasks = countMostOpenTasks(ctx, from) })
 	t := from.Totals(ctx)
 	c.Backlog, c.QueuedTasks, c.HeldDeadLetters = waiting(t.Backlog), waiting(t.Tasks), waiting(t.DeadLetters)
 	if t.Calls == nil {
@@ -138,6 +140,18 @@ func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
 	}
 }
 
+// countMostOpenTasks returns nil if the count fails.
+func countMostOpenTasks(ctx context.Context, from *census.Census) *metrics.Waiting {
+	open, _, err := from.OpenTasks(ctx)
+	switch {
+	case err != nil:
+		return nil
+	case len(open) == 0:
+		return &metrics.Waiting{}
+	}
+	return &metrics.Waiting{Items: open[0].Tasks}
+}
+
 // countStorage returns nil if the count fails.
 func countStorage(ctx context.Context, from *census.Census, quota int64) *metrics.Storage {
 	all, _, err := from.Storage(ctx)
@@ -145,13 +159,13 @@ func countStorage(ctx context.Context, from *census.Census, quota int64) *metric
 		return nil
 	}
 	s, most := &metrics.Storage{Quota: quota, All: map[string]int64{}}, int64(0)
-	for _, usage := range all {
+	for workspace, usage := range all {
 		byKind := map[string]int64{}
 		for kind, bytes := range usage {
 			byKind[string(kind)] = bytes
 			s.All[string(kind)] += bytes
 		}
-		if total := usage.Total(); total > most {
+		if total := usage.Total(); total > most && workspace != "" {
 			s.Fullest, most = byKind, total
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Store is the part of the store that every router needs.
@@ -71,6 +72,8 @@ type Options struct {
 	BesideMessages func(workspace string) int64
 	// Tracer traces messages. It may be nil.
 	Tracer *tracing.Tracer
+	// Refusals counts the sends of clients that fail after [Sender.Send] has returned. It may be nil.
+	Refusals wireerr.Counter
 	// Topics holds the declared topics. It may be nil.
 	Topics *topology.Table
 	// Stored stores the byte counts. If it is nil, counting begins at the start.

@@ -31,6 +31,20 @@ type TaskQueue struct {
 	OldestMS int64
 }
 
+// OpenTaskCount is the number of a workspace's tasks that have not ended.
+type OpenTaskCount struct {
+	Workspace string
+	Tasks     int64
+}
+
+// WebhookCount describes the deliveries of one endpoint.
+type WebhookCount struct {
+	Endpoint   string
+	Deliveries int64
+	// OldestMS is the time at which the oldest of them was stored.
+	OldestMS int64
+}
+
 // Census reads the data for a count of all pending work. Its cost grows with that work, so
 // callers cache the results.
 type Census interface {
@@ -43,6 +57,10 @@ type Census interface {
 	// CountRetries counts the retries of each pool, and those of each address that its committed
 	// position has passed. It covers the addresses from first to last, inclusive.
 	CountRetries(ctx context.Context, first, last string) ([]RetryCount, error)
+	// CountOpenTasks returns the workspaces that have open tasks, the fullest first. It reads only counters.
+	CountOpenTasks(ctx context.Context) ([]OpenTaskCount, error)
+	// CountWebhooks returns the endpoints that have deliveries, by name.
+	CountWebhooks(ctx context.Context) ([]WebhookCount, error)
 	// TaskQueues returns the queues that have a task, in no order.
 	TaskQueues(ctx context.Context) ([]TaskQueue, error)
 	// CallCounts counts the open calls, and those that have failed since a time.

@@ -9,6 +9,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
+// MaxOpen returns [Options.MaxOpen] or its default.
+func (s *Service) MaxOpen() int { return s.o.MaxOpen }
+
 // fewCalls is how many queued or waiting calls a root caller may have in a full workspace.
 func (s *Service) fewCalls() int { return max(s.o.MaxOpen/100, 1) }
 

@@ -44,6 +44,11 @@ func (d *deployment) http(token, path, body string) (status int, header http.Hea
 	if body == "" {
 		method = http.MethodGet
 	}
+	return d.request(method, token, path, body)
+}
+
+func (d *deployment) request(method, token, path, body string) (status int, header http.Header, text string) {
+	d.t.Helper()
 	r, err := http.NewRequestWithContext(bounded(d.t), method, "http://"+d.gateways[len(d.gateways)-1].http+path, strings.NewReader(body))
 	must(d.t, err)
 	r.Close = true

@@ -45,7 +45,7 @@ type Server struct {
 
 // New returns a server behind a frontend. It logs only panics.
 func New(f *httpapi.Frontend, logger *slog.Logger) *Server {
-	h := &a2asrv.InterceptedHandler{Handler: handler{}, Logger: quiet} // it checks the version
+	h := &a2asrv.InterceptedHandler{Handler: handler{}, Interceptors: []a2asrv.CallInterceptor{refusalCounter{}}, Logger: quiet} // it checks the version
 	options := []a2asrv.TransportOption{
 		a2asrv.WithTransportKeepAlive(httpapi.KeepAlive),
 		a2asrv.WithTransportPanicHandler(func(r any) error {

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"strings"
+	"sync"
 	"time"
 
 	"google.golang.org/grpc/codes"
@@ -22,10 +23,21 @@ import (
 const totalsTimeout = 10 * time.Second
 
 // Totals implements the service.
-func (s *Service) Totals(ctx context.Context, _ *adminv1.TotalsRequest) (*adminv1.TotalsResponse, error) {
+func (s *Service) Totals(ctx context.Context, request *adminv1.TotalsRequest) (*adminv1.TotalsResponse, error) {
 	ctx, cancel := partialTime(ctx, totalsTimeout)
 	defer cancel()
+	var (
+		near             []census.NearLimit
+		endpoints        []store.WebhookCount
+		limits, webhooks census.Total
+		warnings         sync.WaitGroup
+	)
+	if request.GetWithWarnings() {
+		warnings.Go(func() { near, limits.At, limits.Err = s.o.Census.NearLimits(ctx) })
+		warnings.Go(func() { endpoints, webhooks.At, webhooks.Err = s.o.Census.Webhooks(ctx) })
+	}
 	t := s.o.Census.Totals(ctx)
+	warnings.Wait()
 	r := &adminv1.TotalsResponse{
 		BacklogMessages: t.Backlog.Items, BacklogAddresses: t.Backlog.Queues, OldestMessageMs: t.Backlog.OldestMS,
 		QueuedTasks: t.Tasks.Items, OldestQueuedTaskMs: t.Tasks.OldestMS, DeadLetters: t.DeadLetters.Items,
@@ -44,6 +56,16 @@ func (s *Service) Totals(ctx context.Context, _ *adminv1.TotalsRequest) (*adminv
 	note("backlog", t.Backlog)
 	note("tasks", t.Tasks)
 	note("dead_letters", t.DeadLetters)
+	if request.GetWithWarnings() {
+		note("limits", limits)
+		note("webhooks", webhooks)
+	}
+	for _, n := range near {
+		r.NearLimits = append(r.NearLimits, &adminv1.NearLimit{Workspace: n.Workspace, Key: n.Key, Used: n.Used, Limit: n.Limit})
+	}
+	for _, e := range endpoints {
+		r.Webhooks = append(r.Webhooks, &adminv1.WebhookBacklog{Endpoint: e.Endpoint, Events: e.Deliveries, OldestMs: e.OldestMS})
+	}
 	return r, nil
 }
 

@@ -56,7 +56,7 @@ type Options struct {
 	EndTimeout time.Duration
 }
 
-// Services are the parts of the gateway behind a [Frontend]. Failures, Limits, Memory, Audit and Now may be nil.
+// Services are the parts of the gateway behind a [Frontend]. Failures, Limits, Memory, Audit, Refusals and Now may be nil.
 type Services struct {
 	Verifier    *auth.Verifier
 	Revocations interface {
@@ -66,6 +66,7 @@ type Services struct {
 	Limits    *limits.Limiter
 	Memory    *budget.Budget
 	Audit     *audit.Recorder
+	Refusals  wireerr.Counter
 	Router    *router.Router
 	Tasks     *task.Service
 	Events    store.TaskEvents
@@ -218,6 +219,9 @@ func SetRetryAfter(h http.Header, delay time.Duration) {
 // Reject answers a request with an error of this package, as [Frontend.Serve] does.
 func (f *Frontend) Reject(w http.ResponseWriter, r *http.Request, route Route, err error) {
 	x := RejectionOf(err)
+	if s := f.services.Load(); s != nil {
+		CountRefusal(r.Context(), s.Refusals, x.Err.Code)
+	}
 	if lacks, _ := errors.AsType[*auth.ScopeError](err); lacks != nil || x.Status == http.StatusUnauthorized {
 		challenge := "Bearer"
 		if f.o.Challenge != nil {

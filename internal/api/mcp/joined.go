@@ -90,6 +90,9 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 		})
 	}
 	if err != nil {
+		if rejected, ok := errors.AsType[*wireerr.Error](err); ok {
+			c.CountRefusal(ctx, rejected.Code)
+		}
 		failCall(w, body, cause(ctx, err))
 		return
 	}

@@ -104,7 +104,12 @@ func addTool[In, Out any](server *sdk.Server, run func(context.Context, *httpapi
 		if !ok {
 			return nil, out, errors.New("the request has no caller")
 		}
-		return run(request, httpapi.CallerOf(request), in)
+		caller := httpapi.CallerOf(request)
+		result, out, err = run(request, caller, in)
+		if err != nil {
+			caller.CountRefusal(request, wireerr.From(err).Code)
+		}
+		return result, out, err
 	})
 }
 

@@ -23,7 +23,8 @@ const chunkField = 1
 // fileService implements the AetherFiles service.
 type fileService struct {
 	aetherv1.UnimplementedAetherFilesServer
-	files *file.Service
+	files    *file.Service
+	refusals wireerr.Counter
 }
 
 // begin admits the transfer of a call, and charges its further frames to the holder of the ticket.
@@ -39,7 +40,15 @@ func (s fileService) begin(ctx context.Context, d file.Direction) (*file.Transfe
 	if err == nil {
 		m.claim = t.Claim
 	}
-	return t, transferStatus(err)
+	return t, s.finalStatus(err)
+}
+
+// finalStatus returns the status with which a transfer ends, and counts a rejection.
+func (s fileService) finalStatus(err error) error {
+	if rejected, ok := errors.AsType[*wireerr.Error](err); ok {
+		s.refusals.Add(rejected.Code)
+	}
+	return transferStatus(err)
 }
 
 func transferStatus(err error) error {
@@ -57,7 +66,7 @@ func (s fileService) Upload(stream grpc.ClientStreamingServer[aetherv1.UploadReq
 	defer t.Close()
 	ref, err := t.Receive(&chunkReader{stream: stream}, -1)
 	if err != nil {
-		return transferStatus(err)
+		return s.finalStatus(err)
 	}
 	return stream.SendAndClose(&aetherv1.UploadResponse{File: ref})
 }
@@ -69,7 +78,7 @@ func (s fileService) Download(r *aetherv1.DownloadRequest, stream grpc.ServerStr
 	}
 	defer t.Close()
 	response := &frame{}
-	return transferStatus(t.Send(r.GetOffset(), func(chunk []byte) error {
+	return s.finalStatus(t.Send(r.GetOffset(), func(chunk []byte) error {
 		response.b = protowire.AppendBytes(protowire.AppendTag(response.b[:0], chunkField, protowire.BytesType), chunk)
 		return stream.SendMsg(response)
 	}))

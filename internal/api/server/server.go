@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/socket"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Sessions serves the streams and uploads that the server accepts.
@@ -49,6 +50,8 @@ type Options struct {
 	Claim func(context.Context, session.Requester) *budget.Claim
 	// Files serves uploads and downloads; if it is nil, the server has none.
 	Files *file.Service
+	// Refusals counts the rejected transfers of files. It may be nil.
+	Refusals wireerr.Counter
 	// Pulse takes a proof of life, and returns its status; if it is nil, the server takes none.
 	Pulse func(ctx context.Context, ticket string) error
 	// TLS encrypts connections; nil serves in plain text.
@@ -143,7 +146,7 @@ func New(o Options) *Server {
 	aetherv1.RegisterAetherGatewayServer(services, s)
 	services.RegisterService(&browserService, s)
 	if o.Files != nil {
-		aetherv1.RegisterAetherFilesServer(services, fileService{files: o.Files})
+		aetherv1.RegisterAetherFilesServer(services, fileService{files: o.Files, refusals: o.Refusals})
 	}
 	if o.Pulse != nil {
 		aetherv1.RegisterAetherLivenessServer(services, livenessService{pulse: o.Pulse})

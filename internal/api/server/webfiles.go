@@ -38,6 +38,9 @@ func (w *Web) ServeFiles(rw http.ResponseWriter, r *http.Request) {
 			rw.Header().Set("Connection", "close") // do not wait for the rest of the body
 		}
 		x := httpapi.RejectionOf(err)
+		if s := w.server.Load(); s != nil {
+			httpapi.CountRefusal(r.Context(), s.o.Refusals, x.Err.Code)
+		}
 		httpapi.SetRetryAfter(rw.Header(), x.Err.RetryAfter)
 		http.Error(rw, x.Err.Error(), x.Status)
 	}

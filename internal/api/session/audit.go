@@ -62,9 +62,14 @@ func (m *Manager) auditOverAdmission() {
 	})
 }
 
-// recordRejection counts a rejected request. It also audits it, unless the gateway is at fault.
+// recordRejection counts and audits a rejected request.
 func (s *Session) recordRejection(action, target string, err *wireerr.Error) {
-	s.m.refusals.add(err.Code)
+	s.m.o.Refusals.Add(err.Code)
+	s.auditRejection(action, target, err)
+}
+
+// auditRejection audits a rejected request, unless the gateway is at fault.
+func (s *Session) auditRejection(action, target string, err *wireerr.Error) {
 	if entry, ok := wireerr.Lookup(err.Code); ok && entry.Fault == wireerr.Server {
 		return
 	}

@@ -23,6 +23,7 @@ func (m *Manager) announceCard(ctx context.Context, s *Session, c *aetherv1.Agen
 	case err.Retryable:
 		return unavailable(time.Second, "the card could not be stored; reconnect")
 	default:
+		m.o.Refusals.Add(err.Code)
 		return status.Error(codes.InvalidArgument, err.Message)
 	}
 }

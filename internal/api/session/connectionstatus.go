@@ -16,6 +16,7 @@ func (s *frameHandler) connectionStatus(r *aetherv1.ConnectionStatusRequest) {
 	response := &aetherv1.ConnectionStatusResponse{RequestId: r.GetRequestId()}
 	connected, err := s.isConnected(r.GetPrincipal())
 	if err != nil {
+		s.m.o.Refusals.Add(err.Code)
 		response.Error = string(err.Code) + ": " + err.Message
 	} else {
 		response.Ok, response.Connected = true, connected

@@ -236,7 +236,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	s.box = delivery.NewMailbox(mailbox)
 	s.sender = m.o.Router.NewSender(&s.principal, s.identity, s.lease, s.box, s.endSlowReader)
 	s.sender.Limit(s.account)
-	s.sender.OnDenied(func(target string, err *wireerr.Error) { s.recordRejection("send", target, err) })
+	s.sender.OnDenied(func(target string, err *wireerr.Error) { s.auditRejection("send", target, err) }) // the router counts it
 	if err := m.checkMembership(ctx, &principal, id, credential.ExpiresAt); err != nil {
 		m.release(s)
 		return nil, err

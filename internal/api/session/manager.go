@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Stream is a client's connection. Recv and Send may run concurrently, but each has one caller at a
@@ -81,6 +82,8 @@ type Options struct {
 	Now    func() time.Time
 	// Audit records connections and rejected requests; nil records nothing.
 	Audit *audit.Recorder
+	// Refusals counts rejected requests. It may be nil.
+	Refusals wireerr.Counter
 	// Tasks serves task requests; nil rejects them.
 	Tasks Tasks
 	// Shares bounds the requests that use the store at once.
@@ -164,7 +167,6 @@ type Manager struct {
 	once          sync.Once
 	stop          chan struct{}
 	wg            sync.WaitGroup
-	refusals      refusals
 	statusPermits chan struct{} // a semaphore of maxStatusLookups
 	jobPermits    *permit.Pool  // for the requests that use the store
 	spare         chan func()   // unbuffered; see spawn
@@ -205,7 +207,7 @@ type Stats struct {
 // NewManager returns a manager, which must be closed.
 func NewManager(o Options) *Manager {
 	o = o.withDefaults()
-	m := &Manager{o: o, admission: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), statusPermits: make(chan struct{}, maxStatusLookups), jobPermits: permit.NewPool(o.Shares.Requests()), spare: make(chan func()), refusals: newRefusals(), sessions: map[string]*Session{}}
+	m := &Manager{o: o, admission: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), statusPermits: make(chan struct{}, maxStatusLookups), jobPermits: permit.NewPool(o.Shares.Requests()), spare: make(chan func()), sessions: map[string]*Session{}}
 	o.Router.Workspaces().OnLoss(m.onWorkspaceLoss)
 	if o.Peers != nil {
 		m.pulsePermits = make(chan struct{}, maxRelayedPulses)

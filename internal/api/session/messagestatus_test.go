@@ -23,7 +23,7 @@ func TestWhereIsNotLookedFor(t *testing.T) {
 	t.Parallel()
 	over, cancel := context.WithCancel(context.Background())
 	cancel()
-	m := &Manager{o: Options{}.withDefaults(), refusals: newRefusals(), statusPermits: make(chan struct{})} // no permits
+	m := &Manager{o: Options{}.withDefaults(), statusPermits: make(chan struct{})} // no permits
 	s := &Session{m: m, st: stillStream{ctx: over}, box: delivery.NewMailbox(delivery.Options{}), ended: make(chan struct{})}
 	(&frameHandler{Session: s}).lookUpStatus(&aetherv1.MessageStatusRequest{RequestId: "r", MessageId: "m"})
 	var batch delivery.Batch

@@ -172,6 +172,7 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 	do := func(ctx context.Context) {
 		defer done()
 		answer := s.doTask(ctx, c, m)
+		s.m.o.Refusals.Add(refusalIn(answer))
 		if answer != nil && !s.hasEnded() {
 			s.urgent(frame(answer))
 		}
@@ -200,6 +201,7 @@ func (s *frameHandler) doTask(ctx context.Context, c *task.Caller, m proto.Messa
 		case r.GetRequestId() != "":
 			return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_CreateTask{CreateTask: answer}}
 		case err != nil: // an error is sent even without a request id
+			s.m.o.Refusals.Add(err.Code)
 			s.urgent(router.ErrorFrame("", err))
 		}
 	case *aetherv1.TaskQuery:
@@ -212,6 +214,12 @@ func (s *frameHandler) doTask(ctx context.Context, c *task.Caller, m proto.Messa
 		}}
 	}
 	return nil
+}
+
+// refusalIn returns the error code in a result of doTask, or "".
+func refusalIn(answer *aetherv1.DownstreamMessage) wireerr.Code {
+	text := cmp.Or(answer.GetTaskQuery().GetError(), answer.GetTaskOp().GetError(), answer.GetTaskSubscriptionResponse().GetError())
+	return cmp.Or(wireerr.Code(answer.GetCreateTask().GetErrorCode()), wireerr.CodeIn(text))
 }
 
 // taskEvent queues an event that the client has subscribed to. A slow reader loses events, and

@@ -69,6 +69,22 @@ func (t *Tables) CountRetries(ctx context.Context, first, last string) ([]store.
 		func(c *store.RetryCount) []any { return []any{&c.Address, &c.Retries, &c.OldestMS} })
 }
 
+// CountOpenTasks implements [store.Census].
+func (t *Tables) CountOpenTasks(ctx context.Context) ([]store.OpenTaskCount, error) {
+	const query = `select workspace, cast(sum(tasks) as bigint) from task_counts group by workspace having sum(tasks) > 0 order by 2 desc, 1`
+	return readRows(ctx, t, "count the open tasks of all workspaces", query, nil, func(c *store.OpenTaskCount) []any {
+		return []any{&c.Workspace, &c.Tasks}
+	})
+}
+
+// CountWebhooks implements [store.Census].
+func (t *Tables) CountWebhooks(ctx context.Context) ([]store.WebhookCount, error) {
+	const query = `select endpoint, count(*), min(created_at) from webhook_deliveries group by endpoint order by endpoint`
+	return readRows(ctx, t, "count webhooks", query, nil, func(c *store.WebhookCount) []any {
+		return []any{&c.Endpoint, &c.Deliveries, &c.OldestMS}
+	})
+}
+
 // TaskQueues implements [store.Census].
 func (t *Tables) TaskQueues(ctx context.Context) ([]store.TaskQueue, error) {
 	return readRows(ctx, t, "count queued tasks", selectTaskQueues, nil, func(q *store.TaskQueue) []any {

@@ -93,6 +93,9 @@ func (s *Service) visit(ctx context.Context, seen *Schedule, now time.Time) erro
 	if rejected == nil && !seen.Next.After(now) {
 		callID, rejected = s.fire(ctx, seen, caller)
 	}
+	if rejected != nil {
+		s.o.Refusals.Add(rejected.Code)
+	}
 	stored, err := s.change(ctx, store.ScheduleFilter{ID: seen.ID}, func(x *Schedule) error {
 		switch {
 		case x.Revision == seen.Revision:

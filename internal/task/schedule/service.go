@@ -25,7 +25,7 @@ const (
 	NameKey = "aether.schedule"
 )
 
-// Options configure a [Service]. All but Audit and Now are required.
+// Options configure a [Service]. All but Audit, Refusals and Now are required.
 type Options struct {
 	Store interface {
 		store.Schedules
@@ -37,8 +37,10 @@ type Options struct {
 	Admit func(*Schedule) (*task.Caller, *wireerr.Error)
 	// Ready reports whether the gateway has loaded its rules and members.
 	Ready func() bool
-	Audit *audit.Recorder
-	Now   func() time.Time
+	// Refusals counts each rejected try to fire.
+	Refusals wireerr.Counter
+	Audit    *audit.Recorder
+	Now      func() time.Time
 }
 
 // Service stores and fires schedules. It is safe for concurrent use. Its errors are a [*wireerr.Error] for the

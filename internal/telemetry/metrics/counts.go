@@ -75,6 +75,9 @@ type Counts struct {
 	Backlog, QueuedTasks, HeldDeadLetters *Waiting
 	// Storage describes the whole deployment; nil if the count failed.
 	Storage *Storage
+	// MostOpenTasks describes the workspace that is nearest to OpenTaskLimit; nil if the count failed.
+	MostOpenTasks *Waiting
+	OpenTaskLimit int
 	// OpenCalls describes the whole deployment; nil if the count failed.
 	OpenCalls *OpenCalls
 	// EndedCalls counts the completed, the failed and the cancelled calls.
@@ -235,7 +238,7 @@ var gatewayTable = []metric{
 	},
 	{
 		Family{
-			Name: "aether_refusals_total", Type: "counter", Help: "Rejected client requests, including sends, by error code.",
+			Name: "aether_refusals_total", Type: "counter", Help: "Rejected requests of all protocols, including sends and the firings of schedules, by error code.",
 			Label: "code", Values: codes(),
 		},
 		byCode(),

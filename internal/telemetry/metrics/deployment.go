@@ -21,7 +21,7 @@ type Storage struct {
 	All, Fullest map[string]int64
 }
 
-var storageKinds = []string{"messages", "dead_letters", "tasks", "task_events", "keys", "cards", "grants"}
+var storageKinds = []string{"messages", "dead_letters", "tasks", "task_events", "keys", "cards", "grants", "files"}
 
 const wholeDeployment = " Every gateway reports the whole deployment: aggregate with max."
 
@@ -39,6 +39,11 @@ var deploymentTable = []metric{
 	{
 		Family{Name: "aether_storage_quota_bytes", Type: "gauge", Help: "The storage quota of each workspace; 0 is no limit."},
 		[]func(*Counts) float64{storage(func(s *Storage) int64 { return s.Quota })},
+	},
+	waiting("aether_tasks_open_fullest_workspace", "The open tasks and calls of the workspace that has the most.", func(c *Counts) *Waiting { return c.MostOpenTasks }, items),
+	{
+		Family{Name: "aether_tasks_open_limit", Type: "gauge", Help: "The limit of each workspace's open tasks, `tasks.max_open`."},
+		[]func(*Counts) float64{func(c *Counts) float64 { return float64(c.OpenTaskLimit) }},
 	},
 }
 

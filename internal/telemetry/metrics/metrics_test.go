@@ -40,8 +40,9 @@ func TestHandler(t *testing.T) {
 		OpenCalls: &OpenCalls{Running: 90, Queued: 91, Waiting: 92, Age: 93 * time.Second}, EndedCalls: []uint64{94, 95, 96},
 		AgentCalls:     map[Agent]AgentCalls{{"w", "a"}: {Ended: []uint64{1, 2, 3}, Tokens: []uint64{4, 5}}},
 		AgentOpenCalls: map[Agent]OpenCalls{{"w", "a"}: {Queued: 6, Age: 7 * time.Second}}, PausedAgents: []Agent{{"w", "a"}},
-		FirstToken: Histogram{Count: 98, Sum: 1, Buckets: map[float64]uint64{1: 97}},
-		Storage:    &Storage{Quota: 76, All: map[string]int64{"tasks": 77}, Fullest: map[string]int64{"keys": 78}},
+		FirstToken:    Histogram{Count: 98, Sum: 1, Buckets: map[float64]uint64{1: 97}},
+		Storage:       &Storage{Quota: 76, All: map[string]int64{"tasks": 77}, Fullest: map[string]int64{"keys": 78}},
+		MostOpenTasks: &Waiting{Items: 179}, OpenTaskLimit: 180,
 	})
 	for line := range strings.Lines(`aether_ready 1
 aether_dependency_up{dependency="log"} 1
@@ -100,6 +101,8 @@ aether_damaged_total{what="entry"} 9
 aether_damaged_total{what="envelope"} 19
 aether_refusals_total{code="ERR_PERMISSION_DENIED"} 25
 aether_refusals_total{code="ERR_INVALID_TOPIC"} 0
+aether_tasks_open_fullest_workspace 179
+aether_tasks_open_limit 180
 aether_operator_actions_total{outcome="ok"} 26
 aether_operator_actions_total{outcome="failed"} 27
 aether_audit_events_total{what="all"} 28

@@ -28,7 +28,9 @@ const (
 
 // TotalsRequest asks for a TotalsResponse.
 type TotalsRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Also count near_limits and webhooks.
+	WithWarnings  bool `protobuf:"varint,1,opt,name=with_warnings,json=withWarnings,proto3" json:"with_warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -63,6 +65,13 @@ func (*TotalsRequest) Descriptor() ([]byte, []int) {
 	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{0}
 }
 
+func (x *TotalsRequest) GetWithWarnings() bool {
+	if x != nil {
+		return x.WithWarnings
+	}
+	return false
+}
+
 // TotalsResponse has the totals of the whole deployment.
 type TotalsResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -80,10 +89,14 @@ type TotalsResponse struct {
 	DeadLetters int64 `protobuf:"varint,6,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
 	// The time of the oldest of the counts.
 	CountedAtMs int64 `protobuf:"varint,7,opt,name=counted_at_ms,json=countedAtMs,proto3" json:"counted_at_ms,omitempty"`
-	// The counts that failed: backlog, tasks or dead_letters. Their fields are 0.
+	// The counts that failed: backlog, tasks, dead_letters, limits or webhooks. Their fields are 0.
 	Unavailable []string `protobuf:"bytes,8,rep,name=unavailable,proto3" json:"unavailable,omitempty"`
 	// Absent if the count failed.
-	Calls         *CallCounts `protobuf:"bytes,9,opt,name=calls,proto3" json:"calls,omitempty"`
+	Calls *CallCounts `protobuf:"bytes,9,opt,name=calls,proto3" json:"calls,omitempty"`
+	// The limits of which a workspace uses 80% or more: the 100 fullest, in that order.
+	NearLimits []*NearLimit `protobuf:"bytes,10,rep,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
+	// The endpoints that have undelivered webhooks, by name.
+	Webhooks      []*WebhookBacklog `protobuf:"bytes,11,rep,name=webhooks,proto3" json:"webhooks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -181,6 +194,154 @@ func (x *TotalsResponse) GetCalls() *CallCounts {
 	return nil
 }
 
+func (x *TotalsResponse) GetNearLimits() []*NearLimit {
+	if x != nil {
+		return x.NearLimits
+	}
+	return nil
+}
+
+func (x *TotalsResponse) GetWebhooks() []*WebhookBacklog {
+	if x != nil {
+		return x.Webhooks
+	}
+	return nil
+}
+
+// NearLimit is a limit that a workspace has nearly or fully used.
+type NearLimit struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Workspace string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	// The configuration key: limits.stored_bytes_per_workspace or tasks.max_open.
+	Key string `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	// In bytes or tasks, as is limit.
+	Used          int64 `protobuf:"varint,3,opt,name=used,proto3" json:"used,omitempty"`
+	Limit         int64 `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NearLimit) Reset() {
+	*x = NearLimit{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NearLimit) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NearLimit) ProtoMessage() {}
+
+func (x *NearLimit) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NearLimit.ProtoReflect.Descriptor instead.
+func (*NearLimit) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *NearLimit) GetWorkspace() string {
+	if x != nil {
+		return x.Workspace
+	}
+	return ""
+}
+
+func (x *NearLimit) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *NearLimit) GetUsed() int64 {
+	if x != nil {
+		return x.Used
+	}
+	return 0
+}
+
+func (x *NearLimit) GetLimit() int64 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+// WebhookBacklog describes the events that an endpoint has not accepted yet.
+type WebhookBacklog struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The endpoint's name.
+	Endpoint string `protobuf:"bytes,1,opt,name=endpoint,proto3" json:"endpoint,omitempty"`
+	Events   int64  `protobuf:"varint,2,opt,name=events,proto3" json:"events,omitempty"`
+	// When the oldest of them occurred.
+	OldestMs      int64 `protobuf:"varint,3,opt,name=oldest_ms,json=oldestMs,proto3" json:"oldest_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WebhookBacklog) Reset() {
+	*x = WebhookBacklog{}
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WebhookBacklog) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WebhookBacklog) ProtoMessage() {}
+
+func (x *WebhookBacklog) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WebhookBacklog.ProtoReflect.Descriptor instead.
+func (*WebhookBacklog) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *WebhookBacklog) GetEndpoint() string {
+	if x != nil {
+		return x.Endpoint
+	}
+	return ""
+}
+
+func (x *WebhookBacklog) GetEvents() int64 {
+	if x != nil {
+		return x.Events
+	}
+	return 0
+}
+
+func (x *WebhookBacklog) GetOldestMs() int64 {
+	if x != nil {
+		return x.OldestMs
+	}
+	return 0
+}
+
 // Backlog is an address or a pool that has pending messages.
 type Backlog struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -199,7 +360,7 @@ type Backlog struct {
 
 func (x *Backlog) Reset() {
 	*x = Backlog{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -211,7 +372,7 @@ func (x *Backlog) String() string {
 func (*Backlog) ProtoMessage() {}
 
 func (x *Backlog) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -224,7 +385,7 @@ func (x *Backlog) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Backlog.ProtoReflect.Descriptor instead.
 func (*Backlog) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{2}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Backlog) GetAddress() string {
@@ -278,7 +439,7 @@ type ListBacklogsRequest struct {
 
 func (x *ListBacklogsRequest) Reset() {
 	*x = ListBacklogsRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -290,7 +451,7 @@ func (x *ListBacklogsRequest) String() string {
 func (*ListBacklogsRequest) ProtoMessage() {}
 
 func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -303,7 +464,7 @@ func (x *ListBacklogsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsRequest.ProtoReflect.Descriptor instead.
 func (*ListBacklogsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{3}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ListBacklogsRequest) GetPrefix() string {
@@ -356,7 +517,7 @@ type ListBacklogsResponse struct {
 
 func (x *ListBacklogsResponse) Reset() {
 	*x = ListBacklogsResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -368,7 +529,7 @@ func (x *ListBacklogsResponse) String() string {
 func (*ListBacklogsResponse) ProtoMessage() {}
 
 func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -381,7 +542,7 @@ func (x *ListBacklogsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListBacklogsResponse.ProtoReflect.Descriptor instead.
 func (*ListBacklogsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ListBacklogsResponse) GetBacklogs() []*Backlog {
@@ -444,7 +605,7 @@ type TaskQueue struct {
 
 func (x *TaskQueue) Reset() {
 	*x = TaskQueue{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -456,7 +617,7 @@ func (x *TaskQueue) String() string {
 func (*TaskQueue) ProtoMessage() {}
 
 func (x *TaskQueue) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -469,7 +630,7 @@ func (x *TaskQueue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQueue.ProtoReflect.Descriptor instead.
 func (*TaskQueue) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *TaskQueue) GetWorkspace() string {
@@ -527,7 +688,7 @@ type ListTaskQueuesRequest struct {
 
 func (x *ListTaskQueuesRequest) Reset() {
 	*x = ListTaskQueuesRequest{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -539,7 +700,7 @@ func (x *ListTaskQueuesRequest) String() string {
 func (*ListTaskQueuesRequest) ProtoMessage() {}
 
 func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -552,7 +713,7 @@ func (x *ListTaskQueuesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesRequest.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListTaskQueuesRequest) GetWorkspace() string {
@@ -591,7 +752,7 @@ type ListTaskQueuesResponse struct {
 
 func (x *ListTaskQueuesResponse) Reset() {
 	*x = ListTaskQueuesResponse{}
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -603,7 +764,7 @@ func (x *ListTaskQueuesResponse) String() string {
 func (*ListTaskQueuesResponse) ProtoMessage() {}
 
 func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_totals_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_totals_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -616,7 +777,7 @@ func (x *ListTaskQueuesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTaskQueuesResponse.ProtoReflect.Descriptor instead.
 func (*ListTaskQueuesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_totals_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListTaskQueuesResponse) GetQueues() []*TaskQueue {
@@ -658,8 +819,9 @@ var File_aether_admin_v1_totals_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\n" +
-	"\x1caether/admin/v1/totals.proto\x12\x0faether.admin.v1\x1a\x1baether/admin/v1/calls.proto\"\x0f\n" +
-	"\rTotalsRequest\"\x86\x03\n" +
+	"\x1caether/admin/v1/totals.proto\x12\x0faether.admin.v1\x1a\x1baether/admin/v1/calls.proto\"4\n" +
+	"\rTotalsRequest\x12#\n" +
+	"\rwith_warnings\x18\x01 \x01(\bR\fwithWarnings\"\x80\x04\n" +
 	"\x0eTotalsResponse\x12)\n" +
 	"\x10backlog_messages\x18\x01 \x01(\x03R\x0fbacklogMessages\x12+\n" +
 	"\x11backlog_addresses\x18\x02 \x01(\x03R\x10backlogAddresses\x12*\n" +
@@ -669,7 +831,20 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\fdead_letters\x18\x06 \x01(\x03R\vdeadLetters\x12\"\n" +
 	"\rcounted_at_ms\x18\a \x01(\x03R\vcountedAtMs\x12 \n" +
 	"\vunavailable\x18\b \x03(\tR\vunavailable\x121\n" +
-	"\x05calls\x18\t \x01(\v2\x1b.aether.admin.v1.CallCountsR\x05calls\"\x96\x01\n" +
+	"\x05calls\x18\t \x01(\v2\x1b.aether.admin.v1.CallCountsR\x05calls\x12;\n" +
+	"\vnear_limits\x18\n" +
+	" \x03(\v2\x1a.aether.admin.v1.NearLimitR\n" +
+	"nearLimits\x12;\n" +
+	"\bwebhooks\x18\v \x03(\v2\x1f.aether.admin.v1.WebhookBacklogR\bwebhooks\"e\n" +
+	"\tNearLimit\x12\x1c\n" +
+	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x10\n" +
+	"\x03key\x18\x02 \x01(\tR\x03key\x12\x12\n" +
+	"\x04used\x18\x03 \x01(\x03R\x04used\x12\x14\n" +
+	"\x05limit\x18\x04 \x01(\x03R\x05limit\"a\n" +
+	"\x0eWebhookBacklog\x12\x1a\n" +
+	"\bendpoint\x18\x01 \x01(\tR\bendpoint\x12\x16\n" +
+	"\x06events\x18\x02 \x01(\x03R\x06events\x12\x1b\n" +
+	"\toldest_ms\x18\x03 \x01(\x03R\boldestMs\"\x96\x01\n" +
 	"\aBacklog\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1a\n" +
 	"\bmessages\x18\x02 \x01(\x03R\bmessages\x12\x1a\n" +
@@ -723,27 +898,31 @@ func file_aether_admin_v1_totals_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_totals_proto_rawDescData
 }
 
-var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_aether_admin_v1_totals_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_aether_admin_v1_totals_proto_goTypes = []any{
 	(*TotalsRequest)(nil),          // 0: aether.admin.v1.TotalsRequest
 	(*TotalsResponse)(nil),         // 1: aether.admin.v1.TotalsResponse
-	(*Backlog)(nil),                // 2: aether.admin.v1.Backlog
-	(*ListBacklogsRequest)(nil),    // 3: aether.admin.v1.ListBacklogsRequest
-	(*ListBacklogsResponse)(nil),   // 4: aether.admin.v1.ListBacklogsResponse
-	(*TaskQueue)(nil),              // 5: aether.admin.v1.TaskQueue
-	(*ListTaskQueuesRequest)(nil),  // 6: aether.admin.v1.ListTaskQueuesRequest
-	(*ListTaskQueuesResponse)(nil), // 7: aether.admin.v1.ListTaskQueuesResponse
-	(*CallCounts)(nil),             // 8: aether.admin.v1.CallCounts
+	(*NearLimit)(nil),              // 2: aether.admin.v1.NearLimit
+	(*WebhookBacklog)(nil),         // 3: aether.admin.v1.WebhookBacklog
+	(*Backlog)(nil),                // 4: aether.admin.v1.Backlog
+	(*ListBacklogsRequest)(nil),    // 5: aether.admin.v1.ListBacklogsRequest
+	(*ListBacklogsResponse)(nil),   // 6: aether.admin.v1.ListBacklogsResponse
+	(*TaskQueue)(nil),              // 7: aether.admin.v1.TaskQueue
+	(*ListTaskQueuesRequest)(nil),  // 8: aether.admin.v1.ListTaskQueuesRequest
+	(*ListTaskQueuesResponse)(nil), // 9: aether.admin.v1.ListTaskQueuesResponse
+	(*CallCounts)(nil),             // 10: aether.admin.v1.CallCounts
 }
 var file_aether_admin_v1_totals_proto_depIdxs = []int32{
-	8, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
-	2, // 1: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
-	5, // 2: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
-	3, // [3:3] is the sub-list for method output_type
-	3, // [3:3] is the sub-list for method input_type
-	3, // [3:3] is the sub-list for extension type_name
-	3, // [3:3] is the sub-list for extension extendee
-	0, // [0:3] is the sub-list for field type_name
+	10, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
+	2,  // 1: aether.admin.v1.TotalsResponse.near_limits:type_name -> aether.admin.v1.NearLimit
+	3,  // 2: aether.admin.v1.TotalsResponse.webhooks:type_name -> aether.admin.v1.WebhookBacklog
+	4,  // 3: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
+	7,  // 4: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
+	5,  // [5:5] is the sub-list for method output_type
+	5,  // [5:5] is the sub-list for method input_type
+	5,  // [5:5] is the sub-list for extension type_name
+	5,  // [5:5] is the sub-list for extension extendee
+	0,  // [0:5] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_totals_proto_init() }
@@ -758,7 +937,7 @@ func file_aether_admin_v1_totals_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_totals_proto_rawDesc), len(file_aether_admin_v1_totals_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

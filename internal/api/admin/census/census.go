@@ -1,5 +1,6 @@
 // Package census counts the work that is waiting in a deployment: backlogs, queued tasks and dead
-// letters. The admin API and the metrics share its counts.
+// letters. It also finds the workspaces that are near a limit. The admin API, the metrics and the
+// log share its counts.
 //
 // It counts only on request and reuses each count, so any number of requests costs the store about
 // as much as one. It changes nothing, and is not on the path of a message or a task.
@@ -30,6 +31,7 @@ type Options struct {
 	DeadLetters *deadletter.Queue
 	// Storage returns what each workspace stores.
 	Storage func(context.Context) (map[string]store.WorkspaceUsage, error)
+	Limits  Limits
 }
 
 // Census is safe for concurrent use, and must be closed. Callers must not change its results.
@@ -39,6 +41,9 @@ type Census struct {
 	deadLetters reused[int]
 	calls       reused[[]store.CallCount]
 	storage     reused[map[string]store.WorkspaceUsage]
+	openTasks   reused[[]store.OpenTaskCount]
+	webhooks    reused[[]store.WebhookCount]
+	limits      Limits
 
 	mu      sync.Mutex // orders start and Close
 	closing context.Context
@@ -48,10 +53,13 @@ type Census struct {
 
 // New returns a census. It starts nothing.
 func New(o Options) *Census {
-	c := &Census{}
+	c := &Census{limits: o.Limits}
 	c.closing, c.close = context.WithCancel(context.Background())
 	c.backlogs.owner, c.queues.owner, c.deadLetters.owner = c, c, c
 	c.storage.owner, c.storage.count = c, o.Storage
+	c.openTasks.owner, c.webhooks.owner = c, c
+	c.openTasks.count = func(ctx context.Context) ([]store.OpenTaskCount, error) { return o.Store.CountOpenTasks(ctx) }
+	c.webhooks.count = func(ctx context.Context) ([]store.WebhookCount, error) { return o.Store.CountWebhooks(ctx) }
 	c.calls.owner = c
 	c.calls.count = func(ctx context.Context) ([]store.CallCount, error) {
 		return o.Store.CallCounts(ctx, time.Now().Add(-Recent))
@@ -115,6 +123,16 @@ func (c *Census) TaskQueues(ctx context.Context) ([]store.TaskQueue, time.Time, 
 // Storage returns what each workspace stores, and when that was counted.
 func (c *Census) Storage(ctx context.Context) (map[string]store.WorkspaceUsage, time.Time, error) {
 	return c.storage.get(ctx)
+}
+
+// OpenTasks returns the open tasks of each workspace, the fullest first, and when they were counted.
+func (c *Census) OpenTasks(ctx context.Context) ([]store.OpenTaskCount, time.Time, error) {
+	return c.openTasks.get(ctx)
+}
+
+// Webhooks returns the backlog of each endpoint that has one, and when it was counted.
+func (c *Census) Webhooks(ctx context.Context) ([]store.WebhookCount, time.Time, error) {
+	return c.webhooks.get(ctx)
 }
 
 // LongestFirst orders task queues by their length, and then by their names.

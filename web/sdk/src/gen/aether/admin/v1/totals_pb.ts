@@ -17,7 +17,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/totals.proto.
  */
 export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
-  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiDwoNVG90YWxzUmVxdWVzdCKDAgoOVG90YWxzUmVzcG9uc2USGAoQYmFja2xvZ19tZXNzYWdlcxgBIAEoAxIZChFiYWNrbG9nX2FkZHJlc3NlcxgCIAEoAxIZChFvbGRlc3RfbWVzc2FnZV9tcxgDIAEoAxIUCgxxdWV1ZWRfdGFza3MYBCABKAMSHQoVb2xkZXN0X3F1ZXVlZF90YXNrX21zGAUgASgDEhQKDGRlYWRfbGV0dGVycxgGIAEoAxIVCg1jb3VudGVkX2F0X21zGAcgASgDEhMKC3VuYXZhaWxhYmxlGAggAygJEioKBWNhbGxzGAkgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxDb3VudHMiZAoHQmFja2xvZxIPCgdhZGRyZXNzGAEgASgJEhAKCG1lc3NhZ2VzGAIgASgDEhAKCHJldHJ5aW5nGAMgASgDEhEKCW9sZGVzdF9tcxgEIAEoAxIRCgljb25uZWN0ZWQYBSABKAgiWwoTTGlzdEJhY2tsb2dzUmVxdWVzdBIOCgZwcmVmaXgYASABKAkSDQoFb3JkZXIYAiABKAkSEQoJcGFnZV9zaXplGAMgASgFEhIKCnBhZ2VfdG9rZW4YBCABKAkitwEKFExpc3RCYWNrbG9nc1Jlc3BvbnNlEioKCGJhY2tsb2dzGAEgAygLMhguYWV0aGVyLmFkbWluLnYxLkJhY2tsb2cSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhcKD3RvdGFsX2FkZHJlc3NlcxgDIAEoAxIWCg50b3RhbF9tZXNzYWdlcxgEIAEoAxIVCg1jb3VudGVkX2F0X21zGAUgASgDEhIKCmluY29tcGxldGUYBiABKAgidgoJVGFza1F1ZXVlEhEKCXdvcmtzcGFjZRgBIAEoCRIMCgRtb2RlGAIgASgJEg4KBnRhcmdldBgDIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgEIAEoCRINCgV0YXNrcxgFIAEoAxIRCglvbGRlc3RfbXMYBiABKAMiUQoVTGlzdFRhc2tRdWV1ZXNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSKfAQoWTGlzdFRhc2tRdWV1ZXNSZXNwb25zZRIqCgZxdWV1ZXMYASADKAsyGi5hZXRoZXIuYWRtaW4udjEuVGFza1F1ZXVlEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIUCgx0b3RhbF9xdWV1ZXMYAyABKAMSEwoLdG90YWxfdGFza3MYBCABKAMSFQoNY291bnRlZF9hdF9tcxgFIAEoA0I/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM", [file_aether_admin_v1_calls]);
+  fileDesc("ChxhZXRoZXIvYWRtaW4vdjEvdG90YWxzLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiJgoNVG90YWxzUmVxdWVzdBIVCg13aXRoX3dhcm5pbmdzGAEgASgIIucCCg5Ub3RhbHNSZXNwb25zZRIYChBiYWNrbG9nX21lc3NhZ2VzGAEgASgDEhkKEWJhY2tsb2dfYWRkcmVzc2VzGAIgASgDEhkKEW9sZGVzdF9tZXNzYWdlX21zGAMgASgDEhQKDHF1ZXVlZF90YXNrcxgEIAEoAxIdChVvbGRlc3RfcXVldWVkX3Rhc2tfbXMYBSABKAMSFAoMZGVhZF9sZXR0ZXJzGAYgASgDEhUKDWNvdW50ZWRfYXRfbXMYByABKAMSEwoLdW5hdmFpbGFibGUYCCADKAkSKgoFY2FsbHMYCSABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIvCgtuZWFyX2xpbWl0cxgKIAMoCzIaLmFldGhlci5hZG1pbi52MS5OZWFyTGltaXQSMQoId2ViaG9va3MYCyADKAsyHy5hZXRoZXIuYWRtaW4udjEuV2ViaG9va0JhY2tsb2ciSAoJTmVhckxpbWl0EhEKCXdvcmtzcGFjZRgBIAEoCRILCgNrZXkYAiABKAkSDAoEdXNlZBgDIAEoAxINCgVsaW1pdBgEIAEoAyJFCg5XZWJob29rQmFja2xvZxIQCghlbmRwb2ludBgBIAEoCRIOCgZldmVudHMYAiABKAMSEQoJb2xkZXN0X21zGAMgASgDImQKB0JhY2tsb2cSDwoHYWRkcmVzcxgBIAEoCRIQCghtZXNzYWdlcxgCIAEoAxIQCghyZXRyeWluZxgDIAEoAxIRCglvbGRlc3RfbXMYBCABKAMSEQoJY29ubmVjdGVkGAUgASgIIlsKE0xpc3RCYWNrbG9nc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEg0KBW9yZGVyGAIgASgJEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIrcBChRMaXN0QmFja2xvZ3NSZXNwb25zZRIqCghiYWNrbG9ncxgBIAMoCzIYLmFldGhlci5hZG1pbi52MS5CYWNrbG9nEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIXCg90b3RhbF9hZGRyZXNzZXMYAyABKAMSFgoOdG90YWxfbWVzc2FnZXMYBCABKAMSFQoNY291bnRlZF9hdF9tcxgFIAEoAxISCgppbmNvbXBsZXRlGAYgASgIInYKCVRhc2tRdWV1ZRIRCgl3b3Jrc3BhY2UYASABKAkSDAoEbW9kZRgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSFgoOaW1wbGVtZW50YXRpb24YBCABKAkSDQoFdGFza3MYBSABKAMSEQoJb2xkZXN0X21zGAYgASgDIlEKFUxpc3RUYXNrUXVldWVzUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkinwEKFkxpc3RUYXNrUXVldWVzUmVzcG9uc2USKgoGcXVldWVzGAEgAygLMhouYWV0aGVyLmFkbWluLnYxLlRhc2tRdWV1ZRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSFAoMdG90YWxfcXVldWVzGAMgASgDEhMKC3RvdGFsX3Rhc2tzGAQgASgDEhUKDWNvdW50ZWRfYXRfbXMYBSABKANCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z", [file_aether_admin_v1_calls]);
 
 /**
  * TotalsRequest asks for a TotalsResponse.
@@ -25,6 +25,12 @@ export const file_aether_admin_v1_totals: GenFile = /*@__PURE__*/
  * @generated from message aether.admin.v1.TotalsRequest
  */
 export type TotalsRequest = Message<"aether.admin.v1.TotalsRequest"> & {
+  /**
+   * Also count near_limits and webhooks.
+   *
+   * @generated from field: bool with_warnings = 1;
+   */
+  withWarnings: boolean;
 };
 
 /**
@@ -90,7 +96,7 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
   countedAtMs: bigint;
 
   /**
-   * The counts that failed: backlog, tasks or dead_letters. Their fields are 0.
+   * The counts that failed: backlog, tasks, dead_letters, limits or webhooks. Their fields are 0.
    *
    * @generated from field: repeated string unavailable = 8;
    */
@@ -102,6 +108,20 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
    * @generated from field: aether.admin.v1.CallCounts calls = 9;
    */
   calls?: CallCounts | undefined;
+
+  /**
+   * The limits of which a workspace uses 80% or more: the 100 fullest, in that order.
+   *
+   * @generated from field: repeated aether.admin.v1.NearLimit near_limits = 10;
+   */
+  nearLimits: NearLimit[];
+
+  /**
+   * The endpoints that have undelivered webhooks, by name.
+   *
+   * @generated from field: repeated aether.admin.v1.WebhookBacklog webhooks = 11;
+   */
+  webhooks: WebhookBacklog[];
 };
 
 /**
@@ -110,6 +130,77 @@ export type TotalsResponse = Message<"aether.admin.v1.TotalsResponse"> & {
  */
 export const TotalsResponseSchema: GenMessage<TotalsResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_totals, 1);
+
+/**
+ * NearLimit is a limit that a workspace has nearly or fully used.
+ *
+ * @generated from message aether.admin.v1.NearLimit
+ */
+export type NearLimit = Message<"aether.admin.v1.NearLimit"> & {
+  /**
+   * @generated from field: string workspace = 1;
+   */
+  workspace: string;
+
+  /**
+   * The configuration key: limits.stored_bytes_per_workspace or tasks.max_open.
+   *
+   * @generated from field: string key = 2;
+   */
+  key: string;
+
+  /**
+   * In bytes or tasks, as is limit.
+   *
+   * @generated from field: int64 used = 3;
+   */
+  used: bigint;
+
+  /**
+   * @generated from field: int64 limit = 4;
+   */
+  limit: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.NearLimit.
+ * Use `create(NearLimitSchema)` to create a new message.
+ */
+export const NearLimitSchema: GenMessage<NearLimit> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 2);
+
+/**
+ * WebhookBacklog describes the events that an endpoint has not accepted yet.
+ *
+ * @generated from message aether.admin.v1.WebhookBacklog
+ */
+export type WebhookBacklog = Message<"aether.admin.v1.WebhookBacklog"> & {
+  /**
+   * The endpoint's name.
+   *
+   * @generated from field: string endpoint = 1;
+   */
+  endpoint: string;
+
+  /**
+   * @generated from field: int64 events = 2;
+   */
+  events: bigint;
+
+  /**
+   * When the oldest of them occurred.
+   *
+   * @generated from field: int64 oldest_ms = 3;
+   */
+  oldestMs: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.WebhookBacklog.
+ * Use `create(WebhookBacklogSchema)` to create a new message.
+ */
+export const WebhookBacklogSchema: GenMessage<WebhookBacklog> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_totals, 3);
 
 /**
  * Backlog is an address or a pool that has pending messages.
@@ -156,7 +247,7 @@ export type Backlog = Message<"aether.admin.v1.Backlog"> & {
  * Use `create(BacklogSchema)` to create a new message.
  */
 export const BacklogSchema: GenMessage<Backlog> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 2);
+  messageDesc(file_aether_admin_v1_totals, 4);
 
 /**
  * ListBacklogsRequest selects and orders backlogs.
@@ -196,7 +287,7 @@ export type ListBacklogsRequest = Message<"aether.admin.v1.ListBacklogsRequest">
  * Use `create(ListBacklogsRequestSchema)` to create a new message.
  */
 export const ListBacklogsRequestSchema: GenMessage<ListBacklogsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 3);
+  messageDesc(file_aether_admin_v1_totals, 5);
 
 /**
  * ListBacklogsResponse is a page of backlogs. A backlog that changes between two pages may be
@@ -249,7 +340,7 @@ export type ListBacklogsResponse = Message<"aether.admin.v1.ListBacklogsResponse
  * Use `create(ListBacklogsResponseSchema)` to create a new message.
  */
 export const ListBacklogsResponseSchema: GenMessage<ListBacklogsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 4);
+  messageDesc(file_aether_admin_v1_totals, 6);
 
 /**
  * TaskQueue is the queued tasks and calls that wait for the same workers.
@@ -299,7 +390,7 @@ export type TaskQueue = Message<"aether.admin.v1.TaskQueue"> & {
  * Use `create(TaskQueueSchema)` to create a new message.
  */
 export const TaskQueueSchema: GenMessage<TaskQueue> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 5);
+  messageDesc(file_aether_admin_v1_totals, 7);
 
 /**
  * ListTaskQueuesRequest selects task queues; empty fields match all.
@@ -330,7 +421,7 @@ export type ListTaskQueuesRequest = Message<"aether.admin.v1.ListTaskQueuesReque
  * Use `create(ListTaskQueuesRequestSchema)` to create a new message.
  */
 export const ListTaskQueuesRequestSchema: GenMessage<ListTaskQueuesRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 6);
+  messageDesc(file_aether_admin_v1_totals, 8);
 
 /**
  * ListTaskQueuesResponse is a page of task queues, the longest first.
@@ -371,5 +462,5 @@ export type ListTaskQueuesResponse = Message<"aether.admin.v1.ListTaskQueuesResp
  * Use `create(ListTaskQueuesResponseSchema)` to create a new message.
  */
 export const ListTaskQueuesResponseSchema: GenMessage<ListTaskQueuesResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_totals, 7);
+  messageDesc(file_aether_admin_v1_totals, 9);
 
