@@ -55,7 +55,11 @@ func (f *databaseFlags) with(p *program, fn func(ctx context.Context, url string
 	}
 	ctx, cancel := p.untilSignal()
 	defer cancel()
-	return postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error { return fn(ctx, url, db) })
+	err = postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error { return fn(ctx, url, db) })
+	if inner, ok := errors.AsType[*postgres.Error](errors.Unwrap(err)); ok {
+		return inner // It already names the operation.
+	}
+	return err
 }
 
 type migrateUpCmd struct{ databaseFlags }

@@ -34,6 +34,9 @@ func TestRollbackNeedsStoppedGateways(t *testing.T) {
 	if code != 1 || !strings.Contains(stderr, "stop all gateways") || strings.Contains(status, "not applied") {
 		t.Errorf("beside a gateway: exit %d\n%s%s", code, stderr, status)
 	}
+	if strings.Count(stderr, "postgres: migrate:") != 1 {
+		t.Errorf("the error does not name the operation once: %s", stderr)
+	}
 	_ = lock.Close()
 
 	for _, step := range []struct{ args, want string }{
