@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -12,7 +13,8 @@ import (
 )
 
 const (
-	taskRetentionKey = "tasks.retention"
+	taskRetentionKey         = "tasks.retention"
+	conversationRetentionKey = "conversations.retention"
 	// conversationRetentionSchema is the first schema version that excludes the gateways that would delete kept conversations.
 	conversationRetentionSchema = 41
 )
@@ -31,6 +33,9 @@ func settleRetention(ctx context.Context, cfg *config.Config, log *slog.Logger, 
 			level = slog.LevelWarn
 		}
 		log.Log(ctx, level, "configuration: "+describeRetention(cfg, change))
+	}
+	if conversationsAtRisk(ctx, remembered, s) {
+		log.Warn("configuration: " + unprotectedConversations)
 	}
 	maps.DeleteFunc(remembered, func(key string, _ int64) bool { return cfg.IsSet(key) })
 	cfg.ApplyRetention(remembered)
@@ -51,7 +56,7 @@ func settleRetention(ctx context.Context, cfg *config.Config, log *slog.Logger, 
 // cfg would, the age that those tasks have reached stands in for their setting.
 func formerRetention(ctx context.Context, cfg *config.Config, s store.Store) (map[string]int64, error) {
 	if cfg.Conversations.Retention > 0 {
-		err := s.RequireFinal(ctx, conversationRetentionSchema, "conversations.retention")
+		err := s.RequireFinal(ctx, conversationRetentionSchema, conversationRetentionKey)
 		if err != nil {
 			return nil, err
 		}
@@ -66,6 +71,20 @@ func formerRetention(ctx context.Context, cfg *config.Config, s store.Store) (ma
 		remembered[taskRetentionKey] = int64(span.Truncate(day) + day)
 	}
 	return remembered, err
+}
+
+const unprotectedConversations = "a gateway of 0.4.0 can use this database, and would delete the chats that the remembered " +
+	conversationRetentionKey + " keeps; upgrade all gateways, and run `gateway migrate finalize`"
+
+// conversationsAtRisk reports that `migrate down` has undone the finalisation that a remembered retention needs.
+// A refusal to start would prevent the upgrade that ends the risk.
+func conversationsAtRisk(ctx context.Context, remembered map[string]int64, s store.Store) bool {
+	if remembered[conversationRetentionKey] <= 0 {
+		return false
+	}
+	err := s.RequireFinal(ctx, conversationRetentionSchema, conversationRetentionKey)
+	_, notFinal := errors.AsType[*store.NotFinalError](err)
+	return notFinal
 }
 
 // describeRetention says what a start with cfg does about a remembered value.
@@ -92,5 +111,8 @@ func examineRetention(ctx context.Context, r *report, cfg *config.Config, s stor
 			level = levelWarning
 		}
 		r.add(level, "at a start, "+describeRetention(cfg, change), "")
+	}
+	if conversationsAtRisk(ctx, remembered, s) {
+		r.add(levelWarning, unprotectedConversations, "")
 	}
 }

@@ -108,4 +108,9 @@ func TestConversationRetentionNeedsAFinalSchema(t *testing.T) {
 	if out := succeed(t, unset, "doctor"); !strings.Contains(out, "keeps the earlier value forever") {
 		t.Errorf("doctor without the setting:\n%s", out)
 	}
+	succeed(t, unset, "migrate", "down", "--to", "40")
+	succeed(t, unset, "migrate", "up")
+	if out := succeed(t, unset, "doctor"); !strings.Contains(out, "would delete the chats") {
+		t.Errorf("doctor after the finalisation was undone:\n%s", out)
+	}
 }
