@@ -79,7 +79,10 @@ func openServe(t *testing.T, r *release, fixture string, by shift) *gateway {
 	var env []string
 	files := filepath.Join(fixture, "files.zip")
 	if _, err := os.Stat(files); err == nil {
-		env = append(env, "AETHER_FILES_URL="+unzip(t, files), publicURL)
+		env = append(env, "AETHER_FILES_URL="+unzip(t, files))
+	}
+	if r.has(journals) {
+		env = append(env, publicURL)
 	}
 	return s.serve(t, testservices.Gateway(t), env...)
 }
