@@ -95,7 +95,15 @@ func poolCallsItself(w *world) {
 		workers[i%2].finish(h)
 	}
 	for i, call := range calls {
-		caller.want("read", call, Frame{Text: texts[i]})
+		answer := caller.submit("read", call)
+		// A resumable parent whose child stays queued for a second gives up its slot, and holds again in its replay.
+		eventually(w.T, "the answer "+texts[i], func() bool {
+			if resumable := workers[1]; len(resumable.all("hold")) > resumable.taken["hold"] {
+				resumable.finish(resumable.held("full"))
+			}
+			return len(answer) > 0
+		})
+		equal(w.T, "the answer", caller.wait(answer), Frame{Text: texts[i]})
 	}
 }
 
