@@ -212,7 +212,10 @@ type ServeCalls struct {
 	KeepState bool `protobuf:"varint,211,opt,name=keep_state,json=keepState,proto3" json:"keep_state,omitempty"`
 	// With resumable and journal: the handler reads the messages of SendToCall. The gateway stores this
 	// for the worker's address and pool, like when_busy.
-	Messages      bool `protobuf:"varint,230,opt,name=messages,proto3" json:"messages,omitempty"`
+	Messages bool `protobuf:"varint,230,opt,name=messages,proto3" json:"messages,omitempty"`
+	// A random text that changes when the client serves another handler. The gateway offers a held call
+	// to the handlers that have not held it; see WaitSpec.hold.
+	HandlerId     string `protobuf:"bytes,240,opt,name=handler_id,json=handlerId,proto3" json:"handler_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -308,6 +311,13 @@ func (x *ServeCalls) GetMessages() bool {
 		return x.Messages
 	}
 	return false
+}
+
+func (x *ServeCalls) GetHandlerId() string {
+	if x != nil {
+		return x.HandlerId
+	}
+	return ""
 }
 
 // ServeCallsResponse confirms a ServeCalls.
@@ -1207,7 +1217,7 @@ var File_aether_v1_call_proto protoreflect.FileDescriptor
 
 const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/live.proto\x1a\x14aether/v1/task.proto\"\xb8\x02\n" +
+	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/live.proto\x1a\x14aether/v1/task.proto\"\xd8\x02\n" +
 	"\n" +
 	"ServeCalls\x12\x1d\n" +
 	"\n" +
@@ -1220,7 +1230,9 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\ajournal\x18\xd2\x01 \x01(\bR\ajournal\x12\x1e\n" +
 	"\n" +
 	"keep_state\x18\xd3\x01 \x01(\bR\tkeepState\x12\x1b\n" +
-	"\bmessages\x18\xe6\x01 \x01(\bR\bmessages\"3\n" +
+	"\bmessages\x18\xe6\x01 \x01(\bR\bmessages\x12\x1e\n" +
+	"\n" +
+	"handler_id\x18\xf0\x01 \x01(\tR\thandlerId\"3\n" +
 	"\x12ServeCallsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\"8\n" +

@@ -288,8 +288,8 @@ func (x *InputPage) GetInputs() []*StoredEvent {
 	return nil
 }
 
-// SendToCall adds a message to an open call of the sender. It answers no question, and does not wake
-// the call. The response is a CallDone.
+// SendToCall adds a message to an open call of the sender. It answers no question, and wakes the call
+// only if that waits for messages. The response is a CallDone.
 //
 // Errors:
 //

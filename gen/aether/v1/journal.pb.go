@@ -1425,7 +1425,9 @@ type IncludedChanges_Access struct {
 	// What a read has returned; delete stands for a missing key. A change does not have it.
 	Read *JournalChange_StateChange `protobuf:"bytes,1,opt,name=read,proto3" json:"read,omitempty"`
 	// Of a change: the CRC-32 of the first 4 KiB of its value.
-	Checksum      uint32 `protobuf:"fixed32,2,opt,name=checksum,proto3" json:"checksum,omitempty"`
+	Checksum uint32 `protobuf:"fixed32,2,opt,name=checksum,proto3" json:"checksum,omitempty"`
+	// Of a change: the CRC-32 of its whole value. SDKs before 0.5.0 do not set it.
+	WholeChecksum *uint32 `protobuf:"fixed32,3,opt,name=whole_checksum,json=wholeChecksum,proto3,oneof" json:"whole_checksum,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1470,6 +1472,13 @@ func (x *IncludedChanges_Access) GetRead() *JournalChange_StateChange {
 func (x *IncludedChanges_Access) GetChecksum() uint32 {
 	if x != nil {
 		return x.Checksum
+	}
+	return 0
+}
+
+func (x *IncludedChanges_Access) GetWholeChecksum() uint32 {
+	if x != nil && x.WholeChecksum != nil {
+		return *x.WholeChecksum
 	}
 	return 0
 }
@@ -1656,12 +1665,14 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\x04last\x18\t \x01(\bR\x04last\x12\x1a\n" +
 	"\bincluded\x18\n" +
 	" \x01(\fR\bincluded\x12\x18\n" +
-	"\ahistory\x18\v \x01(\aR\ahistory\"\xae\x02\n" +
+	"\ahistory\x18\v \x01(\aR\ahistory\"\xee\x02\n" +
 	"\x0fIncludedChanges\x124\n" +
-	"\x04keys\x18\x01 \x03(\v2 .aether.v1.IncludedChanges.OfKeyR\x04keys\x1a^\n" +
+	"\x04keys\x18\x01 \x03(\v2 .aether.v1.IncludedChanges.OfKeyR\x04keys\x1a\x9d\x01\n" +
 	"\x06Access\x128\n" +
 	"\x04read\x18\x01 \x01(\v2$.aether.v1.JournalChange.StateChangeR\x04read\x12\x1a\n" +
-	"\bchecksum\x18\x02 \x01(\aR\bchecksum\x1a\x84\x01\n" +
+	"\bchecksum\x18\x02 \x01(\aR\bchecksum\x12*\n" +
+	"\x0ewhole_checksum\x18\x03 \x01(\aH\x00R\rwholeChecksum\x88\x01\x01B\x11\n" +
+	"\x0f_whole_checksum\x1a\x84\x01\n" +
 	"\x05OfKey\x12\x12\n" +
 	"\x04step\x18\x01 \x01(\tR\x04step\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\x12\x16\n" +
@@ -1835,6 +1846,7 @@ func file_aether_v1_journal_proto_init() {
 	}
 	file_aether_v1_application_proto_init()
 	file_aether_v1_task_proto_init()
+	file_aether_v1_journal_proto_msgTypes[15].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

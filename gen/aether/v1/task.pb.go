@@ -740,7 +740,7 @@ func (x TaskSubscriptionOperation_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskSubscriptionOperation_OpType.Descriptor instead.
 func (TaskSubscriptionOperation_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{20, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{21, 0}
 }
 
 // CreateTaskRequest creates a task. The gateway responds if request_id is set.
@@ -1292,9 +1292,13 @@ type CallAssignment struct {
 	// begun the call. Any other call has the old form: no order, and each SDK's own keys.
 	KeySeed string `protobuf:"bytes,212,opt,name=key_seed,json=keySeed,proto3" json:"key_seed,omitempty"`
 	// Of a resumable call: if TaskAssignment.attempt is lower, a failure of this attempt leads to another.
-	MaxAttempts   int32 `protobuf:"varint,213,opt,name=max_attempts,json=maxAttempts,proto3" json:"max_attempts,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	MaxAttempts int32 `protobuf:"varint,213,opt,name=max_attempts,json=maxAttempts,proto3" json:"max_attempts,omitempty"`
+	// Of a resumable call: the most steps that it may have; 0 means 1,000.
+	MaxSteps uint32 `protobuf:"varint,240,opt,name=max_steps,json=maxSteps,proto3" json:"max_steps,omitempty"`
+	// Of a resumable call: it may wait for a message; see WaitSpec.callbacks.
+	WakesForMessages bool `protobuf:"varint,241,opt,name=wakes_for_messages,json=wakesForMessages,proto3" json:"wakes_for_messages,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *CallAssignment) Reset() {
@@ -1460,6 +1464,20 @@ func (x *CallAssignment) GetMaxAttempts() int32 {
 	return 0
 }
 
+func (x *CallAssignment) GetMaxSteps() uint32 {
+	if x != nil {
+		return x.MaxSteps
+	}
+	return 0
+}
+
+func (x *CallAssignment) GetWakesForMessages() bool {
+	if x != nil {
+		return x.WakesForMessages
+	}
+	return false
+}
+
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
 // that writes an event sets only kind, name, media_type and data.
 type StoredEvent struct {
@@ -1509,7 +1527,9 @@ type StoredEvent struct {
 	Interjected bool `protobuf:"varint,230,opt,name=interjected,proto3" json:"interjected,omitempty"`
 	// With interjected: no handler has read the message. A sender sets it, with TaskOperation.interject,
 	// if it knows that the worker does not subscribe to its own call.
-	Unread        bool `protobuf:"varint,231,opt,name=unread,proto3" json:"unread,omitempty"`
+	Unread bool `protobuf:"varint,231,opt,name=unread,proto3" json:"unread,omitempty"`
+	// Of a STATUS event with HIBERNATED: the call waits for a handler that fits its journal.
+	Held          bool `protobuf:"varint,240,opt,name=held,proto3" json:"held,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1694,6 +1714,13 @@ func (x *StoredEvent) GetInterjected() bool {
 func (x *StoredEvent) GetUnread() bool {
 	if x != nil {
 		return x.Unread
+	}
+	return false
+}
+
+func (x *StoredEvent) GetHeld() bool {
+	if x != nil {
+		return x.Held
 	}
 	return false
 }
@@ -2983,8 +3010,10 @@ type TaskInfo struct {
 	EndUser           string `protobuf:"bytes,142,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
 	DeadlineAtMs      int64  `protobuf:"varint,143,opt,name=deadline_at_ms,json=deadlineAtMs,proto3" json:"deadline_at_ms,omitempty"`
 	ConversationScope string `protobuf:"bytes,160,opt,name=conversation_scope,json=conversationScope,proto3" json:"conversation_scope,omitempty"`
-	unknownFields     protoimpl.UnknownFields
-	sizeCache         protoimpl.SizeCache
+	// The call waits for a handler that fits its journal. Its status changes while a handler tries it.
+	Held          bool `protobuf:"varint,240,opt,name=held,proto3" json:"held,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskInfo) Reset() {
@@ -3304,6 +3333,13 @@ func (x *TaskInfo) GetConversationScope() string {
 	return ""
 }
 
+func (x *TaskInfo) GetHeld() bool {
+	if x != nil {
+		return x.Held
+	}
+	return false
+}
+
 // WaitSpec is what a task waits for, and for how long.
 type WaitSpec struct {
 	state              protoimpl.MessageState `protogen:"open.v1"`
@@ -3338,8 +3374,11 @@ type WaitSpec struct {
 	// reply under any of its ids, and also between the waits while JournalChange.showing names it.
 	Showing string `protobuf:"bytes,212,opt,name=showing,proto3" json:"showing,omitempty"`
 	// With ordered: the call wakes when one of these callbacks has more bodies than its number; at most
-	// 1,000 names. See input.proto.
-	Callbacks     map[string]uint32 `protobuf:"bytes,230,rep,name=callbacks,proto3" json:"callbacks,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
+	// 1,000 names. See input.proto. With CallAssignment.wakes_for_messages, the empty name stands for the messages.
+	Callbacks map[string]uint32 `protobuf:"bytes,230,rep,name=callbacks,proto3" json:"callbacks,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
+	// With ordered, HIBERNATION and the key "held": the handler does not fit the call's journal. The
+	// gateway offers the call to other handlers, and chooses the time of the next try itself.
+	Hold          *HoldReport `protobuf:"bytes,240,opt,name=hold,proto3" json:"hold,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3493,6 +3532,86 @@ func (x *WaitSpec) GetCallbacks() map[string]uint32 {
 	return nil
 }
 
+func (x *WaitSpec) GetHold() *HoldReport {
+	if x != nil {
+		return x.Hold
+	}
+	return nil
+}
+
+// HoldReport says why a handler cannot continue a call. Only operators read it.
+type HoldReport struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// What the handler did. The gateway shortens this text and the traceback to 16 KiB each.
+	Description string `protobuf:"bytes,1,opt,name=description,proto3" json:"description,omitempty"`
+	Traceback   string `protobuf:"bytes,2,opt,name=traceback,proto3" json:"traceback,omitempty"`
+	// The ids of the journal's operations that the handler has not repeated, in the journal's order.
+	// The worker sends the first 1,000.
+	Missing []string `protobuf:"bytes,3,rep,name=missing,proto3" json:"missing,omitempty"`
+	// The version of the handler, from 1.
+	Version       uint32 `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HoldReport) Reset() {
+	*x = HoldReport{}
+	mi := &file_aether_v1_task_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HoldReport) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HoldReport) ProtoMessage() {}
+
+func (x *HoldReport) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HoldReport.ProtoReflect.Descriptor instead.
+func (*HoldReport) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *HoldReport) GetDescription() string {
+	if x != nil {
+		return x.Description
+	}
+	return ""
+}
+
+func (x *HoldReport) GetTraceback() string {
+	if x != nil {
+		return x.Traceback
+	}
+	return ""
+}
+
+func (x *HoldReport) GetMissing() []string {
+	if x != nil {
+		return x.Missing
+	}
+	return nil
+}
+
+func (x *HoldReport) GetVersion() uint32 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
 // HibernationDescriptor is what a task needs to wake up again.
 type HibernationDescriptor struct {
 	state            protoimpl.MessageState `protogen:"open.v1"`
@@ -3506,7 +3625,7 @@ type HibernationDescriptor struct {
 
 func (x *HibernationDescriptor) Reset() {
 	*x = HibernationDescriptor{}
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3518,7 +3637,7 @@ func (x *HibernationDescriptor) String() string {
 func (*HibernationDescriptor) ProtoMessage() {}
 
 func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3531,7 +3650,7 @@ func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HibernationDescriptor.ProtoReflect.Descriptor instead.
 func (*HibernationDescriptor) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *HibernationDescriptor) GetCheckpointKey() string {
@@ -3573,7 +3692,7 @@ type TaskHibernated struct {
 
 func (x *TaskHibernated) Reset() {
 	*x = TaskHibernated{}
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3585,7 +3704,7 @@ func (x *TaskHibernated) String() string {
 func (*TaskHibernated) ProtoMessage() {}
 
 func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3598,7 +3717,7 @@ func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskHibernated.ProtoReflect.Descriptor instead.
 func (*TaskHibernated) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *TaskHibernated) GetTaskId() string {
@@ -3631,7 +3750,7 @@ type TaskSubscriptionOperation struct {
 
 func (x *TaskSubscriptionOperation) Reset() {
 	*x = TaskSubscriptionOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3643,7 +3762,7 @@ func (x *TaskSubscriptionOperation) String() string {
 func (*TaskSubscriptionOperation) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3656,7 +3775,7 @@ func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskSubscriptionOperation.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *TaskSubscriptionOperation) GetOp() TaskSubscriptionOperation_OpType {
@@ -3715,7 +3834,7 @@ type TaskSubscriptionOperationResponse struct {
 
 func (x *TaskSubscriptionOperationResponse) Reset() {
 	*x = TaskSubscriptionOperationResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3727,7 +3846,7 @@ func (x *TaskSubscriptionOperationResponse) String() string {
 func (*TaskSubscriptionOperationResponse) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3740,7 +3859,7 @@ func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use TaskSubscriptionOperationResponse.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *TaskSubscriptionOperationResponse) GetSuccess() bool {
@@ -3801,7 +3920,7 @@ type TaskEvent struct {
 
 func (x *TaskEvent) Reset() {
 	*x = TaskEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3813,7 +3932,7 @@ func (x *TaskEvent) String() string {
 func (*TaskEvent) ProtoMessage() {}
 
 func (x *TaskEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3826,7 +3945,7 @@ func (x *TaskEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskEvent.ProtoReflect.Descriptor instead.
 func (*TaskEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *TaskEvent) GetTaskId() string {
@@ -3947,7 +4066,7 @@ type TaskStatusChangedEvent struct {
 
 func (x *TaskStatusChangedEvent) Reset() {
 	*x = TaskStatusChangedEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[23]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3959,7 +4078,7 @@ func (x *TaskStatusChangedEvent) String() string {
 func (*TaskStatusChangedEvent) ProtoMessage() {}
 
 func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[23]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3972,7 +4091,7 @@ func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskStatusChangedEvent.ProtoReflect.Descriptor instead.
 func (*TaskStatusChangedEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{23}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *TaskStatusChangedEvent) GetFromStatus() TaskStatus {
@@ -4010,7 +4129,7 @@ type TaskProgressEvent struct {
 
 func (x *TaskProgressEvent) Reset() {
 	*x = TaskProgressEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4022,7 +4141,7 @@ func (x *TaskProgressEvent) String() string {
 func (*TaskProgressEvent) ProtoMessage() {}
 
 func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4035,7 +4154,7 @@ func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskProgressEvent.ProtoReflect.Descriptor instead.
 func (*TaskProgressEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *TaskProgressEvent) GetState() string {
@@ -4078,7 +4197,7 @@ type TaskChildLifecycleEvent struct {
 
 func (x *TaskChildLifecycleEvent) Reset() {
 	*x = TaskChildLifecycleEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4090,7 +4209,7 @@ func (x *TaskChildLifecycleEvent) String() string {
 func (*TaskChildLifecycleEvent) ProtoMessage() {}
 
 func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4103,7 +4222,7 @@ func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskChildLifecycleEvent.ProtoReflect.Descriptor instead.
 func (*TaskChildLifecycleEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *TaskChildLifecycleEvent) GetChildTaskId() string {
@@ -4137,7 +4256,7 @@ type TaskAuthorityRequestEventRelay struct {
 
 func (x *TaskAuthorityRequestEventRelay) Reset() {
 	*x = TaskAuthorityRequestEventRelay{}
-	mi := &file_aether_v1_task_proto_msgTypes[26]
+	mi := &file_aether_v1_task_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4149,7 +4268,7 @@ func (x *TaskAuthorityRequestEventRelay) String() string {
 func (*TaskAuthorityRequestEventRelay) ProtoMessage() {}
 
 func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[26]
+	mi := &file_aether_v1_task_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4162,7 +4281,7 @@ func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskAuthorityRequestEventRelay.ProtoReflect.Descriptor instead.
 func (*TaskAuthorityRequestEventRelay) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{26}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *TaskAuthorityRequestEventRelay) GetEvent() *AuthorityRequestEvent {
@@ -4186,7 +4305,7 @@ type RunningTasks struct {
 
 func (x *RunningTasks) Reset() {
 	*x = RunningTasks{}
-	mi := &file_aether_v1_task_proto_msgTypes[27]
+	mi := &file_aether_v1_task_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4198,7 +4317,7 @@ func (x *RunningTasks) String() string {
 func (*RunningTasks) ProtoMessage() {}
 
 func (x *RunningTasks) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[27]
+	mi := &file_aether_v1_task_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4211,7 +4330,7 @@ func (x *RunningTasks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningTasks.ProtoReflect.Descriptor instead.
 func (*RunningTasks) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{27}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *RunningTasks) GetTurns() map[string]uint64 {
@@ -4232,7 +4351,7 @@ type WorkflowOperation struct {
 
 func (x *WorkflowOperation) Reset() {
 	*x = WorkflowOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[28]
+	mi := &file_aether_v1_task_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4244,7 +4363,7 @@ func (x *WorkflowOperation) String() string {
 func (*WorkflowOperation) ProtoMessage() {}
 
 func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[28]
+	mi := &file_aether_v1_task_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4257,7 +4376,7 @@ func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowOperation.ProtoReflect.Descriptor instead.
 func (*WorkflowOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{28}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *WorkflowOperation) GetRequestId() string {
@@ -4279,7 +4398,7 @@ type WorkflowResponse struct {
 
 func (x *WorkflowResponse) Reset() {
 	*x = WorkflowResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[29]
+	mi := &file_aether_v1_task_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4291,7 +4410,7 @@ func (x *WorkflowResponse) String() string {
 func (*WorkflowResponse) ProtoMessage() {}
 
 func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[29]
+	mi := &file_aether_v1_task_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4304,7 +4423,7 @@ func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowResponse.ProtoReflect.Descriptor instead.
 func (*WorkflowResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{29}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *WorkflowResponse) GetSuccess() bool {
@@ -4341,7 +4460,7 @@ type CallSubscription struct {
 
 func (x *CallSubscription) Reset() {
 	*x = CallSubscription{}
-	mi := &file_aether_v1_task_proto_msgTypes[30]
+	mi := &file_aether_v1_task_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4353,7 +4472,7 @@ func (x *CallSubscription) String() string {
 func (*CallSubscription) ProtoMessage() {}
 
 func (x *CallSubscription) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[30]
+	mi := &file_aether_v1_task_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4366,7 +4485,7 @@ func (x *CallSubscription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallSubscription.ProtoReflect.Descriptor instead.
 func (*CallSubscription) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{30}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *CallSubscription) GetSubscriptionId() string {
@@ -4468,7 +4587,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
 	"\x0eDecisionsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x90\x05\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xdd\x05\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4490,7 +4609,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x06now_ms\x18\xd2\x01 \x01(\x03R\x05nowMs\x12;\n" +
 	"\rparent_status\x18\xd3\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\fparentStatus\x12\x1a\n" +
 	"\bkey_seed\x18\xd4\x01 \x01(\tR\akeySeed\x12\"\n" +
-	"\fmax_attempts\x18\xd5\x01 \x01(\x05R\vmaxAttempts\"\xa2\x06\n" +
+	"\fmax_attempts\x18\xd5\x01 \x01(\x05R\vmaxAttempts\x12\x1c\n" +
+	"\tmax_steps\x18\xf0\x01 \x01(\rR\bmaxSteps\x12-\n" +
+	"\x12wakes_for_messages\x18\xf1\x01 \x01(\bR\x10wakesForMessages\"\xb7\x06\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4516,7 +4637,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x04note\x18\xbe\x01 \x01(\tR\x04note\x12\x1b\n" +
 	"\bdecision\x18\xbf\x01 \x01(\tR\bdecision\x12!\n" +
 	"\vinterjected\x18\xe6\x01 \x01(\bR\vinterjected\x12\x17\n" +
-	"\x06unread\x18\xe7\x01 \x01(\bR\x06unread\"k\n" +
+	"\x06unread\x18\xe7\x01 \x01(\bR\x06unread\x12\x13\n" +
+	"\x04held\x18\xf0\x01 \x01(\bR\x04held\"k\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vKIND_STATUS\x10\x01\x12\r\n" +
@@ -4681,7 +4803,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\xde\f\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\xf3\f\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -4732,10 +4854,11 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x04user\x18\x8d\x01 \x01(\tR\x04user\x12\x1a\n" +
 	"\bend_user\x18\x8e\x01 \x01(\tR\aendUser\x12%\n" +
 	"\x0edeadline_at_ms\x18\x8f\x01 \x01(\x03R\fdeadlineAtMs\x12.\n" +
-	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x1a;\n" +
+	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x12\x13\n" +
+	"\x04held\x18\xf0\x01 \x01(\bR\x04held\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xdb\x06\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x87\a\n" +
 	"\bWaitSpec\x12-\n" +
 	"\x06reason\x18\x01 \x01(\x0e2\x15.aether.v1.WaitReasonR\x06reason\x12-\n" +
 	"\x12expected_principal\x18\x02 \x01(\tR\x11expectedPrincipal\x12D\n" +
@@ -4756,13 +4879,20 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\aordered\x18\xd2\x01 \x01(\bR\aordered\x12#\n" +
 	"\rwake_after_ms\x18\xd3\x01 \x01(\x03R\vwakeAfterMs\x12\x19\n" +
 	"\ashowing\x18\xd4\x01 \x01(\tR\ashowing\x12A\n" +
-	"\tcallbacks\x18\xe6\x01 \x03(\v2\".aether.v1.WaitSpec.CallbacksEntryR\tcallbacks\x1a=\n" +
+	"\tcallbacks\x18\xe6\x01 \x03(\v2\".aether.v1.WaitSpec.CallbacksEntryR\tcallbacks\x12*\n" +
+	"\x04hold\x18\xf0\x01 \x01(\v2\x15.aether.v1.HoldReportR\x04hold\x1a=\n" +
 	"\x0fInputMatchEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
 	"\x0eCallbacksEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x01\"\xc1\x01\n" +
+	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x01\"\x80\x01\n" +
+	"\n" +
+	"HoldReport\x12 \n" +
+	"\vdescription\x18\x01 \x01(\tR\vdescription\x12\x1c\n" +
+	"\ttraceback\x18\x02 \x01(\tR\ttraceback\x12\x18\n" +
+	"\amissing\x18\x03 \x03(\tR\amissing\x12\x18\n" +
+	"\aversion\x18\x04 \x01(\rR\aversion\"\xc1\x01\n" +
 	"\x15HibernationDescriptor\x12%\n" +
 	"\x0echeckpoint_key\x18\x01 \x01(\tR\rcheckpointKey\x12*\n" +
 	"\x11resume_session_id\x18\x02 \x01(\tR\x0fresumeSessionId\x12(\n" +
@@ -4903,7 +5033,7 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 12)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 41)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 42)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -4935,40 +5065,41 @@ var file_aether_v1_task_proto_goTypes = []any{
 	(*TaskOperationResponse)(nil),             // 27: aether.v1.TaskOperationResponse
 	(*TaskInfo)(nil),                          // 28: aether.v1.TaskInfo
 	(*WaitSpec)(nil),                          // 29: aether.v1.WaitSpec
-	(*HibernationDescriptor)(nil),             // 30: aether.v1.HibernationDescriptor
-	(*TaskHibernated)(nil),                    // 31: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperation)(nil),         // 32: aether.v1.TaskSubscriptionOperation
-	(*TaskSubscriptionOperationResponse)(nil), // 33: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 34: aether.v1.TaskEvent
-	(*TaskStatusChangedEvent)(nil),            // 35: aether.v1.TaskStatusChangedEvent
-	(*TaskProgressEvent)(nil),                 // 36: aether.v1.TaskProgressEvent
-	(*TaskChildLifecycleEvent)(nil),           // 37: aether.v1.TaskChildLifecycleEvent
-	(*TaskAuthorityRequestEventRelay)(nil),    // 38: aether.v1.TaskAuthorityRequestEventRelay
-	(*RunningTasks)(nil),                      // 39: aether.v1.RunningTasks
-	(*WorkflowOperation)(nil),                 // 40: aether.v1.WorkflowOperation
-	(*WorkflowResponse)(nil),                  // 41: aether.v1.WorkflowResponse
-	(*CallSubscription)(nil),                  // 42: aether.v1.CallSubscription
-	nil,                                       // 43: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	nil,                                       // 44: aether.v1.CreateTaskRequest.MetadataEntry
-	nil,                                       // 45: aether.v1.Question.DecisionsEntry
-	nil,                                       // 46: aether.v1.TaskAssignment.MetadataEntry
-	nil,                                       // 47: aether.v1.TaskAssignment.LaunchParamsEntry
-	nil,                                       // 48: aether.v1.TaskInfo.MetadataEntry
-	nil,                                       // 49: aether.v1.WaitSpec.InputMatchEntry
-	nil,                                       // 50: aether.v1.WaitSpec.CallbacksEntry
-	nil,                                       // 51: aether.v1.TaskProgressEvent.MetadataEntry
-	nil,                                       // 52: aether.v1.RunningTasks.TurnsEntry
-	(*AuthorizationContext)(nil),              // 53: aether.v1.AuthorizationContext
-	(*FileRef)(nil),                           // 54: aether.v1.FileRef
-	(*LivePosition)(nil),                      // 55: aether.v1.LivePosition
-	(*PrincipalRef)(nil),                      // 56: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 57: aether.v1.AuthorityRequestEvent
+	(*HoldReport)(nil),                        // 30: aether.v1.HoldReport
+	(*HibernationDescriptor)(nil),             // 31: aether.v1.HibernationDescriptor
+	(*TaskHibernated)(nil),                    // 32: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperation)(nil),         // 33: aether.v1.TaskSubscriptionOperation
+	(*TaskSubscriptionOperationResponse)(nil), // 34: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 35: aether.v1.TaskEvent
+	(*TaskStatusChangedEvent)(nil),            // 36: aether.v1.TaskStatusChangedEvent
+	(*TaskProgressEvent)(nil),                 // 37: aether.v1.TaskProgressEvent
+	(*TaskChildLifecycleEvent)(nil),           // 38: aether.v1.TaskChildLifecycleEvent
+	(*TaskAuthorityRequestEventRelay)(nil),    // 39: aether.v1.TaskAuthorityRequestEventRelay
+	(*RunningTasks)(nil),                      // 40: aether.v1.RunningTasks
+	(*WorkflowOperation)(nil),                 // 41: aether.v1.WorkflowOperation
+	(*WorkflowResponse)(nil),                  // 42: aether.v1.WorkflowResponse
+	(*CallSubscription)(nil),                  // 43: aether.v1.CallSubscription
+	nil,                                       // 44: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	nil,                                       // 45: aether.v1.CreateTaskRequest.MetadataEntry
+	nil,                                       // 46: aether.v1.Question.DecisionsEntry
+	nil,                                       // 47: aether.v1.TaskAssignment.MetadataEntry
+	nil,                                       // 48: aether.v1.TaskAssignment.LaunchParamsEntry
+	nil,                                       // 49: aether.v1.TaskInfo.MetadataEntry
+	nil,                                       // 50: aether.v1.WaitSpec.InputMatchEntry
+	nil,                                       // 51: aether.v1.WaitSpec.CallbacksEntry
+	nil,                                       // 52: aether.v1.TaskProgressEvent.MetadataEntry
+	nil,                                       // 53: aether.v1.RunningTasks.TurnsEntry
+	(*AuthorizationContext)(nil),              // 54: aether.v1.AuthorizationContext
+	(*FileRef)(nil),                           // 55: aether.v1.FileRef
+	(*LivePosition)(nil),                      // 56: aether.v1.LivePosition
+	(*PrincipalRef)(nil),                      // 57: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 58: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
-	43, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	44, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	53, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	44, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	45, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
+	54, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
 	19, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
@@ -4976,22 +5107,22 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	13, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
 	14, // 9: aether.v1.CallRequest.parent:type_name -> aether.v1.CallParent
 	6,  // 10: aether.v1.CallRequest.when_busy:type_name -> aether.v1.WhenBusy
-	54, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
-	42, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
+	55, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
+	43, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
 	7,  // 13: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
-	45, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
+	46, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
 	17, // 15: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
-	54, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
+	55, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
 	3,  // 17: aether.v1.CallAssignment.parent_status:type_name -> aether.v1.TaskStatus
 	8,  // 18: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
 	3,  // 19: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
 	15, // 20: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
-	54, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
-	55, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
+	55, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
+	56, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
 	4,  // 23: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
 	3,  // 24: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	46, // 25: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	47, // 26: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	47, // 25: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	48, // 26: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
 	1,  // 27: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
 	3,  // 28: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
 	16, // 29: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
@@ -5002,7 +5133,7 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	1,  // 34: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
 	1,  // 35: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
 	3,  // 36: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	56, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	57, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
 	2,  // 38: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
 	2,  // 39: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
 	28, // 40: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
@@ -5013,33 +5144,34 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	26, // 45: aether.v1.TaskOperation.failure:type_name -> aether.v1.HandlerFailure
 	28, // 46: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
 	3,  // 47: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	48, // 48: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	49, // 48: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
 	1,  // 49: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
 	29, // 50: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
 	2,  // 51: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
 	20, // 52: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
 	5,  // 53: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	49, // 54: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	30, // 55: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	50, // 54: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	31, // 55: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
 	15, // 56: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
-	50, // 57: aether.v1.WaitSpec.callbacks:type_name -> aether.v1.WaitSpec.CallbacksEntry
-	30, // 58: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 59: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	35, // 60: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	36, // 61: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	37, // 62: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	38, // 63: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 64: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 65: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	51, // 66: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 67: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	57, // 68: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	52, // 69: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	70, // [70:70] is the sub-list for method output_type
-	70, // [70:70] is the sub-list for method input_type
-	70, // [70:70] is the sub-list for extension type_name
-	70, // [70:70] is the sub-list for extension extendee
-	0,  // [0:70] is the sub-list for field type_name
+	51, // 57: aether.v1.WaitSpec.callbacks:type_name -> aether.v1.WaitSpec.CallbacksEntry
+	30, // 58: aether.v1.WaitSpec.hold:type_name -> aether.v1.HoldReport
+	31, // 59: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 60: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	36, // 61: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	37, // 62: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	38, // 63: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	39, // 64: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 65: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 66: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	52, // 67: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 68: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	58, // 69: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	53, // 70: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	71, // [71:71] is the sub-list for method output_type
+	71, // [71:71] is the sub-list for method input_type
+	71, // [71:71] is the sub-list for extension type_name
+	71, // [71:71] is the sub-list for extension extendee
+	0,  // [0:71] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -5050,7 +5182,7 @@ func file_aether_v1_task_proto_init() {
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_file_proto_init()
 	file_aether_v1_live_proto_init()
-	file_aether_v1_task_proto_msgTypes[22].OneofWrappers = []any{
+	file_aether_v1_task_proto_msgTypes[23].OneofWrappers = []any{
 		(*TaskEvent_StatusChanged)(nil),
 		(*TaskEvent_Progress)(nil),
 		(*TaskEvent_ChildLifecycle)(nil),
@@ -5062,7 +5194,7 @@ func file_aether_v1_task_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
 			NumEnums:      12,
-			NumMessages:   41,
+			NumMessages:   42,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

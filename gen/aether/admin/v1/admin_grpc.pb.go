@@ -77,6 +77,7 @@ const (
 	Admin_ListCalls_FullMethodName              = "/aether.admin.v1.Admin/ListCalls"
 	Admin_CancelCalls_FullMethodName            = "/aether.admin.v1.Admin/CancelCalls"
 	Admin_RetryCalls_FullMethodName             = "/aether.admin.v1.Admin/RetryCalls"
+	Admin_ContinueCall_FullMethodName           = "/aether.admin.v1.Admin/ContinueCall"
 	Admin_ListCallFailures_FullMethodName       = "/aether.admin.v1.Admin/ListCallFailures"
 	Admin_ListCallSteps_FullMethodName          = "/aether.admin.v1.Admin/ListCallSteps"
 	Admin_LinkCallFile_FullMethodName           = "/aether.admin.v1.Admin/LinkCallFile"
@@ -216,6 +217,8 @@ type AdminClient interface {
 	CancelCalls(ctx context.Context, in *CancelCallsRequest, opts ...grpc.CallOption) (*CancelCallsResponse, error)
 	// RetryCalls begins a new attempt for a page of failed root calls.
 	RetryCalls(ctx context.Context, in *RetryCallsRequest, opts ...grpc.CallOption) (*RetryCallsResponse, error)
+	// ContinueCall lets a held call go on with a handler that does not fit its journal.
+	ContinueCall(ctx context.Context, in *ContinueCallRequest, opts ...grpc.CallOption) (*ContinueCallResponse, error)
 	// ListCallFailures returns the causes and tracebacks of a call, and audits the read. NOT_FOUND: no such task.
 	ListCallFailures(ctx context.Context, in *ListCallFailuresRequest, opts ...grpc.CallOption) (*ListCallFailuresResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
@@ -784,6 +787,16 @@ func (c *adminClient) RetryCalls(ctx context.Context, in *RetryCallsRequest, opt
 	return out, nil
 }
 
+func (c *adminClient) ContinueCall(ctx context.Context, in *ContinueCallRequest, opts ...grpc.CallOption) (*ContinueCallResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ContinueCallResponse)
+	err := c.cc.Invoke(ctx, Admin_ContinueCall_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) ListCallFailures(ctx context.Context, in *ListCallFailuresRequest, opts ...grpc.CallOption) (*ListCallFailuresResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListCallFailuresResponse)
@@ -1011,6 +1024,8 @@ type AdminServer interface {
 	CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error)
 	// RetryCalls begins a new attempt for a page of failed root calls.
 	RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error)
+	// ContinueCall lets a held call go on with a handler that does not fit its journal.
+	ContinueCall(context.Context, *ContinueCallRequest) (*ContinueCallResponse, error)
 	// ListCallFailures returns the causes and tracebacks of a call, and audits the read. NOT_FOUND: no such task.
 	ListCallFailures(context.Context, *ListCallFailuresRequest) (*ListCallFailuresResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
@@ -1196,6 +1211,9 @@ func (UnimplementedAdminServer) CancelCalls(context.Context, *CancelCallsRequest
 }
 func (UnimplementedAdminServer) RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method RetryCalls not implemented")
+}
+func (UnimplementedAdminServer) ContinueCall(context.Context, *ContinueCallRequest) (*ContinueCallResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ContinueCall not implemented")
 }
 func (UnimplementedAdminServer) ListCallFailures(context.Context, *ListCallFailuresRequest) (*ListCallFailuresResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListCallFailures not implemented")
@@ -2167,6 +2185,24 @@ func _Admin_RetryCalls_Handler(srv interface{}, ctx context.Context, dec func(in
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_ContinueCall_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ContinueCallRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ContinueCall(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ContinueCall_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ContinueCall(ctx, req.(*ContinueCallRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_ListCallFailures_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ListCallFailuresRequest)
 	if err := dec(in); err != nil {
@@ -2528,6 +2564,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "RetryCalls",
 			Handler:    _Admin_RetryCalls_Handler,
+		},
+		{
+			MethodName: "ContinueCall",
+			Handler:    _Admin_ContinueCall_Handler,
 		},
 		{
 			MethodName: "ListCallFailures",

@@ -47,8 +47,10 @@ type CallFilter struct {
 	// Only the calls to the pool or to an agent of this implementation.
 	Implementation string `protobuf:"bytes,11,opt,name=implementation,proto3" json:"implementation,omitempty"`
 	// A user id in user also matches the end users with that name.
-	EndUsers      bool   `protobuf:"varint,12,opt,name=end_users,json=endUsers,proto3" json:"end_users,omitempty"`
-	ContextId     string `protobuf:"bytes,13,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
+	EndUsers  bool   `protobuf:"varint,12,opt,name=end_users,json=endUsers,proto3" json:"end_users,omitempty"`
+	ContextId string `protobuf:"bytes,13,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
+	// Only the calls that wait for a handler that fits their journal.
+	Held          bool `protobuf:"varint,14,opt,name=held,proto3" json:"held,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -174,6 +176,13 @@ func (x *CallFilter) GetContextId() string {
 	return ""
 }
 
+func (x *CallFilter) GetHeld() bool {
+	if x != nil {
+		return x.Held
+	}
+	return false
+}
+
 // Call is a call as an operator sees it.
 type Call struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -208,6 +217,10 @@ type Call struct {
 	DisconnectedAtMs int64 `protobuf:"varint,20,opt,name=disconnected_at_ms,json=disconnectedAtMs,proto3" json:"disconnected_at_ms,omitempty"`
 	// Its farthest ancestor, or the call itself.
 	RootId string `protobuf:"bytes,21,opt,name=root_id,json=rootId,proto3" json:"root_id,omitempty"`
+	// It waits for a handler that fits its journal.
+	Held bool `protobuf:"varint,28,opt,name=held,proto3" json:"held,omitempty"`
+	// Of an open call that has a journal: the version of its strict handler, or 0 if it is not strict.
+	Version *uint32 `protobuf:"varint,29,opt,name=version,proto3,oneof" json:"version,omitempty"`
 	// The start of its request, if that is text.
 	Title string `protobuf:"bytes,22,opt,name=title,proto3" json:"title,omitempty"`
 	// The tokens that its handler has reported in all attempts, without those of its children.
@@ -219,8 +232,10 @@ type Call struct {
 	QueuedDescendant *Call `protobuf:"bytes,26,opt,name=queued_descendant,json=queuedDescendant,proto3" json:"queued_descendant,omitempty"`
 	// Of a root: a failed call of its tree.
 	FailedDescendant *Call `protobuf:"bytes,27,opt,name=failed_descendant,json=failedDescendant,proto3" json:"failed_descendant,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// Of a held call. Only a request for one call gets the traceback and more than ten operations.
+	Hold          *CallHold `protobuf:"bytes,30,opt,name=hold,proto3" json:"hold,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Call) Reset() {
@@ -400,6 +415,20 @@ func (x *Call) GetRootId() string {
 	return ""
 }
 
+func (x *Call) GetHeld() bool {
+	if x != nil {
+		return x.Held
+	}
+	return false
+}
+
+func (x *Call) GetVersion() uint32 {
+	if x != nil && x.Version != nil {
+		return *x.Version
+	}
+	return 0
+}
+
 func (x *Call) GetTitle() string {
 	if x != nil {
 		return x.Title
@@ -442,6 +471,206 @@ func (x *Call) GetFailedDescendant() *Call {
 	return nil
 }
 
+func (x *Call) GetHold() *CallHold {
+	if x != nil {
+		return x.Hold
+	}
+	return nil
+}
+
+// CallHold is the report of the last handler that has held a call; see aether.v1.HoldReport.
+type CallHold struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	AtMs           int64                  `protobuf:"varint,1,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	Worker         string                 `protobuf:"bytes,2,opt,name=worker,proto3" json:"worker,omitempty"`
+	Description    string                 `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"`
+	Traceback      string                 `protobuf:"bytes,4,opt,name=traceback,proto3" json:"traceback,omitempty"`
+	Missing        []string               `protobuf:"bytes,5,rep,name=missing,proto3" json:"missing,omitempty"`
+	MissingCount   int32                  `protobuf:"varint,6,opt,name=missing_count,json=missingCount,proto3" json:"missing_count,omitempty"`
+	HandlerVersion uint32                 `protobuf:"varint,7,opt,name=handler_version,json=handlerVersion,proto3" json:"handler_version,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *CallHold) Reset() {
+	*x = CallHold{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallHold) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallHold) ProtoMessage() {}
+
+func (x *CallHold) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallHold.ProtoReflect.Descriptor instead.
+func (*CallHold) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *CallHold) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
+}
+
+func (x *CallHold) GetWorker() string {
+	if x != nil {
+		return x.Worker
+	}
+	return ""
+}
+
+func (x *CallHold) GetDescription() string {
+	if x != nil {
+		return x.Description
+	}
+	return ""
+}
+
+func (x *CallHold) GetTraceback() string {
+	if x != nil {
+		return x.Traceback
+	}
+	return ""
+}
+
+func (x *CallHold) GetMissing() []string {
+	if x != nil {
+		return x.Missing
+	}
+	return nil
+}
+
+func (x *CallHold) GetMissingCount() int32 {
+	if x != nil {
+		return x.MissingCount
+	}
+	return 0
+}
+
+func (x *CallHold) GetHandlerVersion() uint32 {
+	if x != nil {
+		return x.HandlerVersion
+	}
+	return 0
+}
+
+// ContinueCallRequest lets a held call go on without the operations of its CallHold.missing, and lowers
+// its version to the handler's.
+type ContinueCallRequest struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	CallId string                 `protobuf:"bytes,1,opt,name=call_id,json=callId,proto3" json:"call_id,omitempty"`
+	// What the operator has seen. The request fails if the last report has other operations or another version.
+	Missing        []string `protobuf:"bytes,2,rep,name=missing,proto3" json:"missing,omitempty"`
+	HandlerVersion uint32   `protobuf:"varint,3,opt,name=handler_version,json=handlerVersion,proto3" json:"handler_version,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *ContinueCallRequest) Reset() {
+	*x = ContinueCallRequest{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ContinueCallRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ContinueCallRequest) ProtoMessage() {}
+
+func (x *ContinueCallRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ContinueCallRequest.ProtoReflect.Descriptor instead.
+func (*ContinueCallRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *ContinueCallRequest) GetCallId() string {
+	if x != nil {
+		return x.CallId
+	}
+	return ""
+}
+
+func (x *ContinueCallRequest) GetMissing() []string {
+	if x != nil {
+		return x.Missing
+	}
+	return nil
+}
+
+func (x *ContinueCallRequest) GetHandlerVersion() uint32 {
+	if x != nil {
+		return x.HandlerVersion
+	}
+	return 0
+}
+
+// ContinueCallResponse confirms the change.
+type ContinueCallResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ContinueCallResponse) Reset() {
+	*x = ContinueCallResponse{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ContinueCallResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ContinueCallResponse) ProtoMessage() {}
+
+func (x *ContinueCallResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ContinueCallResponse.ProtoReflect.Descriptor instead.
+func (*ContinueCallResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{4}
+}
+
 // LastLaunch is the task that launched an agent or a pool last.
 type LastLaunch struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -455,7 +684,7 @@ type LastLaunch struct {
 
 func (x *LastLaunch) Reset() {
 	*x = LastLaunch{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -467,7 +696,7 @@ func (x *LastLaunch) String() string {
 func (*LastLaunch) ProtoMessage() {}
 
 func (x *LastLaunch) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -480,7 +709,7 @@ func (x *LastLaunch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LastLaunch.ProtoReflect.Descriptor instead.
 func (*LastLaunch) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{2}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *LastLaunch) GetTaskId() string {
@@ -517,7 +746,7 @@ type CallFile struct {
 
 func (x *CallFile) Reset() {
 	*x = CallFile{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -529,7 +758,7 @@ func (x *CallFile) String() string {
 func (*CallFile) ProtoMessage() {}
 
 func (x *CallFile) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -542,7 +771,7 @@ func (x *CallFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallFile.ProtoReflect.Descriptor instead.
 func (*CallFile) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{3}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *CallFile) GetName() string {
@@ -584,7 +813,7 @@ type LinkCallFileRequest struct {
 
 func (x *LinkCallFileRequest) Reset() {
 	*x = LinkCallFileRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -596,7 +825,7 @@ func (x *LinkCallFileRequest) String() string {
 func (*LinkCallFileRequest) ProtoMessage() {}
 
 func (x *LinkCallFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -609,7 +838,7 @@ func (x *LinkCallFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCallFileRequest.ProtoReflect.Descriptor instead.
 func (*LinkCallFileRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *LinkCallFileRequest) GetCallId() string {
@@ -637,7 +866,7 @@ type LinkCallFileResponse struct {
 
 func (x *LinkCallFileResponse) Reset() {
 	*x = LinkCallFileResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -649,7 +878,7 @@ func (x *LinkCallFileResponse) String() string {
 func (*LinkCallFileResponse) ProtoMessage() {}
 
 func (x *LinkCallFileResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -662,7 +891,7 @@ func (x *LinkCallFileResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCallFileResponse.ProtoReflect.Descriptor instead.
 func (*LinkCallFileResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *LinkCallFileResponse) GetPath() string {
@@ -680,14 +909,16 @@ type ListCallsRequest struct {
 	PageSize  int32  `protobuf:"varint,2,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
 	PageToken string `protobuf:"bytes,3,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	// Adds the last fields of Call. The audit log records the reader.
-	Details       bool `protobuf:"varint,4,opt,name=details,proto3" json:"details,omitempty"`
+	Details bool `protobuf:"varint,4,opt,name=details,proto3" json:"details,omitempty"`
+	// Only the open calls with this Call.version. A page may then be empty although another one follows.
+	Version       *uint32 `protobuf:"varint,5,opt,name=version,proto3,oneof" json:"version,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListCallsRequest) Reset() {
 	*x = ListCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -699,7 +930,7 @@ func (x *ListCallsRequest) String() string {
 func (*ListCallsRequest) ProtoMessage() {}
 
 func (x *ListCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -712,7 +943,7 @@ func (x *ListCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallsRequest.ProtoReflect.Descriptor instead.
 func (*ListCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListCallsRequest) GetFilter() *CallFilter {
@@ -743,6 +974,13 @@ func (x *ListCallsRequest) GetDetails() bool {
 	return false
 }
 
+func (x *ListCallsRequest) GetVersion() uint32 {
+	if x != nil && x.Version != nil {
+		return *x.Version
+	}
+	return 0
+}
+
 // ListCallsResponse is a page of calls.
 type ListCallsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -757,7 +995,7 @@ type ListCallsResponse struct {
 
 func (x *ListCallsResponse) Reset() {
 	*x = ListCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -769,7 +1007,7 @@ func (x *ListCallsResponse) String() string {
 func (*ListCallsResponse) ProtoMessage() {}
 
 func (x *ListCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -782,7 +1020,7 @@ func (x *ListCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallsResponse.ProtoReflect.Descriptor instead.
 func (*ListCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ListCallsResponse) GetCalls() []*Call {
@@ -826,7 +1064,7 @@ type CancelCallsRequest struct {
 
 func (x *CancelCallsRequest) Reset() {
 	*x = CancelCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -838,7 +1076,7 @@ func (x *CancelCallsRequest) String() string {
 func (*CancelCallsRequest) ProtoMessage() {}
 
 func (x *CancelCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -851,7 +1089,7 @@ func (x *CancelCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCallsRequest.ProtoReflect.Descriptor instead.
 func (*CancelCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{8}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *CancelCallsRequest) GetFilter() *CallFilter {
@@ -886,7 +1124,7 @@ type CancelCallsResponse struct {
 
 func (x *CancelCallsResponse) Reset() {
 	*x = CancelCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -898,7 +1136,7 @@ func (x *CancelCallsResponse) String() string {
 func (*CancelCallsResponse) ProtoMessage() {}
 
 func (x *CancelCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -911,7 +1149,7 @@ func (x *CancelCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCallsResponse.ProtoReflect.Descriptor instead.
 func (*CancelCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{9}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *CancelCallsResponse) GetCancelled() int64 {
@@ -943,7 +1181,7 @@ type ListCallStepsRequest struct {
 
 func (x *ListCallStepsRequest) Reset() {
 	*x = ListCallStepsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -955,7 +1193,7 @@ func (x *ListCallStepsRequest) String() string {
 func (*ListCallStepsRequest) ProtoMessage() {}
 
 func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -968,7 +1206,7 @@ func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsRequest.ProtoReflect.Descriptor instead.
 func (*ListCallStepsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{10}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ListCallStepsRequest) GetCallId() string {
@@ -1012,7 +1250,7 @@ type ListCallStepsResponse struct {
 
 func (x *ListCallStepsResponse) Reset() {
 	*x = ListCallStepsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1024,7 +1262,7 @@ func (x *ListCallStepsResponse) String() string {
 func (*ListCallStepsResponse) ProtoMessage() {}
 
 func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1037,7 +1275,7 @@ func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsResponse.ProtoReflect.Descriptor instead.
 func (*ListCallStepsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{11}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ListCallStepsResponse) GetSteps() []*CallStep {
@@ -1075,7 +1313,7 @@ type CallDivergence struct {
 
 func (x *CallDivergence) Reset() {
 	*x = CallDivergence{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1087,7 +1325,7 @@ func (x *CallDivergence) String() string {
 func (*CallDivergence) ProtoMessage() {}
 
 func (x *CallDivergence) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1100,7 +1338,7 @@ func (x *CallDivergence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallDivergence.ProtoReflect.Descriptor instead.
 func (*CallDivergence) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *CallDivergence) GetAtMs() int64 {
@@ -1145,7 +1383,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1157,7 +1395,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1170,7 +1408,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *CallStep) GetName() string {
@@ -1246,7 +1484,7 @@ type ListCallFailuresRequest struct {
 
 func (x *ListCallFailuresRequest) Reset() {
 	*x = ListCallFailuresRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1258,7 +1496,7 @@ func (x *ListCallFailuresRequest) String() string {
 func (*ListCallFailuresRequest) ProtoMessage() {}
 
 func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1271,7 +1509,7 @@ func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresRequest.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListCallFailuresRequest) GetCallId() string {
@@ -1291,7 +1529,7 @@ type ListCallFailuresResponse struct {
 
 func (x *ListCallFailuresResponse) Reset() {
 	*x = ListCallFailuresResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1303,7 +1541,7 @@ func (x *ListCallFailuresResponse) String() string {
 func (*ListCallFailuresResponse) ProtoMessage() {}
 
 func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1316,7 +1554,7 @@ func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresResponse.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ListCallFailuresResponse) GetFailures() []*CallFailure {
@@ -1340,7 +1578,7 @@ type CallFailure struct {
 
 func (x *CallFailure) Reset() {
 	*x = CallFailure{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1352,7 +1590,7 @@ func (x *CallFailure) String() string {
 func (*CallFailure) ProtoMessage() {}
 
 func (x *CallFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1365,7 +1603,7 @@ func (x *CallFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallFailure.ProtoReflect.Descriptor instead.
 func (*CallFailure) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *CallFailure) GetAttempt() int32 {
@@ -1418,7 +1656,7 @@ type RetryCallsRequest struct {
 
 func (x *RetryCallsRequest) Reset() {
 	*x = RetryCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1430,7 +1668,7 @@ func (x *RetryCallsRequest) String() string {
 func (*RetryCallsRequest) ProtoMessage() {}
 
 func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1443,7 +1681,7 @@ func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsRequest.ProtoReflect.Descriptor instead.
 func (*RetryCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{17}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *RetryCallsRequest) GetFilter() *CallFilter {
@@ -1513,7 +1751,7 @@ type RetryCallsResponse struct {
 
 func (x *RetryCallsResponse) Reset() {
 	*x = RetryCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1525,7 +1763,7 @@ func (x *RetryCallsResponse) String() string {
 func (*RetryCallsResponse) ProtoMessage() {}
 
 func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1538,7 +1776,7 @@ func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsResponse.ProtoReflect.Descriptor instead.
 func (*RetryCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{18}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *RetryCallsResponse) GetCalls() []*RetriedCall {
@@ -1568,7 +1806,7 @@ type RetriedCall struct {
 
 func (x *RetriedCall) Reset() {
 	*x = RetriedCall{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1580,7 +1818,7 @@ func (x *RetriedCall) String() string {
 func (*RetriedCall) ProtoMessage() {}
 
 func (x *RetriedCall) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1593,7 +1831,7 @@ func (x *RetriedCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetriedCall.ProtoReflect.Descriptor instead.
 func (*RetriedCall) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *RetriedCall) GetCallId() string {
@@ -1629,13 +1867,15 @@ type CallCounts struct {
 	Failed int64 `protobuf:"varint,4,opt,name=failed,proto3" json:"failed,omitempty"`
 	// Since when the oldest call has waited for a worker; 0 if none does.
 	OldestQueuedMs int64 `protobuf:"varint,5,opt,name=oldest_queued_ms,json=oldestQueuedMs,proto3" json:"oldest_queued_ms,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Calls that wait for a handler that fits their journal. They also count by their state.
+	Held          int64 `protobuf:"varint,6,opt,name=held,proto3" json:"held,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallCounts) Reset() {
 	*x = CallCounts{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1647,7 +1887,7 @@ func (x *CallCounts) String() string {
 func (*CallCounts) ProtoMessage() {}
 
 func (x *CallCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1660,7 +1900,7 @@ func (x *CallCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallCounts.ProtoReflect.Descriptor instead.
 func (*CallCounts) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *CallCounts) GetRunning() int64 {
@@ -1698,6 +1938,13 @@ func (x *CallCounts) GetOldestQueuedMs() int64 {
 	return 0
 }
 
+func (x *CallCounts) GetHeld() int64 {
+	if x != nil {
+		return x.Held
+	}
+	return 0
+}
+
 // ListReplicasRequest asks for a page of implementations.
 type ListReplicasRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1712,7 +1959,7 @@ type ListReplicasRequest struct {
 
 func (x *ListReplicasRequest) Reset() {
 	*x = ListReplicasRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1724,7 +1971,7 @@ func (x *ListReplicasRequest) String() string {
 func (*ListReplicasRequest) ProtoMessage() {}
 
 func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1737,7 +1984,7 @@ func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasRequest.ProtoReflect.Descriptor instead.
 func (*ListReplicasRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ListReplicasRequest) GetWorkspace() string {
@@ -1774,7 +2021,7 @@ type ListReplicasResponse struct {
 
 func (x *ListReplicasResponse) Reset() {
 	*x = ListReplicasResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1786,7 +2033,7 @@ func (x *ListReplicasResponse) String() string {
 func (*ListReplicasResponse) ProtoMessage() {}
 
 func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1799,7 +2046,7 @@ func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasResponse.ProtoReflect.Descriptor instead.
 func (*ListReplicasResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ListReplicasResponse) GetImplementations() []*Replicas {
@@ -1843,7 +2090,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1855,7 +2102,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1868,7 +2115,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Replicas) GetWorkspace() string {
@@ -1924,7 +2171,7 @@ var File_aether_admin_v1_calls_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/calls.proto\x12\x0faether.admin.v1\"\xf0\x02\n" +
+	"\x1baether/admin/v1/calls.proto\x12\x0faether.admin.v1\"\x84\x03\n" +
 	"\n" +
 	"CallFilter\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x12\n" +
@@ -1942,7 +2189,8 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x0eimplementation\x18\v \x01(\tR\x0eimplementation\x12\x1b\n" +
 	"\tend_users\x18\f \x01(\bR\bendUsers\x12\x1d\n" +
 	"\n" +
-	"context_id\x18\r \x01(\tR\tcontextId\"\x8c\a\n" +
+	"context_id\x18\r \x01(\tR\tcontextId\x12\x12\n" +
+	"\x04held\x18\x0e \x01(\bR\x04held\"\xfa\a\n" +
 	"\x04Call\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\tR\x06status\x12\x1c\n" +
@@ -1968,13 +2216,31 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x0edeadline_at_ms\x18\x12 \x01(\x03R\fdeadlineAtMs\x12\x1a\n" +
 	"\tdue_at_ms\x18\x13 \x01(\x03R\adueAtMs\x12,\n" +
 	"\x12disconnected_at_ms\x18\x14 \x01(\x03R\x10disconnectedAtMs\x12\x17\n" +
-	"\aroot_id\x18\x15 \x01(\tR\x06rootId\x12\x14\n" +
+	"\aroot_id\x18\x15 \x01(\tR\x06rootId\x12\x12\n" +
+	"\x04held\x18\x1c \x01(\bR\x04held\x12\x1d\n" +
+	"\aversion\x18\x1d \x01(\rH\x00R\aversion\x88\x01\x01\x12\x14\n" +
 	"\x05title\x18\x16 \x01(\tR\x05title\x12!\n" +
 	"\finput_tokens\x18\x17 \x01(\x03R\vinputTokens\x12#\n" +
 	"\routput_tokens\x18\x18 \x01(\x03R\foutputTokens\x123\n" +
 	"\x06launch\x18\x19 \x01(\v2\x1b.aether.admin.v1.LastLaunchR\x06launch\x12B\n" +
 	"\x11queued_descendant\x18\x1a \x01(\v2\x15.aether.admin.v1.CallR\x10queuedDescendant\x12B\n" +
-	"\x11failed_descendant\x18\x1b \x01(\v2\x15.aether.admin.v1.CallR\x10failedDescendant\"U\n" +
+	"\x11failed_descendant\x18\x1b \x01(\v2\x15.aether.admin.v1.CallR\x10failedDescendant\x12-\n" +
+	"\x04hold\x18\x1e \x01(\v2\x19.aether.admin.v1.CallHoldR\x04holdB\n" +
+	"\n" +
+	"\b_version\"\xdf\x01\n" +
+	"\bCallHold\x12\x13\n" +
+	"\x05at_ms\x18\x01 \x01(\x03R\x04atMs\x12\x16\n" +
+	"\x06worker\x18\x02 \x01(\tR\x06worker\x12 \n" +
+	"\vdescription\x18\x03 \x01(\tR\vdescription\x12\x1c\n" +
+	"\ttraceback\x18\x04 \x01(\tR\ttraceback\x12\x18\n" +
+	"\amissing\x18\x05 \x03(\tR\amissing\x12#\n" +
+	"\rmissing_count\x18\x06 \x01(\x05R\fmissingCount\x12'\n" +
+	"\x0fhandler_version\x18\a \x01(\rR\x0ehandlerVersion\"q\n" +
+	"\x13ContinueCallRequest\x12\x17\n" +
+	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x18\n" +
+	"\amissing\x18\x02 \x03(\tR\amissing\x12'\n" +
+	"\x0fhandler_version\x18\x03 \x01(\rR\x0ehandlerVersion\"\x16\n" +
+	"\x14ContinueCallResponse\"U\n" +
 	"\n" +
 	"LastLaunch\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
@@ -1990,13 +2256,16 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x17\n" +
 	"\afile_id\x18\x02 \x01(\tR\x06fileId\"*\n" +
 	"\x14LinkCallFileResponse\x12\x12\n" +
-	"\x04path\x18\x01 \x01(\tR\x04path\"\x9d\x01\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\"\xc8\x01\n" +
 	"\x10ListCallsRequest\x123\n" +
 	"\x06filter\x18\x01 \x01(\v2\x1b.aether.admin.v1.CallFilterR\x06filter\x12\x1b\n" +
 	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
 	"page_token\x18\x03 \x01(\tR\tpageToken\x12\x18\n" +
-	"\adetails\x18\x04 \x01(\bR\adetails\"\x9f\x01\n" +
+	"\adetails\x18\x04 \x01(\bR\adetails\x12\x1d\n" +
+	"\aversion\x18\x05 \x01(\rH\x00R\aversion\x88\x01\x01B\n" +
+	"\n" +
+	"\b_version\"\x9f\x01\n" +
 	"\x11ListCallsResponse\x12+\n" +
 	"\x05calls\x18\x01 \x03(\v2\x15.aether.admin.v1.CallR\x05calls\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x14\n" +
@@ -2062,14 +2331,15 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\vRetriedCall\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x16\n" +
 	"\x06target\x18\x02 \x01(\tR\x06target\x12\x18\n" +
-	"\askipped\x18\x03 \x01(\tR\askipped\"\x9a\x01\n" +
+	"\askipped\x18\x03 \x01(\tR\askipped\"\xae\x01\n" +
 	"\n" +
 	"CallCounts\x12\x18\n" +
 	"\arunning\x18\x01 \x01(\x03R\arunning\x12\x16\n" +
 	"\x06queued\x18\x02 \x01(\x03R\x06queued\x12\x18\n" +
 	"\awaiting\x18\x03 \x01(\x03R\awaiting\x12\x16\n" +
 	"\x06failed\x18\x04 \x01(\x03R\x06failed\x12(\n" +
-	"\x10oldest_queued_ms\x18\x05 \x01(\x03R\x0eoldestQueuedMs\"o\n" +
+	"\x10oldest_queued_ms\x18\x05 \x01(\x03R\x0eoldestQueuedMs\x12\x12\n" +
+	"\x04held\x18\x06 \x01(\x03R\x04held\"o\n" +
 	"\x13ListReplicasRequest\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x1b\n" +
 	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +
@@ -2104,54 +2374,58 @@ func file_aether_admin_v1_calls_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_calls_proto_rawDescData
 }
 
-var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
+var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 27)
 var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*CallFilter)(nil),               // 0: aether.admin.v1.CallFilter
 	(*Call)(nil),                     // 1: aether.admin.v1.Call
-	(*LastLaunch)(nil),               // 2: aether.admin.v1.LastLaunch
-	(*CallFile)(nil),                 // 3: aether.admin.v1.CallFile
-	(*LinkCallFileRequest)(nil),      // 4: aether.admin.v1.LinkCallFileRequest
-	(*LinkCallFileResponse)(nil),     // 5: aether.admin.v1.LinkCallFileResponse
-	(*ListCallsRequest)(nil),         // 6: aether.admin.v1.ListCallsRequest
-	(*ListCallsResponse)(nil),        // 7: aether.admin.v1.ListCallsResponse
-	(*CancelCallsRequest)(nil),       // 8: aether.admin.v1.CancelCallsRequest
-	(*CancelCallsResponse)(nil),      // 9: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsRequest)(nil),     // 10: aether.admin.v1.ListCallStepsRequest
-	(*ListCallStepsResponse)(nil),    // 11: aether.admin.v1.ListCallStepsResponse
-	(*CallDivergence)(nil),           // 12: aether.admin.v1.CallDivergence
-	(*CallStep)(nil),                 // 13: aether.admin.v1.CallStep
-	(*ListCallFailuresRequest)(nil),  // 14: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallFailuresResponse)(nil), // 15: aether.admin.v1.ListCallFailuresResponse
-	(*CallFailure)(nil),              // 16: aether.admin.v1.CallFailure
-	(*RetryCallsRequest)(nil),        // 17: aether.admin.v1.RetryCallsRequest
-	(*RetryCallsResponse)(nil),       // 18: aether.admin.v1.RetryCallsResponse
-	(*RetriedCall)(nil),              // 19: aether.admin.v1.RetriedCall
-	(*CallCounts)(nil),               // 20: aether.admin.v1.CallCounts
-	(*ListReplicasRequest)(nil),      // 21: aether.admin.v1.ListReplicasRequest
-	(*ListReplicasResponse)(nil),     // 22: aether.admin.v1.ListReplicasResponse
-	(*Replicas)(nil),                 // 23: aether.admin.v1.Replicas
+	(*CallHold)(nil),                 // 2: aether.admin.v1.CallHold
+	(*ContinueCallRequest)(nil),      // 3: aether.admin.v1.ContinueCallRequest
+	(*ContinueCallResponse)(nil),     // 4: aether.admin.v1.ContinueCallResponse
+	(*LastLaunch)(nil),               // 5: aether.admin.v1.LastLaunch
+	(*CallFile)(nil),                 // 6: aether.admin.v1.CallFile
+	(*LinkCallFileRequest)(nil),      // 7: aether.admin.v1.LinkCallFileRequest
+	(*LinkCallFileResponse)(nil),     // 8: aether.admin.v1.LinkCallFileResponse
+	(*ListCallsRequest)(nil),         // 9: aether.admin.v1.ListCallsRequest
+	(*ListCallsResponse)(nil),        // 10: aether.admin.v1.ListCallsResponse
+	(*CancelCallsRequest)(nil),       // 11: aether.admin.v1.CancelCallsRequest
+	(*CancelCallsResponse)(nil),      // 12: aether.admin.v1.CancelCallsResponse
+	(*ListCallStepsRequest)(nil),     // 13: aether.admin.v1.ListCallStepsRequest
+	(*ListCallStepsResponse)(nil),    // 14: aether.admin.v1.ListCallStepsResponse
+	(*CallDivergence)(nil),           // 15: aether.admin.v1.CallDivergence
+	(*CallStep)(nil),                 // 16: aether.admin.v1.CallStep
+	(*ListCallFailuresRequest)(nil),  // 17: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallFailuresResponse)(nil), // 18: aether.admin.v1.ListCallFailuresResponse
+	(*CallFailure)(nil),              // 19: aether.admin.v1.CallFailure
+	(*RetryCallsRequest)(nil),        // 20: aether.admin.v1.RetryCallsRequest
+	(*RetryCallsResponse)(nil),       // 21: aether.admin.v1.RetryCallsResponse
+	(*RetriedCall)(nil),              // 22: aether.admin.v1.RetriedCall
+	(*CallCounts)(nil),               // 23: aether.admin.v1.CallCounts
+	(*ListReplicasRequest)(nil),      // 24: aether.admin.v1.ListReplicasRequest
+	(*ListReplicasResponse)(nil),     // 25: aether.admin.v1.ListReplicasResponse
+	(*Replicas)(nil),                 // 26: aether.admin.v1.Replicas
 }
 var file_aether_admin_v1_calls_proto_depIdxs = []int32{
-	2,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
+	5,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
 	1,  // 1: aether.admin.v1.Call.queued_descendant:type_name -> aether.admin.v1.Call
 	1,  // 2: aether.admin.v1.Call.failed_descendant:type_name -> aether.admin.v1.Call
-	0,  // 3: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	1,  // 4: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
-	0,  // 5: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	13, // 6: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
-	12, // 7: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
-	3,  // 8: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
-	16, // 9: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
-	0,  // 10: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	19, // 11: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
-	23, // 12: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
-	20, // 13: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
-	2,  // 14: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	2,  // 3: aether.admin.v1.Call.hold:type_name -> aether.admin.v1.CallHold
+	0,  // 4: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	1,  // 5: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
+	0,  // 6: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	16, // 7: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
+	15, // 8: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
+	6,  // 9: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
+	19, // 10: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
+	0,  // 11: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	22, // 12: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
+	26, // 13: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
+	23, // 14: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
+	5,  // 15: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
+	16, // [16:16] is the sub-list for method output_type
+	16, // [16:16] is the sub-list for method input_type
+	16, // [16:16] is the sub-list for extension type_name
+	16, // [16:16] is the sub-list for extension extendee
+	0,  // [0:16] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }
@@ -2159,13 +2433,15 @@ func file_aether_admin_v1_calls_proto_init() {
 	if File_aether_admin_v1_calls_proto != nil {
 		return
 	}
+	file_aether_admin_v1_calls_proto_msgTypes[1].OneofWrappers = []any{}
+	file_aether_admin_v1_calls_proto_msgTypes[9].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_calls_proto_rawDesc), len(file_aether_admin_v1_calls_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   24,
+			NumMessages:   27,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

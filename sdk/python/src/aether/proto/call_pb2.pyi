@@ -75,8 +75,9 @@ class ConversationResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[ConversationEntry, _Mapping]]] = ..., next_page_token: _Optional[str] = ...) -> None: ...
 
 class ServeCalls(_message.Message):
-    __slots__ = ["concurrency", "journal", "keep_state", "lingering", "max_attempts", "messages", "request_id", "resumable", "when_busy"]
+    __slots__ = ["concurrency", "handler_id", "journal", "keep_state", "lingering", "max_attempts", "messages", "request_id", "resumable", "when_busy"]
     CONCURRENCY_FIELD_NUMBER: _ClassVar[int]
+    HANDLER_ID_FIELD_NUMBER: _ClassVar[int]
     JOURNAL_FIELD_NUMBER: _ClassVar[int]
     KEEP_STATE_FIELD_NUMBER: _ClassVar[int]
     LINGERING_FIELD_NUMBER: _ClassVar[int]
@@ -86,6 +87,7 @@ class ServeCalls(_message.Message):
     RESUMABLE_FIELD_NUMBER: _ClassVar[int]
     WHEN_BUSY_FIELD_NUMBER: _ClassVar[int]
     concurrency: int
+    handler_id: str
     journal: bool
     keep_state: bool
     lingering: int
@@ -94,7 +96,7 @@ class ServeCalls(_message.Message):
     request_id: str
     resumable: bool
     when_busy: _task_pb2.WhenBusy
-    def __init__(self, request_id: _Optional[str] = ..., concurrency: _Optional[int] = ..., max_attempts: _Optional[int] = ..., lingering: _Optional[int] = ..., resumable: bool = ..., when_busy: _Optional[_Union[_task_pb2.WhenBusy, str]] = ..., journal: bool = ..., keep_state: bool = ..., messages: bool = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., concurrency: _Optional[int] = ..., max_attempts: _Optional[int] = ..., lingering: _Optional[int] = ..., resumable: bool = ..., when_busy: _Optional[_Union[_task_pb2.WhenBusy, str]] = ..., journal: bool = ..., keep_state: bool = ..., messages: bool = ..., handler_id: _Optional[str] = ...) -> None: ...
 
 class ServeCallsResponse(_message.Message):
     __slots__ = ["request_id"]

@@ -11,12 +11,14 @@ DESCRIPTOR: _descriptor.FileDescriptor
 class IncludedChanges(_message.Message):
     __slots__ = ["keys"]
     class Access(_message.Message):
-        __slots__ = ["checksum", "read"]
+        __slots__ = ["checksum", "read", "whole_checksum"]
         CHECKSUM_FIELD_NUMBER: _ClassVar[int]
         READ_FIELD_NUMBER: _ClassVar[int]
+        WHOLE_CHECKSUM_FIELD_NUMBER: _ClassVar[int]
         checksum: int
         read: JournalChange.StateChange
-        def __init__(self, read: _Optional[_Union[JournalChange.StateChange, _Mapping]] = ..., checksum: _Optional[int] = ...) -> None: ...
+        whole_checksum: int
+        def __init__(self, read: _Optional[_Union[JournalChange.StateChange, _Mapping]] = ..., checksum: _Optional[int] = ..., whole_checksum: _Optional[int] = ...) -> None: ...
     class OfKey(_message.Message):
         __slots__ = ["accesses", "key", "offset", "step"]
         ACCESSES_FIELD_NUMBER: _ClassVar[int]

@@ -48,7 +48,7 @@ WHEN_BUSY_REJECT: WhenBusy
 WHEN_BUSY_UNSPECIFIED: WhenBusy
 
 class CallAssignment(_message.Message):
-    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "key_owner", "key_seed", "max_attempts", "media_type", "now_ms", "parent_id", "parent_status", "replay", "resumable", "traceparent", "user"]
+    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "key_owner", "key_seed", "max_attempts", "max_steps", "media_type", "now_ms", "parent_id", "parent_status", "replay", "resumable", "traceparent", "user", "wakes_for_messages"]
     BORROWED_FIELD_NUMBER: _ClassVar[int]
     CALLER_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -60,6 +60,7 @@ class CallAssignment(_message.Message):
     KEY_OWNER_FIELD_NUMBER: _ClassVar[int]
     KEY_SEED_FIELD_NUMBER: _ClassVar[int]
     MAX_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
+    MAX_STEPS_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
     NOW_MS_FIELD_NUMBER: _ClassVar[int]
     PARENT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -68,6 +69,7 @@ class CallAssignment(_message.Message):
     RESUMABLE_FIELD_NUMBER: _ClassVar[int]
     TRACEPARENT_FIELD_NUMBER: _ClassVar[int]
     USER_FIELD_NUMBER: _ClassVar[int]
+    WAKES_FOR_MESSAGES_FIELD_NUMBER: _ClassVar[int]
     borrowed: bool
     caller: str
     context_id: str
@@ -79,6 +81,7 @@ class CallAssignment(_message.Message):
     key_owner: str
     key_seed: str
     max_attempts: int
+    max_steps: int
     media_type: str
     now_ms: int
     parent_id: str
@@ -87,7 +90,8 @@ class CallAssignment(_message.Message):
     resumable: bool
     traceparent: str
     user: str
-    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ..., now_ms: _Optional[int] = ..., parent_status: _Optional[_Union[TaskStatus, str]] = ..., key_seed: _Optional[str] = ..., max_attempts: _Optional[int] = ...) -> None: ...
+    wakes_for_messages: bool
+    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ..., now_ms: _Optional[int] = ..., parent_status: _Optional[_Union[TaskStatus, str]] = ..., key_seed: _Optional[str] = ..., max_attempts: _Optional[int] = ..., max_steps: _Optional[int] = ..., wakes_for_messages: bool = ...) -> None: ...
 
 class CallParent(_message.Message):
     __slots__ = ["after_end", "link", "ordinal", "task_id", "turn"]
@@ -246,6 +250,18 @@ class HibernationDescriptor(_message.Message):
     wake_event_types: _containers.RepeatedScalarFieldContainer[str]
     def __init__(self, checkpoint_key: _Optional[str] = ..., resume_session_id: _Optional[str] = ..., wake_event_types: _Optional[_Iterable[str]] = ..., escalation_policy: _Optional[str] = ...) -> None: ...
 
+class HoldReport(_message.Message):
+    __slots__ = ["description", "missing", "traceback", "version"]
+    DESCRIPTION_FIELD_NUMBER: _ClassVar[int]
+    MISSING_FIELD_NUMBER: _ClassVar[int]
+    TRACEBACK_FIELD_NUMBER: _ClassVar[int]
+    VERSION_FIELD_NUMBER: _ClassVar[int]
+    description: str
+    missing: _containers.RepeatedScalarFieldContainer[str]
+    traceback: str
+    version: int
+    def __init__(self, description: _Optional[str] = ..., traceback: _Optional[str] = ..., missing: _Optional[_Iterable[str]] = ..., version: _Optional[int] = ...) -> None: ...
+
 class Question(_message.Message):
     __slots__ = ["approvers", "choices", "data", "decisions", "media_type"]
     class DecisionsEntry(_message.Message):
@@ -301,7 +317,7 @@ class RunningTasks(_message.Message):
     def __init__(self, turns: _Optional[_Mapping[str, int]] = ...) -> None: ...
 
 class StoredEvent(_message.Message):
-    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "decision", "files", "interjected", "kind", "media_type", "name", "note", "origin_seq", "paused", "position", "question", "question_token", "seq", "status", "step", "unread"]
+    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "decision", "files", "held", "interjected", "kind", "media_type", "name", "note", "origin_seq", "paused", "position", "question", "question_token", "seq", "status", "step", "unread"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
@@ -312,6 +328,7 @@ class StoredEvent(_message.Message):
     DATA_FIELD_NUMBER: _ClassVar[int]
     DECISION_FIELD_NUMBER: _ClassVar[int]
     FILES_FIELD_NUMBER: _ClassVar[int]
+    HELD_FIELD_NUMBER: _ClassVar[int]
     INTERJECTED_FIELD_NUMBER: _ClassVar[int]
     KIND_DATA: StoredEvent.Kind
     KIND_FIELD_NUMBER: _ClassVar[int]
@@ -340,6 +357,7 @@ class StoredEvent(_message.Message):
     data: bytes
     decision: str
     files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
+    held: bool
     interjected: bool
     kind: StoredEvent.Kind
     media_type: str
@@ -354,7 +372,7 @@ class StoredEvent(_message.Message):
     status: TaskStatus
     step: str
     unread: bool
-    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., question_token: _Optional[str] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., note: _Optional[str] = ..., decision: _Optional[str] = ..., interjected: bool = ..., unread: bool = ...) -> None: ...
+    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., question_token: _Optional[str] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., note: _Optional[str] = ..., decision: _Optional[str] = ..., interjected: bool = ..., unread: bool = ..., held: bool = ...) -> None: ...
 
 class TaskAssignment(_message.Message):
     __slots__ = ["assigned_at", "assigned_to", "attempt", "call", "checkpoint_key", "inherited", "launch_params", "metadata", "payload", "profile", "resume_session_id", "specifier", "status", "target_implementation", "task_class", "task_id", "task_type", "turn", "workspace"]
@@ -523,7 +541,7 @@ class TaskHibernated(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., descriptor: _Optional[_Union[HibernationDescriptor, _Mapping]] = ...) -> None: ...
 
 class TaskInfo(_message.Message):
-    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "max_attempts", "metadata", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "turn", "user", "wait_spec", "workspace"]
+    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "held", "max_attempts", "metadata", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "turn", "user", "wait_spec", "workspace"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -549,6 +567,7 @@ class TaskInfo(_message.Message):
     END_USER_FIELD_NUMBER: _ClassVar[int]
     ERROR_FIELD_NUMBER: _ClassVar[int]
     GRACE_WINDOW_MS_FIELD_NUMBER: _ClassVar[int]
+    HELD_FIELD_NUMBER: _ClassVar[int]
     MAX_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
     PARENT_AUTHORITY_GRANT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -590,6 +609,7 @@ class TaskInfo(_message.Message):
     end_user: str
     error: str
     grace_window_ms: int
+    held: bool
     max_attempts: int
     metadata: _containers.ScalarMap[str, str]
     parent_authority_grant_id: str
@@ -613,7 +633,7 @@ class TaskInfo(_message.Message):
     user: str
     wait_spec: WaitSpec
     workspace: str
-    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ..., held: bool = ...) -> None: ...
 
 class TaskOperation(_message.Message):
     __slots__ = ["attempt", "end_user", "events", "failure", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "question_token", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
@@ -779,7 +799,7 @@ class TaskSubscriptionOperationResponse(_message.Message):
     def __init__(self, success: bool = ..., error: _Optional[str] = ..., client_request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., subscription_id: _Optional[str] = ...) -> None: ...
 
 class WaitSpec(_message.Message):
-    __slots__ = ["authority_request_id", "callbacks", "child_id", "child_question", "depends_on", "expected_principal", "hibernation", "input_match", "key", "ordered", "question", "reason", "scheduled_wake_unix_ms", "showing", "timeout_ms", "wake_after_ms", "wake_on_any"]
+    __slots__ = ["authority_request_id", "callbacks", "child_id", "child_question", "depends_on", "expected_principal", "hibernation", "hold", "input_match", "key", "ordered", "question", "reason", "scheduled_wake_unix_ms", "showing", "timeout_ms", "wake_after_ms", "wake_on_any"]
     class CallbacksEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -801,6 +821,7 @@ class WaitSpec(_message.Message):
     DEPENDS_ON_FIELD_NUMBER: _ClassVar[int]
     EXPECTED_PRINCIPAL_FIELD_NUMBER: _ClassVar[int]
     HIBERNATION_FIELD_NUMBER: _ClassVar[int]
+    HOLD_FIELD_NUMBER: _ClassVar[int]
     INPUT_MATCH_FIELD_NUMBER: _ClassVar[int]
     KEY_FIELD_NUMBER: _ClassVar[int]
     ORDERED_FIELD_NUMBER: _ClassVar[int]
@@ -818,6 +839,7 @@ class WaitSpec(_message.Message):
     depends_on: _containers.RepeatedScalarFieldContainer[str]
     expected_principal: str
     hibernation: HibernationDescriptor
+    hold: HoldReport
     input_match: _containers.ScalarMap[str, str]
     key: str
     ordered: bool
@@ -828,7 +850,7 @@ class WaitSpec(_message.Message):
     timeout_ms: int
     wake_after_ms: int
     wake_on_any: bool
-    def __init__(self, reason: _Optional[_Union[WaitReason, str]] = ..., expected_principal: _Optional[str] = ..., input_match: _Optional[_Mapping[str, str]] = ..., authority_request_id: _Optional[str] = ..., depends_on: _Optional[_Iterable[str]] = ..., wake_on_any: bool = ..., timeout_ms: _Optional[int] = ..., scheduled_wake_unix_ms: _Optional[int] = ..., hibernation: _Optional[_Union[HibernationDescriptor, _Mapping]] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., key: _Optional[str] = ..., child_id: _Optional[str] = ..., child_question: _Optional[int] = ..., ordered: bool = ..., wake_after_ms: _Optional[int] = ..., showing: _Optional[str] = ..., callbacks: _Optional[_Mapping[str, int]] = ...) -> None: ...
+    def __init__(self, reason: _Optional[_Union[WaitReason, str]] = ..., expected_principal: _Optional[str] = ..., input_match: _Optional[_Mapping[str, str]] = ..., authority_request_id: _Optional[str] = ..., depends_on: _Optional[_Iterable[str]] = ..., wake_on_any: bool = ..., timeout_ms: _Optional[int] = ..., scheduled_wake_unix_ms: _Optional[int] = ..., hibernation: _Optional[_Union[HibernationDescriptor, _Mapping]] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., key: _Optional[str] = ..., child_id: _Optional[str] = ..., child_question: _Optional[int] = ..., ordered: bool = ..., wake_after_ms: _Optional[int] = ..., showing: _Optional[str] = ..., callbacks: _Optional[_Mapping[str, int]] = ..., hold: _Optional[_Union[HoldReport, _Mapping]] = ...) -> None: ...
 
 class WorkflowOperation(_message.Message):
     __slots__ = ["request_id"]

@@ -156,8 +156,8 @@ export const InputPageSchema: GenMessage<InputPage> = /*@__PURE__*/
   messageDesc(file_aether_v1_input, 3);
 
 /**
- * SendToCall adds a message to an open call of the sender. It answers no question, and does not wake
- * the call. The response is a CallDone.
+ * SendToCall adds a message to an open call of the sender. It answers no question, and wakes the call
+ * only if that waits for messages. The response is a CallDone.
  *
  * Errors:
  *

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/calls.proto.
  */
 export const file_aether_admin_v1_calls: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSL1AQoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJIuYECgRDYWxsEg8KB2NhbGxfaWQYASABKAkSDgoGc3RhdHVzGAIgASgJEhEKCXdvcmtzcGFjZRgDIAEoCRIOCgZ0YXJnZXQYBCABKAkSDgoGY2FsbGVyGAUgASgJEg4KBndvcmtlchgGIAEoCRISCgpjb250ZXh0X2lkGAcgASgJEhEKCXBhcmVudF9pZBgIIAEoCRIMCgRsaW5rGAkgASgJEg8KB2F0dGVtcHQYCiABKAUSFAoMbWF4X2F0dGVtcHRzGAsgASgFEhIKCmNyZWF0ZWRfYXQYDCABKAMSDgoGcmVhc29uGA0gASgJEhIKCnN0ZXBfY291bnQYDiABKAUSFQoNY3JlYXRlZF9hdF9tcxgPIAEoAxIVCg1zdGFydGVkX2F0X21zGBAgASgDEhMKC2VuZGVkX2F0X21zGBEgASgDEhYKDmRlYWRsaW5lX2F0X21zGBIgASgDEhEKCWR1ZV9hdF9tcxgTIAEoAxIaChJkaXNjb25uZWN0ZWRfYXRfbXMYFCABKAMSDwoHcm9vdF9pZBgVIAEoCRINCgV0aXRsZRgWIAEoCRIUCgxpbnB1dF90b2tlbnMYFyABKAMSFQoNb3V0cHV0X3Rva2VucxgYIAEoAxIrCgZsYXVuY2gYGSABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaBIwChFxdWV1ZWRfZGVzY2VuZGFudBgaIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEjAKEWZhaWxlZF9kZXNjZW5kYW50GBsgASgLMhUuYWV0aGVyLmFkbWluLnYxLkNhbGwiPQoKTGFzdExhdW5jaBIPCgd0YXNrX2lkGAEgASgJEg4KBnN0YXR1cxgCIAEoCRIOCgZyZWFzb24YAyABKAkiRgoIQ2FsbEZpbGUSDAoEbmFtZRgBIAEoCRISCgptZWRpYV90eXBlGAIgASgJEgwKBHNpemUYAyABKAQSCgoCaWQYBCABKAkiNwoTTGlua0NhbGxGaWxlUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEg8KB2ZpbGVfaWQYAiABKAkiJAoUTGlua0NhbGxGaWxlUmVzcG9uc2USDAoEcGF0aBgBIAEoCSJ3ChBMaXN0Q2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJEg8KB2RldGFpbHMYBCABKAgidgoRTGlzdENhbGxzUmVzcG9uc2USJAoFY2FsbHMYASADKAsyFS5hZXRoZXIuYWRtaW4udjEuQ2FsbBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSDQoFdG90YWwYAyABKAMSEwoLdG90YWxfZXhhY3QYBCABKAgiZQoSQ2FuY2VsQ2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEg4KBnJlYXNvbhgCIAEoCRISCgpwYWdlX3Rva2VuGAMgASgJIkEKE0NhbmNlbENhbGxzUmVzcG9uc2USEQoJY2FuY2VsbGVkGAEgASgDEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJkChRMaXN0Q2FsbFN0ZXBzUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEhQKDGluY2x1ZGVfZGF0YRgCIAEoCBIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSKQAQoVTGlzdENhbGxTdGVwc1Jlc3BvbnNlEigKBXN0ZXBzGAEgAygLMhkuYWV0aGVyLmFkbWluLnYxLkNhbGxTdGVwEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRI0CgtkaXZlcmdlbmNlcxgDIAMoCzIfLmFldGhlci5hZG1pbi52MS5DYWxsRGl2ZXJnZW5jZSJHCg5DYWxsRGl2ZXJnZW5jZRINCgVhdF9tcxgBIAEoAxIRCglvcGVyYXRpb24YAiABKAkSEwoLZGVzY3JpcHRpb24YAyABKAkiuAEKCENhbGxTdGVwEgwKBG5hbWUYASABKAkSDwoHYXR0ZW1wdBgCIAEoBRIOCgZmYWlsZWQYAyABKAgSEgoKbWVkaWFfdHlwZRgEIAEoCRIMCgRkYXRhGAUgASgMEg0KBWF0X21zGAYgASgDEigKBWZpbGVzGAcgAygLMhkuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWxlEhMKC2R1cmF0aW9uX21zGAggASgDEg0KBXRyaWVzGAkgASgFIioKF0xpc3RDYWxsRmFpbHVyZXNSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkiSgoYTGlzdENhbGxGYWlsdXJlc1Jlc3BvbnNlEi4KCGZhaWx1cmVzGAEgAygLMhwuYWV0aGVyLmFkbWluLnYxLkNhbGxGYWlsdXJlIk8KC0NhbGxGYWlsdXJlEg8KB2F0dGVtcHQYASABKAUSDQoFYXRfbXMYAiABKAMSDQoFY2F1c2UYAyABKAkSEQoJdHJhY2ViYWNrGAQgASgJIt4BChFSZXRyeUNhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIXCg9mYWlsZWRfc2luY2VfbXMYAiABKAMSFwoPZmFpbGVkX3VudGlsX21zGAMgASgDEhYKDmVycm9yX2NvbnRhaW5zGAQgASgJEg4KBnJlYXNvbhgFIAEoCRIdChVpbmNsdWRlX25vbl9yZXN1bWFibGUYBiABKAgSDwoHZHJ5X3J1bhgHIAEoCBISCgpwYWdlX3Rva2VuGAggASgJIloKElJldHJ5Q2FsbHNSZXNwb25zZRIrCgVjYWxscxgBIAMoCzIcLmFldGhlci5hZG1pbi52MS5SZXRyaWVkQ2FsbBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiPwoLUmV0cmllZENhbGwSDwoHY2FsbF9pZBgBIAEoCRIOCgZ0YXJnZXQYAiABKAkSDwoHc2tpcHBlZBgDIAEoCSJoCgpDYWxsQ291bnRzEg8KB3J1bm5pbmcYASABKAMSDgoGcXVldWVkGAIgASgDEg8KB3dhaXRpbmcYAyABKAMSDgoGZmFpbGVkGAQgASgDEhgKEG9sZGVzdF9xdWV1ZWRfbXMYBSABKAMiTwoTTGlzdFJlcGxpY2FzUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkidwoUTGlzdFJlcGxpY2FzUmVzcG9uc2USMgoPaW1wbGVtZW50YXRpb25zGAEgAygLMhkuYWV0aGVyLmFkbWluLnYxLlJlcGxpY2FzEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRISCgppbmNvbXBsZXRlGAMgASgIIsMBCghSZXBsaWNhcxIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSEgoKcmVnaXN0ZXJlZBgDIAEoCBIQCghyZXBsaWNhcxgEIAEoAxINCgVzbG90cxgFIAEoAxIqCgVjYWxscxgGIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsQ291bnRzEisKBmxhdW5jaBgHIAEoCzIbLmFldGhlci5hZG1pbi52MS5MYXN0TGF1bmNoQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw");
+  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSKDAgoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJEgwKBGhlbGQYDiABKAgivwUKBENhbGwSDwoHY2FsbF9pZBgBIAEoCRIOCgZzdGF0dXMYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg4KBnRhcmdldBgEIAEoCRIOCgZjYWxsZXIYBSABKAkSDgoGd29ya2VyGAYgASgJEhIKCmNvbnRleHRfaWQYByABKAkSEQoJcGFyZW50X2lkGAggASgJEgwKBGxpbmsYCSABKAkSDwoHYXR0ZW1wdBgKIAEoBRIUCgxtYXhfYXR0ZW1wdHMYCyABKAUSEgoKY3JlYXRlZF9hdBgMIAEoAxIOCgZyZWFzb24YDSABKAkSEgoKc3RlcF9jb3VudBgOIAEoBRIVCg1jcmVhdGVkX2F0X21zGA8gASgDEhUKDXN0YXJ0ZWRfYXRfbXMYECABKAMSEwoLZW5kZWRfYXRfbXMYESABKAMSFgoOZGVhZGxpbmVfYXRfbXMYEiABKAMSEQoJZHVlX2F0X21zGBMgASgDEhoKEmRpc2Nvbm5lY3RlZF9hdF9tcxgUIAEoAxIPCgdyb290X2lkGBUgASgJEgwKBGhlbGQYHCABKAgSFAoHdmVyc2lvbhgdIAEoDUgAiAEBEg0KBXRpdGxlGBYgASgJEhQKDGlucHV0X3Rva2VucxgXIAEoAxIVCg1vdXRwdXRfdG9rZW5zGBggASgDEisKBmxhdW5jaBgZIAEoCzIbLmFldGhlci5hZG1pbi52MS5MYXN0TGF1bmNoEjAKEXF1ZXVlZF9kZXNjZW5kYW50GBogASgLMhUuYWV0aGVyLmFkbWluLnYxLkNhbGwSMAoRZmFpbGVkX2Rlc2NlbmRhbnQYGyABKAsyFS5hZXRoZXIuYWRtaW4udjEuQ2FsbBInCgRob2xkGB4gASgLMhkuYWV0aGVyLmFkbWluLnYxLkNhbGxIb2xkQgoKCF92ZXJzaW9uIpIBCghDYWxsSG9sZBINCgVhdF9tcxgBIAEoAxIOCgZ3b3JrZXIYAiABKAkSEwoLZGVzY3JpcHRpb24YAyABKAkSEQoJdHJhY2ViYWNrGAQgASgJEg8KB21pc3NpbmcYBSADKAkSFQoNbWlzc2luZ19jb3VudBgGIAEoBRIXCg9oYW5kbGVyX3ZlcnNpb24YByABKA0iUAoTQ29udGludWVDYWxsUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEg8KB21pc3NpbmcYAiADKAkSFwoPaGFuZGxlcl92ZXJzaW9uGAMgASgNIhYKFENvbnRpbnVlQ2FsbFJlc3BvbnNlIj0KCkxhc3RMYXVuY2gSDwoHdGFza19pZBgBIAEoCRIOCgZzdGF0dXMYAiABKAkSDgoGcmVhc29uGAMgASgJIkYKCENhbGxGaWxlEgwKBG5hbWUYASABKAkSEgoKbWVkaWFfdHlwZRgCIAEoCRIMCgRzaXplGAMgASgEEgoKAmlkGAQgASgJIjcKE0xpbmtDYWxsRmlsZVJlcXVlc3QSDwoHY2FsbF9pZBgBIAEoCRIPCgdmaWxlX2lkGAIgASgJIiQKFExpbmtDYWxsRmlsZVJlc3BvbnNlEgwKBHBhdGgYASABKAkimQEKEExpc3RDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkSDwoHZGV0YWlscxgEIAEoCBIUCgd2ZXJzaW9uGAUgASgNSACIAQFCCgoIX3ZlcnNpb24idgoRTGlzdENhbGxzUmVzcG9uc2USJAoFY2FsbHMYASADKAsyFS5hZXRoZXIuYWRtaW4udjEuQ2FsbBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSDQoFdG90YWwYAyABKAMSEwoLdG90YWxfZXhhY3QYBCABKAgiZQoSQ2FuY2VsQ2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEg4KBnJlYXNvbhgCIAEoCRISCgpwYWdlX3Rva2VuGAMgASgJIkEKE0NhbmNlbENhbGxzUmVzcG9uc2USEQoJY2FuY2VsbGVkGAEgASgDEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJkChRMaXN0Q2FsbFN0ZXBzUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEhQKDGluY2x1ZGVfZGF0YRgCIAEoCBIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSKQAQoVTGlzdENhbGxTdGVwc1Jlc3BvbnNlEigKBXN0ZXBzGAEgAygLMhkuYWV0aGVyLmFkbWluLnYxLkNhbGxTdGVwEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRI0CgtkaXZlcmdlbmNlcxgDIAMoCzIfLmFldGhlci5hZG1pbi52MS5DYWxsRGl2ZXJnZW5jZSJHCg5DYWxsRGl2ZXJnZW5jZRINCgVhdF9tcxgBIAEoAxIRCglvcGVyYXRpb24YAiABKAkSEwoLZGVzY3JpcHRpb24YAyABKAkiuAEKCENhbGxTdGVwEgwKBG5hbWUYASABKAkSDwoHYXR0ZW1wdBgCIAEoBRIOCgZmYWlsZWQYAyABKAgSEgoKbWVkaWFfdHlwZRgEIAEoCRIMCgRkYXRhGAUgASgMEg0KBWF0X21zGAYgASgDEigKBWZpbGVzGAcgAygLMhkuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWxlEhMKC2R1cmF0aW9uX21zGAggASgDEg0KBXRyaWVzGAkgASgFIioKF0xpc3RDYWxsRmFpbHVyZXNSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkiSgoYTGlzdENhbGxGYWlsdXJlc1Jlc3BvbnNlEi4KCGZhaWx1cmVzGAEgAygLMhwuYWV0aGVyLmFkbWluLnYxLkNhbGxGYWlsdXJlIk8KC0NhbGxGYWlsdXJlEg8KB2F0dGVtcHQYASABKAUSDQoFYXRfbXMYAiABKAMSDQoFY2F1c2UYAyABKAkSEQoJdHJhY2ViYWNrGAQgASgJIt4BChFSZXRyeUNhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIXCg9mYWlsZWRfc2luY2VfbXMYAiABKAMSFwoPZmFpbGVkX3VudGlsX21zGAMgASgDEhYKDmVycm9yX2NvbnRhaW5zGAQgASgJEg4KBnJlYXNvbhgFIAEoCRIdChVpbmNsdWRlX25vbl9yZXN1bWFibGUYBiABKAgSDwoHZHJ5X3J1bhgHIAEoCBISCgpwYWdlX3Rva2VuGAggASgJIloKElJldHJ5Q2FsbHNSZXNwb25zZRIrCgVjYWxscxgBIAMoCzIcLmFldGhlci5hZG1pbi52MS5SZXRyaWVkQ2FsbBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiPwoLUmV0cmllZENhbGwSDwoHY2FsbF9pZBgBIAEoCRIOCgZ0YXJnZXQYAiABKAkSDwoHc2tpcHBlZBgDIAEoCSJ2CgpDYWxsQ291bnRzEg8KB3J1bm5pbmcYASABKAMSDgoGcXVldWVkGAIgASgDEg8KB3dhaXRpbmcYAyABKAMSDgoGZmFpbGVkGAQgASgDEhgKEG9sZGVzdF9xdWV1ZWRfbXMYBSABKAMSDAoEaGVsZBgGIAEoAyJPChNMaXN0UmVwbGljYXNSZXF1ZXN0EhEKCXdvcmtzcGFjZRgBIAEoCRIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSJ3ChRMaXN0UmVwbGljYXNSZXNwb25zZRIyCg9pbXBsZW1lbnRhdGlvbnMYASADKAsyGS5hZXRoZXIuYWRtaW4udjEuUmVwbGljYXMSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhIKCmluY29tcGxldGUYAyABKAgiwwEKCFJlcGxpY2FzEhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRISCgpyZWdpc3RlcmVkGAMgASgIEhAKCHJlcGxpY2FzGAQgASgDEg0KBXNsb3RzGAUgASgDEioKBWNhbGxzGAYgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxDb3VudHMSKwoGbGF1bmNoGAcgASgLMhsuYWV0aGVyLmFkbWluLnYxLkxhc3RMYXVuY2hCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z");
 
 /**
  * CallFilter selects calls; empty fields match all.
@@ -104,6 +104,13 @@ export type CallFilter = Message<"aether.admin.v1.CallFilter"> & {
    * @generated from field: string context_id = 13;
    */
   contextId: string;
+
+  /**
+   * Only the calls that wait for a handler that fits their journal.
+   *
+   * @generated from field: bool held = 14;
+   */
+  held: boolean;
 };
 
 /**
@@ -244,6 +251,20 @@ export type Call = Message<"aether.admin.v1.Call"> & {
   rootId: string;
 
   /**
+   * It waits for a handler that fits its journal.
+   *
+   * @generated from field: bool held = 28;
+   */
+  held: boolean;
+
+  /**
+   * Of an open call that has a journal: the version of its strict handler, or 0 if it is not strict.
+   *
+   * @generated from field: optional uint32 version = 29;
+   */
+  version?: number | undefined;
+
+  /**
    * The start of its request, if that is text.
    *
    * @generated from field: string title = 22;
@@ -282,6 +303,13 @@ export type Call = Message<"aether.admin.v1.Call"> & {
    * @generated from field: aether.admin.v1.Call failed_descendant = 27;
    */
   failedDescendant?: Call | undefined;
+
+  /**
+   * Of a held call. Only a request for one call gets the traceback and more than ten operations.
+   *
+   * @generated from field: aether.admin.v1.CallHold hold = 30;
+   */
+  hold?: CallHold | undefined;
 };
 
 /**
@@ -290,6 +318,102 @@ export type Call = Message<"aether.admin.v1.Call"> & {
  */
 export const CallSchema: GenMessage<Call> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_calls, 1);
+
+/**
+ * CallHold is the report of the last handler that has held a call; see aether.v1.HoldReport.
+ *
+ * @generated from message aether.admin.v1.CallHold
+ */
+export type CallHold = Message<"aether.admin.v1.CallHold"> & {
+  /**
+   * @generated from field: int64 at_ms = 1;
+   */
+  atMs: bigint;
+
+  /**
+   * @generated from field: string worker = 2;
+   */
+  worker: string;
+
+  /**
+   * @generated from field: string description = 3;
+   */
+  description: string;
+
+  /**
+   * @generated from field: string traceback = 4;
+   */
+  traceback: string;
+
+  /**
+   * @generated from field: repeated string missing = 5;
+   */
+  missing: string[];
+
+  /**
+   * @generated from field: int32 missing_count = 6;
+   */
+  missingCount: number;
+
+  /**
+   * @generated from field: uint32 handler_version = 7;
+   */
+  handlerVersion: number;
+};
+
+/**
+ * Describes the message aether.admin.v1.CallHold.
+ * Use `create(CallHoldSchema)` to create a new message.
+ */
+export const CallHoldSchema: GenMessage<CallHold> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 2);
+
+/**
+ * ContinueCallRequest lets a held call go on without the operations of its CallHold.missing, and lowers
+ * its version to the handler's.
+ *
+ * @generated from message aether.admin.v1.ContinueCallRequest
+ */
+export type ContinueCallRequest = Message<"aether.admin.v1.ContinueCallRequest"> & {
+  /**
+   * @generated from field: string call_id = 1;
+   */
+  callId: string;
+
+  /**
+   * What the operator has seen. The request fails if the last report has other operations or another version.
+   *
+   * @generated from field: repeated string missing = 2;
+   */
+  missing: string[];
+
+  /**
+   * @generated from field: uint32 handler_version = 3;
+   */
+  handlerVersion: number;
+};
+
+/**
+ * Describes the message aether.admin.v1.ContinueCallRequest.
+ * Use `create(ContinueCallRequestSchema)` to create a new message.
+ */
+export const ContinueCallRequestSchema: GenMessage<ContinueCallRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 3);
+
+/**
+ * ContinueCallResponse confirms the change.
+ *
+ * @generated from message aether.admin.v1.ContinueCallResponse
+ */
+export type ContinueCallResponse = Message<"aether.admin.v1.ContinueCallResponse"> & {
+};
+
+/**
+ * Describes the message aether.admin.v1.ContinueCallResponse.
+ * Use `create(ContinueCallResponseSchema)` to create a new message.
+ */
+export const ContinueCallResponseSchema: GenMessage<ContinueCallResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 4);
 
 /**
  * LastLaunch is the task that launched an agent or a pool last.
@@ -320,7 +444,7 @@ export type LastLaunch = Message<"aether.admin.v1.LastLaunch"> & {
  * Use `create(LastLaunchSchema)` to create a new message.
  */
 export const LastLaunchSchema: GenMessage<LastLaunch> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 2);
+  messageDesc(file_aether_admin_v1_calls, 5);
 
 /**
  * CallFile describes a file of a call.
@@ -354,7 +478,7 @@ export type CallFile = Message<"aether.admin.v1.CallFile"> & {
  * Use `create(CallFileSchema)` to create a new message.
  */
 export const CallFileSchema: GenMessage<CallFile> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 3);
+  messageDesc(file_aether_admin_v1_calls, 6);
 
 /**
  * LinkCallFileRequest names a file of a call or of its steps.
@@ -378,7 +502,7 @@ export type LinkCallFileRequest = Message<"aether.admin.v1.LinkCallFileRequest">
  * Use `create(LinkCallFileRequestSchema)` to create a new message.
  */
 export const LinkCallFileRequestSchema: GenMessage<LinkCallFileRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 4);
+  messageDesc(file_aether_admin_v1_calls, 7);
 
 /**
  * LinkCallFileResponse has a short-lived link, which needs no credential.
@@ -399,7 +523,7 @@ export type LinkCallFileResponse = Message<"aether.admin.v1.LinkCallFileResponse
  * Use `create(LinkCallFileResponseSchema)` to create a new message.
  */
 export const LinkCallFileResponseSchema: GenMessage<LinkCallFileResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 5);
+  messageDesc(file_aether_admin_v1_calls, 8);
 
 /**
  * ListCallsRequest asks for a page of calls.
@@ -430,6 +554,13 @@ export type ListCallsRequest = Message<"aether.admin.v1.ListCallsRequest"> & {
    * @generated from field: bool details = 4;
    */
   details: boolean;
+
+  /**
+   * Only the open calls with this Call.version. A page may then be empty although another one follows.
+   *
+   * @generated from field: optional uint32 version = 5;
+   */
+  version?: number | undefined;
 };
 
 /**
@@ -437,7 +568,7 @@ export type ListCallsRequest = Message<"aether.admin.v1.ListCallsRequest"> & {
  * Use `create(ListCallsRequestSchema)` to create a new message.
  */
 export const ListCallsRequestSchema: GenMessage<ListCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 6);
+  messageDesc(file_aether_admin_v1_calls, 9);
 
 /**
  * ListCallsResponse is a page of calls.
@@ -473,7 +604,7 @@ export type ListCallsResponse = Message<"aether.admin.v1.ListCallsResponse"> & {
  * Use `create(ListCallsResponseSchema)` to create a new message.
  */
 export const ListCallsResponseSchema: GenMessage<ListCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 7);
+  messageDesc(file_aether_admin_v1_calls, 10);
 
 /**
  * CancelCallsRequest cancels a page of the open calls that match a filter.
@@ -504,7 +635,7 @@ export type CancelCallsRequest = Message<"aether.admin.v1.CancelCallsRequest"> &
  * Use `create(CancelCallsRequestSchema)` to create a new message.
  */
 export const CancelCallsRequestSchema: GenMessage<CancelCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 8);
+  messageDesc(file_aether_admin_v1_calls, 11);
 
 /**
  * CancelCallsResponse counts the cancelled calls of a page.
@@ -528,7 +659,7 @@ export type CancelCallsResponse = Message<"aether.admin.v1.CancelCallsResponse">
  * Use `create(CancelCallsResponseSchema)` to create a new message.
  */
 export const CancelCallsResponseSchema: GenMessage<CancelCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 9);
+  messageDesc(file_aether_admin_v1_calls, 12);
 
 /**
  * ListCallStepsRequest asks for a page of a call's steps.
@@ -566,7 +697,7 @@ export type ListCallStepsRequest = Message<"aether.admin.v1.ListCallStepsRequest
  * Use `create(ListCallStepsRequestSchema)` to create a new message.
  */
 export const ListCallStepsRequestSchema: GenMessage<ListCallStepsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 10);
+  messageDesc(file_aether_admin_v1_calls, 13);
 
 /**
  * ListCallStepsResponse is a page of steps.
@@ -597,7 +728,7 @@ export type ListCallStepsResponse = Message<"aether.admin.v1.ListCallStepsRespon
  * Use `create(ListCallStepsResponseSchema)` to create a new message.
  */
 export const ListCallStepsResponseSchema: GenMessage<ListCallStepsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 11);
+  messageDesc(file_aether_admin_v1_calls, 14);
 
 /**
  * CallDivergence is a run of a handler that differed from its call's journal.
@@ -630,7 +761,7 @@ export type CallDivergence = Message<"aether.admin.v1.CallDivergence"> & {
  * Use `create(CallDivergenceSchema)` to create a new message.
  */
 export const CallDivergenceSchema: GenMessage<CallDivergence> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 12);
+  messageDesc(file_aether_admin_v1_calls, 15);
 
 /**
  * CallStep is a stored step; see aether.v1.CallStep.
@@ -695,7 +826,7 @@ export type CallStep = Message<"aether.admin.v1.CallStep"> & {
  * Use `create(CallStepSchema)` to create a new message.
  */
 export const CallStepSchema: GenMessage<CallStep> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 13);
+  messageDesc(file_aether_admin_v1_calls, 16);
 
 /**
  * ListCallFailuresRequest names a call.
@@ -714,7 +845,7 @@ export type ListCallFailuresRequest = Message<"aether.admin.v1.ListCallFailuresR
  * Use `create(ListCallFailuresRequestSchema)` to create a new message.
  */
 export const ListCallFailuresRequestSchema: GenMessage<ListCallFailuresRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 14);
+  messageDesc(file_aether_admin_v1_calls, 17);
 
 /**
  * ListCallFailuresResponse has the last 20 failures, newest first.
@@ -733,7 +864,7 @@ export type ListCallFailuresResponse = Message<"aether.admin.v1.ListCallFailures
  * Use `create(ListCallFailuresResponseSchema)` to create a new message.
  */
 export const ListCallFailuresResponseSchema: GenMessage<ListCallFailuresResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 15);
+  messageDesc(file_aether_admin_v1_calls, 18);
 
 /**
  * CallFailure is the error with which a handler ended an attempt.
@@ -769,7 +900,7 @@ export type CallFailure = Message<"aether.admin.v1.CallFailure"> & {
  * Use `create(CallFailureSchema)` to create a new message.
  */
 export const CallFailureSchema: GenMessage<CallFailure> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 16);
+  messageDesc(file_aether_admin_v1_calls, 19);
 
 /**
  * RetryCallsRequest retries a page of the failed root calls that match a filter.
@@ -833,7 +964,7 @@ export type RetryCallsRequest = Message<"aether.admin.v1.RetryCallsRequest"> & {
  * Use `create(RetryCallsRequestSchema)` to create a new message.
  */
 export const RetryCallsRequestSchema: GenMessage<RetryCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 17);
+  messageDesc(file_aether_admin_v1_calls, 20);
 
 /**
  * RetryCallsResponse lists the matching calls of a page.
@@ -857,7 +988,7 @@ export type RetryCallsResponse = Message<"aether.admin.v1.RetryCallsResponse"> &
  * Use `create(RetryCallsResponseSchema)` to create a new message.
  */
 export const RetryCallsResponseSchema: GenMessage<RetryCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 18);
+  messageDesc(file_aether_admin_v1_calls, 21);
 
 /**
  * RetriedCall is the result for one call.
@@ -888,7 +1019,7 @@ export type RetriedCall = Message<"aether.admin.v1.RetriedCall"> & {
  * Use `create(RetriedCallSchema)` to create a new message.
  */
 export const RetriedCallSchema: GenMessage<RetriedCall> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 19);
+  messageDesc(file_aether_admin_v1_calls, 22);
 
 /**
  * CallCounts counts calls by their state.
@@ -928,6 +1059,13 @@ export type CallCounts = Message<"aether.admin.v1.CallCounts"> & {
    * @generated from field: int64 oldest_queued_ms = 5;
    */
   oldestQueuedMs: bigint;
+
+  /**
+   * Calls that wait for a handler that fits their journal. They also count by their state.
+   *
+   * @generated from field: int64 held = 6;
+   */
+  held: bigint;
 };
 
 /**
@@ -935,7 +1073,7 @@ export type CallCounts = Message<"aether.admin.v1.CallCounts"> & {
  * Use `create(CallCountsSchema)` to create a new message.
  */
 export const CallCountsSchema: GenMessage<CallCounts> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 20);
+  messageDesc(file_aether_admin_v1_calls, 23);
 
 /**
  * ListReplicasRequest asks for a page of implementations.
@@ -968,7 +1106,7 @@ export type ListReplicasRequest = Message<"aether.admin.v1.ListReplicasRequest">
  * Use `create(ListReplicasRequestSchema)` to create a new message.
  */
 export const ListReplicasRequestSchema: GenMessage<ListReplicasRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 21);
+  messageDesc(file_aether_admin_v1_calls, 24);
 
 /**
  * ListReplicasResponse is a page of implementations, by workspace and name.
@@ -999,7 +1137,7 @@ export type ListReplicasResponse = Message<"aether.admin.v1.ListReplicasResponse
  * Use `create(ListReplicasResponseSchema)` to create a new message.
  */
 export const ListReplicasResponseSchema: GenMessage<ListReplicasResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 22);
+  messageDesc(file_aether_admin_v1_calls, 25);
 
 /**
  * Replicas describes the workers of an implementation in a workspace.
@@ -1056,5 +1194,5 @@ export type Replicas = Message<"aether.admin.v1.Replicas"> & {
  * Use `create(ReplicasSchema)` to create a new message.
  */
 export const ReplicasSchema: GenMessage<Replicas> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 23);
+  messageDesc(file_aether_admin_v1_calls, 26);
 
