@@ -143,6 +143,13 @@ groups:
         annotations:
           summary: Calls wait for a worker of {{ $labels.agent }} for more than a minute.
           description: "`gateway calls list --state queued` shows the reasons."
+      - alert: AetherCallsHeld
+        expr: max by (job, namespace, agent) (aether_agent_calls_held) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The code of {{ $labels.agent }} does not fit some of its open calls.
+          description: "`gateway calls list --held` shows the cause. The calls go on after a rollback or a fix."
       - alert: AetherWorkerUnresponsive
         expr: sum by (job, namespace) (aether_calls_unresponsive) > 0
         for: 2m

@@ -204,6 +204,8 @@ tests:
       - {series: 'aether_agent_queued_oldest_age_seconds{job="a", agent="tb::w::busy"}', values: 90x20}
       - {series: 'aether_agent_queued_oldest_age_seconds{job="a", agent="tb::w::paused"}', values: 90x20}
       - {series: 'aether_agent_paused{job="a", agent="tb::w::paused"}', values: 1x20}
+      - {series: 'aether_agent_calls_held{job="a", agent="tb::w::changed"}', values: 3x20}
+      - {series: 'aether_agent_calls_held{job="healthy", agent="tb::w::busy"}', values: 0x20}
       - {series: 'aether_calls_unresponsive{job="a"}', values: 1x20}
       - {series: 'aether_calls_unresponsive{job="healthy"}', values: 0x20}
       - {series: 'aether_call_first_token_seconds_bucket{job="a", le="30"}', values: 0+50x20}
@@ -232,6 +234,14 @@ tests:
             exp_annotations:
               summary: Calls wait for a worker of tb::w::busy for more than a minute.
               description: "`gateway calls list --state queued` shows the reasons."
+      - {alertname: AetherCallsHeld, eval_time: 1m}
+      - alertname: AetherCallsHeld
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, agent: "tb::w::changed"}
+            exp_annotations:
+              summary: The code of tb::w::changed does not fit some of its open calls.
+              description: "`gateway calls list --held` shows the cause. The calls go on after a rollback or a fix."
       - {alertname: AetherWorkerUnresponsive, eval_time: 1m}
       - alertname: AetherWorkerUnresponsive
         eval_time: 10m

@@ -10,12 +10,13 @@ import (
 )
 
 type callsCmd struct {
-	List   callsListCmd   `cmd:"" help:"List calls, newest first, with the reason why each is queued."`
-	Tree   callsTreeCmd   `cmd:"" help:"Show the tree of a call, with its children and the names of their steps."`
-	Steps  callsStepsCmd  `cmd:"" help:"Show the stored steps of a call, with their results."`
-	Errors callsErrorsCmd `cmd:"" help:"Show the causes and tracebacks of a call's failed attempts."`
-	Retry  callsRetryCmd  `cmd:"" help:"Retry a failed root call, or all that match. Finished steps do not run again."`
-	Cancel callsCancelCmd `cmd:"" help:"Cancel a call, or all open calls that match, with their trees."`
+	List     callsListCmd     `cmd:"" help:"List calls, newest first, with the reason why each is queued."`
+	Tree     callsTreeCmd     `cmd:"" help:"Show the tree of a call, with its children and the names of their steps."`
+	Steps    callsStepsCmd    `cmd:"" help:"Show the stored steps of a call, with their results."`
+	Errors   callsErrorsCmd   `cmd:"" help:"Show the causes and tracebacks of a call's failed attempts, and why it is held."`
+	Retry    callsRetryCmd    `cmd:"" help:"Retry a failed root call, or all that match. Finished steps do not run again."`
+	Continue callsContinueCmd `cmd:"" help:"Show what the handler of a held call has not repeated, and let the call go on without that."`
+	Cancel   callsCancelCmd   `cmd:"" help:"Cancel a call, or all open calls that match, with their trees."`
 }
 
 // callFilterFlags select calls.
@@ -68,7 +69,9 @@ func findCall(ctx context.Context, o *operator, id string) (*adminv1.Call, error
 
 type callsListCmd struct {
 	callFilterFlags
-	Limit int `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
+	Held    bool    `help:"Only calls that wait for code that fits their journal, with the cause."`
+	Version *uint32 `placeholder:"N" help:"Only open calls that a strict handler of this version has begun; 0 means any other resumable handler."`
+	Limit   int     `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
 	outputFlag
 	adminFlags
 }
@@ -79,10 +82,15 @@ func (c *callsListCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
+	f.Held = c.Held
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		calls, err := listCalls(ctx, o, f, c.Limit)
+		request := &adminv1.ListCallsRequest{Filter: f, Version: c.Version, Details: c.Held}
+		calls, err := gather(ctx, o, o.ListCalls, request, c.Limit, (*adminv1.ListCallsResponse).GetCalls)
 		if err != nil {
 			return err
+		}
+		if c.Held {
+			return printHeldCalls(p, c.Output, calls)
 		}
 		return table(p, c.Output, calls, []string{"CALL", "STATE", "TO", "CALLER", "PARENT", "ATTEMPT", "CREATED", "REASON"}, func(c *adminv1.Call) []string {
 			return []string{

@@ -25,6 +25,13 @@ func (c *callsErrorsCmd) Run(p *program) error {
 			return err
 		case c.Output == "json":
 			return table(p, c.Output, list.GetFailures(), nil, nil)
+		}
+		switch call, err := callWithDetails(ctx, o, c.Call); {
+		case err != nil:
+			return err
+		case call.GetHold() != nil:
+			printHold(p.stdout, call)
+			fmt.Fprintln(p.stdout, withoutControls(call.GetHold().GetTraceback()))
 		case len(list.GetFailures()) == 0:
 			fmt.Fprintf(p.stderr, "the call has no traceback; `%s tasks show` has the reasons of its attempts\n", p.name())
 		}

@@ -51,10 +51,17 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 		row("queued tasks", "tasks", t.GetQueuedTasks(), t.GetOldestQueuedTaskMs()),
 		row("dead letters", "dead_letters", t.GetDeadLetters(), 0),
 	}
+	if held := t.GetCalls().GetHeld(); held > 0 {
+		rows = append(rows, row("held calls", "calls", held, 0))
+	}
 	for _, w := range t.GetWebhooks() {
 		rows = append(rows, row("webhooks for "+w.GetEndpoint(), "webhooks", w.GetEvents(), w.GetOldestMs()))
 	}
 	err := printRows(o.p, []string{"WAITING", "COUNT", "OLDEST"}, rows)
+	if held := t.GetCalls().GetHeld(); held > 0 {
+		fmt.Fprintf(o.p.stdout, "\nwarning: the agents' code does not fit the journal of %s\n", countOfCalls(held))
+		fmt.Fprintf(o.p.stdout, "    fix: roll the agent back, or deploy a fix; `%s calls list --held` shows the cause\n", o.p.name())
+	}
 	for _, n := range t.GetNearLimits() {
 		text, fix := describeLimit(census.NearLimit{Workspace: n.GetWorkspace(), Key: n.GetKey(), Used: n.GetUsed(), Limit: n.GetLimit()})
 		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", lines(text), lines(fix))

@@ -178,7 +178,7 @@ type Config struct {
 	Tasks    struct {
 		StartDeadline, GraceWindow, Retention, MaxAge                               time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
-		MaxOpen, MaxTreeDepth, MaxTreeCalls                                         int64
+		MaxOpen, MaxTreeDepth, MaxTreeCalls, MaxSteps                               int64
 		HideErrors                                                                  bool
 	}
 	Conversations struct {

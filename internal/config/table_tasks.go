@@ -57,6 +57,11 @@ var taskKeys = []Key{
 		field: func(c *Config) any { return &c.Tasks.MaxTreeCalls },
 	},
 	{
+		Name: "tasks.max_steps", Type: TypeInt, Default: "10000", Min: 1000, Max: 100_000,
+		Doc:   "The most steps of a resumable call. The limit is 1,000 until `gateway migrate finalize` has run, and in SDKs before 0.5.0.",
+		field: func(c *Config) any { return &c.Tasks.MaxSteps },
+	},
+	{
 		Name: "tasks.hide_errors", Type: TypeBool, Default: "false",
 		Doc: "When a handler fails the call of a user or an end user, store a generic text with the call's id as its reason, unless the handler chose " +
 			"the text, as with `Drop`. Operators still read the cause. Turn it on in production, because an exception can quote a secret.",

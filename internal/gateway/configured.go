@@ -27,6 +27,7 @@ func Configured(cfg *config.Config) Options {
 		TaskGrace:     max(cfg.Tasks.GraceWindow, time.Millisecond), // 0 would select the default
 		StartDeadline: cfg.Tasks.StartDeadline, TaskRetention: cfg.Tasks.Retention, Keep: retentionOf(cfg),
 		MaxOpenTasks: int(cfg.Tasks.MaxOpen), MaxTreeDepth: int(cfg.Tasks.MaxTreeDepth), MaxTreeCalls: int(cfg.Tasks.MaxTreeCalls),
+		MaxSteps:      int(cfg.Tasks.MaxSteps),
 		HideErrors:    cfg.Tasks.HideErrors,
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),

@@ -87,6 +87,8 @@ type Options struct {
 	MaxOpenTasks int
 	// MaxTreeDepth and MaxTreeCalls limit a tree of calls; 0 selects the default.
 	MaxTreeDepth, MaxTreeCalls int
+	// MaxSteps limits the steps of a call; 0 selects the default.
+	MaxSteps int
 	// HideErrors is [task.Options.HideErrors].
 	HideErrors bool
 	// FileStore has the bytes of files; nil means no files. MaxFileSize limits one, in bytes.

@@ -131,7 +131,7 @@ func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
 	}
 	now := time.Now()
 	open := func(n census.Calls) metrics.OpenCalls {
-		return metrics.OpenCalls{Running: n.Running, Queued: n.Queued, Waiting: n.Waiting, Age: waiting(census.Total{At: now, OldestMS: n.OldestMS}).Age}
+		return metrics.OpenCalls{Running: n.Running, Queued: n.Queued, Waiting: n.Waiting, Held: n.Held, Age: waiting(census.Total{At: now, OldestMS: n.OldestMS}).Age}
 	}
 	c.OpenCalls, c.AgentOpenCalls = new(open(*t.Calls)), map[metrics.Agent]metrics.OpenCalls{}
 	byPool, _ := from.Calls(ctx) // Totals has just made this count

@@ -4,7 +4,7 @@ import "context"
 
 // Limits of a call's journal.
 const (
-	// MaxCallSteps bounds its successful steps.
+	// MaxCallSteps bounds its successful steps while a gateway of release 0.4.0 may serve it.
 	MaxCallSteps = 1000
 	// MaxJournalBytes bounds its records together with its failed steps.
 	MaxJournalBytes = 256 << 20
@@ -39,7 +39,9 @@ type JournalWrite struct {
 	Record  JournalRecord
 	// Steps have different names. Each replaces a failure, but no success.
 	Steps []CallStep
-	State []StateWrite
+	// MaxSteps bounds the call's successful steps; 0 means [MaxCallSteps].
+	MaxSteps int64
+	State    []StateWrite
 	// Output are numbered events. They count as those of [TaskEvents.AppendTaskEvents], and not in Size.
 	Output []TaskEvent
 	// Staged makes the write delete the call's staged parts.
@@ -57,7 +59,7 @@ type JournalWrite struct {
 	Err error
 }
 
-// Growth returns what the write counts against [MaxCallSteps] and [MaxJournalBytes].
+// Growth returns what the write counts against MaxSteps and [MaxJournalBytes].
 func (w *JournalWrite) Growth() (steps, bytes int64) {
 	bytes = w.Record.Size()
 	for i := range w.Steps {
@@ -93,6 +95,8 @@ type CallJournals interface {
 	JournalRecords(ctx context.Context, id string, after JournalRecord, maxBytes int64) ([]JournalRecord, error)
 	// DivergedRecords returns the seqs of the last records with a divergence, newest first.
 	DivergedRecords(ctx context.Context, id string, limit int) ([]int64, error)
+	// JournalHeads returns the first 64 bytes of the first record and of those with a divergence, in order and by call.
+	JournalHeads(ctx context.Context, ids []string) (map[string][][]byte, error)
 	// StageJournalPart stores a part of a write, and deletes the parts of other writes. It reports false if
 	// the call has another revision. The error is [ErrFull] beyond [MaxStagedBytes].
 	StageJournalPart(ctx context.Context, call *Task, part JournalRecord) (bool, error)

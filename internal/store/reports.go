@@ -72,11 +72,15 @@ type CallDigest struct {
 // CallCount counts the calls of an implementation in one state.
 type CallCount struct {
 	Pool
+	// State is [CountedHeld] in a further count, whose calls also count by their state.
 	State TaskState
 	Calls int64
 	// OldestMS is since when the oldest has waited for a worker, or 0.
 	OldestMS int64
 }
+
+// CountedHeld stands for the calls that are [Task.Held].
+const CountedHeld TaskState = "held"
 
 // OwnedKey is a key with its space.
 type OwnedKey struct {

@@ -156,7 +156,7 @@ type Task struct {
 	Wait     string
 	ResumeTo TaskState
 	// Missed lists the workers or orchestrators that rejected or failed the task, separated by
-	// spaces. The next assignment avoids them.
+	// spaces. The next assignment avoids them. For a call, see also [Task.Held].
 	Missed string
 	Replay Replay
 	// Gate is set only for a call with a ContextID.
@@ -246,6 +246,8 @@ type TaskFilter struct {
 	// Roots matches the tasks without a checked link, and RootIDs those below these roots.
 	Roots   bool     `json:",omitempty"`
 	RootIDs []string `json:",omitempty"`
+	// Held matches the calls that are [Task.Held].
+	Held bool `json:",omitempty"`
 	// NotReplaced omits the calls that have left their conversation.
 	NotReplaced bool `json:",omitempty"`
 	// ChildrenOf matches the children of these calls. Attached limits it to those that are open and
@@ -301,6 +303,7 @@ type Tasks interface {
 	TaskEvents
 	CallSteps
 	CallFailures
+	HeldCalls
 	AgentControls
 	CallJournals
 	CallHistories

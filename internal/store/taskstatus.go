@@ -1,10 +1,12 @@
 package store
 
-// Status returns the name of the status event for a task's state.
+// Status returns the name of the status event for a task's state. The tries of a held call do not change it.
 func (t *Task) Status() string {
 	switch {
 	case !t.PausedAt.IsZero():
 		return StatusPaused
+	case t.Held():
+		return string(TaskHibernated)
 	case t.State == TaskAssigned, t.State == TaskStarting:
 		return string(TaskQueued)
 	}

@@ -42,7 +42,7 @@ type TaskWrite struct {
 	Record *JournalRecord
 	// Restart is set for a new attempt that keeps earlier output or a question.
 	Restart *TaskRestart
-	// Failure is stored, unless its attempt has one.
+	// Failure is stored, unless its attempt has one. That of [HoldAttempt] replaces the last.
 	Failure *CallFailure
 	// Admission makes the transaction fail with [ErrHeldBack] unless the call may run.
 	Admission *Admission

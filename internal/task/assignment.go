@@ -56,6 +56,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts
+		a.MaxSteps, a.WakesForMessages = uint32(s.maxSteps()), s.final.Load()
 	}
 	if t.Replay.Journal {
 		a.KeySeed = cmp.Or(spec.KeySeed, t.ID)

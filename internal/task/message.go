@@ -60,10 +60,15 @@ func (s *Service) sendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToC
 	if err := s.attachFiles(ctx, sender, t, store.FileOfCall, sent); err != nil {
 		return err
 	}
-	return s.inputs.Add(ctx, t, store.MessageList, cmp.Or(r.GetKey(), rand.Text()), &aetherv1.StoredEvent{
+	err = s.inputs.Add(ctx, t, store.MessageList, cmp.Or(r.GetKey(), rand.Text()), &aetherv1.StoredEvent{
 		Kind: sent.GetKind(), Name: sent.GetName(), MediaType: sent.GetMediaType(), Data: sent.GetData(),
 		Files: file.Decode(file.Encode(sent.GetFiles()), t.ID), By: sender.Author(), AtMs: s.o.Now().UnixMilli(),
 	})
+	if err != nil {
+		return err
+	}
+	s.checkWait(ctx, t.ID) // the message is stored, so a failure is left to the call's own recheck
+	return nil
 }
 
 // checkReadsMessages rejects a call whose handler would never get a message.

@@ -24,6 +24,9 @@ func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.Write
 		_, err := s.journals.Write(ctx, endedTurn{heldTurn{s, c, r}}, r)
 		return s.rejection(err)
 	}
+	if err := s.endHold(ctx, c, r); err != nil {
+		return s.rejection(err)
+	}
 	changedState, err := s.journals.Write(ctx, heldTurn{s, c, r}, r)
 	if err == nil && !r.GetMore() && r.GetEnd() == nil {
 		s.witnesses.noteRecord(callTurn{r.GetTaskId(), int64(r.GetTurn())}, int64(r.GetSeq()), changedState)

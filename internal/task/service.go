@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"math/rand/v2"
+	"sync/atomic"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -111,6 +112,10 @@ type Options struct {
 	// MaxDepth limits the levels of a tree below its root; default 16. MaxTreeCalls limits its calls,
 	// with the root; default 1,000.
 	MaxDepth, MaxTreeCalls int
+	// MaxSteps limits the steps of a resumable call; default 10,000.
+	MaxSteps int
+	// RequireFinal is that of the store; nil: calls keep the limits of release 0.4.0.
+	RequireFinal func(ctx context.Context, version int64, feature string) error
 	// ClaimWait is how long a new call waits for the claim of a prompt worker, so that
 	// one write stores both; default 20 ms.
 	ClaimWait time.Duration
@@ -129,6 +134,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.MaxOpen, 100_000, o.MaxOpen <= 0)
 	setDefault(&o.MaxDepth, 16, o.MaxDepth <= 0)
 	setDefault(&o.MaxTreeCalls, 1000, o.MaxTreeCalls <= 0)
+	setDefault(&o.MaxSteps, 10_000, o.MaxSteps <= 0)
 	setDefault(&o.ClaimWait, 20*time.Millisecond, o.ClaimWait <= 0)
 	return o
 }
@@ -148,6 +154,7 @@ type Service struct {
 	stops  []func()
 
 	machine machine.Machine
+	final   atomic.Bool // see checkFinal
 
 	events      *taskevent.Service
 	creates     batch.Queue[*store.TaskWrite]
@@ -209,7 +216,7 @@ func New(o Options) *Service {
 		Store: o.Store, Machine: &s.machine, Events: s.events, Inputs: s.inputs, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,
 	})
 	s.journals = journal.New(s.ctx, journal.Options{
-		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, Logger: s.o.Logger, OnStep: s.traces.Step,
+		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, MaxSteps: s.maxSteps, Logger: s.o.Logger, OnStep: s.traces.Step,
 	})
 	s.dispatcher.Open(s.events)
 	s.o.Peers.Handle(kindFollow, s.handleFollow)

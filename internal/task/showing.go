@@ -9,7 +9,7 @@ import (
 )
 
 // A timer or a child can wake a call with an ordered journal while its question is open. The question then
-// stands: it takes its reply while the call is queued or runs, unless the handler has abandoned it. When
+// stands: it takes its reply while the call is queued, runs or is held, unless the handler has abandoned it. When
 // the call waits at it again, it has a new status event, but its token, its deadline and its old id stay valid.
 
 // continueShowing makes a wait continue its earlier one. If the question has closed in between, the operation
@@ -32,7 +32,7 @@ func (s *Service) readStanding(ctx context.Context, t *store.Task, in *machine.O
 		return nil
 	}
 	open := machine.DecodeWait(t.Wait)
-	if !machine.Suspended(t.State) {
+	if !machine.Suspended(t.State) || open.IsHold() {
 		record, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
 		if err != nil || record.Showing == "" {
 			return err

@@ -83,8 +83,8 @@ func (s *Service) VoidOutput(ctx context.Context, c *Caller, r *aetherv1.VoidOut
 
 func (s *Service) voidText(ctx context.Context, c *Caller, r *aetherv1.VoidOutput) *wireerr.Error {
 	steps := r.GetTextOfSteps()
-	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > machine.MaxSteps || slices.Contains(steps, "") {
-		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", machine.MaxSteps)
+	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > max(s.maxSteps(), store.MaxCallSteps) || slices.Contains(steps, "") {
+		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", max(s.maxSteps(), store.MaxCallSteps))
 	}
 	return s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
 		j, err := s.journal(ctx, t.ID)
@@ -143,7 +143,7 @@ func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *st
 	var events []store.TaskEvent
 	_, rejected := s.request(ctx, id, update{
 		input: func(t *store.Task) (machine.Input, error) {
-			in := machine.Record{By: s.actor(c), Turn: r.GetTurn()}
+			in := machine.Record{MaxSteps: s.maxSteps(), By: s.actor(c), Turn: r.GetTurn()}
 			if err = s.machine.MayWrite(in.By, t, in.Turn); err == nil {
 				events, err = prepare(t, &in)
 			}

@@ -217,7 +217,7 @@ func TestStepsAreBoundedAndPrivate(t *testing.T) {
 	onStage(t, func(s *stage) {
 		r := s.planned()
 		var wg sync.WaitGroup
-		for i := range machine.MaxSteps {
+		for i := range store.MaxCallSteps {
 			wg.Go(func() {
 				if err := r.save(&aetherv1.CallStep{Name: fmt.Sprint(i)}); err != nil {
 					t.Error(err)

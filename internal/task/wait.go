@@ -54,6 +54,14 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 	if denied := s.roles(c, t).Permits(op.GetOp()); denied != nil {
 		return denied
 	}
+	if op.GetWaitSpec().GetHold() != nil {
+		return s.rejection(s.prepareHold(ctx, c, t, in))
+	}
+	if _, forMessages := w.Callbacks[""]; forMessages {
+		if err := s.checkFinal(ctx, "a wait for messages"); err != nil {
+			return s.rejection(err)
+		}
+	}
 	if err := s.checkDependencies(ctx, c, in); err != nil {
 		return err
 	}

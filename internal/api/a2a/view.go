@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -65,6 +66,8 @@ func (v *view) task(historyLength *int) *a2a.Task {
 	t := &v.call.Task
 	reason := t.Reason
 	switch {
+	case t.Held():
+		reason = machine.HeldReason
 	case v.call.Offline && v.call.Launchable:
 		reason = "The agent is starting."
 	case v.call.Offline:

@@ -21,7 +21,7 @@ import (
 
 // callFilter validates and converts a filter.
 func callFilter(p *adminv1.CallFilter) (f store.TaskFilter, err error) {
-	f = store.TaskFilter{Calls: true, Active: p.GetOpen(), ParentID: p.GetAncestorId(), Descendants: true}
+	f = store.TaskFilter{Calls: true, Active: p.GetOpen(), ParentID: p.GetAncestorId(), Descendants: true, Held: p.GetHeld()}
 	if f.States, err = statesOf(p.GetStatuses()); err != nil {
 		return f, err
 	}
@@ -84,6 +84,7 @@ func callMessage(t *store.Task, i *aetherv1.TaskInfo) *adminv1.Call {
 		CreatedAt: i.GetCreatedAt(), Reason: cmp.Or(i.GetQueueReason(), t.Reason), StepCount: t.Replay.Steps,
 		CreatedAtMs: unixMilli(t.CreatedAt), StartedAtMs: unixMilli(t.StartedAt), EndedAtMs: unixMilli(t.EndedAt), DeadlineAtMs: unixMilli(t.DeadlineAt),
 		DueAtMs: unixMilli(t.DueAt), DisconnectedAtMs: unixMilli(t.DisconnectedAt), RootId: append(machine.SpecOf(t).Ancestors, t.ID)[0],
+		Held: t.Held(),
 	}
 	if t.Link != "" {
 		c.ParentId = t.ParentID
@@ -101,6 +102,7 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 	if err != nil {
 		return nil, err
 	}
+	f.Active = f.Active || r.Version != nil
 	page, rejected := t.Page(ctx, f, r.GetPageToken(), 0, pageSize(r.GetPageSize()))
 	if rejected != nil {
 		return nil, taskStatus(rejected)
@@ -108,12 +110,27 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 	if rejected := t.CountSteps(ctx, page.Rows); rejected != nil {
 		return nil, taskStatus(rejected)
 	}
+	versions, err := s.versionsOf(ctx, page.Rows)
+	if err != nil {
+		return nil, err
+	}
 	response := &adminv1.ListCallsResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < task.MaxTotal}
+	var rows []store.Task
 	for i, info := range page.Tasks {
-		response.Calls = append(response.Calls, callMessage(&page.Rows[i], info))
+		call := callMessage(&page.Rows[i], info)
+		version, known := versions[call.GetCallId()]
+		if known {
+			call.Version = &version
+		}
+		if r.Version == nil || known && version == r.GetVersion() {
+			response.Calls, rows = append(response.Calls, call), append(rows, page.Rows[i])
+		}
+	}
+	if r.Version != nil {
+		response.Total, response.TotalExact = int64(len(rows)), r.GetPageToken() == "" && page.Next == ""
 	}
 	if r.GetDetails() {
-		err = s.addDetails(ctx, response.GetCalls(), page.Rows)
+		err = cmp.Or(s.addDetails(ctx, response.GetCalls(), rows), s.addHolds(ctx, response.GetCalls(), len(f.IDs) > 0))
 	}
 	return response, err
 }

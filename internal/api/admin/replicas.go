@@ -29,7 +29,7 @@ func (rows replicaRows) of(workspace, implementation string) *adminv1.Replicas {
 }
 
 func callCounts(c census.Calls) *adminv1.CallCounts {
-	return &adminv1.CallCounts{Running: c.Running, Queued: c.Queued, Waiting: c.Waiting, Failed: c.Failed, OldestQueuedMs: c.OldestMS}
+	return &adminv1.CallCounts{Running: c.Running, Queued: c.Queued, Waiting: c.Waiting, Failed: c.Failed, Held: c.Held, OldestQueuedMs: c.OldestMS}
 }
 
 // ListReplicas implements the service.

@@ -31,6 +31,7 @@ type Tasks interface {
 	Controls() *control.Controls
 	Failures(ctx context.Context, id string) ([]store.CallFailure, *wireerr.Error)
 	RetryCalls(ctx context.Context, r task.BulkRetry, token string) ([]task.Retried, string, *wireerr.Error)
+	Continue(ctx context.Context, id string, missing []string, version uint32) *wireerr.Error
 	EachPage(ctx context.Context, f store.TaskFilter, visit func([]store.Task) error) error
 	Erase(ctx context.Context, f store.TaskFilter) (int64, error)
 	EraseReplicaOutput(ctx context.Context) error

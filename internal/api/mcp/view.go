@@ -12,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -50,6 +51,8 @@ func show(call *httpapi.Call) (*sdk.CallToolResult, taskView) {
 	content := append(view.addOutput(events), files...)
 	poll := fmt.Sprintf("Call get_task with task_id %s for the result, or cancel_task to stop it.", t.ID)
 	switch {
+	case t.Held():
+		view.State, view.Next = "working", machine.HeldReason+" Do not ask again. "+poll
 	case call.Phase == store.PhaseSubmitted:
 		view.State, view.Next = "submitted", "The agent has not begun; it may be offline or starting. "+poll
 		view.Reason = call.QueueReason

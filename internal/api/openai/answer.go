@@ -55,6 +55,8 @@ func (a *answer) add(e *aetherv1.StoredEvent, links map[string]string) {
 		a.reasoning.reset()
 		a.data, a.attachments, a.usage = nil, nil, transcript.Usage{}
 	case place != 0 && place <= a.after:
+	case e.GetHeld(): // the protocol has no status, and the notice is no part of the answer
+		a.send(delta{Reasoning: string(e.GetData()) + "\n"})
 	case kind == aetherv1.StoredEvent_KIND_DATA:
 		a.addData(e, links)
 	case kind == aetherv1.StoredEvent_KIND_TEXT && e.GetName() == "":

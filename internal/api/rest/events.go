@@ -124,7 +124,7 @@ func eventOf(u httpapi.Update) (name string, data any) {
 		return dataEventOf(outputOf([]*aetherv1.StoredEvent{e}, u.Links))
 	case aetherv1.StoredEvent_KIND_STATUS:
 		state := stateOf(e.GetStatus(), e.GetPaused(), string(e.GetData()))
-		state.Question = questionOf(e)
+		state.Question, state.Held = questionOf(e), e.GetHeld()
 		return "status", state
 	case aetherv1.StoredEvent_KIND_INPUT:
 		return "reply", messagesOf([]*aetherv1.StoredEvent{e}, u.Links)[0]

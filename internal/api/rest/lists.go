@@ -156,6 +156,7 @@ func recordOf(entry *aetherv1.ConversationEntry, links map[string]string) callRe
 		ID: info.GetTaskId(), To: info.GetTargetTopic(), State: stateOf(info.GetStatus(), info.GetPausedAt() != 0, info.GetError()),
 		CreatedAt: time.UnixMilli(entry.GetRequest().GetAtMs()).UTC(), Messages: messagesOf(events, links), Truncated: entry.GetTruncated(),
 	}
+	record.Held = info.GetHeld()
 	if last := events[len(events)-1]; last.GetStatus() == info.GetStatus() && !record.Truncated {
 		record.Question = questionOf(last)
 	}

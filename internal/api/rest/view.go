@@ -34,6 +34,7 @@ type call struct {
 // State is the status of a call, with its question or its error.
 type State struct {
 	Status   string    `json:"status" doc:"One of queued, running, waiting_input, waiting_authority, waiting_dependency, hibernated, paused, completed, failed, cancelled and rejected."`
+	Held     bool      `json:"held,omitempty" doc:"The call waits for a fix of the agent, and will then continue. Do not repeat the request."`
 	Question *question `json:"question,omitempty"`
 	Error    *failure  `json:"error,omitempty"`
 }
@@ -95,7 +96,7 @@ func callOf(c *httpapi.Call) *call {
 		ID: t.ID, To: c.Target.String(), ContextID: t.ContextID, QueueReason: c.QueueReason, Metadata: c.Metadata,
 		State: stateOf(task.Status(t.State), !t.PausedAt.IsZero(), t.Reason), CreatedAt: t.CreatedAt.UTC(), EndedAt: t.EndedAt.UTC(),
 	}
-	shown.Question = questionOf(c.Question())
+	shown.Question, shown.Held = questionOf(c.Question()), t.Held()
 	shown.Output = outputOf(slices.DeleteFunc(transcript.Plain(c.Events), isTurnBoundary), c.Links)
 	for _, e := range c.Events {
 		shown.Usage.Add(e)

@@ -8,7 +8,7 @@ import (
 
 const (
 	insertFailure  = `insert into call_failures (task_id, attempt, workspace, at, size, cause, traceback) `
-	selectFailures = `select attempt, at, cause, traceback from call_failures where task_id = $1 order by attempt desc limit $2`
+	selectFailures = `select attempt, at, cause, traceback from call_failures where task_id = $1 and attempt > 0 order by attempt desc limit $2`
 )
 
 var putFailures = &Bulk{
@@ -17,23 +17,34 @@ var putFailures = &Bulk{
 		where (select write_id from tasks where id = f.task_id) = $8 on conflict do nothing`,
 }
 
-var lastCauses = &Bulk{
-	Row:  `select task_id, cause from call_failures where task_id = $1 order by attempt desc limit 1`,
-	Rows: `select distinct on (task_id) task_id, cause from call_failures where task_id = any($1::text[]) order by task_id, attempt desc`,
+var deleteHolds = &Bulk{
+	Row:  `delete from call_failures where task_id = $1 and attempt = 0 and (select write_id from tasks where id = $1) = $2`,
+	Rows: `delete from call_failures f where task_id = any($1::text[]) and attempt = 0 and (select write_id from tasks where id = f.task_id) = $2`,
 }
 
-// saveFailures returns the statement that stores the failures of the tasks that a write has updated.
-func (ws taskWrites) saveFailures(ids []string, writeID string) Step {
-	var tasks, workspaces, causes, tracebacks []string
+var lastCauses = &Bulk{
+	Row:  `select task_id, cause from call_failures where task_id = $1 and attempt > 0 order by attempt desc limit 1`,
+	Rows: `select distinct on (task_id) task_id, cause from call_failures where task_id = any($1::text[]) and attempt > 0 order by task_id, attempt desc`,
+}
+
+// saveFailures returns the statements that store the failures of the tasks that a write has updated.
+func (ws taskWrites) saveFailures(ids []string, writeID string) []Step {
+	var tasks, held, workspaces, causes, tracebacks []string
 	var attempts, times, sizes []int64
 	for _, id := range ids {
 		if f := ws[id].Failure; f != nil {
 			tasks, workspaces = append(tasks, id), append(workspaces, ws[id].Task.Workspace)
 			causes, tracebacks = append(causes, f.Cause), append(tracebacks, f.Traceback)
 			attempts, times, sizes = append(attempts, int64(f.Attempt)), append(times, f.AtMS), append(sizes, f.Size())
+			if f.Attempt == store.HoldAttempt {
+				held = append(held, id)
+			}
 		}
 	}
-	return Step{putFailures, len(tasks), nil, []any{tasks, attempts, workspaces, times, sizes, causes, tracebacks, writeID}}
+	return []Step{
+		{deleteHolds, len(held), nil, []any{held, writeID}},
+		{putFailures, len(tasks), nil, []any{tasks, attempts, workspaces, times, sizes, causes, tracebacks, writeID}},
+	}
 }
 
 // CallFailures implements [store.CallFailures].

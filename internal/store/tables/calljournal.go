@@ -36,17 +36,17 @@ func appendRecordsIf(condition string) *Bulk {
 				coalesce(p.steps, 0) + n.steps, coalesce(p.bytes, 0) + n.bytes, n.size, n.data, n.diverged
 			from ` + source + ` join tasks t on t.id = n.id left join call_journal p on p.task_id = n.id and p.seq = n.seq - 1
 			where (n.seq = 1 or p.seq is not null) and ` + condition + `
-				and coalesce(p.steps, 0) + n.steps <= ` + strconv.Itoa(store.MaxCallSteps) + `
+				and (n.steps = 0 or coalesce(p.steps, 0) + n.steps <= n.max_steps)
 				and coalesce(p.bytes, 0) + n.bytes <= ` + strconv.Itoa(store.MaxJournalBytes)
 	}
 	return &Bulk{
 		Echo: true,
 		Row: insertFrom(`(select $1 as id, $2 as rev, $3 as written, $4 as seq, $5 as digest, $6 as showing,
 			$7 as steps, $8 as bytes, $9 as size, $10 as data, $11 as diverged, $12 as first_event,
-			$14 as state_keys, $15 as state_bytes) as n`) + ` on conflict do nothing`,
+			$14 as state_keys, $15 as state_bytes, $16 as max_steps) as n`) + ` on conflict do nothing`,
 		Rows: insertFrom(`unnest($1::text[], $2::bigint[], $3::bigint[], $4::bigint[], $5::bytea[], $6::text[],
-			$7::bigint[], $8::bigint[], $9::bigint[], $10::bytea[], $11::bigint[], $12::bigint[], $14::bigint[], $15::bigint[])
-			as n (id, rev, written, seq, digest, showing, steps, bytes, size, data, diverged, first_event, state_keys, state_bytes)`) + `
+			$7::bigint[], $8::bigint[], $9::bigint[], $10::bytea[], $11::bigint[], $12::bigint[], $14::bigint[], $15::bigint[], $16::bigint[])
+			as n (id, rev, written, seq, digest, showing, steps, bytes, size, data, diverged, first_event, state_keys, state_bytes, max_steps)`) + `
 			order by n.id collate "C" for no key update of t on conflict do nothing returning task_id`,
 	}
 }
@@ -144,7 +144,7 @@ func prepareJournal(w *store.JournalWrite) error {
 // recordArgs returns the arguments of a statement from appendRecordsIf.
 func recordArgs(writes []*store.JournalWrite, writeID string) []any {
 	var ids, showings []string
-	var revs, written, seqs, stepCounts, byteCounts, sizes, diverged, firstEvents, stateKeys, stateBytes []int64
+	var revs, written, seqs, stepCounts, byteCounts, sizes, diverged, firstEvents, stateKeys, stateBytes, maxSteps []int64
 	var digests, data [][]byte
 	for _, w := range writes {
 		r := &w.Record
@@ -160,8 +160,9 @@ func recordArgs(writes []*store.JournalWrite, writeID string) []any {
 		diverged, firstEvents = append(diverged, flag(r.Diverged)), append(firstEvents, firstEvent)
 		keys, bytes := uncheckedState(w)
 		stateKeys, stateBytes = append(stateKeys, keys), append(stateBytes, bytes)
+		maxSteps = append(maxSteps, cmp.Or(w.MaxSteps, store.MaxCallSteps))
 	}
-	return []any{ids, revs, written, seqs, digests, showings, stepCounts, byteCounts, sizes, data, diverged, firstEvents, writeID, stateKeys, stateBytes}
+	return []any{ids, revs, written, seqs, digests, showings, stepCounts, byteCounts, sizes, data, diverged, firstEvents, writeID, stateKeys, stateBytes, maxSteps}
 }
 
 // uncheckedState returns the most that a write adds to its view, or 0 if its transaction checks the limits.
@@ -256,6 +257,29 @@ func (t *Tables) JournalRecords(ctx context.Context, id string, after store.Jour
 // DivergedRecords implements [store.CallJournals].
 func (t *Tables) DivergedRecords(ctx context.Context, id string, limit int) ([]int64, error) {
 	return readRows(ctx, t, "find the divergences of a call", divergedRecords, []any{id, limit}, func(seq *int64) []any { return []any{seq} })
+}
+
+const journalHeads = `select task_id, substr(data, 1, 64) from call_journal where (seq = 1 or diverged = 1) and `
+
+var selectJournalHeads = &Bulk{Row: journalHeads + `task_id = $1 order by seq`, Rows: journalHeads + `task_id = any($1::text[]) order by task_id, seq`}
+
+// JournalHeads implements [store.CallJournals].
+func (t *Tables) JournalHeads(ctx context.Context, ids []string) (heads map[string][][]byte, err error) {
+	if err := checkTexts(ids...); err != nil || len(ids) == 0 {
+		return nil, err
+	}
+	err = t.db.Read(ctx, "read the starts of journals", func(r Reader) error {
+		heads = map[string][][]byte{}
+		_, err := r.Bulk(selectJournalHeads, len(ids), func(scan Scan) error {
+			var id string
+			var head []byte
+			err := scan(&id, &head)
+			heads[id] = append(heads[id], head)
+			return err
+		}, ids)
+		return err
+	})
+	return heads, err
 }
 
 // StageJournalPart implements [store.CallJournals].

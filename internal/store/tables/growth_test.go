@@ -161,7 +161,7 @@ func growthJobs() []job {
 		list("recent failures", filter{States: failed, CreatedAfter: timeOfCall(900)}),
 		list("rare end user", filter{Person: "ann"}),
 		list("common end user", filter{Person: "busy"}),
-		list("unknown end user", filter{Person: "nobody"}),
+		list("unknown end user", filter{Person: "unknown"}),
 		list("end user of one service", filter{RootCaller: ann}),
 		list("user", filter{Person: "bob"}),
 		list("short conversation", filter{ContextID: "short"}),

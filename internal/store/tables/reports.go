@@ -41,7 +41,8 @@ const (
 			where state = 'queued' and changed_at > 0 and owner <> '' group by state, implementation, workspace
 		union all select workspace || '', implementation, state, count(*), coalesce(min(case when state = 'assigned' then changed_at end), 0) from tasks
 			where ended_at = 0 and state <> 'queued' and owner <> '' group by 1, 2, 3
-		union all select workspace || '', implementation, state, count(*), 0 from tasks where state = 'failed' and ended_at >= $1 and ended_at > 0 and owner <> '' group by 1, 2, 3`
+		union all select workspace || '', implementation, state, count(*), 0 from tasks where state = 'failed' and ended_at >= $1 and ended_at > 0 and owner <> '' group by 1, 2, 3
+		union all select workspace, implementation, 'held', count(*), 0 from tasks where ` + isOnHold + ` group by 1, 2`
 )
 
 var (

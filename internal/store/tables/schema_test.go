@@ -49,6 +49,7 @@ var taskIndexes = []struct {
 	{"tasks_pool_calls", "the next calls for a pool, by caller", query{"NextCalls", []any{store.CallSelection{CallQueue: store.CallQueue{Pool: store.Pool{Workspace: "w", Implementation: "i"}}, Wanted: 1}}}},
 	{"tasks_target_calls", "the next calls for an identity, by caller", query{"NextCalls", []any{store.CallSelection{CallQueue: store.CallQueue{Target: "t"}, Wanted: 1}}}},
 	{"tasks_pool_queue", "the pools with a queue, and their tasks that are not calls", query{"QueuedPools", []any{store.Pool{}, 1}}},
+	{"tasks_on_hold", "the held calls of a pool", query{"HeldCalls", []any{store.Pool{Workspace: "w", Implementation: "i"}, store.HeldCall{}, 1}}},
 	{"tasks_target_queue", "the identities with a queue, and their tasks that are not calls", query{"QueuedTargets", []any{"", 1}}},
 	{"tasks_self_queue", "the tasks that return to their creators", query{"QueuedTasks", []any{filter{Modes: []store.TaskMode{store.TaskSelf}}, 1}}},
 	{"tasks_launch_queue", "the launches that need an orchestrator", query{"QueuedTasks", []any{filter{Launches: true}, 1}}},

@@ -205,6 +205,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.ContextID != "" {
 		q.where = append(q.where, "context_id <> ''")
 	}
+	if f.Held {
+		q.where = append(q.where, isOnHold)
+	}
 	if f.NotReplaced {
 		q.where = append(q.where, "gate <> 'replaced'")
 	}
@@ -393,17 +396,6 @@ var (
 			select (select target from tasks where ` + inTargetQueue + ` and target > queues.name order by target limit 1)
 			from queues where name is not null)
 		select name from queues where name is not null limit $2`
-	queuedPools = `with recursive queues (head) as (
-			select coalesce(
-				(select id from tasks where ` + inPoolQueue + ` and workspace = $1 and implementation > $2` + firstPool + `),
-				(select id from tasks where ` + inPoolQueue + ` and workspace > $1` + firstPool + `))
-			union all
-			select coalesce(
-				(select id from tasks where ` + inPoolQueue + ` and workspace = p.workspace and implementation > p.implementation` + firstPool + `),
-				(select id from tasks where ` + inPoolQueue + ` and workspace > p.workspace` + firstPool + `))
-			from queues join tasks p on p.id = queues.head)
-		select (select workspace from tasks where id = queues.head), (select implementation from tasks where id = queues.head)
-		from queues where head is not null limit $3`
 	firstPool        = ` order by workspace, implementation limit 1`
 	targetsWithQueue = `with asked (name) as (values %s) select name from asked
 		where (select 1 from tasks where ` + inTargetQueue + ` and target = asked.name order by owner limit 1) is not null`
@@ -436,25 +428,35 @@ func (t *Tables) QueuedTargets(ctx context.Context, after string, limit int) ([]
 	return t.texts(ctx, "list targets with queued tasks", queuedTargets, after, max(limit, 1))
 }
 
+// poolsWhere returns the query for the pools in a partial index. It reads one entry for each.
+func poolsWhere(condition string) string {
+	return `with recursive queues (head) as (
+			select coalesce(
+				(select id from tasks where ` + condition + ` and workspace = $1 and implementation > $2` + firstPool + `),
+				(select id from tasks where ` + condition + ` and workspace > $1` + firstPool + `))
+			union all
+			select coalesce(
+				(select id from tasks where ` + condition + ` and workspace = p.workspace and implementation > p.implementation` + firstPool + `),
+				(select id from tasks where ` + condition + ` and workspace > p.workspace` + firstPool + `))
+			from queues join tasks p on p.id = queues.head)
+		select (select workspace from tasks where id = queues.head), (select implementation from tasks where id = queues.head)
+		from queues where head is not null limit $3`
+}
+
+var queuedPools = poolsWhere(inPoolQueue)
+
 // QueuedPools implements [store.Tasks].
 func (t *Tables) QueuedPools(ctx context.Context, after store.Pool, limit int) ([]store.Pool, error) {
+	return t.listPools(ctx, "list pools with queued tasks", queuedPools, after, limit)
+}
+
+func (t *Tables) listPools(ctx context.Context, what, query string, after store.Pool, limit int) ([]store.Pool, error) {
 	if err := checkTexts(after.Workspace, after.Implementation); err != nil {
 		return nil, err
 	}
-	var all []store.Pool
-	err := t.db.Read(ctx, "list pools with queued tasks", func(r Reader) error {
-		all = nil
-		return r.Query(queuedPools, []any{after.Workspace, after.Implementation, max(limit, 1)}, func(scan Scan) error {
-			var p store.Pool
-			err := scan(&p.Workspace, &p.Implementation)
-			all = append(all, p)
-			return err
-		})
+	return readRows(ctx, t, what, query, []any{after.Workspace, after.Implementation, max(limit, 1)}, func(p *store.Pool) []any {
+		return []any{&p.Workspace, &p.Implementation}
 	})
-	if err != nil {
-		return nil, err
-	}
-	return all, nil
 }
 
 // TaskGateways implements [store.Tasks].

@@ -115,7 +115,9 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 			{updateLaunches, len(launches), ws.markDone, []any{launches}},
 		},
 		t.outputSteps(withOutput, writeID, ws.markDone),
-		[]Step{ws.saveSteps(ids, writeID), ws.saveFailures(ids, writeID), t.webhookStep(ws, ids, writeID), writtenEvents(first, writeID)},
+		[]Step{ws.saveSteps(ids, writeID)},
+		ws.saveFailures(ids, writeID),
+		[]Step{t.webhookStep(ws, ids, writeID), writtenEvents(first, writeID)},
 		ws.saveRecords(ids, writeID),
 		appendSteps(transitions, writeID, ws.addEvent),
 	)

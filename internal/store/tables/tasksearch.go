@@ -129,6 +129,9 @@ func (t *Tables) accessPaths(f *store.TaskFilter) []accessPath {
 	if len(f.RootIDs) > 0 {
 		return []accessPath{{ranges: func(q *taskQuery) []string { return []string{q.belowRoots(f.RootIDs)} }}}
 	}
+	if f.Held {
+		return []accessPath{{ranges: func(*taskQuery) []string { return []string{"id in (select id from tasks where " + isOnHold + ")"} }}}
+	}
 	paths, inWorkspace := t.keyPaths(f), len(f.Workspaces) == 1
 	if f.Implementation != "" || !slices.Contains(states, store.TaskCompleted) || len(paths) == 0 && !inWorkspace {
 		paths = append(paths, statePath(states, f.Implementation))

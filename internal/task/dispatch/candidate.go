@@ -38,6 +38,8 @@ type candidateRequest struct {
 	Seats int `json:"seats,omitempty"`
 	// Files narrows the pool to the workers that serve calls, can fetch files and have not rejected the task.
 	Files bool `json:"files,omitempty"`
+	// Untried narrows it to the handlers that have not held the call.
+	Untried bool `json:"untried,omitempty"`
 }
 
 // bestOfPool returns the local worker that meets a request, has room and has the lowest rank. Its
@@ -55,6 +57,9 @@ func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present
 			continue
 		}
 		if q.Files && (!w.Files || !w.servesCalls() || slices.Contains(q.Missed, w.Identity)) {
+			continue
+		}
+		if q.Untried && !w.triesHeld(q.Missed) {
 			continue
 		}
 		present = true
@@ -164,7 +169,7 @@ func (d *Dispatcher) askGateways(ctx context.Context, v *survey, gateways []stri
 		calls.Go(func() {
 			response, err := d.o.Peers.Call(ctx, gateway, kindCandidate, encode(v.request))
 			c, isHost := candidate{gateway: gateway}, err != nil || len(response) > 0
-			if !v.request.Files { // that request omits some workers
+			if !v.request.Files && !v.request.Untried { // those requests omit some workers
 				v.route.learn(&v.search, gateway, isHost)
 			}
 			mu.Lock()

@@ -13,6 +13,7 @@ type later struct {
 	servePool       func(poolQueue)
 	serveTarget     func(targetQueue)
 	serveRestricted func(store.Pool)
+	offerHeld       func(store.Pool)
 	serveLaunches   func()
 	failQueued      func(failedLaunch)
 	assignToCreator func(id string)
@@ -65,6 +66,9 @@ func (d *Dispatcher) defineChores() {
 		assignToCreator: chore.Define(q, d.assignToCreator),
 		findSlot: chore.Define(q, func(ctx context.Context, id string) {
 			d.o.LogFailure("finding a slot for a call failed", d.findSlot(ctx, id))
+		}),
+		offerHeld: chore.Define(q, func(ctx context.Context, pool store.Pool) {
+			d.o.LogFailure("reading the held calls of a pool failed", d.offerHeld(ctx, pool))
 		}),
 		lendAgain:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.lendAgain(ctx, x.worker, x.id) }),
 		checkTurn:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),

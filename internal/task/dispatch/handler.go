@@ -35,6 +35,7 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 	w.resumable.Store(r.GetResumable())
 	w.d.workers.mu.Lock()
 	defer w.d.workers.mu.Unlock()
+	w.setHandler(r.GetHandlerId())
 	w.lanes[laneCalls].lingering = int(r.GetLingering())
 	w.lanes[laneCalls].limit = int(r.GetConcurrency())
 	if w.lanes[laneCalls].limit > 0 {

@@ -120,7 +120,8 @@ func (ws *workers) reserveLoan(q *loanRequest) (reservation, loanAnswer) {
 // stopped serving cannot: it is about to return the lender, too. The caller holds workers.mu, as it
 // does for the other methods of Worker in this file.
 func (w *Worker) mayBorrow(q *loanRequest) bool {
-	return w.serves(q.Queue) && w.accepts(q.Call.needs) && !slices.Contains(q.Missed, w.Identity) && (w.servesCalls() || !w.resumable.Load())
+	missed := slices.Contains(q.Missed, w.Identity) || slices.Contains(q.Missed, w.handler.mark)
+	return w.serves(q.Queue) && w.accepts(q.Call.needs) && !missed && (w.servesCalls() || !w.resumable.Load())
 }
 
 // serves reports whether the worker takes tasks from a queue.

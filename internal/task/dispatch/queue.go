@@ -82,7 +82,9 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 		}
 		ordinary := len(need.Missed) == 0 && need.needs == needs{}
 		all := known
-		if all == nil || !ordinary || need.Seats > 0 {
+		if t.Held() {
+			all = d.candidatesForHeld(ctx, need)
+		} else if all == nil || !ordinary || need.Seats > 0 {
 			all, _ = d.candidates(ctx, need)
 		}
 		switch {

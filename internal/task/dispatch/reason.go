@@ -39,7 +39,7 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 		return d.o.Controls.Reason(t)
 	case t.Blocked():
 		return "its conversation is busy"
-	case machine.IsHeld(t):
+	case machine.AwaitsLingering(t):
 		return "it waits for the steps that were running when it was stopped"
 	case !assignable(t):
 		return "it waits for its next attempt"

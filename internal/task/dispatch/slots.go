@@ -120,7 +120,7 @@ func (d *Dispatcher) Observe(t *store.Task) {
 		ws.confirm(w, t)
 		return
 	}
-	if t.State.Over() || t.AssignedTo == "" || machine.IsHeld(t) {
+	if t.State.Over() || t.AssignedTo == "" || machine.AwaitsLingering(t) {
 		ws.endTurn(t.ID, t.Rev)
 	}
 	ws.vacate(t.ID, t.Rev)

@@ -31,6 +31,7 @@ func (d *Dispatcher) Jobs() []maintenance.Job {
 		{Name: "assign queued launches", Every: time.Second, Run: maintenance.Func(d.later.serveLaunches)},
 		{Name: "withdraw unclaimed calls", Every: time.Second, Run: maintenance.Func(d.withdrawUnclaimed)},
 		{Name: "release idle parents", Every: time.Second, Run: d.releaseIdleParents},
+		{Name: "offer held calls", Every: time.Second, Run: d.sweepHeld},
 		{Name: "revoke task tokens", Every: time.Second, Run: d.revokeTokens},
 		{Name: "reconcile the tasks of this gateway", Every: repairEvery, Run: d.repairLocal},
 		{Name: "handle task deadlines", Every: time.Second, Elected: true, Run: func(ctx context.Context) error { return d.sweepDue(ctx, 0) }},
@@ -82,7 +83,11 @@ func (d *Dispatcher) sweepDue(ctx context.Context, overdue time.Duration) error 
 func (d *Dispatcher) due(ctx context.Context, t *store.Task, since time.Time) {
 	in := machine.Deadline{Rev: t.Rev, AcceptingSince: since}
 	switch {
-	case machine.IsHeld(t):
+	case t.Held() && t.State == store.TaskHibernated:
+		_, err := d.tasks.Change(ctx, t.ID, d.endOfBackoff(ctx, t))
+		d.o.LogFailure("offering a held call failed", err)
+		return
+	case machine.AwaitsLingering(t):
 		in.Lingers = d.Lingers(ctx, t.AssignedTo)
 	case t.Launch != "":
 		in.Worker = d.presenceOf(machine.LaunchedIdentity(t))

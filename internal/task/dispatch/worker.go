@@ -72,6 +72,8 @@ type Worker struct {
 	poolBacklog      bool   // the same for calls to its pool
 	declinedSuspect  bool   // a suspect may be queued because the worker runs another
 	left             bool
+	handler          handler
+	generation       uint64    // holds.generation when it began to serve its handler
 	deliveryFailedAt time.Time // when a delivery last failed
 	responsiveness
 }
@@ -149,6 +151,7 @@ type workers struct {
 	clock          uint64 // counts confirmations of slots; see compare
 	rotation       rotation
 	busyThreads    busyThreads
+	holds          holds
 }
 
 func (ws *workers) init() {
@@ -157,6 +160,7 @@ func (ws *workers) init() {
 	ws.failedReleases = fifo.New[string, sessionEnd](maxFailedReleases)
 	ws.asked = map[*Worker]struct{}{}
 	ws.busyThreads.calls = fifo.New[store.Thread, string](maxBusyThreads)
+	ws.holds = holds{workers: map[*Worker]struct{}{}, cursors: map[store.Pool]heldCursor{}}
 	ws.rotation.init()
 }
 

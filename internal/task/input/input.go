@@ -83,14 +83,19 @@ func (l Lists) Read(ctx context.Context, call *store.Task, r *aetherv1.ReadInput
 	return page, err
 }
 
-// Arrived reports whether one of a call's callbacks, by name, has more bodies than the handler has got.
+// Arrived reports whether one of a call's callbacks, by name, has more bodies than the handler has got. The
+// empty name stands for the messages.
 func (l Lists) Arrived(ctx context.Context, id string, got map[string]uint32) (bool, error) {
 	if len(got) == 0 {
 		return false, nil
 	}
 	lengths, err := l.Store.CountCallInputs(ctx, id)
 	for name, count := range got {
-		if lengths[ListOf(name)] > int64(count) {
+		list := store.MessageList
+		if name != "" {
+			list = ListOf(name)
+		}
+		if lengths[list] > int64(count) {
 			return true, nil
 		}
 	}

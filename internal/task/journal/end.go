@@ -45,7 +45,7 @@ func (s *Service) end(ctx context.Context, turn Turn, r *aetherv1.WriteJournal, 
 	if last == nil {
 		return turn.End(ctx, r.GetEnd(), nil)
 	}
-	w, err := build(ctx, turn, call, r, change)
+	w, err := s.build(ctx, turn, call, r, change)
 	if err != nil {
 		return err
 	}

@@ -63,6 +63,7 @@ type Options struct {
 	Store      Store
 	Events     *taskevent.Service
 	MaxPayload func() int
+	MaxSteps   func() int
 	Logger     *slog.Logger
 }
 

@@ -12,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -179,7 +180,7 @@ func (s *Service) prepare(ctx context.Context, turn Turn, r *aetherv1.WriteJourn
 	if err != nil {
 		return nil, err
 	}
-	w, err := build(ctx, turn, call, r, change)
+	w, err := s.build(ctx, turn, call, r, change)
 	if err != nil || !declined {
 		return w, err
 	}
@@ -196,13 +197,13 @@ func (s *Service) prepare(ctx context.Context, turn Turn, r *aetherv1.WriteJourn
 	return w, nil
 }
 
-func build(ctx context.Context, turn Turn, call *store.Task, r *aetherv1.WriteJournal, change *aetherv1.JournalChange) (*store.JournalWrite, error) {
+func (s *Service) build(ctx context.Context, turn Turn, call *store.Task, r *aetherv1.WriteJournal, change *aetherv1.JournalChange) (*store.JournalWrite, error) {
 	data, err := proto.Marshal(change.GetRecord())
 	if err != nil {
 		return nil, err
 	}
 	w := &store.JournalWrite{
-		Call: call, Written: int64(min(r.GetOffset(), 1<<60)), Staged: r.GetPart() > 0,
+		Call: call, Written: int64(min(r.GetOffset(), 1<<60)), Staged: r.GetPart() > 0, MaxSteps: int64(s.o.MaxSteps()),
 		Record: store.JournalRecord{Seq: int64(r.GetSeq()), Digest: r.GetDigest(), Data: data, Showing: change.GetShowing()},
 	}
 	w.Record.Diverged = slices.ContainsFunc(change.GetRecord().GetEntries(), isCut)
@@ -222,8 +223,8 @@ func build(ctx context.Context, turn Turn, call *store.Task, r *aetherv1.WriteJo
 func checkLimits(last *store.JournalRecord, w *store.JournalWrite) error {
 	steps, size := w.Growth()
 	switch {
-	case last.Steps+steps > store.MaxCallSteps:
-		return wireerr.New(wireerr.CallLimit, "the call has reached its limit of %d steps", store.MaxCallSteps)
+	case steps > 0 && last.Steps+steps > w.MaxSteps:
+		return machine.TooManySteps(int(w.MaxSteps))
 	case last.Bytes+size > store.MaxJournalBytes:
 		return wireerr.New(wireerr.CallLimit, "the call's journal has reached its limit of %d bytes", store.MaxJournalBytes)
 	}

@@ -53,7 +53,7 @@ type Deadline struct {
 	AcceptingSince time.Time
 	// Worker is the presence of the [LaunchedIdentity]. It is needed for a launch.
 	Worker Presence
-	// Lingers reports that the last worker of a held call still runs a handler whose turn has ended.
+	// Lingers reports that the last worker of a retried call still runs a handler whose turn has ended.
 	Lingers bool
 }
 

@@ -62,7 +62,7 @@ func inTurn(t *store.Task, r *aetherv1.TaskOperation) bool {
 	case op == aetherv1.TaskOperation_OP_TYPE_RESUME, op == aetherv1.TaskOperation_OP_TYPE_CANCEL:
 		return !t.State.Over()
 	}
-	return !t.State.Over() && t.AssignedTo != "" && !IsHeld(t)
+	return !t.State.Over() && t.AssignedTo != "" && !AwaitsLingering(t)
 }
 
 // claimHolds reports whether an actor still has a task that it has claimed.

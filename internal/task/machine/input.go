@@ -35,7 +35,7 @@ func (w *Wait) addCallbacks(p *aetherv1.WaitSpec) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "wait_spec: callbacks needs ordered")
 	}
 	for name := range w.Callbacks {
-		if err := CheckCallbackName(name); err != nil {
+		if err := CheckCallbackName(name); err != nil && name != "" { // the empty name stands for the messages
 			return err
 		}
 	}

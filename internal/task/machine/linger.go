@@ -7,7 +7,7 @@ import (
 )
 
 // A step can run on after Stop or a deadline has ended its call. The call's clean-up and its retry wait for
-// that step. Such a retry is held: the call is queued, but still names its last worker.
+// that step. Meanwhile the retried call is queued, but still names its last worker.
 
 const (
 	// LingerNotice is the time in which a worker learns of a call's end, and reports that its handler still runs.
@@ -21,8 +21,8 @@ func MayLinger(t *store.Task, now time.Time) bool {
 	return t.State.Over() && t.State != store.TaskCompleted && t.AssignedTo != "" && now.Sub(t.EndedAt) < maxLinger
 }
 
-// IsHeld reports whether the retry of a call waits for the handler of its last turn.
-func IsHeld(t *store.Task) bool { return t.State == store.TaskQueued && t.AssignedTo != "" }
+// AwaitsLingering reports whether the retry of a call waits for the handler of its last turn.
+func AwaitsLingering(t *store.Task) bool { return t.State == store.TaskQueued && t.AssignedTo != "" }
 
 // storesLate reports whether a call takes late writes. Kept state would change the conversation after its end.
 func storesLate(t *store.Task) bool { return t.Replay.NeedsJournal() && !t.Replay.KeepsState }
@@ -30,14 +30,14 @@ func storesLate(t *store.Task) bool { return t.Replay.NeedsJournal() && !t.Repla
 // MayStoreLate rejects any worker but the one under which a call with a journal has just ended.
 func (m *Machine) MayStoreLate(a Actor, t *store.Task, turn uint64, now time.Time) error {
 	hadTurn := m.Roles(a, t)&Assignee != 0 && t.AssignedTo == a.Identity && uint64(t.Turn) == turn
-	if hadTurn && storesLate(t) && (MayLinger(t, now) || IsHeld(t)) {
+	if hadTurn && storesLate(t) && (MayLinger(t, now) || AwaitsLingering(t)) {
 		return nil
 	}
 	return m.turnEnded(a, t, turn)
 }
 
-// holdRetry follows the move of a retry. A worker that has itself failed the call has no step left.
-func (c *Change) holdRetry() {
+// delayRetry follows the move of a retry. A worker that has itself failed the call has no step left.
+func (c *Change) delayRetry() {
 	ended := c.Before
 	stopped := ended.State == store.TaskCancelled || !ended.DeadlineAt.IsZero() && !ended.EndedAt.Before(ended.DeadlineAt)
 	if stopped && storesLate(ended) && MayLinger(ended, c.now) {
@@ -45,14 +45,14 @@ func (c *Change) holdRetry() {
 	}
 }
 
-// ensureHold gives a held call a deadline, which keeps it out of the queues as a backoff does.
-func (c *Change) ensureHold() {
-	if t := &c.Task; IsHeld(t) && t.DueAt.IsZero() {
+// ensureLingerDeadline gives such a call a deadline, which keeps it out of the queues as a backoff does.
+func (c *Change) ensureLingerDeadline() {
+	if t := &c.Task; AwaitsLingering(t) && t.DueAt.IsZero() {
 		t.DueAt = c.now.Add(LingerNotice)
 	}
 }
 
-// endBackoff applies the deadline of a queued task. ensureHold renews that of a call that stays held.
+// endBackoff applies the deadline of a queued task. ensureLingerDeadline renews that of a call that waits on.
 func (c *Change) endBackoff(workerLingers bool) {
 	t := &c.Task
 	t.DueAt = time.Time{}

@@ -65,6 +65,9 @@ type Change struct {
 // The error is [ErrUnchanged], [ErrFinal] or a [*wireerr.Error], or it wraps [ErrInvalidTransition].
 func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) {
 	c := &Change{Before: t, Task: *t, m: m, now: now}
+	if !t.Held() {
+		c.endHold() // release 0.4.0 leaves the marks of a hold that has ended
+	}
 	if err := in.apply(c); err != nil {
 		return nil, err
 	}
@@ -74,7 +77,7 @@ func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) 
 	if err := c.ensureGate(); err != nil {
 		return nil, err
 	}
-	c.ensureHold()
+	c.ensureLingerDeadline()
 	c.ensureDeadline()
 	if c.Task.Mode == store.TaskStart && c.Task.State == store.TaskQueued {
 		c.Task.Launch = c.Task.Target // it may have released its identity while it waited

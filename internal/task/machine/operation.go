@@ -31,6 +31,9 @@ type Operation struct {
 	// WroteState reports that the call has changed its conversation's state. It is needed for a COMPLETE
 	// unless the actor [Role.Finishes] calls.
 	WroteState bool
+	// Handler is the sender's [HandlerMark], and OthersHeld counts the held calls of the pool. A hold needs both.
+	Handler    string
+	OthersHeld int
 	// Selection is set by the machine when it accepts a reply to a question with choices.
 	Selection *Selection
 	// Interjected is set by the machine when it accepts an input that is no reply.
@@ -95,6 +98,7 @@ func (c *Change) transition(o *Operation, has Role) error {
 		if !r.GetFinal() && why == reasonNotRunning && has&Assignee != 0 {
 			return c.loseWorker(why)
 		}
+		c.endHold()
 		why = c.recordFailure(r, cmp.Or(why, "it failed"))
 		if r.GetFinal() {
 			return c.move(Fail, why)
@@ -114,6 +118,10 @@ func (c *Change) transition(o *Operation, has Role) error {
 		if err := c.mayAsk(o); err != nil {
 			return err
 		}
+		if r.GetWaitSpec().GetHold() != nil {
+			return c.hold(o)
+		}
+		c.endHold()
 		if o.Overtaken {
 			return c.move(Interrupt, "")
 		}
@@ -137,7 +145,7 @@ func (c *Change) retry(why string) error {
 	if err := c.move(Retry, why); err != nil || !t.IsCall() {
 		return err
 	}
-	c.holdRetry()
+	c.delayRetry()
 	if err := c.restartTime(); err != nil || t.Type != TypeA2A {
 		return err
 	}
@@ -183,6 +191,8 @@ func (in Command) apply(c *Change) (err error) {
 	switch w := DecodeWait(c.Task.Wait); {
 	case in.Event == Retry:
 		err = c.retry(why)
+	case in.Event == Resume && w.IsHold():
+		err = c.move(Resume, HeldReason)
 	case in.Event == Resume && (w.journaled() || QuestionOf(c.Task.Wait).Restricted()):
 		return wireerr.New(wireerr.InvalidArgument, "only a reply or its time ends the call's question or sleep")
 	default:

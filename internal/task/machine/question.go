@@ -254,7 +254,7 @@ func (c *Change) resume(o *Operation, why string) error {
 	case hasInput && working && r.GetInterject() && o.Questions.Standing == "":
 		o.Interjected = true
 		return nil // the input is stored without a transition
-	case hasInput && working && Suspended(t.State):
+	case hasInput && working && Suspended(t.State) && o.Questions.Standing == "":
 		return wireerr.New(wireerr.InvalidArgument, "the call has no open question: it is %s", StateText(t.State))
 	case hasInput && w != nil && w.Question != nil:
 		if err := c.accepts(o, w.Question); err != nil {
@@ -262,7 +262,7 @@ func (c *Change) resume(o *Operation, why string) error {
 		}
 	}
 	if o.Questions.Standing != "" {
-		return nil // the call is awake, and finds the reply when it waits again
+		return nil // the call is awake or held, and its handler finds the reply later
 	}
 	return c.move(Resume, why)
 }

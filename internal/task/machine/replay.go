@@ -9,8 +9,6 @@ import (
 
 // Limits of a resumable call.
 const (
-	// MaxSteps bounds its steps.
-	MaxSteps = store.MaxCallSteps
 	// maxLosses is the number of lost workers after which it fails, unless it has stored a step or
 	// begun a wait in between.
 	maxLosses = 5
@@ -79,6 +77,8 @@ type Record struct {
 	Turn uint64
 	// Step reports that a step is stored, and NewStep that its name has had no result.
 	Step, NewStep bool
+	// MaxSteps bounds the steps of the call.
+	MaxSteps int
 	// Ordered reports a record of the ordered journal, which counts its own steps. The task counts that whole
 	// journal as one step.
 	Ordered bool
@@ -96,8 +96,8 @@ func (in Record) apply(c *Change) error {
 		return notResumable()
 	case in.Ordered:
 		r.Steps = max(r.Steps, 1)
-	case in.NewStep && r.Steps >= MaxSteps:
-		return wireerr.New(wireerr.CallLimit, "the call has reached its limit of %d steps", MaxSteps)
+	case in.NewStep && int(r.Steps) >= in.MaxSteps:
+		return TooManySteps(in.MaxSteps)
 	case in.NewStep:
 		r.Steps++
 	}
@@ -105,6 +105,11 @@ func (in Record) apply(c *Change) error {
 		r.Losses = 0
 	}
 	return c.Repeat(in.Repeated)
+}
+
+// TooManySteps returns the rejection of a step beyond the limit.
+func TooManySteps(limit int) *wireerr.Error {
+	return wireerr.New(wireerr.CallLimit, "the call has reached its limit of %d steps (tasks.max_steps)", limit)
 }
 
 // Repeat exempts repeated output from the limit of the call's events.

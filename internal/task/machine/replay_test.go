@@ -9,7 +9,7 @@ import (
 
 func TestStepsOfACall(t *testing.T) {
 	t.Parallel()
-	newStep := Record{By: byWorker, Turn: 1, Step: true, NewStep: true}
+	newStep := Record{By: byWorker, Turn: 1, Step: true, NewStep: true, MaxSteps: 1000}
 	sameStep := Record{By: byWorker, Turn: 1, Step: true}
 	full := func(t *store.Task) { t.Replay.Steps = 1000 }
 	checkRules(t, []rule{

@@ -49,7 +49,7 @@ func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 	if e.Kind == store.EventStatus {
 		w.Name, w.Status = "", wireStatus(store.TaskState(e.Name))
 		if wait := machine.DecodeWait(e.Detail.Wait); wait != nil {
-			w.Question, w.QuestionToken = wait.Question.Wire(), wait.Token
+			w.Question, w.QuestionToken, w.Held = wait.Question.Wire(), wait.Token, wait.IsHold()
 		}
 		if e.Name == store.StatusPaused {
 			w.Status, w.Paused = aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT, true

@@ -53,9 +53,13 @@ var (
 		Name: "aether_agent_queued_oldest_age_seconds", Type: "gauge", ByAgent: true,
 		Help: "How long an agent's oldest call has waited for a worker." + wholeDeployment,
 	}
+	agentHeld = Family{
+		Name: "aether_agent_calls_held", Type: "gauge", ByAgent: true,
+		Help: "An agent's calls that wait for a handler that fits their journal." + wholeDeployment,
+	}
 	agentPaused = Family{Name: "aether_agent_paused", Type: "gauge", Help: "1 for a pool that an operator has paused." + wholeDeployment, ByAgent: true}
 
-	agentFamilies = []Family{agentEnded, agentTokens, agentDuration, agentFirstToken, agentOpen, agentQueueAge, agentPaused}
+	agentFamilies = []Family{agentEnded, agentTokens, agentDuration, agentFirstToken, agentOpen, agentQueueAge, agentHeld, agentPaused}
 )
 
 func (f Family) desc() *prometheus.Desc { return prometheus.NewDesc(f.Name, f.Help, f.labels(), nil) }
@@ -72,23 +76,24 @@ func collectAgents(c *Counts, to chan<- prometheus.Metric) {
 		to <- prometheus.MustNewConstHistogram(duration, calls.Duration.Count, calls.Duration.Sum, calls.Duration.Buckets, agent.label())
 		to <- prometheus.MustNewConstHistogram(first, calls.FirstToken.Count, calls.FirstToken.Sum, calls.FirstToken.Buckets, agent.label())
 	}
-	open, age, paused := agentOpen.desc(), agentQueueAge.desc(), agentPaused.desc()
+	open, age, held, paused := agentOpen.desc(), agentQueueAge.desc(), agentHeld.desc(), agentPaused.desc()
 	for agent, calls := range busiest(c.AgentOpenCalls) {
 		for i, n := range []int64{calls.Running, calls.Queued, calls.Waiting} {
 			to <- prometheus.MustNewConstMetric(open, prometheus.GaugeValue, float64(n), agent.label(), agentOpen.Values[i])
 		}
 		to <- prometheus.MustNewConstMetric(age, prometheus.GaugeValue, calls.Age.Seconds(), agent.label())
+		to <- prometheus.MustNewConstMetric(held, prometheus.GaugeValue, float64(calls.Held), agent.label())
 	}
 	for _, agent := range c.PausedAgents {
 		to <- prometheus.MustNewConstMetric(paused, prometheus.GaugeValue, 1, agent.label())
 	}
 }
 
-// busiest keeps the [MaxAgents] agents with the most running and then queued calls, and adds up the others.
+// busiest keeps the [MaxAgents] agents with the most held, then running and then queued calls, and adds up the others.
 func busiest(all map[Agent]OpenCalls) map[Agent]OpenCalls {
 	ranked := slices.SortedFunc(maps.Keys(all), func(a, b Agent) int {
 		x, y := all[a], all[b]
-		return cmp.Or(cmp.Compare(y.Running, x.Running), cmp.Compare(y.Queued, x.Queued), cmp.Compare(y.Age, x.Age), cmp.Compare(a.label(), b.label()))
+		return cmp.Or(cmp.Compare(y.Held, x.Held), cmp.Compare(y.Running, x.Running), cmp.Compare(y.Queued, x.Queued), cmp.Compare(y.Age, x.Age), cmp.Compare(a.label(), b.label()))
 	})
 	kept := map[Agent]OpenCalls{}
 	for i, agent := range ranked {
@@ -97,7 +102,7 @@ func busiest(all map[Agent]OpenCalls) map[Agent]OpenCalls {
 			agent = Agent{}
 		}
 		sum := kept[agent]
-		kept[agent] = OpenCalls{sum.Running + calls.Running, sum.Queued + calls.Queued, sum.Waiting + calls.Waiting, max(sum.Age, calls.Age)}
+		kept[agent] = OpenCalls{sum.Running + calls.Running, sum.Queued + calls.Queued, sum.Waiting + calls.Waiting, max(sum.Age, calls.Age), sum.Held + calls.Held}
 	}
 	return kept
 }

@@ -10,6 +10,8 @@ type OpenCalls struct {
 	Running, Queued, Waiting int64
 	// Age is how long the oldest call has waited for a worker.
 	Age time.Duration
+	// Held counts the calls that wait for code that fits. They also count by their state.
+	Held int64
 }
 
 // Histogram has the number and the sum of some samples, and their cumulative counts by upper bound.

@@ -13,6 +13,8 @@ const Recent = 15 * time.Minute
 // Calls counts the open calls by their state, and those that have failed recently.
 type Calls struct {
 	Running, Queued, Waiting, Failed int64
+	// Held calls also count by their state.
+	Held int64
 	// OldestMS is since when the oldest has waited for a worker; 0 if none does.
 	OldestMS int64
 }
@@ -23,6 +25,8 @@ func (c Calls) plus(n store.CallCount) Calls {
 		c.Running += n.Calls
 	case store.TaskQueued, store.TaskAssigned, store.TaskStarting:
 		c.Queued += n.Calls
+	case store.CountedHeld:
+		c.Held += n.Calls
 	case store.TaskFailed:
 		c.Failed += n.Calls
 	default:

@@ -1,0 +1,40 @@
+package store
+
+import (
+	"context"
+	"strings"
+	"time"
+)
+
+// HeldPrefix begins the [Task.Missed] of a held call. Package machine defines the rest.
+const HeldPrefix = "held:"
+
+// HoldAttempt is the [CallFailure.Attempt] of the report on a call's last hold. As a failure, the report is
+// also counted, expired and erased by release 0.4.0.
+const HoldAttempt = 0
+
+// Held reports whether a call waits for a handler that fits its journal, or such a handler is trying it.
+// Release 0.4.0 leaves the prefix in place when the call gets further, so another wait also ends the hold.
+func (t *Task) Held() bool {
+	return strings.HasPrefix(t.Missed, HeldPrefix) && (t.Wait == "" || strings.Contains(t.Wait, `"key":"held"`))
+}
+
+// HeldCall has the fields of a hibernated, held [Task] that decide which handlers should try it.
+type HeldCall struct {
+	ID, Target, Missed string
+	ChangedMS          int64
+}
+
+// HeldCalls reads the calls that are [Task.Held]. A pool includes the calls to its single agents.
+type HeldCalls interface {
+	// HeldPools returns, in order, up to limit pools that follow after and have held calls.
+	HeldPools(ctx context.Context, after Pool, limit int) ([]Pool, error)
+	// HeldCalls returns up to limit hibernated calls that follow after, by their last change.
+	HeldCalls(ctx context.Context, pool Pool, after HeldCall, limit int) ([]HeldCall, error)
+	// CountHeldCalls counts the hibernated calls, up to most.
+	CountHeldCalls(ctx context.Context, pool Pool, most int) (int, error)
+	// CountOfferedCalls counts the calls that are queued or have a worker, and have changed since a time.
+	CountOfferedCalls(ctx context.Context, pool Pool, since time.Time) (int, error)
+	// LastHold returns the report on a call's last hold, or else the zero value.
+	LastHold(ctx context.Context, id string) (CallFailure, error)
+}

@@ -1,0 +1,204 @@
+package machine
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// A strict handler holds a call whose journal it does not fit. The hold is a hibernation, and the call stays
+// [store.Task.Held] while other handlers try it. Its Missed has the number of holds, and then a mark of each handler
+// that has held it. Release 0.4.0 keeps that column, and takes those words for identities that no worker has.
+
+// HeldReason is all that the caller of a held call learns about the cause.
+const HeldReason = "The call waits for a fix of the agent, and will then continue."
+
+const (
+	heldKey = "held"
+	// maxMarks bounds the handlers that a call remembers. It forgets the oldest.
+	maxMarks = 64
+	// maxMissing and maxOperationID bound the operations of a report.
+	maxMissing     = 1000
+	maxOperationID = 512
+
+	// The same handler gets a held call again after a backoff, because the cause may pass by itself.
+	firstHoldBackoff = 5 * time.Second
+	lastHoldBackoff  = 10 * time.Minute
+	// holdSpacing is the mean time between two such tries in one pool. It bounds the cost of many held calls.
+	holdSpacing = time.Second
+	// MaxHeldCount is how far the held calls of a pool are counted for that.
+	MaxHeldCount = 20_000
+)
+
+// HoldReport is the stored form of an [aetherv1.HoldReport]. Its JSON is the cause of a [store.CallFailure].
+type HoldReport struct {
+	Description string   `json:"description"`
+	Worker      string   `json:"worker"`
+	Version     uint32   `json:"version"`
+	Missing     []string `json:"missing,omitempty"`
+	Traceback   string   `json:"-"`
+	AtMS        int64    `json:"-"`
+}
+
+// DecodeHoldReport returns nil for anything but a stored report.
+func DecodeHoldReport(stored store.CallFailure) *HoldReport {
+	report := &HoldReport{Traceback: stored.Traceback, AtMS: stored.AtMS}
+	if json.Unmarshal([]byte(stored.Cause), report) != nil {
+		return nil
+	}
+	return report
+}
+
+// HandlerMark returns the word by which held calls remember a handler. It is empty for an SDK that cannot hold calls.
+func HandlerMark(identity, handlerID string) string {
+	if handlerID == "" {
+		return ""
+	}
+	sum := sha256.Sum256([]byte(identity + " " + handlerID))
+	return base64.RawURLEncoding.EncodeToString(sum[:6])
+}
+
+// Untried reports whether a handler that has served since a time has certainly not held a call.
+func Untried(call *store.HeldCall, mark string, since time.Time) bool {
+	_, marks := splitHolds(call.Missed)
+	return !slices.Contains(marks, mark) && (len(marks) < maxMarks || since.UnixMilli() > call.ChangedMS)
+}
+
+func splitHolds(missed string) (holds int, marks []string) {
+	rest, held := strings.CutPrefix(missed, store.HeldPrefix)
+	if !held {
+		return 0, nil
+	}
+	count, words, _ := strings.Cut(rest, " ")
+	holds, _ = strconv.Atoi(count)
+	return holds, strings.Fields(words)
+}
+
+// IsHold reports whether a wait, which may be nil, is that of a held call.
+func (w *Wait) IsHold() bool {
+	return w != nil && w.Ordered && w.Key == heldKey && w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION)
+}
+
+func checkHold(o *Operation) error {
+	report := o.Request.GetWaitSpec().GetHold()
+	isInvalid := func(id string) bool { return id == "" || len(id) > maxOperationID }
+	switch {
+	case !o.Wait.IsHold() || len(o.Wait.Callbacks)+len(o.Request.GetEvents()) > 0:
+		return wireerr.New(wireerr.InvalidArgument, "wait_spec: hold needs an ordered hibernation with the key %q, and takes neither callbacks nor output", heldKey)
+	case report.GetVersion() == 0:
+		return wireerr.New(wireerr.InvalidArgument, "wait_spec: hold.version is 0")
+	case len(report.GetMissing()) > maxMissing || slices.ContainsFunc(report.GetMissing(), isInvalid):
+		return wireerr.New(wireerr.InvalidArgument, "wait_spec: hold.missing has at most %d ids, each of 1 to %d bytes", maxMissing, maxOperationID)
+	}
+	return nil
+}
+
+// hold handles a WAIT_FOR with a report.
+func (c *Change) hold(o *Operation) error {
+	if err := checkHold(o); err != nil {
+		return err
+	}
+	holds, marks := splitHolds(c.Task.Missed)
+	c.Task.Missed = store.HeldPrefix + strconv.Itoa(holds+1) + " " + appendWord(strings.Join(marks, " "), o.Handler, maxMarks)
+
+	sent := o.Request.GetWaitSpec().GetHold()
+	cause, err := json.Marshal(HoldReport{
+		Description: diagnostic.Clean(sent.GetDescription(), diagnostic.MaxReason), Worker: o.By.Identity, Version: sent.GetVersion(), Missing: sent.GetMissing(),
+	})
+	if err != nil {
+		return err
+	}
+	c.Failure = &store.CallFailure{
+		Attempt: store.HoldAttempt, AtMS: c.now.UnixMilli(), Cause: string(cause), Traceback: diagnostic.CleanEnds(sent.GetTraceback(), diagnostic.MaxReason),
+	}
+
+	wait, backoff := *o.Wait, min(firstHoldBackoff<<min(holds, 10), lastHoldBackoff)
+	wait.WakeMS = c.now.Add(max(backoff, c.spacing(o.OthersHeld))).UnixMilli()
+	return c.await(&wait, HeldReason)
+}
+
+// spacing returns a random delay that spreads the tries of a pool's held calls.
+func (c *Change) spacing(held int) time.Duration {
+	return time.Duration((0.5 + c.m.Random()) * float64(held) * float64(holdSpacing))
+}
+
+// endHold records that a run has got further. The next write adds a status event, even that of a sleep.
+func (c *Change) endHold() {
+	if c.Task.Held() {
+		c.Task.StoredStatus = ""
+	}
+	if strings.HasPrefix(c.Task.Missed, store.HeldPrefix) {
+		c.Task.Missed = ""
+	}
+}
+
+// Fits reports that the handler of a held call is about to store or show something.
+type Fits struct {
+	By   Actor
+	Turn uint64
+}
+
+func (in Fits) apply(c *Change) error {
+	if !c.Before.Held() || c.m.MayWrite(in.By, c.Before, in.Turn) != nil {
+		return ErrUnchanged
+	}
+	c.endHold()
+	return nil
+}
+
+// Offer queues a hibernated, held call, because a handler has not tried it.
+type Offer struct {
+	// Missed is the value on which that decision rests.
+	Missed string
+}
+
+func (in Offer) apply(c *Change) error {
+	if t := c.Before; !t.Held() || t.State != store.TaskHibernated || t.Missed != in.Missed {
+		return ErrUnchanged
+	}
+	return c.move(Resume, HeldReason)
+}
+
+// PostponeOffer extends the backoff of a held call, because its pool is trying another one.
+type PostponeOffer struct {
+	Rev int64
+	// Held counts the held calls of the pool.
+	Held int
+}
+
+func (in PostponeOffer) apply(c *Change) error {
+	if c.Before.Rev != in.Rev {
+		return ErrUnchanged
+	}
+	c.Task.DueAt = c.now.Add(c.spacing(max(in.Held, 1)))
+	return nil
+}
+
+// ErrBeingTried rejects [Forgive] while the call has a worker.
+var ErrBeingTried = wireerr.New(wireerr.Unavailable, "a handler is trying the call; repeat the request")
+
+// Forgive accompanies an operator's record in the journal of a held call. Every handler may then try the call again.
+type Forgive struct{}
+
+func (Forgive) apply(c *Change) error {
+	switch t := c.Before; {
+	case !t.Held():
+		return wireerr.New(wireerr.InvalidArgument, "the call is not held: it is %s", StateText(t.State))
+	case t.AssignedTo != "":
+		return ErrBeingTried
+	}
+	c.Task.Missed = store.HeldPrefix + "0"
+	if c.Task.State != store.TaskHibernated {
+		return nil
+	}
+	return c.move(Resume, HeldReason)
+}
