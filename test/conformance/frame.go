@@ -84,6 +84,10 @@ type Frame struct {
 	Finished bool `json:"finished,omitempty"`
 	// QueueReason is in the result of "getTask".
 	QueueReason string `json:"queueReason,omitempty"`
+	// Held is in that result too, and in the event "output".
+	Held bool `json:"held,omitempty"`
+	// Strict is an option of "serve". Number is then the handler's version, and Script replaces each request.
+	Strict bool `json:"strict,omitempty"`
 
 	// Scripted makes the handler of "serve" run each request as a script, which is a JSON list of
 	// frames. The handler emits the event "run" (Task, Attempt, Parent, User, EndUser), and then
@@ -102,7 +106,17 @@ type Frame struct {
 	//	remember  appends Text to the value of Key in the call's state, and writes the new value.
 	//	receive   emits "callback" (the URL of the callback Name as Text), and writes its next body. If DelayMs
 	//	          is set, it writes "expired" after that time instead.
-	//	messages  writes the new messages in brackets, with commas between them.
+	//	messages  writes the new messages in brackets, with commas between them. Kind "wait" waits for one.
+	//
+	// The scenarios of deploys add:
+	//
+	//	raise       raises an ordinary error with Text.
+	//	compensate  performs Script. After the error of a "raise" it performs Next, and raises that error again.
+	//	version     writes the call's version.
+	//	ask         has Key.
+	//	call        with Kind "afterEnd" orders a clean-up.
+	//	step        with Kind "record" returns a typed object whose field "text" has Text. The type of "widerRecord"
+	//	            also requires the field "currency". The handler writes the text.
 	//
 	// The scenarios of the journal need the following too. Python has them in its own suite, so its driver
 	// does not. The Text of "serve", if any, replaces {version} in each request.
@@ -117,7 +131,7 @@ type Frame struct {
 	//	step      with Kind "unstorable" returns what JSON cannot encode. With "date" it returns Text as the
 	//	          language's date, and the handler writes the year.
 	//	remember  performs Script between its read and its change.
-	//	ask       has Key, and performs Next if the reply is "yes".
+	//	ask       performs Next if the reply is "yes".
 	//	sleep     with Kind "random" sleeps for a random part of DelayMs.
 	//	call      reads the child under a stored time limit of DelayMs, if that is set.
 	Scripted  bool     `json:"scripted,omitempty"`

@@ -153,6 +153,15 @@ var scenarios = []scenario{
 		typescript: {"web/sdk/test/journal.test.ts", "reads no result again on the worker that has stored it"},
 	}},
 
+	{run: renamedStep, shows: "Strict: a renamed step holds the call, and the rollback ends it"},
+	{run: typoInTheFirstLine, shows: "Strict: an error in a replay holds the call, and starts no clean-up"},
+	{run: refundedOrderNeverShips, shows: "Strict: a retry does not go on without a compensation that has run"},
+	{run: oldAndNewReplicas, shows: "Strict: during a rollout, each of 80 calls finds the code that fits"},
+	{run: resultGetsARequiredField, shows: "Strict: a result that no longer fits its type holds the call"},
+	{run: harmlessDeploy, shows: "Strict: other text and another order of steps need nothing"},
+	{run: operatorContinuesANewerCall, shows: "Strict: a call of a newer version is held until an operator continues it"},
+	{run: waitForAMessage, shows: "A wait for a message frees the worker"},
+
 	{run: badArguments, shows: "Invalid or oversized arguments get typed errors, and the session survives"},
 	{run: badOutput, shows: "Split characters are joined; invalid or oversized output gets typed errors"},
 	{run: lateOutput, shows: "Output for a call that the worker has lost gets a typed error"},

@@ -60,6 +60,21 @@ class Run:
         return None
 
 
+@dataclasses.dataclass
+class Record:
+    text: str
+
+
+@dataclasses.dataclass
+class WiderRecord:
+    text: str
+    currency: str
+
+
+class ScriptError(Exception):
+    """The error of the action "raise"."""
+
+
 class Peer:
     """One client with its handlers."""
 
@@ -126,7 +141,7 @@ class Peer:
     async def on_script(self, call):
         fields = {"parent": call.parent_id, "user": call.user, "endUser": call.end_user}
         self.emit("run", task=call.id, attempt=call.attempt, **fields)
-        await self.perform(call, call.json() or [])
+        await self.perform(call, self.code or call.json() or [])
 
     async def perform(self, call, script):
         for f in map(Frame, script):
@@ -140,11 +155,24 @@ class Peer:
                 return f.text
             case "hold":
                 return fail(await self.wait(call, "hold", task=call.id, text=f.text))
+            case "raise":
+                raise ScriptError(f.text)
+            case "compensate":
+                try:
+                    return await self.perform(call, f.script)
+                except ScriptError:
+                    await self.perform(call, f.next)
+                    raise
+            case "version":
+                return str(call.version)
+            case "step" if f.kind:
+                function = {"record": self.record, "widerRecord": self.wider_record}[f.kind]
+                return (await call.step(f.name, function, call, f)).text
             case "step":
                 return await call.step(f.name, self.step, call, f)
             case "ask":
                 data = json.loads(f.data or "null")
-                options = f.options(choices="texts", approvers="approvers")
+                options = f.options(choices="texts", approvers="approvers", key="key")
                 return (await call.ask(f.text, data=data, **options)).text
             case "sleep":
                 return await call.sleep(f.delayMs / 1000)
@@ -153,7 +181,8 @@ class Peer:
             case "receive":
                 return await self.receive_body(call, f)
             case "messages":
-                return f"[{','.join(message.text for message in await call.messages())}]"
+                messages = await call.messages(wait=f.kind == "wait")
+                return f"[{','.join(message.text for message in messages)}]"
             case "remember":
                 value = (await call.state.get(f.key) or b"").decode() + f.text
                 await call.state.put(f.key, value)
@@ -166,6 +195,12 @@ class Peer:
         await self.perform(call, f.script)
         return f.text
 
+    async def record(self, call, f) -> Record:
+        return Record(await self.step(call, f))
+
+    async def wider_record(self, call, f) -> WiderRecord:
+        return WiderRecord(await self.step(call, f), "EUR")
+
     async def receive_body(self, call, f):
         callback = await call.callback(f.name)
         self.emit("callback", text=callback.url)
@@ -177,6 +212,9 @@ class Peer:
     async def call_from(self, call, f):
         if f.kind == "plain":
             return await (await self.client.call(f.to, f.text, **f.call_options())).text()
+        if f.kind == "afterEnd":
+            await call.call(f.to, f.text, after_end=True)
+            return ""
         relay, detached = f.kind == "relay", f.kind == "detached"
         answer = await call.call(f.to, f.text, relay=relay, detached=detached, **f.call_options())
         for message in f.texts or ():
@@ -253,6 +291,8 @@ class Peer:
                 options = f.options(
                     resumable="resumable", messages="messages", when_busy="whenBusy"
                 )
+                options |= f.options(strict="strict", version="number")
+                self.code = f.script
                 handler = self.on_script if f.scripted else self.on_call
                 client.serve(handler, concurrency=f.concurrency, **options)
             case "call":
@@ -333,6 +373,7 @@ class Peer:
     async def read(self, answer, until):
         async for e in answer:
             fields = {"task": answer.id, "number": e.seq, "kind": e.kind, "name": e.name}
+            fields["held"] = e.held
             self.emit("output", text=e.text, data="" if e.text else e.data.decode(), **fields)
             if e.seq == until:
                 return None
@@ -350,7 +391,7 @@ def fail(end):
 
 def task_result(info):
     result = {"status": info.status, "attempt": info.attempt, "reason": info.reason}
-    return result | {"queueReason": info.queue_reason}
+    return result | {"queueReason": info.queue_reason, "held": info.held}
 
 
 def summary(c):
