@@ -23,6 +23,7 @@ var usageTests = []test{
 	{"journals share a write with state", journalsShareAWriteWithState},
 	{"a first read opens the state", firstReadOpensTheState},
 	{"journals are atomic, and count until they are purged", journalsAreAtomicAndCountUntilTheyArePurged},
+	{"held calls are found, with their last report", heldCallsAreFoundWithTheirLastReport},
 	{"a reset within a turn is charged once", resetWithinATurnIsChargedOnce},
 	{"keys count for their workspace or their last writer", keysCountForTheirWorkspaceOrWriter},
 	{"cards and grants count until they are removed", cardsAndGrantsCount},
