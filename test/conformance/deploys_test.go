@@ -46,7 +46,7 @@ func (r *rollout) replace(version int64, code []Frame) {
 func (r *rollout) wantHeld(cause string) {
 	r.Helper()
 	eventually(r.T, "the hold", func() bool { return r.caller.do("getTask", r.call).Held })
-	if report := r.operate(r.T, "calls", "errors", r.call.Task); !strings.Contains(report, cause) {
+	if report := r.deployment.operate(r.T, "calls", "errors", r.call.Task); !strings.Contains(report, cause) {
 		r.Errorf("the report lacks %q:\n%s", cause, report)
 	}
 }
@@ -85,7 +85,7 @@ func refundedOrderNeverShips(w *world) {
 	r := w.rollOut(shop(step("charge")), []Frame{step("charge"), failing})
 	eventually(w.T, "the failure", func() bool { return r.caller.do("getTask", r.call).Status == "failed" })
 	r.replace(1, r.old)
-	w.operate(w.T, "calls", "retry", r.call.Task)
+	w.deployment.operate(w.T, "calls", "retry", r.call.Task)
 	r.wantHeld("not repeated: step:refund#0")
 	r.caller.do("cancelCall", r.call)
 	equal(w.T, "the status after Stop", r.caller.do("getTask", r.call).Status, "cancelled")
@@ -137,7 +137,7 @@ func operatorContinuesANewerCall(w *world) {
 	r.call = r.caller.start(w.pool())
 	question := r.caller.question(r.call, approveOrder.Text)
 	isListed := func(flags ...string) bool {
-		return strings.Contains(w.operate(w.T, append([]string{"calls", "list", "--to", w.pool()}, flags...)...), r.call.Task)
+		return strings.Contains(w.deployment.operate(w.T, append([]string{"calls", "list", "--to", w.pool()}, flags...)...), r.call.Task)
 	}
 	equal(w.T, "the lists with the call", []bool{isListed("--version", "1"), isListed("--version", "2"), isListed("--held")}, []bool{false, true, false})
 
@@ -145,7 +145,7 @@ func operatorContinuesANewerCall(w *world) {
 	r.caller.do("answer", reply(r.call, question, "yes"))
 	r.wantHeld("the call has version 2, and the handler version 1")
 	equal(w.T, "the call is listed as held", isListed("--held"), true)
-	w.operate(w.T, "calls", "continue", "--to", w.pool(), "--yes")
+	w.deployment.operate(w.T, "calls", "continue", "--to", w.pool(), "--yes")
 	r.caller.want("read", r.call, Frame{Text: "charge yes1"})
 	equal(w.T, "the side effects", effects(r.workers...), "audit charge")
 }
