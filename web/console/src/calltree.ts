@@ -28,9 +28,13 @@ export const agentOf = (c: Call): string => c.target.split("::")[2] ?? c.target;
 /** Returns a call's root caller, a user without the prefix. */
 export const userOf = (c: Call): string => c.caller.replace(/^us::/, "");
 
+/** Returns the status of a call, or "held". */
+export const stateOf = (c: Call): string => (c.held ? "held" : c.status);
+
 /** Returns why a call waits or why it has ended; "" if it works or has completed without a failed sub-call. */
 export function explain(c: Call, children: readonly Call[] = []): string {
   if (c.status === "completed") return c.failedDescendant ? `${agentOf(c.failedDescendant)} failed: ${c.failedDescendant.reason}` : "";
+  if (c.held) return c.hold?.description ?? "waits for code that fits";
   if (c.status === "waiting_input") return `waits for a reply: ${c.reason}`;
   if (ended.has(c.status) || c.status === "queued") return c.reason;
   if (c.disconnectedAtMs > 0n) return `its worker disconnected at ${time(Number(c.disconnectedAtMs))}`;

@@ -3,7 +3,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import type { JSX } from "preact";
 import { Action } from "../action.tsx";
 import type { Operator } from "../admin.ts";
-import { agentOf, explain, type Node, treeOf, userOf } from "../calltree.ts";
+import { agentOf, explain, type Node, stateOf, treeOf, userOf } from "../calltree.ts";
 import { counted, exact, line } from "../format.ts";
 import { ended } from "../history.ts";
 import { live, useLoad } from "../load.ts";
@@ -11,6 +11,7 @@ import { addressLink, Facts, type Link, Page, Related, Status, type ViewProps, w
 import { href } from "../route.ts";
 import { Name, Panel } from "../ui.tsx";
 import { CallFailures } from "./callfailures.tsx";
+import { CallHold } from "./callhold.tsx";
 import { titleOf, took } from "./calls.tsx";
 import { CallTimeline } from "./calltimeline.tsx";
 import { statusBadge, toneOf } from "./tasks.tsx";
@@ -23,7 +24,7 @@ async function loadTree(admin: Operator, callId: string, signal: AbortSignal): P
   const [call] = callId ? (await list({ callId })).calls : [];
   if (!call) throw new ConnectError("The call does not exist. It may have expired or been erased.", Code.NotFound);
   const [below, root] = await Promise.all([list({ ancestorId: call.rootId }), call.rootId === callId ? undefined : list({ callId: call.rootId })]);
-  return { nodes: treeOf([call, ...(root?.calls ?? []), ...below.calls.filter((c) => c.link)]), cut: below.nextPageToken !== "" };
+  return { nodes: treeOf([...(root?.calls ?? []), ...below.calls.filter((c) => c.link), call]), cut: below.nextPageToken !== "" };
 }
 
 /** A call within its tree. */
@@ -35,7 +36,7 @@ export function CallPage({ admin, route }: ViewProps): JSX.Element {
   return (
     <Page
       id="call" parent={["Calls", href(["calls"])]} about={<Name text={id} class="id" />}
-      title={node ? <><Name text={titleOf(node.call)} /> {statusBadge(node.call.status)}</> : "Call"}
+      title={node ? <><Name text={titleOf(node.call)} /> {statusBadge(stateOf(node.call))}</> : "Call"}
       actions={node && <Actions admin={admin} call={node.call} nodes={nodes} done={loaded.again} />}
     >
       <Status of={loaded} />
@@ -45,6 +46,7 @@ export function CallPage({ admin, route }: ViewProps): JSX.Element {
           <Panel title="Tree" aside={<span class="note">{loaded.value?.cut ? "the newest " : ""}{counted(nodes.length, "call")} {tokens(nodes.map((n) => n.call), "· tokens: ")}</span>}>
             <Tree nodes={nodes} selected={id} />
           </Panel>
+          <CallHold call={node.call} />
           <CallFailures admin={admin} calls={[...new Set([...(node.depth === 0 ? causesOf(nodes) : []), node])].map((n) => n.call)} />
           <div class="split">
             <CallTimeline admin={admin} node={node} />
@@ -93,7 +95,7 @@ function Actions({ admin, call, nodes, done }: { admin: Operator; call: Call; no
 function causesOf(nodes: readonly Node[]): Node[] {
   const failed = nodes[0]?.call.status === "failed";
   const counts = (c: Call): boolean => (failed ? c.status === "failed" : !ended.has(c.status));
-  return nodes.filter((n) => counts(n.call) && (n.call.status === "queued" || !n.children.some(counts)) && explain(n.call)).slice(0, maxCauses);
+  return nodes.filter((n) => counts(n.call) && (n.call.status === "queued" || n.call.held || !n.children.some(counts)) && explain(n.call)).slice(0, maxCauses);
 }
 
 function Causes({ nodes }: { nodes: readonly Node[] }): JSX.Element {
@@ -106,7 +108,7 @@ function Causes({ nodes }: { nodes: readonly Node[] }): JSX.Element {
         const detail = rest.join("\n") || (launch && !first.includes(launch.reason) ? `Last launch: ${launch.reason}` : "");
         return (
           <div key={call.callId} class={`banner cause tone-${failed ? "red" : "amber"}`} data-testid="cause">
-            <strong><Name text={agentOf(call)} /> {failed ? "failed" : call.status === "queued" ? "is queued" : "is waiting"}</strong>
+            <strong><Name text={agentOf(call)} /> {failed ? "failed" : call.held ? "is held" : call.status === "queued" ? "is queued" : "is waiting"}</strong>
             <Name text={first} />
             {launch ? <a href={href(["tasks", launch.taskId])}>Open the launch</a> : null}
             {detail ? <Name text={detail} class="cause-detail" /> : null}
@@ -134,7 +136,7 @@ function Tree({ nodes, selected }: { nodes: readonly Node[]; selected: string })
               <span><strong><Name text={agentOf(c)} /></strong> <Name text={line(c.title, 100)} /></span>
               <Name class="note" text={[c.link === "detached" && "detached", line(explain(c, children))].filter(Boolean).join(" · ")} />
             </span>
-            <span>{statusBadge(c.status)}</span>
+            <span>{statusBadge(stateOf(c))}</span>
             <span class="gantt">
               {bar(Number(c.createdAtMs), Number(c.startedAtMs) || endOf(c), "grey")}
               {c.startedAtMs > 0n ? bar(Number(c.startedAtMs), endOf(c), toneOf(c.status)) : null}
@@ -154,7 +156,7 @@ function Summary({ call: c }: { call: Call }): JSX.Element {
     <Panel title="Summary">
       <Facts facts={[
         ["User", userOf(c)], ["Agent", addressLink(c.target)], ["Worker", addressLink(c.worker)], ["Attempt", `${c.attempt} of ${Math.max(c.attempt, c.maxAttempts)}`],
-        ["Created", when(c.createdAt)], ["Ended", when(c.endedAtMs / 1000n)], ["Deadline", when(c.deadlineAtMs / 1000n)], ["Tokens", tokens([c])],
+        ["Version", c.version ? String(c.version) : ""], ["Created", when(c.createdAt)], ["Ended", when(c.endedAtMs / 1000n)], ["Deadline", when(c.deadlineAtMs / 1000n)], ["Tokens", tokens([c])],
       ]} />
       <Related links={links} />
     </Panel>

@@ -1,6 +1,6 @@
 import type { Call } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
 import type { JSX } from "preact";
-import { agentOf, explain, gist, userOf } from "../calltree.ts";
+import { agentOf, explain, gist, stateOf, userOf } from "../calltree.ts";
 import { elapsed, exact, line } from "../format.ts";
 import { anyOf, Choice, List, PeriodOrRange, rangeMs, Search, sinceMs, useRows } from "../list.tsx";
 import { live } from "../load.ts";
@@ -25,7 +25,7 @@ const layout: Layout<Call> = {
       title: "Request", class: "wide",
       cell: (c) => <span class="stacked"><Name text={titleOf(c)} /><Name text={gist(explain(c))} class={c.status === "failed" || (c.status === "completed" && c.failedDescendant) ? "note why bad-text" : "note why"} /></span>,
     },
-    { title: "State", cell: (c) => statusBadge(c.status) },
+    { title: "State", cell: (c) => statusBadge(stateOf(c)) },
     { title: "User", cell: (c) => <Name text={userOf(c)} /> },
     { title: "Agent", cell: (c) => <span class="stacked"><Name text={agentOf(c)} /><Name class="note" text={c.parentId ? `${c.workspace} · sub-call` : c.workspace} /></span> },
     {
@@ -43,7 +43,7 @@ export function Calls({ admin, route }: ViewProps): JSX.Element {
     const filter = {
       user, endUsers: true, workspace, contextId, roots: !agent && !state && !contextId,
       sinceMs: stableSince(route.query["page"], rangeMs(route, "since") || sinceMs(route)), untilMs: rangeMs(route, "until"), open: state === "open",
-      statuses: state === "waiting" ? waiting : [state].filter((s) => s && s !== "open"),
+      statuses: state === "waiting" ? waiting : [state].filter((s) => s && s !== "open" && s !== "held"), held: state === "held",
       ...(agent.includes("::") ? { target: agent } : { implementation: agent }),
     };
     const r = await admin.listCalls({ ...paging, pageToken: paging.pageToken.replace(/^\d+~/, ""), filter, details: true }, { signal });
@@ -57,7 +57,7 @@ export function Calls({ admin, route }: ViewProps): JSX.Element {
           <Search route={route} name="agent" label="Agent" placeholder="name or address" />
           <Search route={route} name="workspace" label="Workspace" placeholder="all" />
           <Search route={route} name="context" label="Conversation" placeholder="context id" />
-          <Choice route={route} name="state" label="State" options={anyOf(["open", "running", "queued", "waiting", "completed", "failed", "cancelled"])} />
+          <Choice route={route} name="state" label="State" options={anyOf(["open", "running", "queued", "waiting", "held", "completed", "failed", "cancelled"])} />
           <PeriodOrRange route={route} label="Created in" unset="any period" />
         </List>
       </div>

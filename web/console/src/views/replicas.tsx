@@ -35,7 +35,7 @@ const layout: Layout<Row> = {
     { title: "State", class: "wide", cell: (r) => <><State of={r} />{r.controls.map((c) => <Control key={c.address} of={c} />)}</> },
     { title: "Replicas", class: "number", cell: (r) => exact(r.replicas) },
     count("Slots", (r) => r.slots), count("Running", (r) => r.calls?.running), count("Queued", (r) => r.calls?.queued),
-    count("Waiting", (r) => r.calls?.waiting), count("Failed in 15 min", (r) => r.calls?.failed),
+    count("Waiting", (r) => r.calls?.waiting), count("Held", (r) => r.calls?.held), count("Failed in 15 min", (r) => r.calls?.failed),
   ],
 };
 

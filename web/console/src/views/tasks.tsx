@@ -19,8 +19,8 @@ const tones: Readonly<Record<string, string>> = {
 };
 const active = Object.keys(tones).filter((status) => !ended.has(status));
 
-/** Returns the colour of a task's status. */
-export const toneOf = (status: string): string => tones[status] ?? "blue";
+/** Returns the colour of a task's status, or of a held call. */
+export const toneOf = (status: string): string => (status === "held" ? "amber" : (tones[status] ?? "blue"));
 
 /** Returns the badge of a task's status. */
 export const statusBadge = (status: string): JSX.Element => <Badge tone={toneOf(status)}>{status.replaceAll("_", " ")}</Badge>;
