@@ -116,8 +116,7 @@ func TestSameHandlerGetsAHeldCallAfterABackoff(t *testing.T) {
 				s.t.Fatalf("the backoff is %v, want %d s", left, seconds)
 			}
 			if seconds > 20 {
-				_, err := s.a.Tasks.Command(s.t.Context(), r.id, machine.Command{Event: machine.Resume})
-				s.wantCode(err, "")
+				_, _ = s.a.Tasks.Change(s.t.Context(), r.id, machine.Offer{Missed: s.wantState(r.id, store.TaskHibernated).Missed})
 			} else {
 				r.x.WantNone((seconds - 1) * time.Second)
 			}

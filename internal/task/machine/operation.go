@@ -191,8 +191,6 @@ func (in Command) apply(c *Change) (err error) {
 	switch w := DecodeWait(c.Task.Wait); {
 	case in.Event == Retry:
 		err = c.retry(why)
-	case in.Event == Resume && w.IsHold():
-		err = c.move(Resume, HeldReason)
 	case in.Event == Resume && (w.journaled() || QuestionOf(c.Task.Wait).Restricted()):
 		return wireerr.New(wireerr.InvalidArgument, "only a reply or its time ends the call's question or sleep")
 	default:

@@ -13,7 +13,7 @@ const longCallWaitMs = 60_000;
 /** One reason why the deployment is not healthy. */
 export interface Finding {
   /** The id of the tile that it colours. */
-  about: "gateways" | "waiting" | "queued" | "dead" | "calls-failed" | "calls-queued";
+  about: "gateways" | "waiting" | "queued" | "dead" | "calls-failed" | "calls-held" | "calls-queued";
   tone: "amber" | "red";
   text: string;
   /** The view that has the details. */
@@ -29,7 +29,8 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
   if (broken > 0) list.push({ about: "gateways", tone: "red", text: `${counted(broken, "dependency is", "dependencies are")} unhealthy` });
   if (totals.deadLetters > 0n) list.push({ about: "dead", tone: "red", text: counted(totals.deadLetters, "dead letter"), link: href(["dead-letters"]) });
 
-  const { failed = 0n, oldestQueuedMs = 0n } = totals.calls ?? {};
+  const { failed = 0n, held = 0n, oldestQueuedMs = 0n } = totals.calls ?? {};
+  if (held > 0n) list.push({ about: "calls-held", tone: "amber", text: `${counted(held, "call")} held for a fix`, link: href(["calls"], { state: "held" }) });
   if (failed > 0n) list.push({ about: "calls-failed", tone: "amber", text: `${counted(failed, "call")} failed in 15 min`, link: href(["calls"], { state: "failed" }) });
   const queuedFor = oldestQueuedMs > 0n ? Number(overview.atMs - oldestQueuedMs) : 0;
   if (queuedFor >= longCallWaitMs) list.push({ about: "calls-queued", tone: "amber", text: `a call has been queued for ${span(queuedFor)}`, link: href(["calls"], { state: "queued" }) });
