@@ -237,3 +237,18 @@ func TestQuestionOfAWokenCallKeepsItsDeadline(t *testing.T) {
 		}
 	})
 }
+
+func TestSleepEndsOnTime(t *testing.T) {
+	onStage(t, func(s *stage) {
+		r := s.orderedRun()
+		for _, length := range []time.Duration{200 * time.Millisecond, 1400 * time.Millisecond, 1550 * time.Millisecond, 7300 * time.Millisecond} {
+			start, sleep := time.Now(), orderedSleep("sleep")
+			sleep.TimeoutMs = length.Milliseconds()
+			r.wait("", sleep, "")
+			r = s.begin(r.x)
+			if late := time.Since(start) - length; late < -time.Millisecond || late > 50*time.Millisecond {
+				s.t.Errorf("a sleep of %v ended %v late", length, late)
+			}
+		}
+	})
+}

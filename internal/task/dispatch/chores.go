@@ -22,6 +22,7 @@ type later struct {
 	requeue         func(heldTurn)
 	checkTurn       func(heldTurn)
 	acquit          func(store.CallQueue)
+	endSleep        func(sleeper)
 	adoptNew        func()
 	release         func(endedHold)
 	storeDefault    func(*Worker)
@@ -74,6 +75,7 @@ func (d *Dispatcher) defineChores() {
 		checkTurn:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
 		requeue:      chore.Define(q, func(ctx context.Context, x heldTurn) { d.requeue(ctx, x.worker, x.id) }),
 		acquit:       chore.Define(q, d.acquit),
+		endSleep:     chore.Define(q, d.endSleep),
 		adoptNew:     chore.DefineSingle(q, d.adoptNew),
 		release:      chore.Define(q, func(ctx context.Context, x endedHold) { d.release(ctx, x.id, x.end) }),
 		storeDefault: chore.Define(q, func(ctx context.Context, w *Worker) { w.StoreDefault(ctx) }),

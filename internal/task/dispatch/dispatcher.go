@@ -99,6 +99,7 @@ type Dispatcher struct {
 	routes  routes
 	later   later
 	uptime  uptime
+	timers  timers
 	reading chan struct{}           // a semaphore of maxConcurrentReads
 	unknown map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
 
@@ -115,6 +116,7 @@ func New(ctx context.Context, tasks Tasks, o Options) *Dispatcher {
 	d.uptime.since = o.Now()
 	d.workers.init()
 	d.routes.init()
+	d.timers.pending = map[sleeper]*time.Timer{}
 	d.defineChores()
 	return d
 }
@@ -143,6 +145,7 @@ func (d *Dispatcher) Open(readers Readers) {
 
 // Close stops listening to the other gateways. The owner of the chores waits for those.
 func (d *Dispatcher) Close() {
+	d.timers.stop()
 	d.o.Controls.Close()
 	for _, stop := range d.stops {
 		stop()

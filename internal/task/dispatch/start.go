@@ -125,6 +125,9 @@ func (d *Dispatcher) RunEffects(before, after *store.Task, effects machine.Effec
 	if effects.Has(machine.AcquitSuspects) {
 		d.later.acquit(after.Queue())
 	}
+	if machine.Suspended(after.State) && isShortWait(after) {
+		d.setTimer(after)
+	}
 	if before.Held() != after.Held() || after.Held() && before.State == store.TaskRunning {
 		d.later.offerHeld(after.Pool())
 	}

@@ -34,7 +34,7 @@ func (d *Dispatcher) Jobs() []maintenance.Job {
 		{Name: "offer held calls", Every: time.Second, Run: d.sweepHeld},
 		{Name: "revoke task tokens", Every: time.Second, Run: d.revokeTokens},
 		{Name: "reconcile the tasks of this gateway", Every: repairEvery, Run: d.repairLocal},
-		{Name: "handle task deadlines", Every: time.Second, Elected: true, Run: func(ctx context.Context) error { return d.sweepDue(ctx, 0) }},
+		{Name: "handle task deadlines", Every: time.Second, Elected: true, Run: func(ctx context.Context) error { return d.sweepDue(ctx, timerLookahead) }},
 		{Name: "dispatch queued tasks", Every: repairEvery, Elected: true, Run: d.repairCluster},
 		{Name: "explain queued launches", Every: explainAfter, Elected: true, Run: d.explainQueuedLaunches},
 	}
@@ -47,7 +47,7 @@ func (d *Dispatcher) Jobs() []maintenance.Job {
 // repairLocal is the part of the repair that every gateway does.
 func (d *Dispatcher) repairLocal(ctx context.Context) error {
 	d.reconcile(ctx)
-	return errors.Join(d.servePools(ctx), d.sweepWaits(ctx), d.sweepDue(ctx, overdueAfter))
+	return errors.Join(d.servePools(ctx), d.sweepWaits(ctx), d.sweepDue(ctx, -overdueAfter))
 }
 
 // repairCluster is the part of the repair that the elected gateway does.
@@ -56,22 +56,29 @@ func (d *Dispatcher) repairCluster(ctx context.Context) error {
 	return errors.Join(d.sweepTargets(ctx), d.launchPools(ctx), d.sweepSelfAssigned(ctx), d.failLongQueued(ctx))
 }
 
-// sweepDue handles the tasks whose deadline passed at least overdue ago.
-func (d *Dispatcher) sweepDue(ctx context.Context, overdue time.Duration) error {
+// sweepDue handles the tasks whose deadline is at most some time ahead, which may be negative. A task that is not
+// due yet may get a timer.
+func (d *Dispatcher) sweepDue(ctx context.Context, ahead time.Duration) error {
 	for ctx.Err() == nil {
 		since, ok := d.accepting()
 		if !ok {
 			break
 		}
-		due, err := d.o.Store.DueTasks(ctx, d.o.Now().Add(-overdue), sweepPage)
+		now := d.o.Now()
+		due, err := d.o.Store.DueTasks(ctx, now.Add(ahead), sweepPage)
 		if err != nil {
 			d.uptime.interrupt(d.o.Now())
 			return err
 		}
 		for i := range due {
-			d.due(ctx, &due[i], since)
+			switch t := &due[i]; {
+			case !t.DueAt.After(now):
+				d.due(ctx, t, since)
+			case !isShortWait(t):
+				d.setTimer(t)
+			}
 		}
-		if len(due) < sweepPage {
+		if len(due) < sweepPage || due[sweepPage-1].DueAt.After(now) {
 			break
 		}
 	}
