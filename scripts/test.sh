@@ -40,23 +40,24 @@ report_progress() {
 }
 report_progress >&2 2>/dev/null &
 
-if [ "${1:-}" = infra ]; then
-	doing "installation of the servers" scripts/deps.sh infra
-else
-	doing "installation of the servers" scripts/deps.sh
+if [ "${1:-}" != short ]; then
+	doing "installation of the servers" scripts/deps.sh "${1:-}"
+	doing "installation of the npm packages" scripts/npm.sh
 fi
-doing "installation of the npm packages" scripts/npm.sh
 
 # A developer's gateway settings must not reach the tests.
 for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 	case "$name" in AETHER_TEST_LONG | AETHER_TEST_BOUNDS | AETHER_TEST_INFRA | AETHER_TEST_SETUPS | AETHER_TEST_FSYNC | AETHER_VECTORS) ;; *) unset "$name" ;; esac
 done
 
+# These slow suites need no server, and are quick without the race detector.
+serverless="./internal/store/sqlite ./internal/store/feed ./internal/streams/embedded ./internal/acl/limits
+	./internal/base/socket ./internal/config"
+
 # The slow suites, longest first. Only the long tier runs them with the race detector.
 slow="./test/browser ./test/e2e ./internal/streams/rabbitmq ./test/compat ./test/conformance ./internal/gateway ./internal/cli
-	./test/work ./internal/store/postgres ./internal/testutil/testservices ./test/... ./scripts ./internal/store/sqlite
-	./internal/store/migrate ./internal/store/tables ./internal/store/feed ./internal/cluster/presence/redis
-	./internal/streams/embedded ./internal/acl/limits ./internal/base/socket ./internal/config ./docs"
+	./test/work ./internal/store/postgres ./internal/testutil/testservices ./test/... ./scripts
+	./internal/store/migrate ./internal/store/tables ./internal/cluster/presence/redis $serverless ./docs"
 
 # Matches the slow suites that run a browser, other languages or earlier releases. They run each time,
 # because Go's cache of results does not know those inputs. The others declare theirs with
@@ -92,7 +93,7 @@ rerun_tests() {
 	go_test -count=1 -o "$linked/$group/" "$@"
 }
 
-# Runs a command whose linkers and tests trade memory for processor time.
+# Runs a command whose compilers, linkers and tests trade memory for processor time.
 roomy() {
 	(export GOGC=400 && "$@")
 }
@@ -122,7 +123,7 @@ stage() {
 # Builds the gateway once for all suites that start it. The argument is -race, or none.
 build_gateway() {
 	export AETHER_TEST_GATEWAY="$linked/gateway${1:-}/gateway"
-	doing "build of the gateway" scripts/go.sh build -ldflags=-w -o "$AETHER_TEST_GATEWAY.built" "$@" ./cmd/gateway
+	doing "build of the gateway" roomy scripts/go.sh build -ldflags=-w -o "$AETHER_TEST_GATEWAY.built" "$@" ./cmd/gateway
 	# Go touches its output even if that is up to date, which would void the cached results of its users.
 	cmp -s "$AETHER_TEST_GATEWAY.built" "$AETHER_TEST_GATEWAY" || cp -f "$AETHER_TEST_GATEWAY.built" "$AETHER_TEST_GATEWAY"
 }
@@ -191,6 +192,17 @@ computing_suites() {
 	stage "race detector" roomy go_test -race -tags unit -p 4 $(quick)
 }
 
+# Leaves out the other slow suites, which take long to link and would skip most of their tests,
+# and the packages whose tests link a whole gateway even with the tag unit.
+# The build configuration is that of `make build`, so Go compiles little more than the test files.
+# shellcheck disable=SC2086 # lists
+short_tests() {
+	packages=$(quick | grep -vE '/internal/(api/a2a|api/openai|api/rest|cli/load|connector/a2ajoin)$') || return
+	# Go would also compile the packages that have no tests.
+	packages=$(scripts/go.sh list -tags unit -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $serverless $packages) || return
+	roomy go_test -short -tags unit -p 4 $packages
+}
+
 # Runs the Go tests that call testtier.Setup.
 # shellcheck disable=SC2046,SC2086 # lists
 production_setups() {
@@ -217,13 +229,13 @@ start=$(date +%s) stages=.
 # shellcheck disable=SC2046,SC2086 # lists
 case "${1:-all}" in
 short)
-	stage packages go_test -short -p 4 $slow ./...
-	stage benchmark bench_test -short
+	prefer_memory
+	stage packages short_tests
 	;;
 all)
 	prefer_memory
 	build_gateway
-	stage compile compile
+	stage compile roomy compile
 	# Nothing runs beside the slow suites: on a slow machine, their brokers would miss timeouts.
 	slow_suites
 	beside computing_suites sdk_suites
@@ -259,6 +271,8 @@ bounds)
 setups)
 	export AETHER_TEST_SETUPS=1
 	build_gateway
+	# Both halves use the Python environment, and must not create it at the same time.
+	scripts/python.sh install >/dev/null
 	beside production_setups installed_packages
 	;;
 infra)

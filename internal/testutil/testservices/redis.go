@@ -14,6 +14,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 const redisStartLimit = 20 * time.Second
@@ -34,6 +36,7 @@ type RedisServer struct {
 // restart it. The server ends with the test.
 func Redis(tb testing.TB) *RedisServer {
 	tb.Helper()
+	testtier.SkipShort(tb)
 	binary, err := exec.LookPath("redis-server")
 	if err != nil {
 		tb.Fatalf("testservices: %v", missing("redis-server"))
