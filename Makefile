@@ -25,7 +25,7 @@ build: ## Build bin/gateway: static, with its version stamped
 	CGO_ENABLED=0 go build -trimpath -ldflags '$(LDFLAGS)' -o bin/gateway ./cmd/gateway
 
 .PHONY: dist
-dist: ## Build the archives for Linux and macOS, amd64 and arm64, with checksums, in dist/
+dist: ## Build the archives and wheels for Linux and macOS, and the npm archive, in dist/ (needs Python and Node)
 	VERSION='$(VERSION)' LDFLAGS='$(LDFLAGS)' scripts/dist.sh '$(DIST)' $(PLATFORMS)
 
 .PHONY: test
@@ -33,7 +33,7 @@ test: ## Run the tests, on real servers and in virtual time (installs what they 
 	@scripts/test.sh
 
 .PHONY: test-short
-test-short: ## Run the quick tests: no RabbitMQ, PostgreSQL or race detector
+test-short: ## Run the quick Go tests, which need no server and install nothing
 	@scripts/test.sh short
 
 .PHONY: test-release
@@ -49,6 +49,12 @@ test-long:
 .PHONY: test-setups
 test-setups:
 	@scripts/test.sh setups
+
+# Test the Python SDK on one interpreter: PYTHON=python3.14
+.PHONY: test-python
+test-python: deps
+	@scripts/npm.sh
+	@scripts/python.sh test
 
 # Test against proxies, failover setups and third-party software (installs more): ONLY=regexp
 .PHONY: test-infra
@@ -82,7 +88,10 @@ test-rabbitmq4:
 	@scripts/rabbitmq4.sh
 
 .PHONY: check
-check: format-check vet lint python-check generate-check console-check tidy-check test test-setups ## Run all checks that a change must pass
+check: check-sources test test-setups ## Run all checks that a change must pass
+
+.PHONY: check-sources
+check-sources: format-check vet lint python-check generate-check console-check tidy-check
 
 .PHONY: fmt
 fmt: ## Format the Go files
@@ -143,6 +152,16 @@ console-check:
 .PHONY: compose-check
 compose-check:
 	scripts/compose-check.sh
+
+# Check the GitHub workflows
+.PHONY: workflow-check
+workflow-check:
+	scripts/go.sh tool -modfile=tools/ci.mod actionlint
+
+# Look for known vulnerabilities in the Go code that the gateway and the Go SDK call (needs vuln.go.dev)
+.PHONY: vuln-check
+vuln-check:
+	scripts/go.sh tool -modfile=tools/ci.mod govulncheck ./cmd/... ./client/...
 
 .PHONY: tidy-check
 tidy-check:

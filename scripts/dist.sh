@@ -1,5 +1,6 @@
 #!/bin/sh
-# Builds the release archives and their checksums; `make dist` sets VERSION and LDFLAGS.
+# Builds the release archives, the wheels, the npm archive and their checksums.
+# `make dist` sets VERSION and LDFLAGS.
 #
 #   scripts/dist.sh DIRECTORY OS/ARCH...
 set -eu
@@ -11,6 +12,16 @@ temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 trap 'exit 1' HUP INT TERM
 
+python=$(scripts/python.sh install)
+(cd sdk/python && "$python" -m hatchling build --target wheel --directory "$temp")
+
+# npm packs a copy, so that the archive has no files of an earlier build. Only the copy can be published.
+scripts/npm.sh
+mkdir -p "$temp/web/sdk"
+cp -R web/sdk/src web/sdk/*.json web/sdk/README.md "$temp/web/sdk"
+ln -s "$PWD/node_modules" "$PWD/LICENSE" "$temp"
+(cd "$temp/web/sdk" && npm pkg delete private && npm pack --loglevel warn --pack-destination "$temp")
+
 for platform; do
 	os=${platform%/*} arch=${platform#*/}
 	name=aether-gateway_${VERSION}_${os}_$arch
@@ -18,9 +29,11 @@ for platform; do
 	GOOS=$os GOARCH=$arch scripts/go.sh build -ldflags "$LDFLAGS" -o "$temp/$name/gateway" ./cmd/gateway
 	cp LICENSE README.md CHANGELOG.md "$temp/$name"
 	tar -C "$temp" -czf "$temp/$name.tar.gz" "$name"
+	"$python" scripts/server_wheel.py "$temp/$name/gateway" "$platform" "$temp"
 done
 
 cd "$temp"
-if command -v sha256sum >/dev/null; then sha256sum -- *.tar.gz; else shasum -a 256 -- *.tar.gz; fi >SHA256SUMS
-mv -- *.tar.gz SHA256SUMS "$out"
-echo "$out/SHA256SUMS lists the archives"
+set -- *.tar.gz *.whl *.tgz
+if command -v sha256sum >/dev/null; then sha256sum -- "$@"; else shasum -a 256 -- "$@"; fi >SHA256SUMS
+mv -- "$@" SHA256SUMS "$out"
+echo "$out/SHA256SUMS lists the files"

@@ -9,7 +9,7 @@ if ! command -v node >/dev/null 2>&1 || ! command -v npm >/dev/null 2>&1; then
 fi
 
 # Of the directories of the workspace too: node_modules links to them.
-state=$(cat package.json package-lock.json web/*/package.json | sha256sum | cut -d ' ' -f 1)
+state=$(cat package.json package-lock.json web/*/package.json | { sha256sum 2>/dev/null || shasum -a 256; } | cut -d ' ' -f 1)
 if [ "$(cat node_modules/.state 2>/dev/null || true)" = "$state" ]; then
 	exit 0
 fi

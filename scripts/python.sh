@@ -9,6 +9,8 @@
 #   scripts/python.sh install-bench  the same for the benchmark's environment
 #   scripts/python.sh fmt         format the code
 #   scripts/python.sh generate    compile proto/ into sdk/python/src/aether/proto
+#
+# PYTHON names the interpreter of the environment, such as python3.14.
 set -eu
 cd "$(dirname "$0")/.."
 root=$PWD
@@ -29,14 +31,14 @@ fail() {
 
 # Installs the pinned packages, unless the environment has them.
 environment() {
-	state=$(sha256sum <"$requirements")
+	state=$({ sha256sum 2>/dev/null || shasum -a 256; } <"$requirements")${PYTHON:-}
 	if [ "$(cat "$venv/.state" 2>/dev/null || true)" = "$state" ] && [ -x "$venv/bin/python" ]; then
 		return
 	fi
 	# venv would empty the target of a link, and then fail.
 	[ ! -L "$venv" ] || fail "$venv is a link to an environment that does not match $requirements"
 	# The system's interpreter is an optimised build, and one from pyenv usually is not.
-	for python in /usr/bin/python3 python3 ""; do
+	for python in "${PYTHON:-/usr/bin/python3}" "${PYTHON:-python3}" ""; do
 		[ -n "$python" ] || fail "needs Python 3.11 or newer with venv; scripts/deps.sh installs it"
 		"$python" -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && break
 	done

@@ -1,3 +1,3 @@
-// Package packages installs the gateway and the Go SDK outside the checkout, in the
+// Package packages installs the gateway, the wheels and the Go SDK outside the checkout, in the
 // ways that the docs describe, and runs a call with each. It needs no network.
 package packages

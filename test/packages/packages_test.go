@@ -109,12 +109,30 @@ func start(t *testing.T, dir string, env []string, args ...string) *bufio.Reader
 	return bufio.NewReader(out)
 }
 
-// runCalls starts a gateway in dev mode, and calls an agent with the SDK and with the command line.
-func runCalls(t *testing.T, gateway, agent string) {
+func shortTempDir(t *testing.T) string {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "aether-packages-") //nolint:usetesting // a data directory needs a short path
 	must(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
+	return dir
+}
+
+// importNpmArchive unpacks the npm archive in dist, and imports it with the checkout's dependencies.
+func importNpmArchive(t *testing.T, dist string) {
+	t.Helper()
+	run(t, dist, nil, "sh", "-c", "tar -xzf aether-gateway-sdk-*.tgz")
+	modules, err := filepath.Abs(root + "/node_modules")
+	must(t, err)
+	must(t, os.Symlink(modules, filepath.Join(dist, "node_modules")))
+	// Inside a package, Node resolves the package's own name through its exports.
+	run(t, filepath.Join(dist, "package"), nil, "node", "--input-type=module", "--eval",
+		`import "@aether-gateway/sdk"; import "@aether-gateway/sdk/agent";`)
+}
+
+// runCalls starts a gateway in dev mode, and calls an agent with the SDK and with the command line.
+func runCalls(t *testing.T, gateway, agent string) {
+	t.Helper()
+	dir := shortTempDir(t)
 	running := testservices.StartGateway(t, command(t.Context(), dir, []string{"AETHER_OPS_ADDR=off"}, gateway, "dev"))
 	env := []string{"AETHER_ADDR=" + running.GRPC}
 	token, _ := run(t, dir, nil, gateway, "token", "create", "--kind", "agent", "--workspace", "demo", "--impl", "hello", "--spec", "1")
@@ -155,9 +173,14 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 			args, archives = append(args, "PLATFORMS="+host), 1
 		}
 		run(t, root, nil, args...)
-		if checked, _ := run(t, dist, nil, "sha256sum", "--check", "SHA256SUMS"); strings.Count(checked, ".tar.gz: OK") != archives {
-			t.Errorf("want %d archives:\n%s", archives, checked)
+		checked, _ := run(t, dist, nil, "sha256sum", "--check", "SHA256SUMS")
+		for suffix, want := range map[string]int{".tar.gz": archives, ".whl": archives + 1, ".tgz": 1} {
+			if strings.Count(checked, suffix+": OK") != want {
+				t.Errorf("want %d files that end in %s:\n%s", want, suffix, checked)
+			}
 		}
+		t.Run("wheels", func(t *testing.T) { runReadmeFromWheels(t, dist) })
+		t.Run("npm archive", func(t *testing.T) { importNpmArchive(t, dist) })
 		name := "aether-gateway_" + tag + "_" + strings.ReplaceAll(host, "/", "_")
 		run(t, dist, nil, "tar", "-xzf", name+".tar.gz")
 		gateway := filepath.Join(dist, name, "gateway")

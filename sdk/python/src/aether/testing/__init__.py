@@ -1,7 +1,8 @@
 """Tests a handler or a framework's agent on a real gateway, with scripted replies and children.
 
 With `pytest_plugins = ["aether.testing"]`, a test can take the fixture `agent_tester`. It starts
-the program that AETHER_TEST_GATEWAY names, or else `gateway` from the PATH.
+the program that AETHER_TEST_GATEWAY names, or else that of `aether-gateway[server]`, or else
+`gateway` from the PATH.
 """
 
 from collections.abc import Iterator

@@ -1,0 +1,62 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  check:
+    strategy:
+      fail-fast: false
+      matrix:
+        targets: [check-sources workflow-check, test, test-setups]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 75
+    # The tests take their servers, Chromium and protoc from the packages of Debian 12.
+    container:
+      image: buildpack-deps:bookworm
+      options: --init --shm-size 2g
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # test/compat builds the earlier releases
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: make deps ${{ matrix.targets }}
+
+  python:
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.11", "3.12", "3.13", "3.14"]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    container:
+      image: python:${{ matrix.python }}-bookworm
+      options: --init --shm-size 2g
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: make test-python PYTHON=python${{ matrix.python }}
+
+  compose:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 75
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: make compose-check test-compose
