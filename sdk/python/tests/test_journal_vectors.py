@@ -37,3 +37,17 @@ def test_fold(case: dict) -> None:
         "unanswered": order.unanswered,
         "timers": {b.id: b.at_ms for b in order.begins.values() if type_of(b.id) in TIMERS},
     }
+
+
+@pytest.mark.parametrize("case", VECTORS["strict_folds"], ids=lambda case: case["why"])
+def test_strict_fold(case: dict) -> None:
+    order = Order()
+    for entry in case["entries"]:
+        order.apply(ParseDict(entry, Entry()))
+    assert case["expect"] == {
+        "version": order.version,
+        "required": list(order.required),
+        "outcomes": sorted(order.outcomes()),
+        "results": sorted(order.results),
+        "strikes": order.strikes,
+    }

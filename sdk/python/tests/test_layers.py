@@ -19,6 +19,7 @@ LAYERS = [
     {"_messages"},
     {"_calls", "_services"},
     {"_journal"},
+    {"_inference"},
     {"_worker"},
     {"_tasks", "_shutdown", "_views"},
     {"_client"},

@@ -66,6 +66,7 @@ M = TypeVar("M", bound=_MessageHandler)
 C = TypeVar("C", bound=_CallHandler)
 N = TypeVar("N", bound=Callable[[Notice], object])
 
+_MAX_VERSION = (1 << 31) - 1
 _MAX_CONCURRENCY = 1024
 
 
@@ -147,6 +148,8 @@ class Client:
         when_busy: WhenBusy | None = None,
         keep_state: bool = False,
         messages: bool = False,
+        strict: bool | None = None,
+        version: int = 1,
     ) -> C | Callable[[C], C]:
         """Registers the handler that answers calls to this agent or task, and to its pool.
 
@@ -156,7 +159,8 @@ class Client:
 
         Args:
             concurrency: The number of handlers at once. Further calls stay at the gateway.
-            attempts: For calls whose caller set none. Raise it only if a retry is safe.
+            attempts: For calls whose caller set none. Raise it only if a retry is safe. With
+                `strict`, they are the tries of each step that sets none, and the call gets one.
             resumable: The handler's side effects are in `Call.step`. After a question, a sleep, a
                 deploy or a crash, any replica runs it again from its first line.
             when_busy: For a call whose conversation has a queued or running call. The default is
@@ -164,6 +168,10 @@ class Client:
             keep_state: Later calls see a resumable call's `Call.state` even if it waits, fails or
                 is cancelled. A new message cancels a call whose question its sender could answer.
             messages: The resumable handler reads `Call.messages`, so callers may use `Answer.send`.
+            strict: A call whose journal the resumable handler does not repeat is held until a
+                handler does, and retries happen inside the steps. Use it for all new code.
+            version: `Call.version` of the calls that this strict handler begins. The handler
+                holds a call that has a higher one.
         """
         check.integer("concurrency", concurrency, 1, _MAX_CONCURRENCY)
         check.integer("attempts", attempts, 1, MAX_ATTEMPTS)
@@ -171,6 +179,11 @@ class Client:
             raise InvalidArgument("keep_state needs resumable=True")
         if messages and not resumable:
             raise InvalidArgument("messages needs resumable=True")
+        check.integer("version", version, 1, _MAX_VERSION)
+        if strict and not resumable:
+            raise InvalidArgument("strict needs resumable=True")
+        if version != 1 and not strict:
+            raise InvalidArgument("version needs strict=True")
         busy = pb.WHEN_BUSY_UNSPECIFIED
         if when_busy is not None:
             busy = check.choice("when_busy", when_busy, WHEN_BUSY)
@@ -186,8 +199,14 @@ class Client:
                     busy,
                     bool(keep_state),
                     bool(messages),
+                    version if strict else 0,
                 )
             )
+            if resumable and strict is None:
+                log.warning(
+                    "pass strict=True to serve, so that a deploy cannot fail an open call or "
+                    "repeat its steps; strict=False keeps the present rules without this line"
+                )
             return handler
 
         return register if handler is None else register(handler)

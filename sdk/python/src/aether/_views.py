@@ -8,7 +8,6 @@ import threading
 from collections.abc import Callable, Coroutine, Iterable, Iterator
 from typing import Any, TypeVar, Unpack
 
-from ._base import passing
 from ._base.bridge import Bridge, Jobs, View, calls, iterates, waits
 from ._base.threads import Function
 from ._calls import answer as _answer
@@ -21,6 +20,7 @@ from ._calls.taskinfo import TaskStatus
 from ._journal import identity, pauses
 from ._journal import inputs as _inputs
 from ._journal import state as _state
+from ._journal.run import Run
 from ._journal.steps import StepOptions, passes_keywords
 from ._messages import message as _message
 from ._worker import call as _call
@@ -158,16 +158,17 @@ class CallState(View[_state.CallState]):
 class _TurnBridge(Bridge):
     """Raises the end of a turn in the thread that waits."""
 
-    def __init__(self, loop: asyncio.AbstractEventLoop, hold: Hold) -> None:
+    def __init__(self, loop: asyncio.AbstractEventLoop, hold: Hold, run: Run | None) -> None:
         super().__init__(loop)
         self._hold = hold
+        self._run = run
         self._threads = threading.local()
 
     def wait(
         self, work: Coroutine[Any, Any, T], *, bounded: bool = True, jobs: Jobs | None = None
     ) -> T:
         thread = vars(self._threads).setdefault("own", identity.Thread())
-        thread.passing = passing.capture()
+        thread.passing = self._run.rules.capture() if self._run else None
         caller = identity.thread.set(thread)
         try:
             return super().wait(work, bounded=bounded, jobs=jobs)
@@ -201,7 +202,7 @@ class Call(_call.CallFields, View[_call.Call]):
 
     def __init__(self, call: _call.Call, bridge: Bridge) -> None:
         _call.CallFields.__init__(self, call._assignment, call._hold)
-        View.__init__(self, call, _TurnBridge(bridge.loop, call._hold))
+        View.__init__(self, call, _TurnBridge(bridge.loop, call._hold, call._run))
         self.state = CallState(call.state, self._bridge)
         self.media_type, self.data, self.text = call.media_type, call.data, call.text
         self.files = [StoredFile(file, self._bridge) for file in call.files]
@@ -223,6 +224,11 @@ class Call(_call.CallFields, View[_call.Call]):
     def released(self) -> bool:
         """As `aether.Call.released`."""
         return self._target.released
+
+    @property
+    def version(self) -> int:
+        """As `aether.Call.version`."""
+        return self._target.version
 
     @property
     def step_key(self) -> str:

@@ -62,7 +62,7 @@ class Service:
         passed: Any = {
             k: v for k, v in options.items() if k in ("concurrency", "attempts", "when_busy")
         }
-        client.serve(self.handler, resumable=True, keep_state=True, **passed)
+        client.serve(self.handler, resumable=True, strict=False, keep_state=True, **passed)
         client._server.shared.ordered = False  # An adapter names each of its operations.
         client._server.shared.first_read = self.cache.first_read
 

@@ -9,9 +9,8 @@ import itertools
 import sys
 import types
 import zlib
+from collections.abc import Callable
 from typing import Any
-
-from .passing import Passing, capture
 
 _SDK = __name__.partition(".")[0] + "."
 _clock = itertools.count()
@@ -25,7 +24,9 @@ class OrderedTask(asyncio.Task[Any]):
     ) -> None:
         self.creator = creator
         self.created = now()
-        self.passing: Passing | None = (capture() or creator.passing) if creator else None
+        self.capture: Callable[[], object] = creator.capture if creator else lambda: None
+        """Finds `passing`. Only a call without `strict` sets it."""
+        self.passing: object = (self.capture() or creator.passing) if creator else None
         """The exception that was being handled when it was made, as by `shield` in `finally`."""
         self._place = place
         self._made = itertools.count()

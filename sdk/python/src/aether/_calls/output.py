@@ -171,6 +171,19 @@ class Output:
         self._sending = asyncio.Lock()
         self._lent = 0
         """The first pieces, which another request is carrying."""
+        self._withheld: list[Piece] | None = None
+
+    def withhold(self) -> None:
+        """Keeps all further output and requests in memory, until `publish`."""
+        self._withheld = []
+
+    def publish(self) -> None:
+        pieces, self._withheld = self._withheld or [], None
+        for piece in pieces:
+            if piece.request:
+                self.enqueue(piece.request)
+            else:
+                self.add(piece)
 
     async def text(self, source: Source, name: str, text: str | bytes) -> None:
         try:
@@ -210,7 +223,11 @@ class Output:
 
     def enqueue(self, request: pb.UpstreamMessage) -> None:
         """Sends a request about the output, after the earlier output and before any later one."""
-        self._pieces.append(Piece("", "", bytearray(), request=request))
+        piece = Piece("", "", bytearray(), request=request)
+        if self._withheld is not None:
+            self._withheld.append(piece)
+            return
+        self._pieces.append(piece)
         self._requests += 1
         self._work.set()
         self._hurry()
@@ -391,6 +408,9 @@ class Output:
         (self.filter or self).add(piece)
 
     def add(self, piece: Piece) -> None:
+        if self._withheld is not None:
+            self._withheld.append(piece)
+            return
         last = self._pieces[-1] if len(self._pieces) > self._lent else None
         if last and piece.continues(last) and len(last.data) + len(piece.data) <= self._limit:
             last.data += piece.data

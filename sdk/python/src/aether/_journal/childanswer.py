@@ -105,6 +105,12 @@ class ChildAnswer(Answer):
         await self._change("cancel", functools.partial(super().cancel, reason))
         self._settled = True
 
+    def _restart(self, call_id: str) -> None:
+        """Follows the retry of a child that the handler already has, or its replacement."""
+        if call_id != self._source and not self._taken and self._observe is not None:
+            self._void(self._source, 0)
+        self.id, self._inherited, self._stop = call_id, True, None
+
     def _engine(self) -> Run | None:
         """Returns the run, unless the caller is in a step or has outlived the handler."""
         run = self._run
@@ -201,7 +207,7 @@ class ChildAnswer(Answer):
             ended = "was cancelled" if last.status == "cancelled" else "failed"
             error = type(error)(f"the child {self._source} at {self._to} {ended}: {error.message}")
             if self._run is not None and self._last_read:
-                self._run.failures.add(self._last_read, error)
+                self._run.note_failure(self._last_read, error)
         return error
 
 
@@ -276,6 +282,7 @@ class _Read(Operation):
 
     async def perform(self) -> pb.JournalResult:
         answer = self._answer
+        self.child_id = answer.id  # A retry may have replaced the child since the begin.
         first_seq = self._read_of(answer.id)
         try:
             self._catch_up(answer._inherited)

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import hashlib
+import weakref
 from collections.abc import Awaitable, Iterable
 
 from .. import proto as pb
@@ -63,6 +64,7 @@ class Children:
                 rehearsal.detached.add(creation.call_id)
         live = bool(options.get("live"))
         answer = ChildAnswer(self, creation, creation.call_id, to, relay=relay, live=live)
+        creation.answer = weakref.ref(answer)
         answer._readable = not after_end
         if relay and not detached:
             self._relaying.append(answer)
@@ -112,6 +114,7 @@ class _Creation(Operation):
     ) -> None:
         super().__init__(op_id)
         self.call_id = ""
+        self.answer: weakref.ref[ChildAnswer] | None = None
         self._children = children
         self._request = request
         self._options = options
@@ -130,9 +133,14 @@ class _Creation(Operation):
     def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
         run, self.call_id = self._children.run, result.data.decode()
         stale = run is not None and self.id in run.order.stale_children and not result.failed
+        if stale and run and run.fit:
+            run.restarts.append(self._call_again)
+            return None
         return self._call_again() if stale else None
 
     async def _call_again(self) -> None:
         """Makes the gateway retry or replace a child that failed in an earlier attempt."""
         with contextlib.suppress(AetherError):  # The handler then reads the child as it is.
             await self.perform()
+        if self.answer and (answer := self.answer()):
+            answer._restart(self.call_id)

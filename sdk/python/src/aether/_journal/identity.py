@@ -12,7 +12,6 @@ import zlib
 from collections.abc import Container
 from typing import Any, NamedTuple
 
-from .._base.passing import Passing
 from .._base.taskorder import OrderedTask
 from .operation import Operation
 from .order import BEGIN, Entry, Order, type_of
@@ -53,8 +52,8 @@ class Thread:
     """Its last operation."""
     expired: set[Operation] = dataclasses.field(default_factory=set)
     """The time limits around it that have passed."""
-    passing: Passing | None = None
-    """The exception that it is handling."""
+    passing: object = None
+    """The exception that it is handling, in a call without `strict`."""
 
 
 _START = Branch()

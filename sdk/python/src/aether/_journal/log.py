@@ -17,7 +17,7 @@ from .._connection.query import query
 from .._connection.session import APPS, JOURNAL
 from ..errors import AetherError, Unsupported
 from .cache import OVERHEAD, Cache, Stored
-from .order import BEGIN, RESULT, Entry, Order, name_of, type_of
+from .order import BEGIN, RESULT, Entry, Order, name_of, note, type_of
 
 StateChange = pb.JournalChange.StateChange
 
@@ -51,6 +51,8 @@ class Log:
         self.unstored = collections.deque[Unstored]()
         self.steps: dict[str, pb.CallStep] = {}
         """The steps that were read, and that the handler has not reached."""
+        self.withheld = False
+        """The end of the turn stores no entries, because the run may not fit the journal."""
         self._hold = hold
         self._cache = cache
         self._on_detached = on_detached
@@ -91,6 +93,10 @@ class Log:
                 self.steps = {step.name: step for step in journal.steps}
                 self._stored = Stored(seq=journal.last_record)
                 return journal
+
+    @property
+    def is_empty(self) -> bool:
+        return not self._stored.seq
 
     def remember(self) -> None:
         if self._stored.seq and self.order.entries:
@@ -157,9 +163,13 @@ class Log:
             if inline:
                 await self._write()
                 continue
-            if self._writer is None or self._writer.done():
-                self._writer = asyncio.create_task(self._write())
-            await asyncio.wait([self._writer])
+            await asyncio.wait([self.start_write()])
+
+    def start_write(self) -> asyncio.Task[None]:
+        """Stores the next entries in the background."""
+        if self._writer is None or self._writer.done():
+            self._writer = asyncio.create_task(self._write())
+        return self._writer
 
     async def save_unordered(
         self, step: pb.CallStep | None, state: Sequence[StateChange] = (), *, wrote: bool = True
@@ -175,7 +185,7 @@ class Log:
 
     async def prepare_end(self) -> None:
         """Stores the entries that cannot go with the operation that ends the turn."""
-        if len(self._last_batch()) < len(self.unstored):
+        if not self.withheld and len(self._last_batch()) < len(self.unstored):
             await self.flush()
 
     async def release(self, operation: pb.TaskOperation) -> None:
@@ -200,7 +210,7 @@ class Log:
             if item.output is None:
                 continue
             entry.position = 0
-            change = _change_of([item])
+            change = self._change_of([item])
             change.events.extend(item.output.events(hold.connection.session.max_payload))
             with contextlib.suppress(AetherError):  # The step then counts as interrupted.
                 for frame in self._frames(change, change.record.SerializeToString()):
@@ -217,7 +227,7 @@ class Log:
         operation.task_id, operation.turn = hold.call_id, hold.turn
         if operation.op != operation.OP_TYPE_COMPLETE:
             self.remember()
-        if batch and not self._rejection:
+        if batch and not self._rejection and not self.withheld:
             operation.operation_id = uuid.uuid4().hex
             frame = self._last_frame(batch)
             frame.write_journal.end.CopyFrom(operation)
@@ -227,7 +237,7 @@ class Log:
         await operate(hold.connection, operation, patient=True)
 
     def _last_frame(self, batch: list[Unstored]) -> pb.UpstreamMessage:
-        change = _change_of(batch)
+        change = self._change_of(batch)
         request = pb.WriteJournal(
             task_id=self._hold.call_id,
             turn=self._hold.turn,
@@ -289,12 +299,25 @@ class Log:
             batch.append(item)
         return batch
 
+    def _change_of(self, batch: list[Unstored]) -> pb.JournalChange:
+        change = pb.JournalChange(showing=batch[-1].showing)
+        entries = change.record.entries
+        if self.is_empty and self.order.version:
+            entries.append(note(f"version:{self.order.version}#0"))
+        for item in batch:
+            entries.append(item.entry)
+            if item.step:
+                change.steps.append(item.step)
+            if item.state:
+                change.state.extend(item.state)
+        return change
+
     def _next_digest(self, record: bytes) -> bytes:
         chained = b"%s%d %s" % (self._stored.digest, self._hold.turn, record)
         return hashlib.sha256(chained).digest()[:16]
 
     async def _send(self, batch: list[Unstored]) -> None:
-        change = _change_of(batch)
+        change = self._change_of(batch)
         try:
             if any((item.step or item.state) and item.entry.result.wrote for item in batch):
                 async with self._hold.output.lend() as events:
@@ -327,18 +350,6 @@ class Log:
         stored.records.append(record)
         for step in change.steps:
             stored.keep(step)
-
-
-def _change_of(batch: list[Unstored]) -> pb.JournalChange:
-    change = pb.JournalChange(showing=batch[-1].showing)
-    entries = change.record.entries
-    for item in batch:
-        entries.append(item.entry)
-        if item.step:
-            change.steps.append(item.step)
-        if item.state:
-            change.state.extend(item.state)
-    return change
 
 
 async def change_state(hold: Hold, change: StateChange) -> None:

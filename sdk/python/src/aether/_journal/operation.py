@@ -8,7 +8,12 @@ from collections.abc import Awaitable, Callable
 from .. import proto as pb
 from .._base import checks as check
 from .._connection import status
+from .._messages.failure import leaves
 from ..errors import AetherError
+
+
+class Postponed(Exception):
+    """`perform` raises it to be called again at `Operation.due_ms`."""
 
 
 class Operation:
@@ -20,6 +25,10 @@ class Operation:
     """The call does not release its worker while `perform` runs."""
     child_id = ""
     """The child whose end or question it waits for."""
+    due_ms = 0
+    """When a postponed step goes on, by the gateway's clock."""
+    sleeps = False
+    """That wait is long enough to release the worker."""
 
     def __init__(self, id: str) -> None:
         self.id = id
@@ -50,12 +59,6 @@ class Operation:
     def interrupt(self) -> bool:
         """Stops the work. Returns whether the handler should wait until `task` has ended."""
         return self.task is not None and self.task.cancel()
-
-    def repeat_mutations(self) -> None:
-        """Changes the handler's objects as an earlier run of the operation has, at most once."""
-
-    def store_mutations(self) -> None:
-        """Stores those changes if the handler abandons the operation."""
 
     def deliver(self) -> None:
         self.done = True
@@ -101,6 +104,24 @@ def failure(error: BaseException) -> pb.JournalResult:
         details=error.details,
     )
     return pb.JournalResult(failed=True, error=stored)
+
+
+def causes(error: BaseException | None) -> set[int]:
+    """Returns the identities of an error, of the members of a group, and of their causes."""
+    found: set[int] = set()
+    pending = [error]
+    while pending:
+        cause = pending.pop()
+        if cause is not None and id(cause) not in found:
+            found.add(id(cause))
+            pending += [*leaves(cause), cause.__cause__]
+    return found
+
+
+def failed_within(errors: dict[str, BaseException], error: BaseException) -> set[str]:
+    """Returns the operations whose exception is an error, or one of its causes."""
+    found = causes(error)
+    return {op_id for op_id, cause in errors.items() if id(cause) in found}
 
 
 def decode_error(error: pb.JournalError) -> AetherError:

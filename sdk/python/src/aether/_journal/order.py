@@ -1,4 +1,4 @@
-"""Folds a journal's entries into what a run needs. docs/reference/journal.md has the rules."""
+"""Folds a journal's entries into what a run needs, by docs/reference/journal-specification.md."""
 
 import collections
 import copy
@@ -20,8 +20,20 @@ MAX_REPEATS = 10
 TIMERS = ("sleep", "timeout")
 COMMITTING = ("step", "child", "ask", "put", "reply", "send", "receive")
 """The operations whose begin makes all earlier failures final."""
+EFFECTS = ("step", "child", "put", "cancel", "reply", "send")
+FORGIVEN = "forgiven:#0"
 _HARMLESS = (*TIMERS, "ask", "get", "receive", "messages")
 """The operations that a run may complete although an earlier one has abandoned them."""
+
+_DESCRIPTIONS = {
+    "child": "a child",
+    "read": "a child's answer",
+    "ask": "a question",
+    "sleep": "a sleep",
+    "timeout": "a time limit",
+    "get": "a read of the state",
+    "put": "a change of the state",
+}
 
 
 def type_of(operation_id: str) -> str:
@@ -33,12 +45,29 @@ def name_of(operation_id: str) -> str:
     return operation_id.partition(":")[2].rpartition("#")[0]
 
 
+def describe(operation_id: str) -> str:
+    """Names an operation for a person."""
+    kind = type_of(operation_id)
+    if kind in ("step", "callback"):
+        return f"the {kind} {name_of(operation_id)!r}"
+    return _DESCRIPTIONS.get(kind, "an operation")
+
+
+def note(id: str, label: str = "") -> Entry:
+    """Returns an entry outside the order, which older SDKs ignore."""
+    return Entry(kind=RESULT, id=id, label=label, result=pb.JournalResult())
+
+
 class Order:
     """The state of a journal. It does no I/O, and never changes an entry."""
 
     def __init__(self) -> None:
         self.entries: list[Entry] = []
         """What a replay repeats, in order."""
+        self.version = 0
+        """From 1 on, the call is strict."""
+        self.required: dict[str, None] = {}
+        """The operations that a strict run must repeat, oldest first."""
         self.begins: dict[str, Entry] = {}
         self.results: dict[str, pb.JournalResult] = {}
         self.loose: dict[str, Entry] = {}
@@ -69,6 +98,16 @@ class Order:
 
     def apply(self, entry: Entry) -> None:
         kind = entry.kind
+        if kind == RESULT and type_of(entry.id) == "version":
+            self.version, self.strikes = int(name_of(entry.id)), 0
+            return
+        if kind == RESULT and entry.id == FORGIVEN:
+            self.required.pop(entry.label, None)
+            if entry.label in self.loose and self.loose[entry.label].kind == ABANDON:
+                del self.loose[entry.label]
+            return
+        if kind == BEGIN or (kind == RESULT and type_of(entry.id) == "step"):
+            self.required[entry.id] = None  # A late write has no BEGIN.
         if kind == CUT:
             cost_a_reply = self._cut(entry.position, entry.at_ms)
             self.strikes += cost_a_reply
@@ -92,6 +131,10 @@ class Order:
         elif kind in (CUT, RETRY):
             kept = len(self.entries)
             self.displaced |= {op_id for op_id, at in self._result_places.items() if at > kept}
+
+    def outcomes(self) -> dict[str, Entry]:
+        """Returns the END or ABANDON of each operation that has one, also a loose one."""
+        return self.loose | {e.id: e for e in self.entries if e.kind in (END, ABANDON)}
 
     def is_distinct(self, question_id: str) -> bool:
         """Whether a question has a key or data that no other question of the call has."""
@@ -185,6 +228,8 @@ class Order:
         while self.entries and self.entries[-1].kind == WRITE:
             self.entries.pop()
         for entry in rest:
+            if entry.kind == BEGIN:
+                self.required.pop(entry.id, None)
             if entry.kind == BEGIN and type_of(entry.id) != "sleep":
                 del self.begins[entry.id]
                 self.results.pop(entry.id, None)

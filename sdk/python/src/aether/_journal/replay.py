@@ -10,7 +10,7 @@ from .transcript import Transcript, same_output
 MARGIN = 2.0
 """The seconds by which a run may be later than the one that made an entry."""
 
-_BUSY_MARGIN = 60.0
+BUSY_MARGIN = 60.0
 """The same while a branch is at work, if a divergence would make the user reply again."""
 
 _TOLERANCE = 0.1
@@ -60,7 +60,7 @@ class Replay:
     def patience(self, expected: Entry) -> float:
         """Returns the seconds that a quiet handler has left to make an entry."""
         late = time.monotonic() - self._progress - expected.wait_ms / 1000
-        if MARGIN <= late < _BUSY_MARGIN and self._may_only_be_slow():
+        if MARGIN <= late < BUSY_MARGIN and self._may_only_be_slow():
             return MARGIN
         return MARGIN - late
 

@@ -5,37 +5,25 @@ import logging
 import math
 import time
 import weakref
-from collections.abc import Awaitable
+from collections.abc import Awaitable, Callable
 from typing import Any
 
 from .. import proto as pb
+from .._base import checks as check
 from .._calls.answer import operate
 from .._calls.hold import Hold
 from ..errors import AetherError, Diverged, TurnEnded
 from . import identity, native
-from .deferral import error_to_retry
-from .failures import Failures
+from .fit import Fit
 from .identity import Numbers
 from .log import Log
-from .mutations import Mutations
 from .operation import Operation
-from .order import (
-    ABANDON,
-    COMMITTING,
-    CUT,
-    END,
-    REOPEN,
-    RETRY,
-    TIMERS,
-    WRITE,
-    Entry,
-    name_of,
-    type_of,
-)
+from .order import ABANDON, CUT, END, FORGIVEN, RETRY, TIMERS, WRITE, Entry, note, type_of
 from .replay import Replay
-from .shared import NESTED_TIMEOUTS, UNFINISHED_CHANGE, Shared
+from .rules import Rules
+from .shared import NESTED_TIMEOUTS, Shared
 from .transcript import Transcript
-from .waits import Settle, Waits
+from .waits import Settle, Waits, varies
 from .work import Work
 
 log = logging.getLogger("aether")
@@ -67,8 +55,13 @@ class Run:
         self.order = self.log.order
         self.numbers = Numbers(self.order)
         self.work = Work(self)
-        self.failures = Failures()
-        self.mutations = Mutations()
+        self.rules = Rules()
+        self.errors: dict[str, BaseException] = {}
+        """The exceptions that the handler has got for its steps and children."""
+        self.fit: Fit | None = None
+        """Set while a strict run has not repeated its journal."""
+        self.restarts: list[Callable[[], Awaitable[None]]] = []
+        """They restart the failed children of an earlier attempt, once the run fits."""
         weak = weakref.proxy(self)
         self.transcript = Transcript(hold.output, lambda: weak._wrote(), lambda: weak._repairing())
         self.replay: Replay | None = None
@@ -94,6 +87,10 @@ class Run:
         """The turn has ended under the handler. That abandons nothing."""
         return self.hold.lost or self._aborted
 
+    @property
+    def strict(self) -> bool:
+        return self.order.version > 0
+
     def now_ms(self) -> int:
         """Returns the time by the gateway's clock."""
         skipped = self.rehearsal.skipped_ms.get(self.hold.call_id, 0) if self.rehearsal else 0
@@ -114,14 +111,26 @@ class Run:
             self.log.append(Entry(kind=RETRY, attempt=attempt, at_ms=self.now_ms()))
         self.numbers = Numbers(self.order)
         self.replay = Replay(self.order, self.transcript, self.hold)
+        if self.strict:
+            self.fit = Fit(self.order, self.hold, self.open)
+            self.log.withheld = self.work.blocked = True
+            self.hold.output.withhold()
 
-    def start(self, handler: object, settle: Settle) -> None:
-        """Precedes the handler's first line."""
+    async def start(self, handler: object, settle: Settle, infer: Callable[["Run"], Rules]) -> None:
+        """Precedes the handler's first line. `infer` has the rules of a call that is not strict."""
+        if self.ordered and self.log.is_empty:
+            self.order.version = self.shared.version
+        if not self.strict:
+            self.rules = infer(self)
         self.waits.settle = settle
         identity.note_start()
-        self.mutations.lifetimes.handler = handler
+        self.rules.start(handler)
         self._running, self._started = True, time.monotonic()
         self._stir()
+        version, own = self.order.version, max(self.shared.version, 1)
+        if version > own:
+            self.refuse(Diverged(f"the call has version {version}, and the handler version {own}"))
+            await self._stop_if_held()
 
     async def check(self) -> None:
         """Raises unless the handler may begin an operation. Otherwise it does not yield."""
@@ -136,13 +145,12 @@ class Run:
         A cancellation takes effect in its turn. If a result comes first, the handler gets that,
         and the cancellation passes to the task's next operation.
         """
-        if self.replay and self.mutations.overdue and operation.has_effect:
-            self._require_stored(operation, self.replay)
         await self.check()
+        self.rules.before_begin(operation)
+        if self._aborted:
+            await self.check()
         task = asyncio.current_task()
         assert task is not None
-        if self.ordered and not self.waits.failure and operation.id not in self.order.begins:
-            self._defer_cleanup()
         if self.rehearsal:
             self._check_timeouts(task, fired=0)
         self.begin(operation)
@@ -167,8 +175,7 @@ class Run:
                 if not operation.cancelled_promptly:
                     self._check_timeouts(task, fired=1)
         identity.note_outcome(operation.id)
-        if not self.closed and self.mutations.exposes_unfinished():
-            self.shared.warn(self.hold.call_id, UNFINISHED_CHANGE)
+        self.rules.after_outcome()
         if operation.abandoned or (operation.cancelled and (self.closed or not self.ordered)):
             raise TimeoutError if thread and thread.expired else cancellation
         if operation.cancelled:
@@ -181,11 +188,11 @@ class Run:
         entry, branch = operation.begin, identity.branch()
         entry.cause, entry.wait_ms = branch.cause, self._elapsed_ms(branch.since)
         kind = type_of(operation.id)
-        entry.prompt, entry.at_ms = self._is_prompt(), self.now_ms()
+        entry.prompt, entry.at_ms = self.is_prompt(), self.now_ms()
         if not entry.prompt and kind in TIMERS:
             entry.label = identity.task_label(asyncio.current_task())
-        if kind in COMMITTING:
-            self.failures.note_begin()
+        if self.fit:
+            self.fit.note_begin(operation.id)
         operation.new = operation.id not in self.order.begins
         if kind == "ask":
             entry.position = self._outcomes
@@ -204,7 +211,7 @@ class Run:
         """Notes that the handler has stopped waiting."""
         if operation.cancelled:
             return  # A scope that cancels in each iteration must not keep the handler from quiet.
-        operation.cancelled, operation.cancelled_promptly = level, self._is_prompt()
+        operation.cancelled, operation.cancelled_promptly = level, self.is_prompt()
         self._stir()
         if not self.replay and not operation.done:
             self.work.cancel(operation)
@@ -237,7 +244,7 @@ class Run:
             self.replay.step()
         elif self.ordered and not self.closed:
             self._record_outcome(operation, abandoned)
-            if self.rehearsal and self.rehearsal.replay and not self.work.busy:
+            if self.rehearsal and self.rehearsal.replay and not (self.work.busy or self.fit):
                 # A replay that drains hands out nothing more.
                 self.replay = Replay(self.order, self.transcript, self.hold)
                 self.waits.drain()
@@ -249,7 +256,9 @@ class Run:
             self.last_end = operation.id
         if type_of(operation.id) != "timeout":
             self.last_outcome = operation.id
-        self.mutations.review()
+        if self.fit:
+            self.fit.note_outcome(operation.id)
+        self.rules.before_outcome(operation)
         operation.deliver()
         self._outcomes += 1
         self._reacting = True
@@ -260,16 +269,31 @@ class Run:
         self._aborted = True
         self.hold.output.reject(error)
 
-    def reopen_failures(self, error: BaseException) -> None:
-        """Lets the next attempt repeat the failures for which the handler has raised an error."""
-        if self.ordered and not self.replay:
-            tail = {entry.id for entry in self.order.tail()}
-            for op_id in self.failures.behind(error):
-                # An earlier attempt has seen who knew of its failure, and a replay may not.
-                is_hidden = op_id not in self.order.inherited and self.order.reopens_cleanly(op_id)
-                is_safe = self.failures.is_collected(op_id) or is_hidden
-                if op_id not in tail and is_safe:
-                    self.log.append(Entry(kind=REOPEN, id=op_id))
+    def refuse(self, error: AetherError) -> None:
+        """Holds a strict call that this handler cannot continue, and fails any other."""
+        if self.strict and not self.closed and not self.over:
+            self.waits.hold_call(pb.HoldReport(description=check.diagnostic(error.message)))
+        else:
+            self.fail(error)
+
+    def note_failure(self, op_id: str, error: BaseException) -> None:
+        """Notes the exception that the current task gets for a step or a child."""
+        self.rules.note_failure(op_id, error)
+        self.errors[op_id] = error
+
+    def ends_early(self) -> bool:
+        """Whether the handler of a strict call has ended without repeating its journal."""
+        return self.fit is not None and any(self.fit.missing(ended=True))
+
+    async def require_fit(self, action: str, traceback: str = "") -> None:
+        """Follows the handler's end. If that holds the call, only a cancellation ends the wait."""
+        if self.over or not self._running:
+            return
+        if self.fit and self.ends_early():
+            report = self.fit.report(action)
+            report.traceback = traceback
+            self.waits.hold_call(report)
+        await self._stop_if_held()
 
     async def close(self, *, completing: bool) -> None:
         """Ends the work that the handler has left, so that a new attempt repeats no step."""
@@ -277,10 +301,15 @@ class Run:
         await self.waits.close()
         if self.over:
             return
+        if self.ends_early():  # With `Drop`, which leaves the journal and the output as they are.
+            await self.work.finish(completing=False)
+            return
         if self.replay and self.replay.expected(quiet=True) is None:
-            self._go_live()
+            self.go_live()
         elif self.replay and completing:  # An error amid a replay must not cost the order.
             self._diverge("returns early")
+        if self.fit:
+            self._accept()
         await self.work.finish(completing=completing)
         if not self.replay or self._outcomes:
             self.transcript.settle()
@@ -322,24 +351,10 @@ class Run:
         self.waits.detach(weak)
         self.hold.output.filter = None
 
-    def _defer_cleanup(self) -> None:
-        error = error_to_retry(self)
-        if error is None or (self.replay and self.replay.expected(quiet=False)):
-            return
-        self.waits.fail_early(error)
-        if self.replay:
-            self._go_live()
-
-    def _require_stored(self, operation: Operation, replay: Replay) -> None:
-        """Fails a replay that may have taken another path, because it lacks a step's change."""
-        is_new = operation.id not in self.order.begins
-        if is_new and self._is_prompt() and replay.expected(quiet=False):
-            step, variable = next(iter(self.mutations.overdue.items()))
-            reason = (
-                f"only a replay begins {name_of(operation.id)!r}: the step {name_of(step)!r} had "
-                f"changed {variable!r} before its end; make that change outside the step"
-            )
-            self.fail(Diverged(reason))
+    async def _stop_if_held(self) -> None:
+        if self.waits.report is not None:
+            with self.hold.waiting():
+                await self._loop.create_future()
 
     def _check_timeouts(self, task: asyncio.Task[Any], *, fired: int) -> None:
         if self.ordered and native.count_timeouts(self.hold, task) + fired > 1:
@@ -350,7 +365,7 @@ class Run:
             self._quiet.restart(self.advance)
 
     def _wrote(self) -> None:
-        if not self._is_prompt():
+        if not self.is_prompt():
             self._write_wait_ms = self._elapsed_ms()
         self._stir()
 
@@ -358,7 +373,8 @@ class Run:
         if self.rehearsal and self.order.attempt == 1 and not self.order.repeats:
             self.rehearsal.differences.append("writes other output outside its steps")
 
-    def _is_prompt(self) -> bool:
+    def is_prompt(self) -> bool:
+        """Whether the caller is still reacting to the last outcome."""
         return self._reacting and identity.thread.get() is None
 
     def _elapsed_ms(self, since: float = 0) -> int:
@@ -377,12 +393,14 @@ class Run:
         if self._loading or self.waits.releasing or self.transcript.writers:
             return
         self._clear_alarm()
-        if self.replay is None and not self.waits.failure:
+        if not (self.replay or self.fit or self.waits.failure or self.waits.report):
             self._advance_live()
         elif self.waits.draining:
             self.waits.consider()
         elif self.replay:
             self._advance_replay(self.replay)
+        elif self.fit:
+            self._advance_unfit(self.fit)
 
     def _advance_live(self) -> None:
         self.waits.fire_timer()
@@ -396,8 +414,8 @@ class Run:
     def _advance_replay(self, replay: Replay) -> None:
         expected = replay.expected(quiet=True) or self._restore_implied_end(replay)
         if expected is None:
-            self._repeat_mutations()
-            self._go_live()
+            self.rules.after_replay()
+            self.go_live()
             return
         operation = self.open.get(expected.id)
         if operation and expected.kind == END:
@@ -417,11 +435,59 @@ class Run:
             else:
                 self._diverge(f"does not repeat {_describe(expected)}")
 
-    def _repeat_mutations(self) -> None:
-        """The steps that an earlier run has finished precede all that this run starts."""
-        for op_id in filter(self.open.__contains__, self.order.results):
-            self.mutations.review()
-            self.open[op_id].repeat_mutations()
+    def _advance_unfit(self, fit: Fit) -> None:
+        """Gives a strict run that has left the order its stored outcomes, and nothing else."""
+        work, loose = self.work, self.order.loose
+        ended = work.next_ended()
+        if ended and ended.id not in loose and self.waits.has_missed_timer(self.open.values()):
+            ended = None  # The timer may have come first.
+        # A time limit must not overtake what a slow branch has finished within it.
+        overtakes = ended and type_of(ended.id) == "timeout" and ended.id != next(iter(loose), "")
+        if not any(fit.missing()):
+            self._accept()
+        elif abandoned := work.next_abandoned():
+            self.hand(abandoned, abandoned=True)
+        elif ended and not (overtakes and fit.patience() > 0):
+            self._hand_result(ended)
+        elif not ended and fit.needs_only_a_question():
+            self._accept()
+        elif self.open:
+            patience = fit.patience()
+            if patience > 0 or ended:
+                self.wake_in(patience)
+            else:
+                self.waits.hold_call(fit.report(fit.describe_need()))
+
+    def _accept(self) -> None:
+        """Lets a strict run store, show and start things."""
+        assert self.fit is not None
+        asking = (i for i in self.open if type_of(i) == "ask" and i not in self.order.results)
+        if not self.closed and any(map(self.waits.has_struck_out, asking)):
+            self.refuse(varies("a question"))
+            return
+        for op_id in self.fit.missing(ended=self.closed):
+            self.log.append(note(FORGIVEN, op_id))
+        self.fit, self.log.withheld = None, False
+        self.hold.output.publish()
+        if self.restarts:
+            self._loading = self._loop.create_task(self._restart_children())
+            self.work.occupy(self._loading)
+        else:
+            self._unblock()
+
+    async def _restart_children(self) -> None:
+        try:
+            while self.restarts:
+                await self.restarts.pop(0)()
+        finally:
+            self._loading = None
+        self._unblock()
+
+    def _unblock(self) -> None:
+        if not self.replay and self.waits.has_missed_timer(self.open.values()):
+            self.work.admit(False)
+        self.work.unblock()
+        self._stir()
 
     def _restore_implied_end(self, replay: Replay) -> Entry | None:
         """Adds the END of a lone successful step, on which an earlier run may have acted."""
@@ -449,9 +515,10 @@ class Run:
             self._loading = None
             error = None if task.cancelled() else task.exception()
             if isinstance(error, AetherError):
-                self.fail(error)
+                stop = self.refuse if self.fit or isinstance(error, Diverged) else self.fail
+                stop(error)
             elif error is not None:
-                self.fail(Diverged(f"the result of {operation.id!r} cannot be loaded: {error}"))
+                self.refuse(Diverged(f"the result of {operation.id!r} cannot be loaded: {error}"))
             self.advance()
 
         self._loading = operation.context.run(asyncio.ensure_future, loading)
@@ -465,13 +532,14 @@ class Run:
     def _record_outcome(self, operation: Operation, abandoned: bool) -> None:
         entry = Entry(kind=ABANDON if abandoned else END, id=operation.id, at_ms=self.now_ms())
         if abandoned:
-            operation.store_mutations()
+            self.rules.before_abandon(operation)
             entry.wait_ms, entry.prompt = self._elapsed_ms(), operation.cancelled_promptly
         elif operation.result is not None and operation.id not in self.order.results:
             entry.result.CopyFrom(operation.result)
         self.record(entry)
 
-    def _go_live(self) -> None:
+    def go_live(self) -> None:
+        """Ends the replay."""
         assert self.replay is not None
         early, self.replay = self.replay.early, None
         marks = (entry.output.size for entry in self.order.entries if entry.kind == WRITE)
@@ -494,7 +562,9 @@ class Run:
         position = self.replay.position
         self.log.append(Entry(kind=CUT, id=at, position=position, label=how, at_ms=self.now_ms()))
         self.transcript.diverged = True
-        self._go_live()
+        if self.fit:
+            self.fit.note_cut()
+        self.go_live()
 
 
 def _describe(entry: Entry) -> str:

@@ -15,6 +15,7 @@ class Step:
         self.hold = hold
         self.name = name
         self.source = Source(step=name)
+        self.may_retry = True
 
     @property
     def key(self) -> str:

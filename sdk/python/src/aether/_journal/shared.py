@@ -58,14 +58,23 @@ class Shared:
         """False for a handler that continues from checkpoints, and so repeats no order."""
         self.first_read: Callable[[pb.TaskAssignment], pb.CallStateOperation] | None = None
         """Predicts a handler's first use of the state, which then travels with the claim."""
+        self.version = 0
+        """That of the calls that the handler begins; 0 without `strict`."""
+        self.step_attempts = 1
+        """The tries of a strict call's step that sets none."""
         self.reads_messages = False
         self.rehearsal: Rehearsal | None = None
-        self._warned: set[str] = set()
+        self._warned: set[object] = set()
+
+    def is_first(self, warning: object) -> bool:
+        """Returns True once for each warning."""
+        known = warning in self._warned
+        self._warned.add(warning)
+        return not known
 
     def warn(self, call_id: str, construct: str) -> None:
         """Reports a construct that the journal cannot replay, once for each client."""
-        if construct not in self._warned:
-            self._warned.add(construct)
+        if self.is_first(construct):
             log.warning("the handler of call %s %s", call_id, construct)
             if self.rehearsal:
                 self.rehearsal.warnings.append(construct)

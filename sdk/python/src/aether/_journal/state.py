@@ -11,11 +11,9 @@ from .._calls.hold import Hold
 from .._connection.session import JOURNAL
 from ..errors import AetherError, TurnEnded
 from .changes import Changes
-from .histories import History
 from .identity import digest
 from .log import StateChange, change_state
 from .operation import Request
-from .order import Order
 from .run import Run
 from .scope import Step, current_step
 
@@ -29,15 +27,18 @@ class CallState:
 
     A call starts from the state of the last completed call, and sees its own writes, also those
     of its earlier turns. A key has 1 to 256 bytes, and a value up to 16 MiB. The writes of a step
-    are undone if it fails.
+    are undone if it fails. In a strict call, a key that a running step has changed belongs to that
+    step: `get`, `put` and `delete` raise `InvalidArgument` elsewhere.
     """
 
     def __init__(self, hold: Hold, run: Run | None = None) -> None:
         self._hold = hold
         self._run = run
-        self._changes = Changes(run.order if run else Order())
-        self._histories: dict[str, History] = {}
         self._ahead: tuple[_Op, asyncio.Task[Any]] | None = None
+
+    @property
+    def _changes(self) -> Changes:
+        return self._run.rules.changes if self._run else Changes()
 
     async def get(self, key: str) -> bytes | None:
         """Returns a value, or None for a missing key."""
@@ -82,10 +83,7 @@ class CallState:
         if self._run is None or not self._run.ordered:
             await self._store(change)
         else:
-            await self._history(change.key).change(self._run, change, self._store)
-
-    def _history(self, key: str) -> History:
-        return self._histories.setdefault(key, History(key))
+            await self._run.rules.put(self._run, change, self._store)
 
     async def _store(self, change: StateChange) -> None:
         entry = self._changes.overwrite(change.key)
@@ -103,7 +101,7 @@ class CallState:
             return (await self._read_with_changes(request, None)).SerializeToString()
 
         if request.op == _Op.OP_TYPE_GET:
-            data = await self._history(request.key).get(run, send, self._store)
+            data = await run.rules.get(run, request.key, send, self._store)
         else:
             op_id = run.numbers.take(f"get:{digest('list', request.key, request.after)}")
             listing = Request(op_id, send, has_effect=False)

@@ -11,8 +11,8 @@ from .._base import threads
 from .._messages.failure import leaves
 from .._messages.message import RetryAfter
 from ..errors import AetherError, CallLimit, InvalidArgument
-from .changes import Changes
-from .order import MAX_REPEATS, RETRY, RETRY_AFTER, UNSTORABLE, Entry, name_of, type_of
+from .operation import failed_within
+from .order import MAX_REPEATS, RETRY, RETRY_AFTER, UNSTORABLE, Entry, describe, name_of, type_of
 from .run import Run
 from .tries import StepOperation
 from .tries import StepOptions as StepOptions
@@ -39,9 +39,8 @@ def passes_keywords(step: F) -> F:
 class Steps:
     """The steps of one turn."""
 
-    def __init__(self, run: Run, changes: Changes) -> None:
+    def __init__(self, run: Run) -> None:
         self._run = run
-        self._changes = changes
         self._used: set[str] = set()
         self._raised: dict[BaseException, tuple[str, pb.JournalError]] = {}
         """The exceptions that mean more than a failure if they leave the handler."""
@@ -65,11 +64,11 @@ class Steps:
             raise CallLimit(f"a call has at most {MAX_STEPS} steps")
         self._used.add(name)
         self._counted.add(name)
-        step = StepOperation(run, self._changes, options, function)
+        step = StepOperation(run, options, function)
         if not run.ordered and name in run.log.steps:
             await step.restore_unordered(run.log.steps.pop(name))
         else:
-            step.mutations.expect()
+            step.observer.expect()
             if step.id in run.order.results and run.order.results[step.id].wrote:
                 run.transcript.reach_step(name)
             if run.rehearsal:
@@ -83,7 +82,7 @@ class Steps:
             self._used.remove(name)  # The handler may wait, and try the step again.
         if stored.code in (RETRY_AFTER, UNSTORABLE):
             self._raised |= dict.fromkeys(leaves(error), (step.id, stored))
-        run.failures.add(step.id, error)
+        run.note_failure(step.id, error)
         raise error
 
     def is_final(self, error: BaseException) -> bool:
@@ -93,7 +92,7 @@ class Steps:
     def explain(self, error: BaseException, reason: str) -> str:
         """Completes the reason of an attempt that has ended at a step's final failure."""
         run, order = self._run, self._run.order
-        replayed = run.failures.within(error) & order.inherited
+        replayed = failed_within(run.errors, error) & order.inherited
         final = [op_id for op_id in replayed - order.reopened if type_of(op_id) == "step"]
         when = " in an earlier attempt" if final else ""
         if not final and run.ordered and not self._not_final(error):
@@ -101,7 +100,7 @@ class Steps:
         if not final:
             return reason
         later = order.commitment_after(final)
-        how = f", with {_describe(later)}" if later else ""
+        how = f", with {describe(later)}" if later else ""
         return check.diagnostic(
             f"{reason}; the step was not run again, "
             f"because the handler went on after this failure{when}{how}"
@@ -113,9 +112,13 @@ class Steps:
         Returns the sleep before a step runs again, if its `RetryAfter` has left the handler.
         """
         run, causes = self._run, self._causes(error)
-        run.reopen_failures(error)
+        run.rules.before_retry(error)
         ids = self._not_final(error)
-        wanted = ids and not run.replay and all(isinstance(e, RetryAfter) for e in leaves(error))
+        wanted = (
+            ids
+            and not (run.strict or run.replay)
+            and all(isinstance(e, RetryAfter) for e in leaves(error))
+        )
         sleeps = wanted and run.order.repeats[ids[0]] < MAX_REPEATS
         if sleeps:
             run.log.append(Entry(kind=RETRY, id=ids[0], at_ms=run.now_ms()))
@@ -136,9 +139,3 @@ class Steps:
     def _causes(self, error: BaseException) -> dict[str, pb.JournalError]:
         raised = leaves(error)
         return dict(cause for e, cause in self._raised.items() if any(e is x for x in raised))
-
-
-def _describe(op_id: str) -> str:
-    kinds = {"child": "a child", "ask": "a question", "put": "a change of the state"}
-    is_step = type_of(op_id) == "step"
-    return f"the step {name_of(op_id)!r}" if is_step else kinds.get(type_of(op_id), "an operation")

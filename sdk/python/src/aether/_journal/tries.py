@@ -18,21 +18,29 @@ from .._calls.taskinfo import MAX_ATTEMPTS
 from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
 from ..errors import Diverged, StepFailed
-from . import identity, scope
+from . import scope
 from .arguments import Arguments
-from .changes import Changes
 from .log import StateChange
-from .operation import Operation
+from .operation import Operation, Postponed
 from .order import DROP, RESULT, RETRY_AFTER, TRY, UNSTORABLE, Entry, type_of
 from .run import Run
 from .scope import Step
 from .shared import Rehearsal
-from .stepmutations import StepMutations
 from .values import Codec
 
 _MAX_BACKOFF = 60
 _MAX_RETRY_AFTER = 3600
 _FAILED = StepFailed.codes[0]
+_MIN_RETRY_AFTER_MS = 10
+_SLEEP_MS = 1000
+"""From this `RetryAfter` on, a strict step releases the worker."""
+
+
+class _Unset(int):
+    """The default of `StepOptions.attempts`, which differs from an explicit 1."""
+
+
+_UNSET = _Unset(1)
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -42,7 +50,7 @@ class StepOptions:
     Attributes:
         name: Unique in the call.
         attempts: The tries before the handler sees a failure. They share one `step_key`, and none
-            starts before the last has returned.
+            starts before the last has returned. In a strict call, the default is that of `serve`.
         timeout: The seconds after which a try fails with `TimeoutError`.
         backoff: About the seconds before the second try. They double, up to a minute.
         type: The type of the result. The default is the function's return annotation, for a
@@ -51,7 +59,7 @@ class StepOptions:
 
     name: str
     _: dataclasses.KW_ONLY
-    attempts: int = 1
+    attempts: int = _UNSET
     timeout: float | None = None
     backoff: float = 0.5
     type: Any = None
@@ -66,22 +74,23 @@ class StepOptions:
 class StepOperation(Operation):
     has_effect = True
 
-    def __init__(
-        self, run: Run, changes: Changes, options: StepOptions, function: threads.Function
-    ) -> None:
+    def __init__(self, run: Run, options: StepOptions, function: threads.Function) -> None:
         super().__init__(run.numbers.take_next(f"step:{options.name}"))
         self._run = run
-        self._changes = changes
+        self._changes = run.rules.changes
         self._options = options
         self._function = function
         self._codec = Codec(function.target, options.type)
         self._value: Any = None
         self._cause: Exception | None = None
-        self._in_thread = False
+        self.in_thread = False
         self._storing = False
-        self.mutations = StepMutations(run, self.id, function)
+        self.observer = run.rules.observe_step(self.id, function)
         self._tries = 0
         self._started = 0.0
+        self._attempts = options.attempts
+        if run.strict and isinstance(options.attempts, _Unset):
+            self._attempts = run.shared.step_attempts
 
     def rehearse(self, rehearsal: Rehearsal) -> None:
         """Compares the arguments with those of the run that has stored the result."""
@@ -93,18 +102,6 @@ class StepOperation(Operation):
             how = rehearsal.arguments[place].difference(self._options.name, values)
             if how:
                 rehearsal.differences.append(how)
-
-    def deliver(self) -> None:
-        self.repeat_mutations()
-        super().deliver()
-
-    def repeat_mutations(self) -> None:
-        in_thread = self.context.get(identity.thread) is not None
-        self.mutations.repeat(abandoned=self.abandoned, in_thread=in_thread)
-
-    def store_mutations(self) -> None:
-        if not self._in_thread:  # A thread goes on, so its changes are not complete.
-            self.mutations.store_abandoned()
 
     def take_value(self) -> Any:
         value, self._value = self._value, None
@@ -125,11 +122,11 @@ class StepOperation(Operation):
         return failure
 
     def interrupt(self) -> bool:
-        if self._in_thread and self.task is not None:
+        if self.in_thread and self.task is not None:
             self._run.work.unwanted.add(self.task)
             if type_of(self._run.last_end) == "timeout":
                 self._run.work.note_overrun(self.task)
-        return not self._in_thread and not self._storing and super().interrupt()
+        return not self.in_thread and not self._storing and super().interrupt()
 
     def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
         return None if result.failed else self._restore(self._run.log.take_step(self._options.name))
@@ -155,10 +152,15 @@ class StepOperation(Operation):
     async def perform(self) -> pb.JournalResult:
         options, self._started = self._options, time.monotonic()
         if self._run.ordered:
-            self.mutations.snapshot()
+            self.observer.snapshot()
         if earlier := self._run.order.tries.get(self.id):
             self._tries = earlier.position
-            await self._run.waits.back_off(max(earlier.at_ms - self._run.now_ms(), 0) / 1000)
+            left_ms = max(earlier.at_ms - self._run.now_ms(), 0)
+            if earlier.label != RETRY_AFTER:
+                await self._run.waits.back_off(left_ms / 1000)
+            elif left_ms:
+                self.due_ms, self.sleeps = earlier.at_ms, left_ms >= _SLEEP_MS
+                raise Postponed
         while True:
             tries = self._tries = self._tries + 1
             await self._run.hold.confirm_if_stale()
@@ -167,7 +169,7 @@ class StepOperation(Operation):
                 step.source.copy = StepCopy(step.name)
             scope.current.set(step)
             try:
-                value = await self._invoke(step, last=tries >= options.attempts)
+                value = await self._invoke(step, last=tries >= self._attempts)
             except BaseException as error:
                 if self._run.hold.connection.is_interruption(error):
                     raise
@@ -177,22 +179,36 @@ class StepOperation(Operation):
                     raise
                 stored = _classify(error)
                 hint = stored.retry_after_ms / 1000
-                if tries >= options.attempts or stored.code == DROP or hint > _MAX_BACKOFF:
+                if self._run.strict and stored.code == RETRY_AFTER and step.may_retry:
+                    await self._postpone(stored.retry_after_ms)
+                    raise Postponed from None
+                is_last = tries >= self._attempts or not step.may_retry
+                if is_last or stored.code == DROP or hint > _MAX_BACKOFF:
                     return await self._store_failure(stored, error)
             else:
                 return await self._store_value(step, value)
             self._storing = False
             backoff = min(options.backoff * 2 ** (tries - 1), _MAX_BACKOFF)
             delay = max(backoff * random.uniform(0.5, 1), hint)
-            await self._store_try(delay)
+            await self._store_try(self._run.now_ms() + math.ceil(delay * 1000))
             await self._run.waits.back_off(delay)
 
-    async def _store_try(self, delay: float) -> None:
+    async def _postpone(self, delay_ms: int) -> None:
+        """Follows a strict step's `RetryAfter`, which costs no try."""
+        self._tries -= 1
+        self._storing = False
+        self.due_ms = self._run.now_ms() + max(delay_ms, _MIN_RETRY_AFTER_MS)
+        self.sleeps = delay_ms >= _SLEEP_MS
+        if self.sleeps:
+            await self._store_try(self.due_ms, RETRY_AFTER)
+
+    async def _store_try(self, due_ms: int, label: str = "") -> None:
         run = self._run
         if run.ordered:
-            due_ms = run.now_ms() + math.ceil(delay * 1000)
-            self.mutations.store_failed_try()
-            run.log.append(Entry(kind=TRY, id=self.id, position=self._tries, at_ms=due_ms))
+            self.observer.store_failed_try()
+            run.log.append(
+                Entry(kind=TRY, id=self.id, position=self._tries, at_ms=due_ms, label=label)
+            )
             await run.log.flush()
 
     async def _invoke(self, step: Step, *, last: bool) -> object:
@@ -205,7 +221,7 @@ class StepOperation(Operation):
                     threads.discard(value)
                     raise asyncio.CancelledError
                 async with asyncio.timeout(self._options.timeout):
-                    value = await self.mutations.watch(value)
+                    value = await self.observer.watch(value)
             step.source.require_whole_characters()
             return value
         finally:
@@ -214,7 +230,7 @@ class StepOperation(Operation):
     async def _join(self, thread: asyncio.Future[object], *, last: bool) -> object:
         """Waits for a thread, which Python cannot stop. Only the last try leaves it behind."""
         work = self._run.work
-        self._in_thread = True
+        self.in_thread = True
         try:
             if last and self._options.timeout is not None:
                 thread.add_done_callback(lambda _: thread.cancelled() or thread.exception())
@@ -226,7 +242,7 @@ class StepOperation(Operation):
                     raise TimeoutError
             return await thread
         finally:
-            self._in_thread = False
+            self.in_thread = False
             work.unwanted -= {self.task}
 
     async def _discard(self, step: Step) -> None:
@@ -278,7 +294,7 @@ class StepOperation(Operation):
             saved.duration_ms = round((time.monotonic() - self._started) * 1000)
         if run.ordered:
             result.at_ms = run.now_ms()
-            self.mutations.add_to(result)
+            self.observer.add_to(result)
             run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state, output)
             await run.log.flush(inline=len(run.open) == 1)  # Concurrent steps share a write.
         elif saved is not None:

@@ -35,6 +35,11 @@ _PAUSE_MS = 1000
 
 _MAX_STRIKES = 3
 
+_HELD = "The call waits for a fix of the agent, and will then continue."
+_MAX_HOLD_MS = 600_000
+_HOLD_AGAIN = 5.0
+"""The seconds after which the worker repeats a hold that the gateway has rejected."""
+
 Settle = Callable[[BaseException], Awaitable[pb.TaskOperation]]
 """Returns the operation that ends the turn of a handler that has raised an exception."""
 
@@ -70,6 +75,8 @@ class Waits:
         self.draining = False
         self.failure: BaseException | None = None
         """The exception with which the turn ends, although it has not left the handler yet."""
+        self.report: pb.HoldReport | None = None
+        """Why the turn ends with a hold."""
         self.settle: Settle | None = None
         self.releasing: asyncio.Task[None] | None = None
         self._run = run
@@ -118,6 +125,22 @@ class Waits:
         self.failure = error
         self.drain()
 
+    def hold_call(self, report: pb.HoldReport) -> None:
+        """Lets the call wait for other code, and then cancels the handler."""
+        run = self._run
+        if self.report is not None:
+            return
+        report.version = max(run.shared.version, 1)
+        details = f"{report.description}\n{report.traceback}".rstrip()
+        log.warning("call %s is held until a handler fits it: %s", run.hold.call_id, details)
+        self.report, run.log.withheld = report, True
+        self.drain()
+
+    def has_struck_out(self, op_id: str) -> bool:
+        """Whether a question would probably lose its reply once more."""
+        run, order = self._run, self._run.order
+        return order.strikes >= _MAX_STRIKES and not (run.strict and order.is_distinct(op_id))
+
     def yield_slot(self, *, deadlock: bool) -> None:
         """Releases the worker if the handler waits for its children, and loses no timer by that."""
         self._deadlock = deadlock or (self._yielding and self._deadlock)
@@ -126,11 +149,13 @@ class Waits:
 
     def fire_timer(self) -> None:
         """Ends the first timer if it is due, and otherwise sets the alarm for it."""
-        run, timer = self._run, self._first_timer()
+        run = self._run
+        self._resume_steps()
+        timer = self._first_timer()
         if timer is None:
             return
         due = self._due(timer)
-        if due > run.now_ms():
+        if due > run.now_ms() or timer.due_ms:
             run.wake_in((due - run.now_ms()) / 1000)
             return
         if timer.new and type_of(timer.id) == "sleep" and self._only_sleeps():
@@ -219,6 +244,14 @@ class Waits:
         finally:
             run.work.resting.discard(task)
 
+    def _resume_steps(self) -> None:
+        """`consider` starts the postponed steps that are due, unless a timer cancels them first."""
+        run = self._run
+        for step in [timer for timer in self.timers if 0 < timer.due_ms <= run.now_ms()]:
+            del self.timers[step]
+            run.work.admit(False)
+            run.work.add(step)
+
     def _stays_for_timer(self) -> bool:
         """Whether a native timer keeps the call in its slot. In a deadlock, none does."""
         hold = self._run.hold
@@ -245,7 +278,7 @@ class Waits:
 
     def _due(self, timer: Operation) -> int:
         begin = self._run.order.begins[timer.id]
-        return begin.at_ms + begin.duration_ms
+        return timer.due_ms or begin.at_ms + begin.duration_ms
 
     def _first_timer(self) -> Operation | None:
         return min(self.timers, key=self._due) if self.timers else None
@@ -257,7 +290,7 @@ class Waits:
 
     def _sleepers(self) -> list[Operation]:
         """Returns the operations for which a call hibernates."""
-        sleeps = [timer for timer in self.timers if type_of(timer.id) == "sleep"]
+        sleeps = [timer for timer in self.timers if type_of(timer.id) == "sleep" or timer.sleeps]
         return [*sleeps, *self.receives.values()]
 
     def _children(self) -> list[str]:
@@ -300,6 +333,10 @@ class Waits:
             hold.lose()
         except AetherError as error:
             hold.releasing = False
+            if run.log.withheld:
+                log.warning("call %s keeps its worker: %s", hold.call_id, error)
+                await asyncio.sleep(_HOLD_AGAIN)
+                return
             # If the output or the entries were at fault, this fails the attempt.
             with contextlib.suppress(AetherError):
                 await hold.output.flush()
@@ -310,18 +347,21 @@ class Waits:
             run.nudge()
 
     async def _leave(self) -> pb.TaskOperation:
+        if self.report is not None:
+            await self._run.hold.output.flush()
+            spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key="held", ordered=True)
+            # Only a gateway of 0.4.0 uses this backoff.
+            spec.timeout_ms = min(round(1000 * 1.3 ** min(self._run.hold.turn, 30)), _MAX_HOLD_MS)
+            spec.hold.CopyFrom(self.report)
+            return wait_for(spec, _HELD)
         return await self.settle(self.failure) if self.settle and self.failure else rejection()
 
     def _show(self, wait: _Wait) -> None:
         run, op_id = self._run, wait.operation.id
         if run.order.showing and run.order.showing.id == op_id:
             return
-        if run.order.strikes >= _MAX_STRIKES and not wait.spec.child_id:
-            reason = (
-                f"the handler differs in each run before the question {wait.text[:256]!r}; "
-                "move what varies into a step, or give the question a key"
-            )
-            run.fail(Diverged(reason))
+        if not wait.spec.child_id and self.has_struck_out(op_id):
+            run.refuse(varies(f"the question {wait.text[:256]!r}"))
         elif not wait.spec.child_id:
             self._record_show(op_id)
 
@@ -390,6 +430,13 @@ class Waits:
             for sleeper in self._sleepers():
                 sleeper.interrupt()
                 run.work.end(sleeper, failure(error))
+
+
+def varies(question: str) -> Diverged:
+    return Diverged(
+        f"the handler differs in each run before {question}; "
+        "move what varies into a step, or give the question a key"
+    )
 
 
 def wait_for(spec: pb.WaitSpec, text: str = "") -> pb.TaskOperation:

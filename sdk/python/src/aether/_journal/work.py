@@ -1,6 +1,7 @@
 """Performs the operations of a run that has caught up, and selects the next outcome."""
 
 import asyncio
+import contextvars
 import heapq
 import itertools
 import time
@@ -8,8 +9,8 @@ from typing import TYPE_CHECKING, Any
 
 from .. import proto as pb
 from ..errors import Diverged
-from .operation import Operation, failure
-from .order import ABANDON, END, TIMERS, WRITE, type_of
+from .operation import Operation, Postponed, failure
+from .order import ABANDON, END, FORGIVEN, TIMERS, WRITE, note, type_of
 from .replay import MARGIN
 
 if TYPE_CHECKING:
@@ -20,6 +21,9 @@ _INSERTED, _LOOSE, _NEW = range(3)
 
 _OVERRUN = 30.0
 """The seconds for which a thread beyond its time limit holds back new steps and children."""
+
+_UNSTORED_BEGIN = 0.01
+"""The seconds after which a strict step that has started at once stores its BEGIN."""
 
 _OVERTAKEN = (
     "continues while a step's thread still runs beyond its time limit; "
@@ -42,6 +46,9 @@ class Work:
         self.admitting.set()
         self.stalled: dict[Operation, float] = {}
         """What an earlier run has abandoned, with the time by which this one must do so."""
+        self.blocked = False
+        """Nothing starts and no timer runs, because the run may not fit its journal."""
+        self._blocked: dict[Operation, None] = {}
         self._run = run
         self._overrunning: dict[asyncio.Future[Any], float] = {}
         self._held: dict[Operation, None] = {}
@@ -65,6 +72,8 @@ class Work:
             self.stalled[operation] = time.monotonic() + loose.wait_ms / 1000 + MARGIN
         elif operation.id in order.results:
             self._push(operation, _NEW, order.results[operation.id].at_ms)
+        elif self.blocked:
+            self._blocked[operation] = None
         elif type_of(operation.id) in TIMERS:
             self._run.waits.timers[operation] = None
         else:
@@ -74,6 +83,11 @@ class Work:
                 self._start(operation)
             else:
                 self._held[operation] = None
+
+    def unblock(self) -> None:
+        operations, self._blocked, self.blocked = self._blocked, {}, False
+        for operation in operations:
+            self.add(operation)
 
     def cancel(self, operation: Operation) -> None:
         loose = self._run.order.loose.get(operation.id)
@@ -89,6 +103,7 @@ class Work:
 
     def remove(self, operation: Operation) -> None:
         self._inserted.discard(operation)
+        self._blocked.pop(operation, None)
         self._run.waits.receives.pop(operation.id, None)
         for waiting in (self._held, self._abandoned, self.stalled, self._run.waits.timers):
             waiting.pop(operation, None)
@@ -164,6 +179,11 @@ class Work:
         patience = self.stalled[operation] - time.monotonic()
         if patience > 0:
             self._run.wake_in(patience)
+        elif self._run.strict:  # It would have been held, unless the operation was forgiven.
+            del self.stalled[operation]
+            self._run.log.append(note(FORGIVEN, operation.id))
+            self.add(operation)
+            self._run.nudge()
         else:
             reason = f"an earlier run gave up {operation.id!r}, but the handler now waits for it"
             self._run.fail(Diverged(reason))
@@ -231,16 +251,27 @@ class Work:
             self.occupy(operation.task)
 
     async def _perform(self, operation: Operation) -> None:
+        storing = None
         try:
             if operation.has_effect and not self._is_implied(operation):
                 await self._run.log.flush()
+            elif operation.has_effect and self._run.strict:
+                storing = asyncio.get_running_loop().call_later(
+                    _UNSTORED_BEGIN, self._store_begin, operation, context=contextvars.Context()
+                )
             if self._overrunning and type_of(operation.id) in ("step", "child"):
                 await self._await_overruns()
             result = await operation.perform()
+        except Postponed:
+            self._postpone(operation)
+            return
         except BaseException as error:
             if self._run.hold.connection.is_interruption(error):
                 raise
             operation.error, result = error, failure(error)
+        finally:
+            if storing is not None:
+                storing.cancel()
         self.end(operation, result)
         task = operation.task
         if task is not None and task in self.busy and not operation.cancelled:
@@ -249,6 +280,18 @@ class Work:
             self.busy.remove(task)
             self._run.advance()
 
+    def _store_begin(self, step: Operation) -> None:
+        if step.id not in self._run.order.results and not self._run.over:
+            self._run.log.start_write()
+
+    def _postpone(self, step: Operation) -> None:
+        """Lets a step wait like a timer."""
+        step.task = None
+        if self._run.closed:
+            self._abandon(step)
+        elif not step.cancelled:
+            self._run.waits.timers[step] = None
+
     def _is_implied(self, operation: Operation) -> bool:
         """Whether any later run begins the operation too, even without the unstored entries.
 
@@ -256,6 +299,8 @@ class Work:
         """
         run = self._run
         order = run.order
+        if run.strict and (type_of(operation.id) != "step" or operation.due_ms):
+            return False  # Other code might not begin it, and nothing would store it soon.
         if len(run.open) > 1 or not order.entries or order.entries[-1] is not operation.begin:
             return False
         earlier = [item.entry for item in run.log.unstored if item.entry.kind != WRITE][:-1]

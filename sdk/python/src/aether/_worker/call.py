@@ -115,7 +115,12 @@ class Call(CallFields):
         self._children = children
         self._run = run
         self._inputs: Inputs | None = None
-        self._steps = Steps(run, self.state._changes) if run else None
+        self._steps = Steps(run) if run else None
+
+    @property
+    def version(self) -> int:
+        """The `version` of the strict handler that began the call, or 0 if another one did."""
+        return self._run.order.version if self._run else 0
 
     @property
     def released(self) -> bool:
@@ -238,7 +243,8 @@ class Call(CallFields):
 
         Raises:
             StepFailed: The function raised an exception, or its result cannot be stored.
-                `RetryAfter`, `Drop` and a cancellation pass through unchanged.
+                `Drop` and a cancellation pass through unchanged. So does `RetryAfter`, except in
+                a strict call, where the step waits and then runs again.
             CallLimit: The call has 1,000 steps.
         """
         return await self._step(name, Function(function, args, kwargs))

@@ -16,7 +16,7 @@ _OWN_FRAME = _FRAME + os.path.dirname(os.path.dirname(__file__)) + os.sep
 def describe_failure(operation: pb.TaskOperation, error: BaseException) -> None:
     """Completes the operation with which `error` fails an attempt."""
     raised = leaves(error)
-    operation.failure.traceback = _traceback(error)
+    operation.failure.traceback = traceback_of(error)
     operation.failure.chosen = any(isinstance(leaf, Drop) for leaf in raised)
     if not any(isinstance(leaf, Drop | RetryAfter) for leaf in raised):
         operation.reason = _cause(error)
@@ -34,7 +34,7 @@ def _cause(error: BaseException) -> str:
     return check.diagnostic("; ".join(causes))
 
 
-def _traceback(error: BaseException) -> str:
+def traceback_of(error: BaseException) -> str:
     """Keeps both ends of a long traceback: the first cause, and the line that failed last."""
     try:
         parts = traceback.format_exception(error)

@@ -3,6 +3,7 @@
 import asyncio
 import dataclasses
 import logging
+import uuid
 from typing import TypedDict
 
 from .. import proto as pb
@@ -11,9 +12,10 @@ from .._calls.feeds import Feeds
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.query import insist
-from .._connection.session import APPS, CALLS
+from .._connection.session import APPS, CALLS, JOURNAL
 from .._journal.shared import Shared
 from ..errors import AetherError, InvalidArgument, Unsupported
+from . import inference
 from .turn import CallHandler, Turn
 
 log = logging.getLogger("aether")
@@ -28,6 +30,8 @@ class ServeOptions(TypedDict, total=False):
     when_busy: WhenBusy | None
     keep_state: bool
     messages: bool
+    strict: bool | None
+    version: int
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -39,6 +43,10 @@ class Service:
     when_busy: pb.WhenBusy
     keep_state: bool
     messages: bool
+    version: int
+    """0 without `strict`."""
+    id: str = dataclasses.field(default_factory=lambda: uuid.uuid4().hex)
+    """By it the gateway remembers which handlers have held a call."""
 
 
 class Server(Part):
@@ -64,6 +72,8 @@ class Server(Part):
         connection.check_open()
         if not connection.identity.is_worker:
             raise InvalidArgument("only agents and tasks serve calls", code="ERR_INVALID_PRINCIPAL")
+        if service.version and JOURNAL not in connection.session.extensions:
+            raise Unsupported("strict=True needs a gateway of release 0.4.0 or later")
         required = APPS if service.resumable or service.when_busy else CALLS
         if required not in connection.session.extensions:
             raise Unsupported(f"the gateway does not support {required}")
@@ -71,6 +81,9 @@ class Server(Part):
             raise InvalidArgument("the client already has a call handler")
         self._service = service
         self.shared.reads_messages = service.messages
+        self.shared.version, self.shared.step_attempts = service.version, service.attempts
+        if service.resumable and not service.version:
+            inference.prepare(service.handler)
         if connection.link is not None:
             self.attach(connection.link)
 
@@ -168,7 +181,8 @@ class Server(Part):
                 lingering = self._lingering()
                 request = pb.ServeCalls(
                     concurrency=0 if self._stopped else max(service.concurrency - lingering, 0),
-                    max_attempts=service.attempts,
+                    max_attempts=1 if service.version else service.attempts,
+                    handler_id=service.id if service.resumable else "",
                     lingering=lingering,
                     resumable=service.resumable,
                     journal=service.resumable,

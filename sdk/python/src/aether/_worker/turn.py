@@ -23,9 +23,11 @@ from .._journal.shared import Shared
 from .._journal.waits import rejection, wait_for
 from .._messages.acks import Settlement, Verdict
 from .._messages.failure import leaves, settlement_of
+from .._messages.message import Drop
 from ..errors import AetherError, Diverged, InvalidArgument, NotFound, TurnEnded
 from .call import USE_ASK, Call, NeedsInput
-from .failure import describe_failure
+from .failure import describe_failure, traceback_of
+from .inference import inferred_rules
 
 CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
 
@@ -222,16 +224,29 @@ class Turn:
             await self.call._fetch()
             await self._hold.confirm_if_stale()
             if self._run is not None:
-                self._run.start(handler, self._settle)
+                await self._run.start(handler, self._settle, inferred_rules)
             with Containment():
                 result = await handler(self.call)
             if not isinstance(result, NeedsInput):
                 await self._children.finish_relays()
             await self._write_result(result)
+            if self._run is not None:
+                await self._run.require_fit("returns")
             completing = True
+        except BaseException as error:
+            await self._hold_if_early(error)
+            raise
         finally:
             if self._run is not None and not self._hold.lost:
                 await self._run.close(completing=completing)
+
+    async def _hold_if_early(self, error: BaseException) -> None:
+        """Holds a strict call whose handler has raised an exception before its journal's end."""
+        run = self._run
+        if run is None or not run.strict or run.over or self._connection.is_interruption(error):
+            return
+        if not any(isinstance(leaf, Drop) for leaf in leaves(error)):
+            await run.require_fit(f"raises {check.describe(error)}", traceback_of(error))
 
     async def _write_result(self, result: object) -> None:
         if isinstance(result, NeedsInput):

@@ -7,9 +7,9 @@ occurs twice is `["again", number]`.
 import enum
 from typing import Any, cast
 
-from .details import ATOMS, SCALARS, fields_of
-from .sortedsets import SortedFrozenSet, SortedSet
-from .values import Codec, class_name, find_class
+from .._journal.details import ATOMS, SCALARS, fields_of
+from .._journal.sortedsets import SortedFrozenSet, SortedSet
+from .._journal.values import Codec, class_name, find_class
 
 MAX_BYTES = 1 << 20
 ABSENT = object()

@@ -5,7 +5,7 @@ import collections
 import contextvars
 import functools
 import gc
-import itertools
+import inspect
 import sys
 import threading
 import types
@@ -13,8 +13,6 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 _SDK = __name__.partition(".")[0]
-_MAX_OBJECTS = 10_000
-_MAX_REFERENTS = 2_000
 _LEAVES = frozenset({str, bytes, int, float, bool, types.NoneType, types.CodeType})
 _RUNNING = (
     types.FrameType,
@@ -47,10 +45,15 @@ def parts_of(value: Any) -> dict[Any, Any]:
     return cells | dict(enumerate(value.__defaults__ or ())) | (value.__kwdefaults__ or {})
 
 
-@functools.lru_cache(maxsize=1024)
+def file_of(module: object) -> str:
+    """Returns a module's path, or "". `getattr` would load a lazy module."""
+    return str(inspect.getattr_static(module, "__file__", None) or "")
+
+
+@functools.cache
 def is_library(module: str) -> bool:
     package = module.partition(".")[0]
-    path = getattr(sys.modules.get(module), "__file__", None) or ""
+    path = file_of(sys.modules.get(module))
     return package == _SDK or package in sys.stdlib_module_names or "-packages" in path
 
 
@@ -88,24 +91,38 @@ class Lifetimes:
         asked = {id(value): value for value in objects}
         unknown = asked.keys() - self._known.keys()
         self._known |= {key: (asked[key], False) for key in unknown}
-        for value in itertools.islice(_reachable(self.handler), _MAX_OBJECTS):
-            if not unknown:
-                break
+        for value in self._reachable() if unknown else ():
             if id(value) in unknown:
                 unknown.remove(id(value))
                 self._known[id(value)] = value, True
+                if not unknown:
+                    break
         return {key for key in asked if self._known[key][1]}
 
+    def modules(self) -> list[types.ModuleType]:
+        """Returns the loaded modules of the program."""
+        return [
+            module
+            for name, module in sys.modules.copy().items()
+            if issubclass(type(module), types.ModuleType)
+            and (not is_library(name) or _package_of(name) in self._packages)
+        ]
 
-def _reachable(handler: object) -> Iterator[object]:
-    """Yields the nearest objects first."""
-    pending, seen = collections.deque([handler]), {id(handler), id(sys.modules)}
-    installed: set[str] = set()
+    def _reachable(self) -> Iterator[object]:
+        """Yields the nearest objects first, and those of the handler before the other modules'."""
+        seen = {id(self.handler), id(sys.modules)}
+        installed: set[str] = set()
+        yield from _search([self.handler], seen, installed)
+        yield from _search(self.modules(), seen, installed | self._packages)
+
+
+def _search(roots: Iterable[object], seen: set[int], installed: set[str]) -> Iterator[object]:
+    pending = collections.deque(roots)
     while pending:
         value = pending.popleft()
         if type(value) is types.FunctionType and not installed:
-            installed = {_package_of(value.__module__)} - {_SDK}  # The program may be installed.
-        for referent in _referents(value, installed)[:_MAX_REFERENTS]:
+            installed |= {_package_of(value.__module__)} - {_SDK}  # The program may be installed.
+        for referent in _referents(value, installed):
             if type(referent) not in _LEAVES and id(referent) not in seen:
                 seen.add(id(referent))
                 pending.append(referent)
@@ -121,7 +138,11 @@ def _referents(value: object, installed: set[str]) -> list[object]:
         variables = value.__globals__ if is_program(value.__globals__.get("__name__")) else None
         return [value.__closure__, value.__defaults__, value.__kwdefaults__, variables]
     if issubclass(kind, types.ModuleType | type):
-        module = vars(value).get("__module__" if issubclass(kind, type) else "__name__")
+        module = (
+            vars(value).get("__module__")
+            if issubclass(kind, type)
+            else inspect.getattr_static(value, "__name__", None)
+        )
         return gc.get_referents(value) if module and is_program(module) else []
     if issubclass(kind, _RUNNING) or _package_of(kind.__module__) == _SDK:
         return []

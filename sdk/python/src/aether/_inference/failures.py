@@ -8,6 +8,7 @@ from typing import Any
 
 from .._base import taskorder
 from .._base.taskorder import OrderedTask
+from .._journal.operation import causes, failed_within
 from .._messages.failure import leaves
 from .clauses import may_be_caught
 
@@ -25,7 +26,7 @@ class _Failure:
         task = self.task
         if task is None or not task.done() or task.cancelled():
             return False
-        return id(self.error) in _causes(task.exception())
+        return id(self.error) in causes(task.exception())
 
     def is_hidden_from(self, task: asyncio.Task[Any] | None) -> bool:
         """Whether nothing has caught the error, and it has not reached a task or its creators."""
@@ -34,7 +35,7 @@ class _Failure:
         path, own = self.task.lineage(), task.lineage()
         if path[-1] is not own[-1] or any(branch.cancelling() for branch in own):
             return False  # A cancellation may be how a TaskGroup reports the failure.
-        if id(self.error) in _causes(sys.exception()) or may_be_caught(self.error):
+        if id(self.error) in causes(sys.exception()) or may_be_caught(self.error):
             return False
         while path and own and path[-1] is own[-1]:
             del path[-1], own[-1]
@@ -50,16 +51,16 @@ class Failures:
     branches of a `gather` that still holds it.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, errors: dict[str, BaseException]) -> None:
         self._unhandled: dict[str, _Failure] = {}
-        self._errors: dict[str, BaseException] = {}
+        self._errors = errors
+        """`Run.errors`, which gets each exception after `add`."""
 
     def add(self, op_id: str, error: BaseException) -> None:
         """Notes the exception that the current task gets for an operation."""
         task = asyncio.current_task()
         if op_id in self._unhandled or op_id not in self._errors:
             self._unhandled[op_id] = _Failure(error, task, _collector_of(task))
-        self._errors[op_id] = error
 
     def note_begin(self) -> None:
         """Notes that the current task begins an operation with an effect."""
@@ -85,14 +86,9 @@ class Failures:
         """Whether an operation has raised this very exception, alone or in a group."""
         return any(leaf is raised for error in self._errors.values() for raised in leaves(error))
 
-    def within(self, error: BaseException) -> set[str]:
-        """Returns the operations whose exception is an error, or one of its causes."""
-        causes = _causes(error)
-        return {op_id for op_id, cause in self._errors.items() if id(cause) in causes}
-
     def behind(self, error: BaseException) -> list[str]:
         """Returns the operations whose failures may have made the handler raise an error."""
-        raised, unhandled = self.within(error), self._unhandled.items()
+        raised, unhandled = failed_within(self._errors, error), self._unhandled.items()
         # The handler would have raised these next, if it awaits its tasks one after another.
         creators = {_creator_of(f.task) for op_id, f in unhandled if op_id in raised} - {None}
         unread = {
@@ -119,18 +115,6 @@ def _creator_of(task: asyncio.Task[Any] | None) -> OrderedTask | None:
 def _is_unread(task: asyncio.Task[Any] | None) -> bool:
     """Whether a task has an exception that was never retrieved. Only a private flag says so."""
     return bool(getattr(task, "_log_traceback", False))
-
-
-def _causes(error: BaseException | None) -> set[int]:
-    """Returns the identities of an error, of the members of a group, and of their causes."""
-    found: set[int] = set()
-    pending = [error]
-    while pending:
-        cause = pending.pop()
-        if cause is not None and id(cause) not in found:
-            found.add(id(cause))
-            pending += [*leaves(cause), cause.__cause__]
-    return found
 
 
 def _collector_of(task: asyncio.Task[Any] | None) -> object:

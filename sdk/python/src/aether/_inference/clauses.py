@@ -11,7 +11,7 @@ import inspect
 import traceback
 import types
 
-from .._base.passing import Passing
+from .passing import Passing
 from .source import (
     EXIT_METHODS,
     Block,

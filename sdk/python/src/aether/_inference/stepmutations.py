@@ -1,23 +1,30 @@
 """Stores what one step has changed in the handler's objects, and repeats that in a replay."""
 
+import inspect
 import json
+import logging
 from collections.abc import Awaitable, Callable, Generator
 from typing import Any
 
 from .. import proto as pb
 from .._base.threads import Function
-from . import native
-from .order import ABANDON, RESULT, Entry, type_of
-from .run import Run
-from .shared import CHANGED_ARGUMENT
-from .snapshots import Container
+from .._journal import native
+from .._journal.order import ABANDON, RESULT, Entry, name_of, type_of
+from .._journal.rules import StepObserver
+from .._journal.run import Run
+from .._journal.shared import CHANGED_ARGUMENT
+from .mutations import Mutations
+from .snapshots import Container, arguments_of
+
+log = logging.getLogger("aether")
 
 
-class StepMutations:
+class StepMutations(StepObserver):
     """They are stored with the step's result, or in their own entry before a TRY or an ABANDON."""
 
-    def __init__(self, run: Run, op_id: str, function: Function) -> None:
+    def __init__(self, run: Run, mutations: Mutations, op_id: str, function: Function) -> None:
         self._run = run
+        self._mutations = mutations
         self._id = op_id
         self._own_id = "changes:" + op_id.partition(":")[2]
         self._function = function
@@ -37,18 +44,18 @@ class StepMutations:
     def snapshot(self) -> None:
         """Precedes the step's first try in this run. It repeats the changes of earlier tries."""
         run, self._started = self._run, True
-        self._before = run.mutations.snapshot(self._id, self._function)
+        self._before = self._mutations.snapshot(self._id, self._function)
         if self._id in run.order.tries and self._expect(self._own_id):
-            run.mutations.review()
-            if not run.mutations.repeat(run.mutations.take(self._id)):
+            self._mutations.review()
+            if not self._mutations.repeat(self._mutations.take(self._id)):
                 run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
 
     def watch(self, work: Awaitable[object]) -> Awaitable[object]:
         """Surrounds an async try. Of the first, it finds the changes before its first wait."""
-        run, is_first, self._tried = self._run, not self._tried, True
+        is_first, self._tried = not self._tried, True
         if not (is_first and self._before and self._has_other_steps()):
             return work
-        return _Watched(work, lambda: run.mutations.note_claims(self._id, self._before))
+        return _Watched(work, lambda: self._mutations.note_claims(self._id, self._before))
 
     def add_to(self, result: pb.JournalResult) -> None:
         """Follows the step's last try."""
@@ -76,7 +83,7 @@ class StepMutations:
             self._source = self._own_id
         self._expected = self._expect(self._source)
         if self._expected and self._exposed:
-            self._run.mutations.overdue[self._id] = self._exposed
+            self._mutations.overdue[self._id] = self._exposed
 
     def repeat(self, *, abandoned: bool, in_thread: bool) -> None:
         """Applies them at most once, and only with the outcome for which they were stored."""
@@ -84,14 +91,14 @@ class StepMutations:
         if not self._expected or (for_abandon and not abandoned):
             return
         run, self._expected = self._run, False
-        run.mutations.overdue.pop(self._id, None)
-        lacking = run.mutations.take(self._id)
+        self._mutations.overdue.pop(self._id, None)
+        lacking = self._mutations.take(self._id)
         if abandoned != for_abandon or not lacking:
             return
         # They may be those of another branch, which is late or takes another path in this run.
         is_late = not in_thread and native.is_busy(run.hold)
         is_doubtful = is_late or (self._concurrent and self._source in run.order.displaced)
-        repeated = not is_doubtful and run.mutations.repeat(lacking)
+        repeated = not is_doubtful and self._mutations.repeat(lacking)
         if not repeated:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
 
@@ -111,7 +118,7 @@ class StepMutations:
             return False
         self._concurrent, self._exposed = details["concurrent"], details.get("exposed", "")
         mutations, alone = details["mutations"], details["alone"]
-        found = run.mutations.expect(self._id, self._function, mutations, alone=alone)
+        found = self._mutations.expect(self._id, self._function, mutations, alone=alone)
         if not found and not self._concurrent:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
         return found
@@ -124,18 +131,31 @@ class StepMutations:
         outcomes = (*order.entries, *order.loose.values())
         return any(entry.kind == ABANDON and entry.id == self._id for entry in outcomes)
 
+    def _warn_of_storing(self) -> None:
+        function = inspect.unwrap(arguments_of(self._function)["<function>"])
+        name = getattr(function, "__qualname__", type(function).__qualname__)
+        if self._run.shared.is_first((name, getattr(function, "__code__", None))):
+            log.warning(
+                "the step %r of call %s has changed its argument or a variable of its closure. "
+                "The journal stores that change, even if it has a secret or another user's data, "
+                "and a replay brings it back; return the new value, and use strict=True",
+                name_of(self._id),
+                self._run.hold.call_id,
+            )
+
     def _compare(self) -> None:
         run, before, self._before = self._run, self._before, []
-        mutations, complete = run.mutations.since(self._id, before)
+        mutations, complete = self._mutations.since(self._id, before)
         concurrent = run.last_outcome != self._outcome_before
         if not complete and not concurrent:
             run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
         self._details = {}
         if mutations:
+            self._warn_of_storing()
             alone = not concurrent and not self._has_other_steps()
             self._details = {"mutations": mutations, "concurrent": concurrent, "alone": alone}
-            if self._id in run.mutations.exposed:
-                self._details["exposed"] = run.mutations.exposed[self._id]
+            if self._id in self._mutations.exposed:
+                self._details["exposed"] = self._mutations.exposed[self._id]
 
 
 class _Watched(Generator[Any, Any, object]):

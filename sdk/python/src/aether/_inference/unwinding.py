@@ -12,8 +12,8 @@ import inspect
 import types
 from typing import Any, NamedTuple
 
-from .._base.passing import Passing
 from .._messages.failure import leaves
+from .passing import Passing
 from .source import (
     EXIT_METHODS,
     Scope,

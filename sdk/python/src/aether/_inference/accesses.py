@@ -8,8 +8,8 @@ import bisect
 import zlib
 
 from .. import proto as pb
-from .log import StateChange
-from .order import Order
+from .._journal.log import StateChange
+from .._journal.order import Order
 
 Access = pb.IncludedChanges.Access
 
@@ -49,16 +49,20 @@ class Accesses:
     def note_change(self, change: StateChange, time: int) -> bool:
         """Returns whether the change is new. After a read, a repeat may have another value."""
         checksum, is_derived = zlib.crc32(change.value[:_CHECKED_BYTES]), self._has_read
+        whole = zlib.crc32(change.value)
         self._has_read = False
         while self.earlier_read() is not None:
             self._position += 1
         if self._position < len(self._all):
-            if is_derived or self._all[self._position].checksum == checksum:
+            stored = self._all[self._position]
+            # An SDK before 0.5.0 has checked only the start of the value.
+            same_rest = not stored.HasField("whole_checksum") or stored.whole_checksum == whole
+            if is_derived or (stored.checksum == checksum and same_rest):
                 self._position += 1
                 return False
             del self._all[self._position :], self._times[self._position :]
             self._stored = self._position
-        self._append(Access(checksum=checksum), time)
+        self._append(Access(checksum=checksum, whole_checksum=whole), time)
         return True
 
     def encode(self, time: int) -> bytes:

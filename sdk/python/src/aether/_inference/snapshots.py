@@ -13,8 +13,8 @@ import zlib
 from typing import Any, NamedTuple
 
 from .._base.threads import Function
+from .._journal.details import ATOMS, SCALARS, fields_of
 from .changedvalues import ABSENT, Path
-from .details import ATOMS, SCALARS, fields_of
 from .lifetimes import FUNCTIONS, Lifetimes, is_library, parts_of
 
 _MAX_MEMBERS = 5_000

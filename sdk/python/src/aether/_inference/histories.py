@@ -9,12 +9,11 @@ import zlib
 from collections.abc import Awaitable, Callable
 
 from .. import proto as pb
-from .identity import digest
-from .log import StateChange
-from .operation import Request
-from .run import Run
-
-Store = Callable[[StateChange], Awaitable[None]]
+from .._journal.identity import digest
+from .._journal.log import StateChange
+from .._journal.operation import Request
+from .._journal.rules import Store
+from .._journal.run import Run
 
 
 class History:

@@ -1,0 +1,94 @@
+"""Decides whether a strict run fits its journal, and describes one that does not."""
+
+import time
+from collections.abc import Iterable, Iterator, Mapping
+
+from .. import proto as pb
+from .._base import checks as check
+from .._calls.hold import Hold
+from . import identity, native, replay
+from .operation import Operation
+from .order import ABANDON, EFFECTS, END, TIMERS, Entry, Order, describe, type_of
+
+_MAX_MISSING = 1000
+_MAX_NAMED = 3
+
+
+class Fit:
+    """What a run must still repeat before it starts, stores or shows anything."""
+
+    def __init__(self, order: Order, hold: Hold, open: Mapping[str, Operation]) -> None:
+        self._order = order
+        self._hold = hold
+        self._open = open
+        self._pending = dict(order.required)
+        """The required operations whose outcome this run has not got."""
+        self._outcomes = order.outcomes()
+        self._progress = time.monotonic()
+
+    def note_begin(self, op_id: str) -> None:
+        if op_id in self._pending:
+            self._progress = time.monotonic()
+
+    def note_outcome(self, op_id: str) -> None:
+        self.note_begin(op_id)
+        self._pending.pop(op_id, None)
+
+    def note_cut(self) -> None:
+        """A CUT drops some outcomes, such as the reply to a question without a key."""
+        self._outcomes = self._order.outcomes()
+        self._progress = time.monotonic()
+
+    def missing(self, *, ended: bool = False) -> Iterator[str]:
+        """Yields what the run has not repeated. A handler that has `ended` needs no ABANDON."""
+        for op_id in self._pending:
+            operation, outcome = self._open.get(op_id), self._outcomes.get(op_id)
+            given_up = ended and operation is not None and operation.cancelled
+            if operation is None or (outcome and (outcome.kind == END or not given_up)):
+                yield op_id
+
+    def needs_only_a_question(self) -> bool:
+        """Whether the run may ask although it has left out some operations."""
+        waiting = [o for o in self._open.values() if o.id not in self._order.results]
+        asks = any(type_of(o.id) == "ask" for o in waiting)
+        needs_more = any(o.new and type_of(o.id) not in ("ask", *TIMERS) for o in waiting)
+        return asks and not needs_more and not any(type_of(i) in EFFECTS for i in self.missing())
+
+    def patience(self) -> float:
+        """Returns the seconds that a quiet handler has left to repeat the next operation."""
+        op_id, operations = next(self.missing()), self._open.values()
+        stored = self._outcomes if op_id in self._open else self._order.begins
+        entry = stored.get(op_id, Entry())
+        busy = native.is_busy(self._hold)
+        if entry.prompt and not busy and not self._may_wake():
+            return 0
+        late = time.monotonic() - self._progress - (0 if entry.prompt else entry.wait_ms / 1000)
+        if all(type_of(o.id) == "timeout" for o in operations):  # No branch waits for the SDK.
+            late -= min(limit.begin.duration_ms for limit in operations) / 1000
+        may_only_be_slow = busy and entry.kind != ABANDON and not any(o.new for o in operations)
+        if may_only_be_slow and replay.MARGIN <= late < replay.BUSY_MARGIN:
+            return replay.MARGIN
+        return replay.MARGIN - late
+
+    def describe_need(self) -> str:
+        new = [operation.id for operation in self._open.values() if operation.new]
+        return f"needs {_names(new)}" if new else f"waits for {_names(self._open)}"
+
+    def report(self, action: str) -> pb.HoldReport:
+        """Completes what the handler has done, such as "returns", with what it has left out."""
+        missing = list(self.missing())
+        description = f"the handler has not repeated {_names(missing)}, and {action}"
+        return pb.HoldReport(
+            description=check.diagnostic(description), missing=missing[:_MAX_MISSING]
+        )
+
+    def _may_wake(self) -> bool:
+        """Whether a thread or a native timer may move the handler on."""
+        in_thread = any(o.context.get(identity.thread) for o in self._open.values())
+        return in_thread or native.may_have_timer(self._hold.connection.loop, self._hold)
+
+
+def _names(op_ids: Iterable[str]) -> str:
+    names = [describe(op_id) for op_id in op_ids]
+    more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
+    return ", ".join(names[:_MAX_NAMED]) + more

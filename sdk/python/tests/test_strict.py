@@ -1,0 +1,373 @@
+"""A strict call waits for code that fits its journal. No test here needs `_inference`."""
+
+import asyncio
+import contextlib
+import dataclasses
+import threading
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+import aether
+from aether import proto as pb
+from aether._connection.session import JOURNAL
+from aether._journal import replay
+from aether._journal.log import Log
+from aether._journal.run import Run
+from world import World, asked, crash, forever, kinds
+
+
+class Shop:
+    """An agent that a test deploys several times."""
+
+    def __init__(self, world: World) -> None:
+        self.world = world
+        self.effects: list[str] = []
+        self.holds = asyncio.Queue[pb.HoldReport]()
+        self.agent: aether.Client | None = None
+
+    async def deploy(self, handler: Callable[..., Any], **options: Any) -> None:
+        if self.agent is not None:
+            await self.agent.close(60)
+        self.agent = await self.world.serving(handler, **{"strict": True} | options)
+
+    async def start(self, handler: Callable[..., Any], **options: Any) -> aether.Answer:
+        await self.deploy(handler, **options)
+        self.user = await self.world.user()
+        return await self.user.call(self.world.agent_address(), "", context_id="c")
+
+    async def approve_on(self, old: Any, new: Any, **options: Any) -> aether.Answer:
+        """Deploys new code while a call waits at its question, and then replies."""
+        answer = await self.start(old)
+        await asked(answer)
+        await self.deploy(new, **options)
+        await answer.reply("yes")
+        return answer
+
+    async def retry(self, answer: aether.Answer) -> aether.Answer:
+        await self.world.command("tasks", "retry", answer.id)
+        return await self.user.attach(answer.id)
+
+    def step(self, call: Any, name: str) -> Any:
+        return call.step(name, self.effects.append, name)
+
+    def script(self, words: str, *, plain: bool = False) -> Callable[..., Any]:
+        """Returns a handler. `?` asks with a key, `~` without, `'` writes, and a name is a step."""
+
+        def act(call: Any, word: str) -> Any:
+            if word[0] in "?~":
+                return call.ask(word[1:], key=word if word[0] == "?" else "")
+            if word in ("typo", "drop"):
+                raise NameError(word) if word == "typo" else aether.Drop(word)
+            return call.write(word[1:]) if word[0] == "'" else self.step(call, word)
+
+        def in_thread(call: Any) -> None:
+            for word in words.split():
+                act(call, word)
+
+        async def handle(call: aether.Call) -> None:
+            for word in words.split():
+                await act(call, word)
+
+        return in_thread if plain else handle
+
+
+@pytest.fixture
+def shop(world: World, monkeypatch: pytest.MonkeyPatch) -> Shop:
+    shop, release = Shop(world), Log.release
+
+    async def noting(log: Log, operation: pb.TaskOperation) -> None:
+        try:
+            await release(log, operation)
+        finally:
+            if operation.wait_spec.key == "held":
+                shop.holds.put_nowait(operation.wait_spec.hold)
+
+    monkeypatch.setattr(Log, "release", noting)
+    return shop
+
+
+ORDER = "'Hello reserve charge ?Ship ship"
+
+
+@pytest.mark.parametrize(
+    ("new", "plain", "action"),
+    [
+        ("'Other reserve pay ?Ship ship", False, "needs the step 'pay'"),
+        ("'Other reserve pay ?Ship ship", True, "needs the step 'pay'"),
+        ("'Hello reserve audit charge ?Ship ship", False, "needs the step 'audit'"),
+        ("'Hello reserve ?Ship ship", False, "needs the step 'ship'"),
+        ("'Longer-text typo", False, "raises NameError: typo"),
+        ("typo", True, "raises NameError: typo"),
+        ("'Hello reserve 'Bye", False, "returns"),
+    ],
+)
+async def test_a_call_waits_for_the_rollback(shop, monkeypatch, new, plain, action):
+    monkeypatch.setattr(replay, "MARGIN", 0.1 if plain else 3600)  # Only a thread needs it.
+    old = shop.script(ORDER, plain=plain)
+    answer = await shop.approve_on(old, shop.script(new, plain=plain))
+    report = await shop.holds.get()
+    assert report.description.endswith(action)
+    assert "step:charge#0" in report.missing
+    assert ("NameError" in report.traceback) == ("typo" in new)
+    await shop.deploy(old)
+    assert await answer.text() == "Hello"
+    assert shop.effects == ["reserve", "charge", "ship"]
+    assert "reset" not in await kinds(shop.user, answer)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "questions"),
+    [
+        (ORDER, "'Other charge reserve ?Ship ship", 0),
+        (ORDER, "'Other reserve ?Ship charge ship", 0),
+        (ORDER, "'Other reserve charge ?Send ship ?Happy", 2),
+        ("'Hello reserve charge ~Ship ship", "'Other reserve charge ~Ship ship", 1),
+    ],
+)
+async def test_a_harmless_deploy_needs_nothing(shop, old, new, questions):
+    answer = await shop.approve_on(shop.script(old), shop.script(new))
+    for _ in range(questions):
+        await asked(answer)
+        await answer.reply("yes")
+    assert await answer.text() == "Other"
+    assert shop.effects == ["reserve", "charge", "ship"]
+    assert shop.holds.empty()
+
+
+async def test_a_reworded_question_that_a_step_has_followed_is_not_asked(shop):
+    old = shop.script("~Pay charge ?Ship")
+    answer = await shop.approve_on(old, old)
+    await asked(answer)
+    await shop.deploy(shop.script("~Buy charge ?Ship"))
+    await answer.reply("yes")
+    assert "step:charge#0" in (await shop.holds.get()).missing
+    await answer.cancel()
+    with pytest.raises(aether.CallFailed):
+        await answer.text()
+
+
+async def test_drop_ends_a_call_and_leaves_its_journal(shop):
+    answer = await shop.approve_on(shop.script(ORDER), shop.script("'Other charge drop"))
+    with pytest.raises(aether.CallFailed, match="drop"):
+        await answer.text()
+    assert answer.partial_text == "Hello"
+    await shop.deploy(shop.script(ORDER))
+    assert await (await shop.retry(answer)).text() == "Hello"
+
+
+async def test_a_retry_does_not_ship_after_a_refund(shop):
+    old = shop.script("charge ?Ship ship")
+    answer = await shop.approve_on(old, shop.script("charge ?Ship refund typo"))
+    with pytest.raises(aether.CallFailed):
+        await answer.text()
+    await shop.deploy(old)
+    await shop.retry(answer)
+    assert (await shop.holds.get()).missing == ["step:refund#0"]
+    assert shop.effects == ["charge", "refund"]
+
+
+async def test_a_result_that_lacks_a_new_field_holds_the_call(shop):
+    @dataclasses.dataclass
+    class Receipt:
+        currency: str
+
+    def handler(kind):
+        async def handle(call):
+            with contextlib.suppress(Exception):
+                await call.step(aether.StepOptions("charge", type=kind), dict)
+            await call.ask("Ship?")
+
+        return handle
+
+    await shop.approve_on(handler(dict), handler(Receipt))
+    assert "no longer fits its type" in (await shop.holds.get()).description
+
+
+async def test_a_call_keeps_its_version_and_waits_for_a_handler_that_knows_it(shop):
+    def handle(call):
+        call.ask("Ship?")
+        return str(call.version)
+
+    answer = await shop.start(handle, version=2)
+    await asked(answer)
+    await shop.deploy(handle)
+    await answer.reply("yes")
+    report = await shop.holds.get()
+    assert (report.version, list(report.missing)) == (1, [])
+    await shop.deploy(handle, version=3)
+    assert await answer.text() == "2"
+
+
+async def test_a_running_step_stores_its_begin(shop, monkeypatch):
+    stored, send = asyncio.Event(), Log._send_change
+
+    async def noting(log, change):
+        await send(log, change)
+        stored.set()
+
+    async def old(call):
+        await call.step("charge", forever)
+
+    monkeypatch.setattr(Log, "_send_change", noting)
+    await shop.start(old)
+    await stored.wait()
+    await crash(shop.agent)
+    await shop.deploy(shop.script("pay"))
+    assert (await shop.holds.get()).missing == ["step:charge#0"]
+
+
+async def test_a_step_that_ends_after_stop_is_required(shop, monkeypatch):
+    started, proceed = threading.Event(), threading.Event()
+
+    async def old(call):
+        try:
+            await call.step("charge", lambda: started.set() or proceed.wait())
+        finally:
+            proceed.set()
+
+    monkeypatch.setattr("aether._journal.work._UNSTORED_BEGIN", 3600)
+    monkeypatch.setattr(replay, "MARGIN", 0.1)
+    answer = await shop.start(old)
+    await asyncio.to_thread(started.wait)
+    await answer.cancel()
+    await asyncio.to_thread(proceed.wait)
+    await shop.deploy(shop.script("pay"))
+    await shop.retry(answer)
+    assert (await shop.holds.get()).missing == ["step:charge#0"]
+
+
+@pytest.mark.parametrize("ending", ["fails", "is cancelled"])
+async def test_a_retry_restarts_a_child_only_for_code_that_fits(shop, ending):
+    runs = []
+
+    async def child(call):
+        runs.append(call.id)
+        await call.write(f"run {len(runs)}")
+        if len(runs) == 1:
+            await (forever() if ending == "is cancelled" else shop.script("typo")(call))
+
+    def parent(name):
+        async def handle(call):
+            answer = await call.call(shop.world.agent_address("child"), "", relay=True)
+            await shop.step(call, name)
+            await answer.text()
+
+        return handle
+
+    await shop.world.serving(child, "child", resumable=False)
+    answer = await shop.start(parent("charge"))
+    with pytest.raises(aether.CallFailed):  # noqa: PT012
+        async for event in answer:
+            if event.text and ending == "is cancelled":
+                await answer.cancel()
+        await answer.text()
+    await shop.deploy(parent("pay"))
+    answer = await shop.retry(answer)
+    await shop.holds.get()
+    assert len(runs) == 1
+    await shop.deploy(parent("charge"))
+    assert await answer.text() == "run 2"
+
+
+@pytest.mark.parametrize(("options", "tries"), [({}, 3), ({"attempts": 1}, 1)])
+async def test_retries_happen_inside_the_step(shop, options, tries):
+    def work():
+        shop.effects.append("try")
+        raise aether.RetryAfter(0) if len(shop.effects) <= 12 else ValueError()
+
+    async def handle(call):
+        try:
+            await call.step(aether.StepOptions("work", backoff=0, **options), work)
+        finally:
+            await shop.step(call, "unlock")
+
+    answer = await shop.start(handle, attempts=3)
+    with pytest.raises(aether.CallFailed):
+        await answer.text()
+    assert shop.effects == ["try"] * (12 + tries) + ["unlock"]
+    assert (await answer.info()).attempt == 1
+
+
+@pytest.mark.parametrize(("skipped", "expected"), [(0, "done"), (7200, "late")])
+async def test_a_long_retry_after_frees_the_worker(shop, monkeypatch, skipped, expected):
+    now_ms = Run.now_ms
+
+    def work():
+        if "released" not in shop.effects:
+            raise aether.RetryAfter(1)
+        shop.effects.append("done")
+        return "done"
+
+    def handle(call):
+        try:
+            with call.timeout(3600):
+                return call.step("work", work)
+        except TimeoutError:
+            return "late"
+        except asyncio.CancelledError:
+            shop.effects.append("released")
+            monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + skipped * 1000)
+            raise
+
+    assert await (await shop.start(handle)).text() == expected
+    assert ("done" in shop.effects) == (expected == "done")
+
+
+async def test_a_running_step_owns_the_key_that_it_has_changed(shop):
+    async def handle(call):
+        changed, checked = asyncio.Event(), asyncio.Event()
+
+        async def owner():
+            await call.state.put("n", "new")
+            changed.set()
+            await checked.wait()
+            assert await call.state.get("n") == b"new"
+
+        async def other():
+            shop.effects.append("try")
+            await call.state.put("n", "other")
+
+        await call.state.put("n", "old")
+        owning = asyncio.create_task(call.step("owner", owner))
+        await changed.wait()
+        uses = call.state.get("n"), call.state.delete("n"), call.step("other", other)
+        errors = await asyncio.gather(*uses, return_exceptions=True)
+        items = [item async for item in call.state.items()]
+        checked.set()
+        await owning
+        assert all("change the key in the handler" in str(error) for error in errors)
+        assert items == [("n", b"old")]
+        return (await call.state.get("n")).decode()
+
+    assert await (await shop.start(handle, attempts=3)).text() == "new"
+    assert shop.effects == ["try"]
+
+
+async def test_a_handler_that_varies_is_held_until_its_question_has_a_key(shop):
+    async def varying(call):
+        shop.effects.append("run")
+        await shop.script(f"'{len(shop.effects)} ~Ship")(call)
+
+    answer = await shop.start(varying)
+    for _ in range(3):
+        await asked(answer)
+        await answer.reply("yes")
+    assert "differs in each run" in (await shop.holds.get()).description
+    await shop.deploy(shop.script("'x ?Ship"))
+    await asked(answer)
+    await answer.reply("yes")
+    assert await answer.text() == "x"
+
+
+async def test_serve_checks_its_options(world, monkeypatch):
+    agent = await world.agent()
+    for options in {"strict": True}, {"resumable": True, "version": 2}, {"version": 0}:
+        with pytest.raises(aether.InvalidArgument):
+            agent.serve(print, **options)
+    session = agent._connection.session
+    older = dataclasses.replace(session, extensions=set(session.extensions) - {JOURNAL})
+    monkeypatch.setattr(agent._connection, "session", older)
+    with pytest.raises(aether.Unsupported, match=r"0\.4\.0"):
+        agent.serve(print, resumable=True, strict=True)
