@@ -11,7 +11,7 @@ import json
 import random
 import sys
 import zlib
-from collections.abc import Awaitable
+from collections.abc import Awaitable, Container
 from typing import Any, Protocol
 
 import aether
@@ -28,8 +28,14 @@ FAMILIES = {
     "mutated": ([*LEAVES, "ask", "ask", "ask"], PLAIN + BRANCHES),
     "ties": (["step", "step", "hops", "share"], ["collect", "collect", "race", "lock"]),
     "independent": (["step", "step", "pause"], ["collect", "collect", "if", "loop", "try"]),
+    "repeatable": (["step", "step", "step", "child", "ask", "sleep", "write"], [*PLAIN, "collect"]),
 }
-"""The kinds of leaves and of inner nodes. A mutated program changes between two runs."""
+"""The kinds of leaves and of inner nodes. A mutated program changes between two runs.
+
+The effects of a repeatable one do not depend on its timing.
+"""
+
+CHANGES = ["rename", "add", "drop", "move", "text", "bug"]
 
 FAILURES = (aether.StepFailed, aether.CallFailed)
 
@@ -69,6 +75,25 @@ def mutate(rng: random.Random, program: Block) -> Block:
                 block.reverse()
             case "swap branches" if block:
                 block[at][3:] = reversed(block[at][3:])
+    return program
+
+
+def change(rng: random.Random, program: Block, how: str, reached: Container[str]) -> Block:
+    """Returns the program with one of CHANGES, at a step. It prefers one whose site is `reached`."""
+    program = copy.deepcopy(program)
+    steps = [(block, node) for block in blocks_of(program) for node in block if node[0] == "step"]
+    block, step = rng.choice([found for found in steps if found[1][1] in reached] or steps)
+    at = block.index(step)
+    match how:
+        case "rename":
+            step[0] = "renamed"
+        case "drop":
+            del block[at]
+        case "move":
+            others = [index for index in range(len(block)) if index != at]
+            (block if others else program).insert(rng.choice(others or [0]), block.pop(at))
+        case _:
+            block.insert(at, [{"add": "step", "text": "write", "bug": "bug"}[how], "new", 11])
     return program
 
 
@@ -118,14 +143,18 @@ class Interpreter:
                 value = await self._inner(node, seen, path, locked)
             else:
                 value = await self._leaf(kind, site + path, number, seen)
-            seen = zlib.crc32(json.dumps([seen, value], default=lambda _: "failure").encode())
+            if site != "new":  # An added node leaves the control flow as it is.
+                seen = zlib.crc32(json.dumps([seen, value], default=lambda _: "failure").encode())
         return seen
 
     async def _leaf(self, kind: str, place: str, number: int, seen: int) -> Any:
         label = f"{place} {seen}"
         match kind:
-            case "step":
-                return await self._observe(label, self.call.step(place, self._step, place, label))
+            case "bug":
+                raise NameError("a planned bug")
+            case "step" | "renamed":
+                name = place if kind == "step" else f"renamed {place}"
+                return await self._observe(label, self.call.step(name, self._step, place, label))
             case "child":
                 return await self._observe(label, self._child(str(number % 2), label))
             case "ask":  # It shows an action, and asks in words that do not name it.

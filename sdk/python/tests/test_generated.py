@@ -1,8 +1,11 @@
 """Generated handlers keep the journal's contract through releases, crashes and new attempts.
 
-AETHER_TEST_PROGRAMS sets the programs per family, and AETHER_TEST_FIRST_SEED the first of them.
+A strict call is then never held. Nor does it repeat an effect after a deploy and its rollback.
+
+AETHER_TEST_PROGRAMS sets the programs per test, and AETHER_TEST_FIRST_SEED the first of them.
 AETHER_TEST_LANES sets how many run at once.
 AETHER_TEST_SHRINK=1 prints the smallest form of the first program that fails.
+AETHER_TEST_STRICT=0 shows what the deploys do to handlers without `strict`.
 """
 
 import asyncio
@@ -13,20 +16,51 @@ import itertools
 import json
 import os
 import random
+import zlib
+from collections.abc import Awaitable, Callable
+from typing import Any
 
 import pytest
 
 import aether
-from programs import FAILURES, FAMILIES, Block, Interpreter, blocks_of, generate, mutate
+from aether import proto as pb
+from aether._journal.waits import Waits
+from programs import (
+    CHANGES,
+    FAILURES,
+    FAMILIES,
+    Block,
+    Interpreter,
+    blocks_of,
+    change,
+    generate,
+    mutate,
+)
 from world import World, crash
 
 COUNT = int(os.environ.get("AETHER_TEST_PROGRAMS", "8"))
 FIRST_SEED = int(os.environ.get("AETHER_TEST_FIRST_SEED", "0"))
 LANES = int(os.environ.get("AETHER_TEST_LANES", "8"))
+STRICT_DEPLOYS = os.environ.get("AETHER_TEST_STRICT") != "0"
+UNCHANGED = [family for family in FAMILIES if family not in ("mutated", "repeatable")]
 FAULTS = 4
 """A fifth loss without a new step would fail the call."""
 
 names = itertools.count()
+trials: dict[str, "Trial"] = {}
+"""The running ones, by the id of their call."""
+
+
+@pytest.fixture(autouse=True)
+def report_holds(monkeypatch: pytest.MonkeyPatch) -> None:
+    hold_call = Waits.hold_call
+
+    def reporting(waits: Waits, report: pb.HoldReport) -> None:
+        if waits.report is None:
+            trials[waits._run.hold.call_id].on_hold(report)
+        hold_call(waits, report)
+
+    monkeypatch.setattr(Waits, "hold_call", reporting)
 
 
 def place_of(label: str) -> str:
@@ -43,8 +77,11 @@ class Effect:
 class Trial:
     """One call of a program, with its user, its children and its faults."""
 
-    def __init__(self, world: World, family: str, seed: int, program: Block) -> None:
+    def __init__(self, world: World, family: str, seed: int, program: Block, strict: bool) -> None:
         self.world = world
+        self.strict = strict
+        self.attempts = 3
+        self.wrongly_held = asyncio.Future[str]()
         self.name = f"p{next(names)}"
         self.child_address = world.agent_address(f"{self.name}-child")
         self.rng = random.Random(f"faults {seed}")
@@ -59,6 +96,10 @@ class Trial:
         self.effects: list[Effect] = []
         self.children: dict[str, str] = {}
         self.replies: list[str] = []
+
+    def on_hold(self, report: pb.HoldReport) -> None:
+        if not self.wrongly_held.done():
+            self.wrongly_held.set_result(f"held: {report.description} {report.missing}")
 
     async def pause(self) -> None:
         if next(self.points) in self.fault_points:
@@ -83,6 +124,7 @@ class Trial:
         return await self.result(call.metadata["label"])
 
     async def handle(self, call: aether.Call) -> None:
+        trials[call.id] = self
         run = Interpreter(call, self)
         self.runs.append(run)
         deployed = len(self.runs) > self.runs_before_deploy
@@ -94,7 +136,7 @@ class Trial:
     async def serve(self) -> None:
         fault = "none"
         while fault != "end":
-            client = await self.world.serving(self.handle, self.name, attempts=3)
+            client = await self.world.serving(self.handle, self.name, strict=self.strict)
             fault = await self.faults.get()
             await asyncio.sleep(self.rng.choice([0, 0.002, 0.01, 0.03]))
             if fault == "drain":
@@ -131,7 +173,11 @@ class Trial:
                 conversation.cancel()
                 return "it hangs"
             seen = progress
-            await asyncio.wait([conversation], timeout=120)
+            ends = [conversation, self.wrongly_held]
+            await asyncio.wait(ends, timeout=120, return_when=asyncio.FIRST_COMPLETED)
+            if self.wrongly_held.done():
+                conversation.cancel()
+                return self.wrongly_held.result()
         return conversation.result()
 
     async def run(self, user: aether.Client) -> str:
@@ -140,12 +186,13 @@ class Trial:
         if any(node[0] in ("child", "timed") for block in blocks for node in block):
             leaf = await self.world.serving(self.child, f"{self.name}-child", resumable=False)
         serving = asyncio.create_task(self.serve())
-        answer = await user.call(self.world.agent_address(self.name), "")
+        answer = await user.call(self.world.agent_address(self.name), "", attempts=self.attempts)
         try:
             error = await self.watch(asyncio.create_task(self.converse(answer)))
         finally:
             self.faults.put_nowait("end")
             await serving
+            trials.pop(answer.id, None)
             if leaf is not None:
                 await leaf.close(0)
         if error and error.partition("; the step was not run again")[0] != "planned":
@@ -209,7 +256,79 @@ class Trial:
         return ""
 
 
-async def shrink(world: World, user: aether.Client, family: str, seed: int) -> Block:
+class DeployedInterpreter(Interpreter):
+    """Its children differ in their requests, and the text of a reply decides nothing."""
+
+    async def _child(self, content: str, label: str) -> str:
+        return await super()._child(place_of(label), label)
+
+    async def _leaf(self, kind: str, place: str, number: int, seen: int) -> Any:
+        value = await super()._leaf(kind, place, number, seen)
+        return None if kind == "ask" else value
+
+
+class Deploy(Trial):
+    """Changed code gets one run after a wait, and is rolled back. `how` is "" for no deploy.
+
+    If that run has advanced the call, the old code may hold it. The changed code then returns.
+    """
+
+    def __init__(self, world: World, family: str, seed: int, how: str, strict: bool) -> None:
+        generated = generate(random.Random(seed), family)
+        ending = [["step", "charge", 0], ["ask", "last", 10], ["step", "ship", 0]]
+        super().__init__(world, family, seed, [["try", "all", 0, generated, []], *ending], strict)
+        self.attempts, self.fault_points = 1, set()
+        self.fate = "undisturbed"
+        self._how = how
+        self._changed_run = 0
+
+    async def result(self, label: str) -> str:
+        await self.pause()
+        number = zlib.crc32(label.encode()) % 1000
+        if number < 100 and place_of(label) != "charge":
+            raise ValueError(label)
+        return f"{label}={number}"
+
+    async def handle(self, call: aether.Call) -> None:
+        trials[call.id] = self
+        if self._how and self.runs and not self._changed_run:
+            self._consider_deploy()
+        run = DeployedInterpreter(call, self)
+        self.runs.append(run)
+        deployed = len(self.runs) == self._changed_run or self.fate == "needed back"
+        try:
+            await run.block(self.deployed if deployed else self.program)
+        except (*FAILURES, NameError) as failure:
+            raise aether.RetryAfter(0.001, "planned") from failure
+
+    def _consider_deploy(self) -> None:
+        reached = {place_of(label).partition("/")[0] for label in self.runs[-1].begun}
+        if len(self.runs) >= self.runs_before_deploy or "?last" in reached:
+            self.deployed = change(self.rng, self.program, self._how, reached)
+            self.fate, self.changes, self._changed_run = "advanced", True, len(self.runs) + 1
+
+    def on_hold(self, report: pb.HoldReport) -> None:
+        if len(self.runs) == self._changed_run:
+            self.fate, self.changes = "held", False  # All checks of an unchanged program apply.
+        elif self.fate == "advanced" and len(self.runs) == self._changed_run + 1:
+            self.fate = "needed back"
+        else:
+            super().on_hold(report)
+        self.faults.put_nowait("drain")  # The gateway offers a held call to a new worker.
+
+    def check_steps(self) -> str:
+        places = [place_of(label) for label in self.children.values()]
+        repeats_child = len(set(places)) < len(places)
+        return f"repeated child: {places}" if repeats_child else super().check_steps()
+
+    def ending(self) -> list[list[str]]:
+        """The label of each effect is a digest of all that its branch has seen."""
+        steps = [effect.label for effect in self.effects]
+        parts = steps, self.children.values(), self.replies, self.runs[-1].text
+        return [sorted(part) for part in parts]
+
+
+async def shrink(world: World, user: aether.Client, family: str, seed: int, strict: bool) -> Block:
     """Drops nodes, or replaces them with their blocks, while one of a few trials still fails."""
     program = generate(random.Random(seed), family)
     for block in blocks_of(program):
@@ -219,32 +338,77 @@ async def shrink(world: World, user: aether.Client, family: str, seed: int) -> B
             whole = list(block)
             for smaller in [], *block[at][3:]:
                 block[at : at + 1] = smaller
-                trials = [Trial(world, family, seed, program).run(user) for _ in range(4)]
+                trials = [Trial(world, family, seed, program, strict).run(user) for _ in range(4)]
                 if any(await asyncio.gather(*trials)):
                     break
                 block[:] = whole
     return program
 
 
-@pytest.mark.timeout(180 + 10 * COUNT)
-@pytest.mark.parametrize("family", FAMILIES)
-async def test_interruptions_change_nothing(world: World, family: str) -> None:
-    seeds = iter(range(FIRST_SEED, FIRST_SEED + COUNT))
-    users = [await world.user(f"user{number}") for number in range(LANES)]
+async def try_seeds(
+    world: World, count: int, judge: Callable[[aether.Client, int], Awaitable[str]]
+) -> dict[int, str]:
+    """Returns the rule that each failing seed has broken."""
+    seeds = iter(range(FIRST_SEED, FIRST_SEED + count))
+    users = [await world.user(f"user{number}") for number in range(min(LANES, count))]
     broken: dict[int, str] = {}
 
     async def work(user: aether.Client) -> None:
         for seed in seeds:
-            trial = Trial(world, family, seed, generate(random.Random(seed), family))
-            verdict = await trial.run(user)
+            verdict = await judge(user, seed)
             if verdict:
                 broken[seed] = verdict
+                print(f"  seed {seed}: {verdict}", flush=True)
 
     await asyncio.gather(*map(work, users))
     rules = collections.Counter(verdict.partition(":")[0] for verdict in broken.values())
-    print(f"{family}: {len(broken)} of {COUNT} programs fail {dict(rules)}")
-    for seed, verdict in broken.items():
-        print(f"  seed {seed}: {verdict}")
+    print(f"{len(broken)} of {count} programs fail {dict(rules)}")
+    return broken
+
+
+async def interrupt(world: World, families: list[str], *, strict: bool) -> None:
+    async def judge(user: aether.Client, seed: int) -> str:
+        family = families[seed % len(families)]
+        program = generate(random.Random(seed), family)
+        return await Trial(world, family, seed, program, strict).run(user)
+
+    broken = await try_seeds(world, COUNT, judge)
     if broken and os.environ.get("AETHER_TEST_SHRINK"):
-        print(json.dumps(await shrink(world, users[0], family, min(broken))))
+        seed, user = min(broken), await world.user()
+        print(json.dumps(await shrink(world, user, families[seed % len(families)], seed, strict)))
     assert not broken
+
+
+@pytest.mark.timeout(180 + 10 * COUNT)
+@pytest.mark.parametrize("family", [*UNCHANGED, "mutated"])
+async def test_interruptions_change_nothing(world: World, family: str) -> None:
+    await interrupt(world, [family], strict=False)
+
+
+@pytest.mark.timeout(180 + 10 * COUNT)
+async def test_interruptions_hold_no_strict_call(world: World) -> None:
+    await interrupt(world, UNCHANGED, strict=True)
+
+
+@pytest.mark.timeout(180 + 10 * COUNT)
+async def test_a_deploy_and_its_rollback_repeat_no_effect(world: World) -> None:
+    fates = collections.Counter[str]()
+
+    async def judge(user: aether.Client, seed: int) -> str:
+        how = CHANGES[seed % len(CHANGES)]
+        family = ("repeatable", "durable")[seed // len(CHANGES) % 2]
+        trial = Deploy(world, family, seed, how, STRICT_DEPLOYS)
+        verdict = await trial.run(user)
+        fates[trial.fate] += 1
+        if verdict or trial.fate != "held" or family != "repeatable":
+            return verdict
+        twin = Deploy(world, family, seed, "", STRICT_DEPLOYS)
+        verdict = await twin.run(user)
+        if not verdict and trial.ending() != twin.ending():
+            return f"other ending: {trial.ending()}, not {twin.ending()}"
+        return verdict
+
+    broken = await try_seeds(world, COUNT, judge)
+    print(dict(fates))
+    assert not broken
+    assert fates["held"]
