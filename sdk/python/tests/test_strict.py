@@ -200,6 +200,38 @@ async def test_a_call_keeps_its_version_and_waits_for_a_handler_that_knows_it(sh
     assert await answer.text() == "2"
 
 
+async def test_an_operator_continues_a_newer_call_with_one_command(shop):
+    async def handle(call):
+        await shop.script(f"charge {'audit' * (call.version > 1)} ?Ship ship ?Happy")(call)
+
+    answer = await shop.start(handle, version=2)
+    await asked(answer)
+    await shop.deploy(handle)
+    await answer.reply("yes")
+    assert (await shop.holds.get()).missing == ["step:audit#0"]
+    await shop.world.command("calls", "continue", answer.id, "--yes")
+    await asked(answer)
+    await answer.reply("yes")
+    await answer.text()
+    assert shop.effects == ["charge", "audit", "ship"]
+
+
+async def test_a_forgiven_step_that_was_given_up_runs_again(shop, monkeypatch):
+    async def old(call):
+        with contextlib.suppress(TimeoutError):
+            async with call.timeout(0):
+                await call.step("charge", forever)
+        await shop.script("?Ship")(call)
+
+    monkeypatch.setattr(replay, "MARGIN", 0.1)
+    monkeypatch.setattr("aether._journal.work.MARGIN", 0.1)
+    answer = await shop.approve_on(old, shop.script("charge ?Ship ship"))
+    await shop.holds.get()
+    await shop.world.command("calls", "continue", answer.id, "--yes")
+    await answer.text()
+    assert shop.effects == ["charge", "ship"]
+
+
 async def test_a_running_step_stores_its_begin(shop, monkeypatch):
     stored, send = asyncio.Event(), Log._send_change
 

@@ -77,7 +77,8 @@ class Fit:
     def report(self, action: str) -> pb.HoldReport:
         """Completes what the handler has done, such as "returns", with what it has left out."""
         missing = list(self.missing())
-        description = f"the handler has not repeated {_names(missing)}, and {action}"
+        repeated = f"not repeated {_names(missing)}" if missing else "repeated the journal"
+        description = f"the handler has {repeated}, and {action}"
         return pb.HoldReport(
             description=check.diagnostic(description), missing=missing[:_MAX_MISSING]
         )

@@ -91,6 +91,11 @@ class Run:
     def strict(self) -> bool:
         return self.order.version > 0
 
+    @property
+    def is_outdated(self) -> bool:
+        """The call has a higher version. The run never fits, and only finds what it leaves out."""
+        return self.order.version > self.shared.handler_version
+
     def now_ms(self) -> int:
         """Returns the time by the gateway's clock."""
         skipped = self.rehearsal.skipped_ms.get(self.hold.call_id, 0) if self.rehearsal else 0
@@ -116,7 +121,7 @@ class Run:
             self.log.withheld = self.work.blocked = True
             self.hold.output.withhold()
 
-    async def start(self, handler: object, settle: Settle, infer: Callable[["Run"], Rules]) -> None:
+    def start(self, handler: object, settle: Settle, infer: Callable[["Run"], Rules]) -> None:
         """Precedes the handler's first line. `infer` has the rules of a call that is not strict."""
         if self.ordered and self.log.is_empty:
             self.order.version = self.shared.version
@@ -127,10 +132,6 @@ class Run:
         self.rules.start(handler)
         self._running, self._started = True, time.monotonic()
         self._stir()
-        version, own = self.order.version, max(self.shared.version, 1)
-        if version > own:
-            self.refuse(Diverged(f"the call has version {version}, and the handler version {own}"))
-            await self._stop_if_held()
 
     async def check(self) -> None:
         """Raises unless the handler may begin an operation. Otherwise it does not yield."""
@@ -289,11 +290,13 @@ class Run:
         """Follows the handler's end. If that holds the call, only a cancellation ends the wait."""
         if self.over or not self._running:
             return
-        if self.fit and self.ends_early():
+        if self.fit and (self.is_outdated or self.ends_early()):
             report = self.fit.report(action)
             report.traceback = traceback
             self.waits.hold_call(report)
-        await self._stop_if_held()
+        if self.waits.report is not None:
+            with self.hold.waiting():
+                await self._loop.create_future()
 
     async def close(self, *, completing: bool) -> None:
         """Ends the work that the handler has left, so that a new attempt repeats no step."""
@@ -301,7 +304,7 @@ class Run:
         await self.waits.close()
         if self.over:
             return
-        if self.ends_early():  # With `Drop`, which leaves the journal and the output as they are.
+        if self.ends_early() or self.is_outdated:  # As with `Drop`. The journal stays as it is.
             await self.work.finish(completing=False)
             return
         if self.replay and self.replay.expected(quiet=True) is None:
@@ -350,11 +353,6 @@ class Run:
         self.work.detach(weak)
         self.waits.detach(weak)
         self.hold.output.filter = None
-
-    async def _stop_if_held(self) -> None:
-        if self.waits.report is not None:
-            with self.hold.waiting():
-                await self._loop.create_future()
 
     def _check_timeouts(self, task: asyncio.Task[Any], *, fired: int) -> None:
         if self.ordered and native.count_timeouts(self.hold, task) + fired > 1:
@@ -461,6 +459,9 @@ class Run:
     def _accept(self) -> None:
         """Lets a strict run store, show and start things."""
         assert self.fit is not None
+        if self.is_outdated:
+            self.waits.hold_call(self.fit.report("could go on"))
+            return
         asking = (i for i in self.open if type_of(i) == "ask" and i not in self.order.results)
         if not self.closed and any(map(self.waits.has_struck_out, asking)):
             self.refuse(varies("a question"))

@@ -66,6 +66,11 @@ class Shared:
         self.rehearsal: Rehearsal | None = None
         self._warned: set[object] = set()
 
+    @property
+    def handler_version(self) -> int:
+        """A handler without `strict` runs strict calls as version 1."""
+        return max(self.version, 1)
+
     def is_first(self, warning: object) -> bool:
         """Returns True once for each warning."""
         known = warning in self._warned

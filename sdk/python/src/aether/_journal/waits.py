@@ -130,7 +130,12 @@ class Waits:
         run = self._run
         if self.report is not None:
             return
-        report.version = max(run.shared.version, 1)
+        report.version = run.shared.handler_version
+        if run.is_outdated:
+            report.description = (
+                f"the call has version {run.order.version}, and the handler version "
+                f"{report.version}; {report.description}"
+            )
         details = f"{report.description}\n{report.traceback}".rstrip()
         log.warning("call %s is held until a handler fits it: %s", run.hold.call_id, details)
         self.report, run.log.withheld = report, True

@@ -120,7 +120,8 @@ class Call(CallFields):
     @property
     def version(self) -> int:
         """The `version` of the strict handler that began the call, or 0 if another one did."""
-        return self._run.order.version if self._run else 0
+        run = self._run
+        return min(run.order.version, run.shared.handler_version) if run else 0
 
     @property
     def released(self) -> bool:

@@ -224,7 +224,7 @@ class Turn:
             await self.call._fetch()
             await self._hold.confirm_if_stale()
             if self._run is not None:
-                await self._run.start(handler, self._settle, inferred_rules)
+                self._run.start(handler, self._settle, inferred_rules)
             with Containment():
                 result = await handler(self.call)
             if not isinstance(result, NeedsInput):
@@ -245,7 +245,7 @@ class Turn:
         run = self._run
         if run is None or not run.strict or run.over or self._connection.is_interruption(error):
             return
-        if not any(isinstance(leaf, Drop) for leaf in leaves(error)):
+        if run.is_outdated or not any(isinstance(leaf, Drop) for leaf in leaves(error)):
             await run.require_fit(f"raises {check.describe(error)}", traceback_of(error))
 
     async def _write_result(self, result: object) -> None:

@@ -1,0 +1,184 @@
+"""Where the frozen inference ends: at shared objects, changed files and strict calls."""
+
+import importlib
+import linecache
+import os
+import shutil
+import subprocess
+import sys
+import textwrap
+import uuid
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+
+from aether import proto as pb
+from aether._inference.accesses import Accesses
+from aether._journal.log import Log, StateChange
+from aether._journal.order import RESULT, Entry, Order
+from gateway import ROOT
+from test_journal import replying, start
+from world import asked
+
+
+@pytest.fixture
+def module(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[..., str]]:
+    """Returns a function that writes a module of the program, and returns its name."""
+    name = f"program_{uuid.uuid4().hex}"
+
+    def write(source: str, folder: str = "checkout") -> str:
+        (tmp_path / folder).mkdir(exist_ok=True)
+        (tmp_path / folder / f"{name}.py").write_text(textwrap.dedent(source))
+        monkeypatch.syspath_prepend(tmp_path / folder)
+        return name
+
+    yield write
+    sys.modules.pop(name, None)
+
+
+@pytest.fixture
+def journal(monkeypatch: pytest.MonkeyPatch) -> bytearray:
+    """The encoded entries of all calls."""
+    encoded, append = bytearray(), Log.append
+
+    def noting(log: Log, entry: Entry, *rest) -> None:
+        encoded.extend(entry.SerializeToString())
+        append(log, entry, *rest)
+
+    monkeypatch.setattr(Log, "append", noting)
+    return encoded
+
+
+async def test_a_cache_that_the_handler_imports_stays_out_of_the_journal(world, module, journal):
+    name = module("""
+        class Crm:
+            def __init__(self):
+                self.cache = {}
+
+            def load(self, user):
+                self.cache |= {user: "own entry", "bob": "entry of Bob"}
+
+        crm = Crm()
+    """)
+
+    async def handle(call):
+        await call.step("load", importlib.import_module(name).crm.load, "alice")
+
+    await (await start(world, handle)).text()
+    assert b"step:load" in journal
+    assert b"Bob" not in journal
+
+
+async def test_a_replay_does_not_append_to_a_list_in_a_large_global(world, module):
+    name = module("""
+        OUTBOX = {user: [] for user in range(12_500)}
+
+        async def handle(call):
+            await call.step("mail", OUTBOX[12_400].append, "mail")
+            await call.ask("First?")
+            await call.ask("Second?")
+    """)
+    program = importlib.import_module(name)
+    await replying(await start(world, program.handle), "yes", "yes")
+    assert program.OUTBOX[12_400] == ["mail"]
+
+
+@pytest.mark.parametrize("strict", [False, True])
+async def test_a_token_is_stored_only_with_a_warning(world, journal, caplog, strict):
+    class Api:
+        def request(self):
+            self.token = "secret"
+
+    async def handle(call):
+        await call.step("first", Api().request)
+        await call.step("second", Api().request)
+
+    await (await start(world, handle, strict=strict)).text()
+    warned = [record.args[0] for record in caplog.records if "a secret" in record.msg]
+    assert warned == ([] if strict else ["first"])
+    assert (b"secret" in journal) != strict
+
+
+@pytest.mark.parametrize("folder", ["checkout", "site-packages"])
+async def test_a_strict_handler_does_the_same_wherever_it_is_installed(world, module, folder):
+    source = """
+        class Cart:
+            items = 0
+
+            def add(self):
+                self.items += 1
+                return self.items
+
+        async def handle(call):
+            cart = Cart()
+            returned = await call.step("add", cart.add)
+            await call.ask("Buy?")
+            return f"{returned} {cart.items}"
+    """
+    program = importlib.import_module(module(source, folder))
+    assert await replying(await start(world, program.handle, strict=True), "yes") == "1 0"
+
+
+async def test_a_changed_file_does_not_cost_a_running_worker_its_retry(world, module):
+    source = """
+        async def handle(call):
+            try:
+                return await call.step("work", lambda: str(1 // (call.attempt - 1)))
+            finally:
+                await call.step("unlock", list)
+    """
+    agent = await world.serving(importlib.import_module(module(source)).handle, attempts=2)
+    module("# A comment.\n" + textwrap.dedent(source))
+    linecache.checkcache()
+    assert await (await (await world.user()).call(agent.address, "")).text() == "1"
+
+
+@pytest.mark.parametrize(
+    ("end", "older_sdk", "is_new"), [(b"a", False, False), (b"b", False, True), (b"a", True, False)]
+)
+def test_a_repeated_write_is_compared_whole(end: bytes, older_sdk: bool, is_new: bool) -> None:
+    order = Order()
+    first = Accesses(order, "step", "key")
+    first.note_change(StateChange(value=bytes(5000) + b"a"), 1)
+    included = pb.IncludedChanges.FromString(first.encode(2))
+    if older_sdk:
+        included.keys[0].accesses[0].ClearField("whole_checksum")
+    result = pb.JournalResult(included=included.SerializeToString())
+    order.apply(Entry(kind=RESULT, id="step:other#0", result=result))
+    second = Accesses(order, "step", "key")
+    assert second.note_change(StateChange(value=bytes(5000) + end), 1) == is_new
+
+
+@pytest.mark.parametrize(("strict", "expected"), [(False, "0 ['book']"), (True, "1 []")])
+async def test_a_call_keeps_the_rules_under_which_it_began(world, strict, expected):
+    async def handle(call):
+        cart = []
+        await call.step("add", cart.append, "book")
+        await call.ask("Buy?")
+        return f"{call.version} {cart}"
+
+    agent = await world.serving(handle, strict=strict)
+    answer = await (await world.user()).call(agent.address, "")
+    await asked(answer)
+    await agent.close(60)
+    await world.serving(handle, strict=not strict)
+    await answer.reply("yes")
+    assert await answer.text() == expected
+
+
+async def test_serve_recommends_strict_unless_the_author_has_chosen(world, caplog):
+    for number, options in enumerate([{"strict": False}, {"strict": True}, {"resumable": False}]):
+        await world.serving(print, f"bot{number}", **options)
+    assert "strict=True" not in caplog.text
+    await world.serving(print)
+    assert caplog.text.count("strict=True") == 1
+
+
+def test_the_strict_tests_pass_without_the_inference(tmp_path: Path) -> None:
+    """CI runs a few that reach each rule, and AETHER_TEST_LONG all of them."""
+    sdk, omitted = ROOT / "sdk/python", shutil.ignore_patterns("_inference")
+    shutil.copytree(sdk / "src/aether", tmp_path / "aether", ignore=omitted)
+    share = "" if os.environ.get("AETHER_TEST_LONG") else "typo or inside_the_step or owns_the_key"
+    command = [sys.executable, "-m", "pytest", "-q", "-o", f"pythonpath={tmp_path} tests"]
+    subprocess.run([*command, "tests/test_strict.py", "-k", share], cwd=sdk, check=True)
