@@ -1,6 +1,10 @@
 package sqlitefile
 
-import "os"
+import (
+	"context"
+	"fmt"
+	"os"
+)
 
 // checkpointStep bounds the write-ahead log, in bytes. SQLite checkpoints much earlier by
 // itself, but restarts the log only while no reader uses it. Overlapping readers can prevent
@@ -24,4 +28,39 @@ func (f *File) checkpoint(tx *Tx) {
 		f.checkpointAt = f.checkpointStep
 	}
 	_ = tx.run("pragma busy_timeout = " + busyTimeout)
+}
+
+// CheckWAL returns an error while the write-ahead log is beyond its bound.
+func (f *File) CheckWAL() error {
+	info, err := os.Stat(f.path + walSuffix)
+	if err == nil && info.Size() >= f.checkpointStep {
+		return fmt.Errorf("%s has %d MiB, and grows while another program, such as a backup or a SQLite shell, keeps a read open: wait for that program, or end it",
+			f.path+walSuffix, info.Size()>>20)
+	}
+	return nil
+}
+
+// TrimWAL truncates a write-ahead log that a reader has let grow, and returns [File.CheckWAL]. The file's owner
+// calls it periodically: once the reader has ended, the log stops growing, and so never reaches checkpointAt.
+func (f *File) TrimWAL(ctx context.Context) error {
+	if f.CheckWAL() == nil {
+		return nil
+	}
+	err := f.forceCheckpoint(ctx)
+	if err != nil {
+		return err
+	}
+	return f.CheckWAL()
+}
+
+// forceCheckpoint makes the writer attempt a checkpoint, and waits for that.
+func (f *File) forceCheckpoint(ctx context.Context) error {
+	err := f.Write(ctx, func(*Tx) error {
+		f.checkpointAt = 0
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return f.Write(ctx, func(*Tx) error { return nil }) // the checkpoint precedes the next job
 }

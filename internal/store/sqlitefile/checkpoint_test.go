@@ -4,7 +4,10 @@ import (
 	"context"
 	"database/sql"
 	"os"
+	"strings"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 )
 
 // Overlapping readers must not keep the write-ahead log from restarting, or it would grow with
@@ -65,4 +68,30 @@ func TestReadersDoNotGrowTheLog(t *testing.T) {
 	}
 	close(stop)
 	<-stopped
+}
+
+func TestALogThatAnOutsideReaderGrewIsReportedAndShrinks(t *testing.T) {
+	t.Parallel()
+	f, path := withTable(t)
+	const step = 1 << 20
+	if err := f.SetCheckpointStep(step); err != nil {
+		t.Fatal(err)
+	}
+	outside, err := sqlitefile.OpenReadOnly(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer outside.Close()
+	rows, err := outside.Read().Query("select * from sqlite_schema")
+	if err != nil || rows.Err() != nil {
+		t.Fatal(err)
+	}
+	write(t, f, "create table blobs as select randomblob($1)", 2*step)
+	if err := f.TrimWAL(t.Context()); err == nil || !strings.Contains(err.Error(), "has 2 MiB") {
+		t.Errorf("beside the reader: %v", err)
+	}
+	rows.Close()
+	if err := f.TrimWAL(t.Context()); err != nil {
+		t.Errorf("after the reader: %v", err)
+	}
 }

@@ -53,6 +53,12 @@ func TestFullDisk(t *testing.T) {
 	if err := f.Err(); err != nil {
 		t.Errorf("a full disk is not a broken one: %v", err)
 	}
+	for _, space := range []error{sqlitefile.ErrFull, sqlitefile.ErrFull, nil} {
+		f.SetSpace(space)
+		if err := f.Health(); !errors.Is(err, space) {
+			t.Errorf("the health is %v, want %v", err, space)
+		}
+	}
 	write(t, f, "pragma max_page_count = 1000000")
 	write(t, f, "insert into blobs values (2, $1)", large)
 	write(t, f, "insert into t values (3)")

@@ -33,13 +33,17 @@ func (e *PragmaError) Error() string {
 // isFatal reports whether err leaves the content of the file unknown. After a failed sync the
 // kernel may have dropped the pages that it could not write, so a later success proves nothing.
 func isFatal(err error) bool {
-	var e *sqlite.Error
-	if !errors.As(err, &e) {
-		return false
-	}
-	switch e.Code() & 0xff {
+	switch resultCode(err) {
 	case sqlite3.SQLITE_IOERR, sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB:
 		return true
 	}
 	return false
+}
+
+// resultCode returns the primary result code of SQLite in err, or SQLITE_OK if it has none.
+func resultCode(err error) int {
+	if e, ok := errors.AsType[*sqlite.Error](err); ok {
+		return e.Code() & 0xff
+	}
+	return sqlite3.SQLITE_OK
 }

@@ -9,3 +9,6 @@ func (f *File) SetCheckpointStep(step int64) error {
 		return nil
 	})
 }
+
+// SetSpace replaces the result of [CheckSpace] for [File.Health].
+func (f *File) SetSpace(result error) { f.checkSpace = func(string) error { return result } }

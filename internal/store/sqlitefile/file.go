@@ -24,6 +24,9 @@ type File struct {
 	marked bool
 	// rewritten reports that [File.Shrink] has tried to rewrite the file.
 	rewritten atomic.Bool
+	// full reports that a write has found no room, and that checkSpace has not succeeded since.
+	full       atomic.Bool
+	checkSpace func(dir string) error
 
 	// queue holds up to queueLen jobs. Submit blocks while it is full.
 	queue   chan *job
@@ -34,8 +37,8 @@ type File struct {
 	closed bool
 
 	// checkpointAt is the size of the write-ahead log, in bytes, at which the writer forces a
-	// checkpoint. After a failed one it rises by checkpointStep. Only the writer goroutine uses
-	// them.
+	// checkpoint. After a failed one it rises by checkpointStep. Only the writer goroutine changes
+	// it.
 	checkpointAt, checkpointStep int64
 
 	errMu  sync.Mutex // guards broken, and serialises shut and release
@@ -60,6 +63,7 @@ func Open(path string) (*File, error) {
 		stopped:        make(chan struct{}),
 		checkpointAt:   checkpointStep,
 		checkpointStep: checkpointStep,
+		checkSpace:     CheckSpace,
 		shared:         map[string]any{},
 	}
 	tx, err := f.open()
@@ -69,6 +73,25 @@ func Open(path string) (*File, error) {
 	}
 	go f.run(tx)
 	return f, nil
+}
+
+// OpenReadOnly opens an existing file without locking it, so another process may be writing to it.
+// Writes return [ErrClosed].
+func OpenReadOnly(path string) (*File, error) {
+	if err := checkComplete(path); err != nil {
+		return nil, err
+	}
+	abs, err := filepath.Abs(path)
+	if err != nil {
+		return nil, err
+	}
+	read, err := plainPool(abs, "ro")
+	if err != nil {
+		return nil, err
+	}
+	ended := make(chan struct{})
+	close(ended)
+	return &File{path: abs, read: read, closed: true, closing: ended, stopped: ended, checkpointStep: checkpointStep, shared: map[string]any{}}, nil
 }
 
 func (f *File) open() (*Tx, error) {

@@ -58,9 +58,5 @@ func (f *File) Shrink(ctx context.Context) error {
 			return err
 		}
 	}
-	// The file gets shorter at a checkpoint. This job forces one.
-	return f.Write(ctx, func(*Tx) error {
-		f.checkpointAt = 0
-		return nil
-	})
+	return f.forceCheckpoint(ctx) // only then does the file get shorter
 }

@@ -68,15 +68,23 @@ func withConn(ctx context.Context, path, mode string, fn func(*sql.Conn) error) 
 	if err != nil {
 		return err
 	}
-	query := url.Values{"mode": {mode}, "_busy_timeout": {busyTimeout}}
-	connector, err := sqlite.NewConnector((&url.URL{Scheme: "file", Path: abs, RawQuery: query.Encode()}).String())
+	db, err := plainPool(abs, mode)
 	if err != nil {
 		return err
 	}
-	db := sql.OpenDB(connector)
 	c, err := db.Conn(ctx)
 	if err == nil {
 		err = errors.Join(fn(c), c.Close())
 	}
 	return errors.Join(err, db.Close())
+}
+
+// plainPool returns connections to an absolute path that leave the file's settings as they are.
+func plainPool(abs, mode string) (*sql.DB, error) {
+	query := url.Values{"mode": {mode}, "_busy_timeout": {busyTimeout}}
+	connector, err := sqlite.NewConnector((&url.URL{Scheme: "file", Path: abs, RawQuery: query.Encode()}).String())
+	if err != nil {
+		return nil, err
+	}
+	return sql.OpenDB(connector), nil
 }

@@ -184,6 +184,7 @@ func (f *File) commit(tx *Tx, jobs []*job) *Tx {
 		if j.result == nil {
 			j.result = err
 		}
+		f.noteFull(j.result)
 		j.done(j.result)
 	}
 	if tx != nil && err == nil {
