@@ -253,6 +253,8 @@ long)
 	stage "Python lowest versions" scripts/python.sh test-lowest $adapters
 	stage benchmark bench_test -race -count=1
 	stage release go_test -count=1 -p 1 -timeout 1h ./test/packages ./scripts
+	build_gateway # the race detector would multiply its memory
+	stage move go_test -count=1 -v -timeout 1h -run '^TestMoveSurvivesKills$' ./test/compat
 	;;
 bounds)
 	export AETHER_TEST_BOUNDS=1

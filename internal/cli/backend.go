@@ -1,23 +1,24 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
-	"path/filepath"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/binding"
 	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
-	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
@@ -27,6 +28,9 @@ import (
 // startTimeout is how long a starting gateway waits for its predecessor to stop.
 const startTimeout = 30 * time.Second
 
+// walInterval is how often a gateway checks the size of its SQLite write-ahead log.
+const walInterval = 10 * time.Second
+
 // backend holds a gateway's log, store and presence.
 type backend struct {
 	driver   streams.Driver
@@ -35,6 +39,7 @@ type backend struct {
 	presence presence.Gateway // nil: no peers
 	boot     router.Boot
 	checks   map[string]ops.Check
+	jobs     []maintenance.Job
 	lost     <-chan error   // receives why the gateway lost its lock on the database; may be nil
 	closers  []func() error // in the order of opening
 }
@@ -48,129 +53,171 @@ func (b *backend) close() error {
 	return errors.Join(errs...)
 }
 
-// openEmbedded opens the data directory of dev.
-func openEmbedded(ctx context.Context, cfg *config.Config, log *slog.Logger) (_ *backend, err error) {
-	b := &backend{}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, b.close())
-		}
-	}()
-	file, err := sqlitefile.Open(filepath.Join(cfg.DataDir, devStateFile))
-	if errors.Is(err, sqlitefile.ErrInUse) {
-		return nil, fmt.Errorf("another gateway is using %s: stop it, or choose another directory with --data-dir", cfg.DataDir)
+// openBackend opens the store, the log and the files that cfg names. It waits for servers without a limit.
+func openBackend(ctx context.Context, cfg *config.Config, log *slog.Logger, w *waits) (*backend, error) {
+	b := &backend{boot: router.NewBoot(), checks: map[string]ops.Check{}}
+	open := b.openServices
+	if cfg.EmbeddedLog() {
+		open = b.openEmbedded
 	}
-	if incomplete, ok := errors.AsType[*sqlitefile.IncompleteError](err); ok {
-		return nil, incomplete
-	}
+	err := open(ctx, cfg, log, w)
 	if err != nil {
-		return nil, err
+		return nil, errors.Join(err, b.close())
 	}
-	b.closers = append(b.closers, file.Close)
-	if b.files, err = blob.OpenDirectory(filepath.Join(cfg.DataDir, devFilesDir)); err != nil {
-		return nil, err
-	}
-	if err := sqlite.Migrate(ctx, file); err != nil {
-		return nil, err
-	}
-	positions, err := sqlite.Open(ctx, file, sqlite.Options{Log: log})
-	if err != nil {
-		return nil, err
-	}
-	b.store = positions
-	b.closers = append(b.closers, positions.Close)
-	if err := settlePlacement(ctx, cfg, log, positions); err != nil {
-		return nil, err
-	}
-	err = settleRetention(ctx, cfg, log, positions)
-	if err != nil {
-		return nil, err
-	}
-	driver, err := embedded.Open(file, embedded.Options{
-		Partitions: gateway.Placement(cfg).Count(), Extra: 1, MaxAge: cfg.Streams.Retention.MaxAge, MaxBytes: int64(cfg.Streams.Retention.MaxBytes),
-	})
-	if err != nil {
-		return nil, err
-	}
-	b.driver = driver
-	b.closers = append(b.closers, driver.Close)
-	b.checks = map[string]ops.Check{"disk": func(context.Context) error { return file.Err() }}
 	return b, nil
 }
 
-// openServices connects to PostgreSQL and RabbitMQ. It waits for them without a limit.
-func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *waits) (_ *backend, err error) {
-	b := &backend{boot: router.NewBoot()}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, b.close())
+// openEmbedded opens the log in the data directory, with the store that belongs to it.
+func (b *backend) openEmbedded(ctx context.Context, cfg *config.Config, log *slog.Logger, w *waits) error {
+	dir, err := lockDirectory(ctx, cfg.DataDir)
+	if err != nil {
+		return err
+	}
+	b.closers = append(b.closers, dir.close)
+	if cfg.EmbeddedStore() {
+		err = b.openOwnStore(ctx, cfg, log, dir)
+	} else {
+		err = b.openPostgres(ctx, cfg, log, w, dir)
+	}
+	if err != nil {
+		return err
+	}
+	driver, err := embedded.Open(dir.file, embedded.Options{
+		Partitions: gateway.Placement(cfg).Count(), Extra: 1, MaxAge: cfg.Streams.Retention.MaxAge, MaxBytes: int64(cfg.Streams.Retention.MaxBytes),
+	})
+	if err != nil {
+		return err
+	}
+	b.driver = driver
+	b.closers = append(b.closers, driver.Close)
+	b.checks["disk"] = func(context.Context) error { return dir.file.Health() }
+	b.jobs = append(b.jobs, maintenance.Job{Name: "trim the write-ahead log", Every: walInterval, Run: dir.file.TrimWAL})
+	return b.openFiles(filesURL(cfg))
+}
+
+// openOwnStore opens the store in a directory for serving. It migrates only a directory that fits cfg.
+func (b *backend) openOwnStore(ctx context.Context, cfg *config.Config, log *slog.Logger, dir *dataDirectory) error {
+	err := cmp.Or(checkBinding(cfg, dir.record, binding.Record{}), adoptPlacement(cfg, log, dir.record.Placement))
+	if err != nil {
+		return err
+	}
+	err = b.openSQLite(ctx, cfg, log, dir)
+	if err != nil {
+		return err
+	}
+	return b.settle(ctx, cfg, log)
+}
+
+// openSQLite migrates and opens the store in a directory.
+func (b *backend) openSQLite(ctx context.Context, cfg *config.Config, log *slog.Logger, dir *dataDirectory) error {
+	err := dir.migrate(ctx, log)
+	if err != nil {
+		return err
+	}
+	b.store, err = sqlite.Open(ctx, dir.file, sqlite.Options{Log: log})
+	if err != nil {
+		return err
+	}
+	b.closers = append(b.closers, b.store.Close)
+	if cfg.Mode == config.Dev {
+		return nil
+	}
+	return dir.nameLog(ctx)
+}
+
+// settle stores the settings that the store remembers.
+func (b *backend) settle(ctx context.Context, cfg *config.Config, log *slog.Logger) error {
+	err := settlePlacement(ctx, cfg, log, b.store)
+	if err != nil {
+		return err
+	}
+	return settleRetention(ctx, cfg, log, b.store)
+}
+
+// openPostgres opens and locks the store in PostgreSQL. It writes nothing to a database that belongs to another log.
+func (b *backend) openPostgres(ctx context.Context, cfg *config.Config, log *slog.Logger, w *waits, dir *dataDirectory) error {
+	err := settlePasswords(ctx, cfg, log, w)
+	if err != nil {
+		return err
+	}
+	var s *postgres.Store
+	check := func() error { return checkDatabase(ctx, cfg, log, dir.record) }
+	open := func() (err error) {
+		s, err = openDatabase(ctx, cfg, b.boot.String(), log)
+		if err == nil {
+			b.store, b.checks[onPostgres.check] = s, s.Ping
+			b.closers = append(b.closers, s.Close)
 		}
-	}()
-	if err := b.openFiles(cfg.Files.URL); err != nil {
-		return nil, err
+		return err
 	}
-	if err := settlePasswords(ctx, cfg, log, w); err != nil {
-		return nil, err
+	lock := func() error { return b.lock(ctx, log, s, cfg.Redis.URL != "") }
+	// The second check finds a move that has run meanwhile. Only a gateway that has the lock changes the settings of the others.
+	steps := []func() error{check, open, lock, check}
+	if cfg.EmbeddedLog() && !dir.record.Used() {
+		steps = append(steps, func() error { return pair(ctx, cfg, log, dir) })
 	}
-	var positions *postgres.Store
-	err = w.until(ctx, onPostgres, func() (err error) {
-		if positions == nil {
-			if positions, err = openDatabase(ctx, cfg, b.boot.String(), log); err != nil {
+	steps = append(steps, func() error { return b.settle(ctx, cfg, log) })
+	return w.until(ctx, onPostgres, func() error {
+		for ; len(steps) > 0; steps = steps[1:] { // a retry begins at the step that failed
+			err := steps[0]()
+			if err != nil {
 				return err
 			}
-			b.store = positions
-			b.closers = append(b.closers, positions.Close)
 		}
-		if err := settlePlacement(ctx, cfg, log, positions); err != nil {
-			return err
-		}
-		limited, cancel := context.WithTimeout(ctx, startTimeout)
-		defer cancel()
-		right, err := lockDatabase(limited, log, positions, cfg.Redis.URL != "")
-		if err != nil {
-			return err
-		}
-		b.lost = right.Lost()
-		b.closers = append(b.closers, right.Close)
 		return nil
 	}, postgres.IsTransient)
+}
+
+// lock holds the lock of [lockDatabase] until the backend closes.
+func (b *backend) lock(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bool) error {
+	ctx, cancel := context.WithTimeout(ctx, startTimeout)
+	defer cancel()
+	right, err := lockDatabase(ctx, log, s, shared)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	// Only a gateway that may use the database changes the retention of the others.
-	err = w.until(ctx, onPostgres, func() error { return settleRetention(ctx, cfg, log, positions) }, postgres.IsTransient)
+	b.lost = right.Lost()
+	b.closers = append(b.closers, right.Close)
+	return nil
+}
+
+// openServices connects to PostgreSQL, RabbitMQ and Redis.
+func (b *backend) openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *waits) error {
+	err := b.openFiles(filesURL(cfg))
 	if err != nil {
-		return nil, err
+		return err
+	}
+	// The record only prevents an empty start beside data that has yet to move.
+	err = b.openPostgres(ctx, cfg, log, w, &dataDirectory{record: servedRecord(ctx, cfg.DataDir)})
+	if err != nil {
+		return err
 	}
 	if cfg.Redis.URL != "" {
 		o, err := redisOptions(cfg, log)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		o.ID = b.boot.String()
 		b.presence, err = redis.New(o)
 		if err != nil {
-			return nil, fmt.Errorf("redis.url: %w", err)
+			return fmt.Errorf("redis.url: %w", err)
 		}
+		b.checks[onRedis.check] = func(context.Context) error { return b.presence.Status() }
 	}
 
 	o, err := rabbitOptions(cfg, log)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	o.OnRetry = func(err error) { w.report(onLog, err) }
 	driver, err := rabbitmq.Open(ctx, o)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	w.have(onLog)
 	b.driver = driver
 	b.closers = append(b.closers, driver.Close)
-	b.checks = map[string]ops.Check{onPostgres.check: positions.Ping}
-	if b.presence != nil {
-		b.checks[onRedis.check] = func(context.Context) error { return b.presence.Status() }
-	}
-	return b, nil
+	return nil
 }
 
 // openDatabase opens the database, and migrates it if that is configured. process is the

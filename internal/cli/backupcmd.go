@@ -7,9 +7,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/backup"
 )
 
-// dataDirFlag selects the data directory of dev.
+// dataDirFlag selects a data directory.
 type dataDirFlag struct {
-	DataDir string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
+	DataDir string `placeholder:"DIR" help:"The data directory (default: .aether)."`
 }
 
 // directory returns the data directory with the files that a backup holds.
@@ -24,8 +24,8 @@ type backupCmd struct {
 
 // Help says what a backup holds.
 func (*backupCmd) Help() string {
-	return "The backup holds every message, task, file and setting that was confirmed before the command began. It also holds the signing key: " +
-		"keep it secret. For gateway serve, follow docs/operate/backup.md."
+	return "The backup holds every message, task, file and setting that was confirmed before the command began. It also holds the signing key of gateway dev: " +
+		"keep it secret. For data in PostgreSQL, in RabbitMQ or at files.url, follow docs/operate/backup.md."
 }
 
 func (c *backupCmd) Run(p *program) error {
@@ -36,7 +36,14 @@ func (c *backupCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(p.stdout, "saved %s in %s (%d bytes); the file holds the signing key, so keep it secret\n", dir.Path, c.File, size)
+	advice := "the file holds the signing key, so keep it secret"
+	switch record := servedRecord(ctx, dir.Path); {
+	case record.Store != "":
+		advice = "keep it secret; the calls and conversations are in PostgreSQL, and need pg_dump"
+	case record.Log != "":
+		advice = "keep it secret, and save the configuration and its signing key separately"
+	}
+	_, err = fmt.Fprintf(p.stdout, "saved %s in %s (%d bytes); %s\n", dir.Path, c.File, size, advice)
 	return err
 }
 
@@ -58,6 +65,10 @@ func (c *restoreCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(p.stdout, "restored the state of %s in %s; start it with `%s dev --data-dir %s`\n", clock(taken.UnixMilli()), dir.Path, p.name(), dir.Path)
+	start := "dev"
+	if servedRecord(ctx, dir.Path).Log != "" {
+		start = "serve --config FILE"
+	}
+	_, err = fmt.Fprintf(p.stdout, "restored the state of %s in %s; start it with `%s %s --data-dir %s`\n", clock(taken.UnixMilli()), dir.Path, p.name(), start, dir.Path)
 	return err
 }

@@ -57,15 +57,25 @@ func lockDatabase(ctx context.Context, log *slog.Logger, s *postgres.Store, shar
 	}
 }
 
-// settlePlacement rejects a placement that differs from the one of the stored messages (delivery
-// rule C9). If those depend on the former reading of the configuration, it adopts that.
+// settlePlacement stores the placement at the first start. Later it is [adoptPlacement].
 func settlePlacement(ctx context.Context, cfg *config.Config, log *slog.Logger, s store.Placement) error {
-	own := gateway.Placement(cfg).Fingerprint()
-	stored, err := s.SettlePlacement(ctx, own)
+	stored, err := s.SettlePlacement(ctx, gateway.Placement(cfg).Fingerprint())
 	if err != nil {
 		return err
 	}
-	if stored == own {
+	return adoptPlacement(cfg, log, stored)
+}
+
+// adoptPlacement rejects a placement that differs from the one of the stored messages (delivery rule C9).
+// It gives cfg their number of partitions if that is not set, and its former reading if they depend on that.
+func adoptPlacement(cfg *config.Config, log *slog.Logger, stored string) error {
+	var partitions int64
+	_, err := fmt.Sscanf(stored, "p%d-", &partitions)
+	if err == nil && cfg.Source("streams.partitions").Kind == config.FromDefault {
+		cfg.Streams.Partitions = partitions
+	}
+	own := gateway.Placement(cfg).Fingerprint()
+	if stored == "" || stored == own {
 		return nil
 	}
 	if old := formerPlacement(cfg, stored); old != nil {

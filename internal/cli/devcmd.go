@@ -25,10 +25,7 @@ type devCmd struct {
 }
 
 func (c *devCmd) Run(p *program) error {
-	set := c.flags()
-	if c.DataDir != "" {
-		set["data_dir"] = c.DataDir
-	}
+	set := c.flags(c.DataDir)
 	cfg, err := config.Load(config.Options{Mode: config.Dev, File: c.Config, Environ: p.environ, Flags: set})
 	if err != nil {
 		return err
@@ -40,11 +37,11 @@ func (c *devCmd) Run(p *program) error {
 		cfg.Log.Level = "warn" // the demo prints its own output
 	}
 	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
-	d := &devMode{p: p, cfg: cfg, log: log, hold: c.DemoHold}
+	d := &devMode{p: p, cfg: cfg, log: log, waits: newWaits(cfg, log), hold: c.DemoHold}
 	logNotes(log, cfg)
 	adaptGarbage(garbagePercent)
 	err = p.serve(startup{
-		cfg: cfg, log: log, waits: newWaits(cfg, log), open: d.open, begin: d.begin,
+		cfg: cfg, log: log, waits: d.waits, open: d.open, begin: d.begin,
 		serving: func(ctx context.Context, g *running) { d.serving(ctx, g, c.Demo) },
 	})
 	if err == nil {
@@ -58,6 +55,7 @@ type devMode struct {
 	p        *program
 	cfg      *config.Config
 	log      *slog.Logger
+	waits    *waits
 	key      auth.Key
 	operator string // the file with the operator's token
 	hold     bool   // see [demo.Options.Hold]
@@ -65,7 +63,7 @@ type devMode struct {
 
 // open locks the data directory, and then opens its keys.
 func (d *devMode) open(ctx context.Context, t *tlsfile.Server) (*backend, *credentials, error) {
-	b, err := openEmbedded(ctx, d.cfg, d.log)
+	b, err := openBackend(ctx, d.cfg, d.log, d.waits)
 	if err != nil {
 		return nil, nil, err
 	}

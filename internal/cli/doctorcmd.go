@@ -17,6 +17,7 @@ const doctorTimeout = time.Minute
 
 type doctorCmd struct {
 	Config  string `placeholder:"FILE" help:"The gateway's YAML file; the environment overrides it."`
+	DataDir string `placeholder:"DIR" help:"The data directory, if serve gets it by this flag."`
 	GRPCURL string `name:"grpc-url" placeholder:"URL" help:"Also check the proxy through which gRPC clients connect: http://HOST:PORT, or https:// for TLS."`
 	HTTPURL string `name:"http-url" placeholder:"URL" help:"Also check the proxy through which browsers connect."`
 	CA      string `name:"ca" placeholder:"FILE" help:"The PEM CA certificates that verify these proxies (default: the system's)."`
@@ -26,6 +27,7 @@ type doctorCmd struct {
 // The levels of a finding.
 const (
 	levelOK      = "ok"
+	levelOff     = "off"     // the configuration leaves a feature off
 	levelWarning = "warning" // the gateway works, at a risk
 	levelProblem = "problem" // the gateway does not start, or does not do what is configured
 )
@@ -60,7 +62,7 @@ func (r *report) failed(err error) bool {
 }
 
 func (c *doctorCmd) Run(p *program) error {
-	cfg, err := config.Load(config.Options{Mode: config.Serve, File: c.Config, Environ: p.environ})
+	cfg, err := config.Load(config.Options{Mode: config.Serve, File: c.Config, Environ: p.environ, Flags: dataDirSetting(c.DataDir)})
 	var problems config.Problems
 	if err = withURLProblems(cfg, withCredentialProblems(cfg, err)); err != nil && !errors.As(err, &problems) {
 		return err
@@ -74,6 +76,12 @@ func (c *doctorCmd) Run(p *program) error {
 	usable := func(section string) bool {
 		return !slices.ContainsFunc(problems, func(x config.Problem) bool { return x.Key == "" || strings.HasPrefix(x.Key, section+".") })
 	}
+	deployment := report{subject: "deployment"}
+	hasPostgres := usable("postgres") && !cfg.EmbeddedStore()
+	if hasPostgres && usable("rabbitmq") {
+		cfg = examineBinding(ctx, &deployment, cfg)
+	}
+	hasPostgres = hasPostgres && len(deployment.findings) == 0 // advice about the wrong database would mislead
 	var noStreams bool
 	var opened backend
 	defer opened.close() //nolint:errcheck // it has only idle connections
@@ -83,10 +91,10 @@ func (c *doctorCmd) Run(p *program) error {
 		run     func(*report)
 	}{
 		{"config", true, func(r *report) { examineConfig(r, cfg, problems) }},
-		{"postgres", usable("postgres"), func(r *report) { examinePostgres(ctx, r, cfg) }},
-		{"rabbitmq", usable("rabbitmq") && usable("streams"), func(r *report) { noStreams = examineRabbitMQ(ctx, r, cfg) }},
-		{"redis", usable("redis"), func(r *report) { examineRedis(ctx, r, cfg) }},
-		{"files", usable("files"), func(r *report) { examineFiles(ctx, r, &opened, cfg.Files.URL) }},
+		{"postgres", hasPostgres, func(r *report) { examinePostgres(ctx, r, cfg) }},
+		{"rabbitmq", usable("rabbitmq") && usable("streams") && !cfg.EmbeddedLog(), func(r *report) { noStreams = examineRabbitMQ(ctx, r, cfg) }},
+		{"redis", usable("redis") && !cfg.EmbeddedLog(), func(r *report) { examineRedis(ctx, r, cfg) }},
+		{"files", usable("files"), func(r *report) { examineFiles(ctx, r, &opened, cfg) }},
 		{"identity", usable("auth"), func(r *report) { examineIdentity(ctx, r, cfg) }},
 		{"tracing", usable("tracing"), func(r *report) { examineTracing(ctx, r, cfg, p.getenv) }},
 		{"grpc proxy", c.GRPCURL != "", func(r *report) { examineGRPCProxy(ctx, r, c.GRPCURL, c.CA) }},
@@ -108,13 +116,19 @@ func (c *doctorCmd) Run(p *program) error {
 	sound := func(subject string) bool {
 		return usable(subject) && !slices.ContainsFunc(findings, func(f finding) bool { return f.Subject == subject && f.Level == levelProblem })
 	}
-	if sound("postgres") {
-		r := report{subject: "deployment"}
-		retention := usable("tasks") && usable("conversations") && usable("audit") && usable("streams")
-		examineDeployment(ctx, &r, cfg, examined{placement: usable("streams"), retention: retention, redis: sound("redis"), files: sound("files"), noStreams: noStreams, blobs: opened.files})
-		findings = append(findings, r.findings...)
+	retention := usable("tasks") && usable("conversations") && usable("audit") && usable("streams")
+	x := examined{placement: usable("streams"), retention: retention, redis: sound("redis"), files: sound("files"), noStreams: noStreams, blobs: opened.files}
+	directory, features := report{subject: "directory"}, report{subject: "features"}
+	if cfg.EmbeddedLog() && usable("postgres") && usable("rabbitmq") {
+		examineDirectory(ctx, &directory, cfg, x)
 	}
-	return c.print(p, findings)
+	if hasPostgres && sound("postgres") {
+		examineDeployment(ctx, &deployment, cfg, x)
+	}
+	if len(problems) == 0 {
+		examineFeatures(&features, cfg, p.getenv)
+	}
+	return c.print(p, slices.Concat(findings, directory.findings, deployment.findings, features.findings))
 }
 
 // print writes the findings, and fails if one is a problem.

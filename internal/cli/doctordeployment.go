@@ -4,13 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
@@ -45,22 +45,7 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 	if r.failed(err) {
 		return
 	}
-	switch own := gateway.Placement(cfg).Fingerprint(); {
-	case !x.placement || d.Placement == "":
-	case d.Placement == own || formerPlacement(cfg, d.Placement) != nil:
-		r.ok("the placement is that of the stored messages")
-	default:
-		r.failed(errPlacement(d.Placement, own))
-	}
-	if x.retention {
-		examineRetention(ctx, r, cfg, s)
-	}
-	if x.placement {
-		examineLimits(ctx, r, cfg, s)
-	}
-	if x.files {
-		examineStoredFiles(ctx, r, s, x.blobs)
-	}
+	examineStore(ctx, r, cfg, s, d.Placement, x)
 	if x.noStreams && (d.Exclusive || len(d.Sharing) > 0) {
 		r.add(levelProblem, "gateways run on this database, but this broker and virtual host have none of their streams",
 			"use the rabbitmq.stream_url of the running gateways")
@@ -74,6 +59,25 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 			"stop that gateway first, or wait for the migration")
 	case len(d.Sharing) > 0:
 		examineHeartbeats(ctx, r, examinePassword(ctx, &repeated, cfg, redisLogin), s)
+	}
+}
+
+// examineStore compares the configuration with a store of either engine, which has a placement unless it is unused.
+func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.Store, placement string, x examined) {
+	if x.placement && placement != "" {
+		err := adoptPlacement(cfg, slog.New(slog.DiscardHandler), placement)
+		if !r.failed(err) {
+			r.ok("the placement is that of the stored messages")
+		}
+	}
+	if x.retention {
+		examineRetention(ctx, r, cfg, s)
+	}
+	if x.placement {
+		examineLimits(ctx, r, cfg, s)
+	}
+	if x.files {
+		examineStoredFiles(ctx, r, s, x.blobs)
 	}
 }
 

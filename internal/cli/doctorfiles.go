@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/blob/s3"
@@ -21,14 +22,18 @@ import (
 const filesTimeout = 20 * time.Second
 
 // examineFiles checks the file store, and leaves it open in b.
-func examineFiles(ctx context.Context, r *report, b *backend, location string) {
+func examineFiles(ctx context.Context, r *report, b *backend, cfg *config.Config) {
+	location := filesURL(cfg)
 	if location == "" {
-		r.ok("not configured; max_payload limits the content of calls")
-		return
+		return // examineFeatures reports it
 	}
 	// A directory that doctor created could belong to another user than the gateway's.
 	if u, _ := url.Parse(location); u.Scheme == "file" { // package config has parsed it
 		if _, err := os.Stat(u.Path); errors.Is(err, fs.ErrNotExist) {
+			if cfg.Files.URL == "" {
+				r.ok("the gateway will keep them in %s", u.Path)
+				return
+			}
 			r.add(levelWarning, u.Path+" does not exist; a gateway would create it", "mount the directory that all gateways share")
 			return
 		}

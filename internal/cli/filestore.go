@@ -5,18 +5,29 @@ import (
 	"fmt"
 	"net/url"
 	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
+	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/blob/s3"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
-// devFilesDir has the files of calls, in the data directory of dev.
+// devFilesDir has the files of calls, in a data directory.
 const devFilesDir = "files"
 
-// openFiles opens the store that files.url names, if it is set.
+// filesURL returns the location of the files of calls, or "" if the gateway keeps none.
+func filesURL(cfg *config.Config) string {
+	if cfg.Mode == config.Serve && (cfg.Files.URL != "" || !cfg.EmbeddedLog()) {
+		return cfg.Files.URL
+	}
+	path, _ := filepath.Abs(filepath.Join(cfg.DataDir, devFilesDir)) // after a failure, the empty path does not open
+	return (&url.URL{Scheme: "file", Path: path}).String()
+}
+
+// openFiles opens the store at a [filesURL], if there is one.
 func (b *backend) openFiles(location string) (err error) {
 	switch u, _ := url.Parse(location); { // package config has parsed it
 	case location == "":

@@ -104,6 +104,9 @@ func exposedText(path string) string {
 // devKey returns the key of a data directory. It creates a missing one.
 func devKey(dir string) (auth.KeyFile, error) {
 	path := filepath.Join(dir, devKeyFile)
+	if input.Exists(path) { // an attempt to create it would fail on a full disk
+		return auth.KeyFile{Path: path}, nil
+	}
 	if err := auth.CreateKeyFile(path); err != nil && !errors.Is(err, fs.ErrExist) {
 		return auth.KeyFile{}, fmt.Errorf("creating the signing key: %w", err)
 	}

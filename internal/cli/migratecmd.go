@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/store/binding"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
@@ -40,6 +41,9 @@ func (f *databaseFlags) url(p *program) (string, error) {
 	}
 	if len(about) > 0 {
 		return "", about
+	}
+	if cfg.EmbeddedStore() {
+		return "", errors.New("postgres.url is not set: this command is for PostgreSQL, and a gateway migrates its data directory when it starts")
 	}
 	exact, err := postgresLogin.settle(noContext, cfg)
 	if exact {
@@ -119,6 +123,13 @@ func (c *migrateDownCmd) Run(p *program) error {
 		}
 		if version < 0 || version > before.version {
 			return fmt.Errorf("--to must be 0 to %d, the current schema version", before.version)
+		}
+		record, err := binding.Read(ctx, migrate.Postgres, db)
+		if err != nil {
+			return err
+		}
+		if record.Log != "" && version <= migrate.LastExclusive {
+			return errors.New("the messages of this database are in a data directory, which no release before 0.5.0 can serve: move to RabbitMQ first, with `gateway move`")
 		}
 		question := fmt.Sprintf("Roll back %d migrations, from version %d to %d, and delete the data that needs them?", before.version-version, before.version, version)
 		confirmed := c.Yes || before.version-version <= 1 || p.confirm(ctx, question)

@@ -47,10 +47,12 @@ func (p *program) name() string {
 // commands is the command line.
 type commands struct {
 	Dev     devCmd     `cmd:"" help:"Run a standalone gateway that keeps all data in one directory and needs no configuration."`
-	Serve   serveCmd   `cmd:"" help:"Run a gateway on RabbitMQ and PostgreSQL."`
+	Init    initCmd    `cmd:"" help:"Write the configuration and the signing key for production on one server."`
+	Serve   serveCmd   `cmd:"" help:"Run a production gateway: on a data directory, with PostgreSQL, or on PostgreSQL and RabbitMQ."`
+	Move    moveCmd    `cmd:"" help:"Move the data of a stopped gateway from its directory to PostgreSQL, or on to RabbitMQ."`
 	Migrate migrateCmd `cmd:"" help:"Apply or roll back database migrations."`
-	Backup  backupCmd  `cmd:"" help:"Save the data directory of gateway dev in one file, also while it runs."`
-	Restore restoreCmd `cmd:"" help:"Create a data directory of gateway dev from a backup."`
+	Backup  backupCmd  `cmd:"" help:"Save a data directory in one file, also while its gateway runs."`
+	Restore restoreCmd `cmd:"" help:"Create a data directory from a backup."`
 	Token   tokenCmd   `cmd:"" help:"Create, inspect and revoke tokens."`
 	Config  configCmd  `cmd:"" help:"Validate or print a configuration without starting a gateway."`
 	Doctor  doctorCmd  `cmd:"" help:"Check a deployment's servers, proxies and settings, and say what to change. Exits 0 without problems."`

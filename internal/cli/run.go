@@ -84,6 +84,9 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	b, c, err := s.open(ctx, t)
 	if err != nil {
 		_ = l.grpc.Close()
+		if s.cfg.EmbeddedLog() {
+			return explainFullDisk(s.cfg.DataDir, err)
+		}
 		return err
 	}
 	for _, on := range c.onChange {
@@ -123,6 +126,7 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	if g.backend.files != nil {
 		jobs.Add(g.filesJob())
 	}
+	jobs.Add(b.jobs...)
 	if s.serving != nil {
 		wg.Go(func() { s.serving(beside, g) })
 	}

@@ -109,6 +109,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	o.Name, o.Version, o.Logger, o.Tracer, o.State = instanceID(cfg), version.Version(), log, g.tracer, g.state
 	o.Console = &consoleAccess{codes: g.routes.Codes, addr: g.httpAddr, tls: g.tls != nil}
 	o.Webhooks.Endpoints = endpoints
+	o.DatabaseCopies = func() []string { return databaseCopies(cfg.DataDir) }
 	core := gateway.New(o)
 	g.core.Store(core)
 	g.health.Unregister(logCheck)

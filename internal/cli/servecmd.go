@@ -13,8 +13,17 @@ type listenFlags struct {
 	HTTPAddr string `name:"http-addr" placeholder:"HOST:PORT" help:"The HTTP listen address (default: 127.0.0.1:8080)."`
 }
 
-func (f *listenFlags) flags() map[string]string {
-	set := map[string]string{}
+// dataDirSetting returns the keys that --data-dir sets.
+func dataDirSetting(dir string) map[string]string {
+	if dir == "" {
+		return map[string]string{}
+	}
+	return map[string]string{"data_dir": dir}
+}
+
+// flags returns the keys that these flags and --data-dir set.
+func (f *listenFlags) flags(dataDir string) map[string]string {
+	set := dataDirSetting(dataDir)
 	if f.GRPCAddr != "" {
 		set["grpc_addr"] = f.GRPCAddr
 	}
@@ -25,13 +34,14 @@ func (f *listenFlags) flags() map[string]string {
 }
 
 type serveCmd struct {
-	Config string `placeholder:"FILE" help:"A YAML file; the environment overrides it."`
+	Config  string `placeholder:"FILE" help:"A YAML file; the environment overrides it."`
+	DataDir string `placeholder:"DIR" help:"The data directory of a single gateway without RabbitMQ."`
 	listenFlags
-	Migrate bool `help:"Apply pending database migrations first."`
+	Migrate bool `help:"Apply pending database migrations first, and create the database of a new data directory."`
 }
 
 func (c *serveCmd) Run(p *program) error {
-	set := c.flags()
+	set := c.flags(c.DataDir)
 	if c.Migrate {
 		set["postgres.migrate"] = "true"
 	}
@@ -41,7 +51,7 @@ func (c *serveCmd) Run(p *program) error {
 	}
 	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
 	logNotes(log, cfg)
-	if cfg.Redis.URL == "" {
+	if cfg.Redis.URL == "" && !cfg.EmbeddedLog() {
 		log.Info("redis.url is not set: running as a single gateway with in-memory leases")
 	}
 	adaptGarbage(busyPercent)
@@ -53,7 +63,7 @@ func (c *serveCmd) Run(p *program) error {
 			if err != nil {
 				return nil, nil, err
 			}
-			b, err := openServices(ctx, cfg, log, w)
+			b, err := openBackend(ctx, cfg, log, w)
 			return b, c, err
 		},
 	})

@@ -122,7 +122,8 @@ func (c *tokenInspectCmd) configured(p *program) (*credentials, error) {
 		return nil, err
 	}
 	files := keyFiles(cfg)
-	if own := filepath.Join(cfg.DataDir, devKeyFile); cfg.Postgres.URL == "" && input.Exists(own) {
+	forServe := cfg.Postgres.URL != "" || servedRecord(noContext, cfg.DataDir).Log != ""
+	if own := filepath.Join(cfg.DataDir, devKeyFile); !forServe && input.Exists(own) {
 		files = append(files, auth.KeyFile{Path: own})
 	}
 	return openCredentials(cfg, nil, nil, files)

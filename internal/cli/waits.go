@@ -39,7 +39,7 @@ var errNotTried = errors.New("not checked yet")
 // is safe for concurrent use.
 type waits struct {
 	log *slog.Logger
-	// partitions is the log, which has another name in dev.
+	// partitions is the log, which has another name if it is embedded.
 	partitions dependency
 
 	mu    sync.Mutex
@@ -50,11 +50,14 @@ type waits struct {
 
 func newWaits(cfg *config.Config, log *slog.Logger) *waits {
 	w := &waits{log: log, partitions: onFile, state: map[dependency]error{}, since: map[dependency]time.Time{}, told: map[dependency]time.Time{}}
-	if cfg.Mode != config.Serve {
+	if !cfg.EmbeddedStore() {
+		w.state[onPostgres] = errNotTried
+	}
+	if cfg.EmbeddedLog() {
 		return w
 	}
 	w.partitions = onLog
-	w.state[onPostgres], w.state[onLog] = errNotTried, errNotTried
+	w.state[onLog] = errNotTried
 	if cfg.Redis.URL != "" {
 		w.state[onRedis] = errNotTried
 	}

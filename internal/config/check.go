@@ -17,10 +17,14 @@ func (c *Config) check(found Problems) Problems {
 	add := func(key, format string, args ...any) {
 		ps = append(ps, Problem{Key: key, Source: c.sources[key], Text: fmt.Sprintf(format, args...)})
 	}
+	alternative := ""
+	if len(c.RabbitMQ.StreamURLs) == 0 {
+		alternative = "; or set data_dir for a single gateway, as `gateway init` does"
+	}
 	for i := range table {
 		k := &table[i]
-		if k.Required == c.Mode && c.Mode != "" && !bad(k.Name) && c.isEmpty(k) {
-			add(k.Name, "must be set for `gateway %s`: in the file, or by %s", c.Mode, k.Env())
+		if c.requires(k) && !bad(k.Name) && c.isEmpty(k) {
+			add(k.Name, "must be set for `gateway %s`: in the file, or by %s%s", c.Mode, k.Env(), alternative)
 		}
 	}
 	if c.Mode == Serve && len(c.JWT.KeyFiles) == 0 && c.Auth.JWKSURL == "" && len(c.Auth.Providers) == 0 &&
@@ -41,7 +45,7 @@ func (c *Config) check(found Problems) Problems {
 	if !bad("session.max_unacked") && !bad("session.max_unacked_limit") && c.Session.MaxUnacked > c.Session.MaxUnackedLimit {
 		add("session.max_unacked", "is %d, above session.max_unacked_limit (%d)", c.Session.MaxUnacked, c.Session.MaxUnackedLimit)
 	}
-	if c.Mode == Serve && !bad("streams.retention.max_bytes") && !bad("streams.segment_bytes") &&
+	if c.Mode == Serve && !c.EmbeddedLog() && !bad("streams.retention.max_bytes") && !bad("streams.segment_bytes") &&
 		c.Streams.Retention.MaxBytes > 0 && c.Streams.SegmentBytes > c.Streams.Retention.MaxBytes {
 		add("streams.segment_bytes", "is %s, above streams.retention.max_bytes (%s): retention would never remove anything", c.Streams.SegmentBytes, c.Streams.Retention.MaxBytes)
 	}

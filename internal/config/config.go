@@ -12,7 +12,7 @@ type Mode string
 const (
 	// Dev keeps everything in one directory and one process.
 	Dev Mode = "dev"
-	// Serve uses RabbitMQ and PostgreSQL.
+	// Serve has the defaults for production. [Config.EmbeddedLog] and [Config.EmbeddedStore] say where its data is.
 	Serve Mode = "serve"
 )
 

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"path/filepath"
 	"slices"
 	"strings"
 	"unicode"
@@ -137,4 +138,26 @@ func printable(s string) string {
 		}
 		return r
 	}, s)
+}
+
+// lookBeside replaces each relative path of a key that exists only beside the configuration file.
+func (c *Config) lookBeside(k *Key, file string) {
+	list := paths(k, c)
+	switch entries := k.field(c).(type) {
+	case *[]Webhook:
+		for i := range *entries {
+			list = append(list, &(*entries)[i].SecretFile)
+		}
+	case *[]Provider:
+		for i := range *entries {
+			p := &(*entries)[i]
+			list = append(list, &p.CAFile, &p.TokenFile, &p.ClientSecretFile)
+		}
+	}
+	for _, path := range list {
+		beside := filepath.Join(filepath.Dir(file), *path)
+		if *path != "" && !filepath.IsAbs(*path) && !input.Exists(*path) && input.Exists(beside) {
+			*path = beside
+		}
+	}
 }

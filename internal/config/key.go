@@ -60,7 +60,7 @@ type Key struct {
 	PasswordOf string
 	// Only is the mode in which the key has an effect, "" for both.
 	Only Mode
-	// Required is the mode in which the key must be set.
+	// Required is the mode in which the key must be set, unless the log is embedded.
 	Required Mode
 	// Flag is the command-line flag that sets the key, "" for none.
 	Flag string

@@ -50,7 +50,7 @@ type Options struct {
 // Load reads and validates the configuration. The error is a [Problems] that lists every problem.
 // With an error, Load also returns the partial configuration, so that it can be printed.
 func Load(o Options) (*Config, error) {
-	r := reader{mode: o.Mode, env: o.Environ, settings: layer{}, warnings: markedNames(o.Environ)}
+	r := reader{mode: o.Mode, file: input.Env(o.Environ).Path(o.File), env: o.Environ, settings: layer{}, warnings: markedNames(o.Environ)}
 	// Each layer is checked alone, so that a problem names its source.
 	for _, read := range []func(Options) (layer, Problems){fileLayer, envLayer, flagLayer} {
 		l, ps := read(o)
@@ -80,6 +80,7 @@ func Load(o Options) (*Config, error) {
 // reader holds the merged settings of the layers, and their problems.
 type reader struct {
 	mode               Mode
+	file               string
 	env                input.Env
 	settings           layer
 	problems, warnings Problems
@@ -103,6 +104,9 @@ func (r *reader) build(former func(key string) bool) (*Config, Problems) {
 		c.sources[k.Name] = s.source
 		if err := c.set(k, s, r.env, former(k.Name)); err != nil {
 			problems = append(problems, keyProblems(k.Name, s.source, err)...)
+		}
+		if s.source.Kind == FromFile {
+			c.lookBeside(k, r.file)
 		}
 	}
 	c.applyListenHost()
@@ -183,6 +187,9 @@ func (c *Config) Notes() Problems {
 			continue
 		}
 		notes = append(notes, Problem{Key: k.Name, Source: c.sources[k.Name], Text: "has no effect in " + string(c.Mode)})
+	}
+	if c.DataDir != "" && !c.EmbeddedLog() {
+		notes = append(notes, Problem{Key: "data_dir", Source: c.sources["data_dir"], Text: "has no effect in serve beside rabbitmq.stream_url; only `gateway move` takes data from it"})
 	}
 	return append(notes, filterNotes(c.Routes, c.sources["routes"])...)
 }

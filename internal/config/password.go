@@ -30,7 +30,7 @@ func (c *Config) readPasswords(found Problems) Problems {
 		}
 		target := byName[k.PasswordOf]
 		if c.isEmpty(target) {
-			if target.Required != c.Mode { // otherwise check reports the missing URL
+			if !c.requires(target) { // otherwise check reports the missing URL
 				ps = append(ps, Problem{Key: k.Name, Source: c.sources[k.Name], Text: "is set, but " + target.Name + " is not"})
 			}
 			continue

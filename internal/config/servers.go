@@ -50,6 +50,7 @@ func (c *Config) checkServers(bad func(key string) bool, add func(key, format st
 	if c.Mode != Serve {
 		return
 	}
+	c.checkSize(bad, add)
 	checkTLS := func(section string, t ClientTLS, urlKey, scheme string, urls ...string) {
 		cert, key := section+".cert_file", section+".key_file"
 		switch {

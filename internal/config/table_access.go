@@ -130,7 +130,7 @@ var accessKeys = []Key{
 		Doc: "The store of the files in calls: the absolute path of a directory that all gateways share, or " +
 			"`s3://[KEY:SECRET@]BUCKET[/PREFIX][?endpoint=URL&region=NAME]`. The bucket must exist. The defaults of its parts are `AWS_ACCESS_KEY_ID`, " +
 			"`AWS_SECRET_ACCESS_KEY`, `AWS_ENDPOINT_URL` and `AWS_REGION`; the parameter `credentials=iam` uses the role of the machine or pod. " +
-			"Without this key, `max_payload` limits the content of a call. `dev` keeps files in its data directory.",
+			"Without this key, a gateway without RabbitMQ keeps files in `data_dir`; on RabbitMQ, `max_payload` then limits the content of a call.",
 		field: func(c *Config) any { return &c.Files.URL },
 	},
 	{

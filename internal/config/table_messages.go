@@ -6,7 +6,7 @@ import "time"
 var messageKeys = []Key{
 	{
 		Name: "streams.partitions", Type: TypeInt, Default: "4", DevDefault: "1", Min: 1, Max: 256,
-		Doc:   "The number of partitions (streams) that addresses share. It cannot change after the first start.",
+		Doc:   "The number of partitions (streams) that addresses share. It cannot change after the first start; if it is not set, the gateway adopts the stored number.",
 		field: func(c *Config) any { return &c.Streams.Partitions },
 	},
 	{
@@ -27,7 +27,7 @@ var messageKeys = []Key{
 	},
 	{
 		Name: "streams.segment_bytes", Type: TypeSize, Default: "16MiB", Min: 1 * kib, Max: 3 * gib, Only: Serve,
-		Doc:   "The size of a stream segment; retention removes whole segments. A broker scans the last segment before a stream has a leader again, so large segments prolong outages. `dev` removes individual messages.",
+		Doc:   "The size of a stream segment; retention removes whole segments. A broker scans the last segment before a stream has a leader again, so large segments prolong outages. The log in `data_dir` removes individual messages.",
 		field: func(c *Config) any { return &c.Streams.SegmentBytes },
 	},
 

@@ -53,8 +53,9 @@ var serverKeys = []Key{
 		field: func(c *Config) any { return &c.InstanceID },
 	},
 	{
-		Name: "data_dir", Type: TypeDirectory, Default: ".aether", Only: Dev, Flag: "--data-dir",
-		Doc:   "The directory for all data of `dev`: messages, positions and the signing key.",
+		Name: "data_dir", Type: TypeDirectory, DevDefault: ".aether", Flag: "--data-dir",
+		Doc: "The directory of a single gateway. It holds the messages, the store unless `serve` has `postgres.url`, the files unless `serve` has " +
+			"`files.url`, and the signing key of `dev`. `serve` keeps nothing there if `rabbitmq.stream_url` is set.",
 		field: func(c *Config) any { return &c.DataDir },
 	},
 
@@ -72,7 +73,7 @@ var serverKeys = []Key{
 	passwordFile("postgres.password_file", "postgres.url", func(c *Config) any { return &c.Postgres.PasswordFile }),
 	{
 		Name: "postgres.migrate", Type: TypeBool, Default: "false", Only: Serve, Flag: "--migrate",
-		Doc:   "Apply pending database migrations at startup, like `gateway migrate up`.",
+		Doc:   "Apply pending database migrations at startup, like `gateway migrate up`. It also lets `serve` create a missing database in `data_dir`.",
 		field: func(c *Config) any { return &c.Postgres.Migrate },
 	},
 	{

@@ -32,7 +32,7 @@ func Configured(cfg *config.Config) Options {
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),
 		},
-		PublicCards: cfg.HTTP.PublicCards, LogSegments: cfg.Mode == config.Serve,
+		PublicCards: cfg.HTTP.PublicCards, LogSegments: !cfg.EmbeddedLog(),
 		MaxPayload: int(cfg.MaxPayload), MaxFileSize: int64(cfg.Files.MaxSize), CacheBytes: int(cfg.Streams.RecentBytes),
 		Retention: cfg.Streams.Retention.MaxAge, RetentionBytes: int64(cfg.Streams.Retention.MaxBytes),
 		Shared: broadcast.Limits{

@@ -126,6 +126,8 @@ type Options struct {
 	RetentionBytes int64
 	// LogSegments is [admin.Options.LogSegments].
 	LogSegments bool
+	// DatabaseCopies is [admin.Options.DatabaseCopies].
+	DatabaseCopies func() []string
 	// ByteQuota and AddressQuota bound each workspace; 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
@@ -294,6 +296,7 @@ func New(o Options) *Gateway {
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
 		State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, LogSegments: o.LogSegments, Keep: retentionSource(o),
+		DatabaseCopies: o.DatabaseCopies,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
 	g.Trust.OnChange(func() {

@@ -12,12 +12,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// deployment is one `gateway dev`, or two `gateway serve`.
+// deployment is one `gateway dev`, or one or two `gateway serve`.
 type deployment struct {
 	keyFile  string
 	env      []string
 	gateways []*gateway
+	// single starts the gateway of a scenario that needs its own.
+	single starter
 }
+
+type starter func(t *testing.T, settings ...string) *deployment
 
 type gateway struct {
 	*testservices.Child
@@ -26,7 +30,7 @@ type gateway struct {
 }
 
 func newDeployment(t *testing.T, settings ...string) *deployment {
-	d := &deployment{keyFile: testkey.File(t, testkey.New())}
+	d := &deployment{keyFile: testkey.File(t, testkey.New()), single: startDev}
 	d.env = append([]string{"AETHER_JWT_KEY_FILE=" + d.keyFile, "AETHER_OPS_ADDR=off", "AETHER_FILES_MAX_SIZE=1000000", "AETHER_LOG_LEVEL=warn", "AETHER_WORKSPACES_AUTO_CREATE=true"}, settings...)
 	d.env = append(d.env, "AETHER_SESSION_INIT_TIMEOUT="+longestWait.String()) // a driver may be slow
 	return d
@@ -35,6 +39,21 @@ func newDeployment(t *testing.T, settings ...string) *deployment {
 func startDev(t *testing.T, settings ...string) *deployment {
 	d := newDeployment(t, settings...)
 	d.startGateway(t, "dev", "dev", "--data-dir", t.TempDir())
+	return d
+}
+
+// startOnDirectory starts one `gateway serve` without RabbitMQ.
+func startOnDirectory(t *testing.T, settings ...string) *deployment {
+	d := newDeployment(t, settings...)
+	d.single = startOnDirectory
+	d.startGateway(t, "single", "serve", "--migrate", "--data-dir", t.TempDir())
+	return d
+}
+
+// startOnPostgres is [startOnDirectory] with the store in PostgreSQL.
+func startOnPostgres(t *testing.T, settings ...string) *deployment {
+	d := startOnDirectory(t, append(slices.Clone(settings), "AETHER_POSTGRES_URL="+testservices.Postgres(t).URL())...)
+	d.single = startOnPostgres
 	return d
 }
 

@@ -35,7 +35,7 @@ func (m *member) interrupt(step string) Frame {
 }
 
 // treeSurvivesKills runs a tree three deep, whose agents use the given SDKs. The deepest one asks for
-// an approval. Every agent, the caller and both gateways get SIGKILL.
+// an approval. Every agent, the caller and each gateway get SIGKILL.
 func treeSurvivesKills(t *testing.T, d *deployment, drivers map[string]*driver, languages [3]string) {
 	w := newWorld(t, d, drivers, golang)
 	join := func(sdk string, options Frame, serves bool) *member {
@@ -46,7 +46,7 @@ func treeSurvivesKills(t *testing.T, d *deployment, drivers map[string]*driver, 
 	planner, researcher, mailer := join(languages[0], w.agent("planner"), true), join(languages[1], w.agent("researcher"), true), join(languages[2], w.agent("mailer"), true)
 	caller := join(golang, w.user("ann", "tab"), false)
 	killGateway := func(i int) {
-		g := d.gateways[i]
+		g := d.gateways[i%len(d.gateways)]
 		g.Kill()
 		g.env = append(g.env, "AETHER_INSTANCE_ID="+g.name+w.ws) // with the old id it would wait for that one's lease
 		g.start(t)

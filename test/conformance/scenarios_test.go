@@ -22,7 +22,7 @@ type scenario struct {
 	lacking []string
 	// inOwnSuite names the tests that show it instead of a driver, by SDK.
 	inOwnSuite map[string]ownTest
-	// own gives each run a `gateway dev` of its own, with these settings.
+	// own gives each run a single gateway of its own, with these settings.
 	own      bool
 	settings []string
 	// scaled runs it on two gateways with the settings of scaledDown.
@@ -191,11 +191,25 @@ func TestConformance(t *testing.T) {
 	if testtier.Long() {
 		t.Run("dev", func(t *testing.T) { runScenarios(t, startDev(t), drivers, false) })
 	}
+	t.Run("directory", func(t *testing.T) { runOnOneServer(t, startOnDirectory, drivers) })
+	t.Run("postgres", func(t *testing.T) { runOnOneServer(t, startOnPostgres, drivers) })
 	t.Run("backlog", func(t *testing.T) { backlogDelaysNoOtherUser(t, cluster, drivers) })
 	for _, languages := range [][3]string{{python, typescript, golang}, {typescript, golang, python}, {golang, python, typescript}}[:testtier.Size(1, 3)] {
 		t.Run("kill "+strings.Join(languages[:], " "), func(t *testing.T) { treeSurvivesKills(t, startCluster(t), drivers, languages) })
 	}
 	t.Run("pairs", func(t *testing.T) { runPairs(t, cluster, drivers) })
+}
+
+// runOnOneServer runs all that needs no second gateway. The short form has only the tree, which uses the most features.
+func runOnOneServer(t *testing.T, start starter, drivers map[string]*driver) {
+	d, languages := start(t), [3]string{golang, golang, golang}
+	if testtier.Long() {
+		languages = [3]string{python, typescript, golang}
+		t.Run("scenarios", func(t *testing.T) { runScenarios(t, d, drivers, false) })
+		t.Run("scaled", func(t *testing.T) { runScenarios(t, start(t, scaledDown...), drivers, true) })
+		t.Run("backlog", func(t *testing.T) { backlogDelaysNoOtherUser(t, d, drivers) })
+	}
+	t.Run("kill", func(t *testing.T) { treeSurvivesKills(t, d, drivers, languages) })
 }
 
 func runScenarios(t *testing.T, shared *deployment, drivers map[string]*driver, scaled bool) {
@@ -211,7 +225,7 @@ func runScenarios(t *testing.T, shared *deployment, drivers map[string]*driver, 
 						t.Parallel()
 						d := shared
 						if s.own {
-							d = startDev(t, s.settings...)
+							d = shared.single(t, s.settings...)
 						}
 						s.run(newWorld(t, d, drivers, sdk))
 					})

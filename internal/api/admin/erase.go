@@ -241,6 +241,11 @@ func (s *Service) remaining(ctx context.Context, p person, keep store.Retention,
 	if versionsRemain {
 		list = append(list, &adminv1.RemainingData{What: "noncurrent versions of the user's files, if the bucket has any", Until: "you or a lifecycle rule delete them"})
 	}
+	if s.o.DatabaseCopies != nil {
+		for _, path := range s.o.DatabaseCopies() {
+			list = append(list, &adminv1.RemainingData{What: "the copy from before a migration, " + path, Until: "you delete it"})
+		}
+	}
 	if !scrubbed {
 		list = append(list, &adminv1.RemainingData{What: "freed pages and the write-ahead log of the database", Until: "the database reuses them"})
 	}

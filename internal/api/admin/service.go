@@ -79,6 +79,8 @@ type Options struct {
 	// removes only whole, closed segments, so that a message can stay for any time beyond that.
 	LogRetention time.Duration
 	LogSegments  bool
+	// DatabaseCopies lists the files with copies of the store, which an erasure does not reach. It may be nil.
+	DatabaseCopies func() []string
 	// Keep says how long audit records are kept; nil is no limit.
 	Keep store.RetentionSource
 	// Tasks manages the tasks of all clients. If it is nil, task calls fail.

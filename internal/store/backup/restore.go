@@ -16,7 +16,7 @@ import (
 )
 
 // ErrInvalid reports that a file is not a complete backup.
-var ErrInvalid = errors.New("is not a complete backup of gateway dev")
+var ErrInvalid = errors.New("is not a complete backup of a data directory")
 
 // Restore fills a missing or empty directory from a backup, and returns when that was taken. It
 // checks the whole backup first, so a failure leaves the directory empty.

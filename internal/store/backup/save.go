@@ -1,7 +1,7 @@
-// Package backup saves the data directory of gateway dev in one file, and restores it.
+// Package backup saves a gateway's data directory in one file, and restores it.
 //
 // The file is a gzip-compressed tar archive of a snapshot of the database and of the directory's
-// keys and files. The package does not back up the servers of gateway serve.
+// keys and files. The package does not back up PostgreSQL or RabbitMQ.
 package backup
 
 import (
@@ -36,7 +36,7 @@ type Directory struct {
 func (d Directory) Save(ctx context.Context, file string) (size int64, err error) {
 	database := filepath.Join(d.Path, d.Database)
 	if _, err := os.Stat(database); errors.Is(err, fs.ErrNotExist) {
-		return 0, fmt.Errorf("%s is not a data directory of gateway dev: it has no %s; choose one with --data-dir, or follow docs/operate/backup.md for gateway serve", d.Path, d.Database)
+		return 0, fmt.Errorf("%s is not a data directory: it has no %s; choose one with --data-dir, or follow docs/operate/backup.md for a gateway on RabbitMQ", d.Path, d.Database)
 	}
 	if _, err := os.Lstat(file); err == nil {
 		return 0, fmt.Errorf("%s exists: choose another name, or remove it", file)

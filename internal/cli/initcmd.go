@@ -1,0 +1,157 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/input"
+	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
+)
+
+type initCmd struct {
+	Dir       string   `arg:"" help:"The directory for gateway.yaml, signing.hs256 and the data."`
+	PublicURL string   `name:"public-url" required:"" placeholder:"URL" help:"The URL at which browsers and other systems reach the HTTP port, such as https://agents.example.com."`
+	Origin    []string `placeholder:"URL" help:"The origin of a web page that calls the gateway, such as https://app.example.com. Repeatable."`
+	DataDir   string   `placeholder:"DIR" help:"Use the existing data directory of a stopped gateway dev. Its API keys stay valid, and its tokens do not."`
+}
+
+const initialConfig = `# "gateway doctor --config FILE" checks this file, and "gateway config print FILE" lists all keys.
+
+# The calls, conversations, messages and files. Save them with "gateway backup".
+data_dir: %s
+jwt:
+  # Whoever reads this key can create any token. Keep a copy: a backup does not hold it.
+  key_file: [%s]
+
+# Both ports listen on loopback, for a proxy with TLS on this machine.
+# grpc_addr: 127.0.0.1:50051
+# http_addr: 127.0.0.1:8080
+http:
+  # Callback URLs and agent cards begin with this URL.
+  public_url: %s
+  cors:
+    # The web pages that may call the gateway.
+    origins: [%s]
+
+tasks:
+  # Users do not see the text of a handler's exception, which can quote a secret.
+  hide_errors: true
+conversations:
+  # How long an idle conversation stays, such as 400d.
+  retention: forever
+limits:
+  # At this size a workspace gets no new calls. Keep it well below the size of the disk.
+  stored_bytes_per_workspace: 32GiB
+workspaces:
+  # The first credential that names a workspace creates it.
+  auto_create: true
+
+# To grow: stop the gateway, set this URL, and run "gateway move --config FILE".
+# postgres:
+#   url: postgres://aether@db.example.com/aether
+`
+
+const initialSteps = `wrote %[2]s and %[3]s; the data is in %[4]s
+
+Check and start the gateway:
+  %[1]s doctor --config %[2]s
+  %[1]s serve --config %[2]s
+Create a token for operator commands, which read it from AETHER_TOKEN:
+  %[1]s token create --key-file %[3]s --kind operator
+`
+
+// Run checks its arguments before it writes anything, and removes its two files after a failure.
+func (c *initCmd) Run(p *program) error {
+	if c.Dir == "" || c.PublicURL == "" {
+		return usagef("the directory and --public-url must not be empty")
+	}
+	dir, err := filepath.Abs(input.Path(c.Dir))
+	if err != nil {
+		return err
+	}
+	data, err := filepath.Abs(cmp.Or(input.Path(c.DataDir), filepath.Join(dir, "data")))
+	if err != nil {
+		return err
+	}
+	file, key := filepath.Join(dir, "gateway.yaml"), filepath.Join(dir, "signing.hs256")
+	text, err := c.configuration(data, key)
+	if err != nil {
+		return err
+	}
+	for _, path := range []string{file, key} {
+		if _, err := os.Lstat(path); err == nil {
+			return fmt.Errorf("%s exists, and init overwrites nothing: edit the configuration, or choose another directory", path)
+		}
+	}
+	ctx, cancel := p.untilSignal()
+	defer cancel()
+	err = c.prepareData(ctx, data)
+	if err != nil {
+		return err
+	}
+	err = os.MkdirAll(dir, 0o700)
+	if err != nil {
+		return err
+	}
+	err = auth.CreateKeyFile(key) // of two concurrent commands, only one passes this
+	if err != nil {
+		return err
+	}
+	err = writePrivate(file, text)
+	if err != nil {
+		return errors.Join(err, os.Remove(key))
+	}
+	fmt.Fprintf(p.stdout, initialSteps, p.name(), file, key, data)
+	if c.DataDir != "" {
+		fmt.Fprintln(p.stdout, "The API keys of gateway dev stay valid. Its tokens do not: create new ones with the new key.")
+	}
+	return sqlitefile.SyncDir(dir)
+}
+
+// configuration returns the text of gateway.yaml, or the problems of the values in it.
+func (c *initCmd) configuration(data, key string) (string, error) {
+	for i, origin := range c.Origin {
+		c.Origin[i] = strings.TrimSuffix(origin, "/") // as a browser's address bar has it
+	}
+	cfg, err := config.Load(config.Options{Mode: config.Serve, Flags: map[string]string{
+		"data_dir": data, "jwt.key_file": key, "http.public_url": c.PublicURL, "http.cors.origins": strings.Join(c.Origin, ","),
+	}})
+	if err != nil {
+		return "", err
+	}
+	origins := make([]string, len(cfg.HTTP.Origins))
+	for i, origin := range cfg.HTTP.Origins {
+		origins[i] = strconv.Quote(string(origin))
+	}
+	return fmt.Sprintf(initialConfig, yamlScalar(data), yamlScalar(key), yamlScalar(cfg.HTTP.PublicURL), strings.Join(origins, ", ")), nil
+}
+
+// prepareData creates the database, so that serve can take a missing one for a mistake. It does not migrate that of dev.
+func (c *initCmd) prepareData(ctx context.Context, path string) (err error) {
+	dir, err := lockDirectory(ctx, path)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, dir.close()) }()
+	switch used := dir.record.Used(); {
+	case !used && c.DataDir != "":
+		err = fmt.Errorf("%s has no data of gateway dev: correct --data-dir, or leave it out for a new deployment", path)
+	case used && c.DataDir == "":
+		err = fmt.Errorf("%s already has data: name it with --data-dir to use it, or choose another directory", path)
+	case !used:
+		err = dir.migrate(ctx, slog.New(slog.DiscardHandler))
+	}
+	if err != nil {
+		return err
+	}
+	return dir.nameLog(ctx)
+}

@@ -1,0 +1,139 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"path/filepath"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/gateway"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/binding"
+	"github.com/aether-gateway/gateway/internal/streams/embedded"
+	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
+)
+
+const (
+	// listedLosses bounds the backlogs, and the dead letters, that a move prints.
+	listedLosses = 50
+	// logReadyTimeout is how long a move waits for the embedded log to accept a write.
+	logReadyTimeout = 2 * time.Minute
+)
+
+// checkBroker refuses a RabbitMQ that rejects the login, or that has another deployment's messages.
+func (m *move) checkBroker(ctx context.Context) error {
+	if m.cfg.EmbeddedLog() {
+		return nil
+	}
+	o, err := rabbitOptions(m.cfg, slog.New(slog.DiscardHandler))
+	if err != nil {
+		return err
+	}
+	facts, err := rabbitmq.Inspect(ctx, o)
+	if err != nil {
+		return err
+	}
+	if facts.Missing < len(o.Streams) {
+		return errors.New("the virtual host at rabbitmq.stream_url already has the streams of a deployment: use an empty one, or delete those streams")
+	}
+	return nil
+}
+
+// checkLosses refuses a move to RabbitMQ that would leave files or messages behind.
+func (m *move) checkLosses(ctx context.Context) error {
+	if m.cfg.EmbeddedLog() || !m.dir.record.Used() {
+		return nil
+	}
+	files, err := m.opened.store.Files(ctx, store.FileQuery{State: store.FileStored, Limit: 1})
+	if err != nil {
+		return err
+	}
+	if len(files) > 0 && m.cfg.Files.URL == "" {
+		return fmt.Errorf("calls have files, and a gateway on RabbitMQ does not look for them in data_dir: set files.url to the absolute path of %s, "+
+			"or to a copy that all gateways share", filepath.Join(m.dir.path, devFilesDir))
+	}
+	// Neither part gets a retention, so they delete nothing.
+	placement, s := gateway.Placement(m.cfg), m.opened.store
+	driver, err := embedded.Open(m.dir.file, embedded.Options{Partitions: placement.Count(), Extra: 1})
+	if err != nil {
+		return err
+	}
+	r := router.New(router.Options{
+		Driver: driver, Placement: placement, Store: s, Members: s, Workspaces: s, Topics: topology.NewTable(m.cfg.Topics), Logger: m.log,
+	})
+	lossless, err := m.listLosses(ctx, r)
+	err = errors.Join(err, r.Close(ctx), driver.Close())
+	if err != nil || lossless || m.discard {
+		return err
+	}
+	return errors.New("nothing was moved, because RabbitMQ would not get these messages: start the gateway with its former configuration, " +
+		"let the receivers catch up, and replay or purge the dead letters; or give them up with --discard-messages")
+}
+
+// listLosses prints the backlogs and the dead letters of a log.
+func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool, err error) {
+	select {
+	case <-r.Ready():
+	case <-time.After(logReadyTimeout):
+		return false, fmt.Errorf("cannot read the log: %w", routerNotReady(r))
+	case <-ctx.Done():
+		return false, ctx.Err()
+	}
+	// After a crash the stored index lacks the newest messages. The count needs them, and so do the gap notices.
+	err = r.FlushIndex(ctx)
+	if err != nil {
+		return false, err
+	}
+	var backlogs, messages uint64
+	exact, err := r.Inspector().Survey(ctx, m.opened.store, func(b inspect.Surveyed) {
+		backlogs++
+		messages += b.Count
+		if backlogs <= listedLosses {
+			fmt.Fprintf(m.p.stdout, "backlog of %s: %d\n", printable(b.Address), b.Count)
+		}
+	})
+	if err != nil {
+		return false, err
+	}
+	letters, _, err := r.DeadLetters().List(ctx, 0, listedLosses, deadletter.Filter{})
+	if err != nil {
+		return false, err
+	}
+	for _, letter := range letters {
+		fmt.Fprintf(m.p.stdout, "dead letter %d for %s\n", letter.Position, printable(letter.Message.GetTopic()))
+	}
+	dead, err := r.DeadLetters().Count(ctx)
+	if err != nil {
+		return false, err
+	}
+	fmt.Fprintf(m.p.stdout, "pending messages: %d, addresses with a backlog: %d, dead letters: %d\n", messages, backlogs, dead)
+	return exact && backlogs == 0 && dead == 0, nil
+}
+
+// replaceLog gives the store an empty log: RabbitMQ, or a directory in place of a lost one. The next gateway
+// finds that the log was recreated, resets the positions and reports the gaps (delivery rule C2).
+func (m *move) replaceLog(ctx context.Context) error {
+	if m.cfg.EmbeddedLog() && m.dir.record.Used() {
+		return nil
+	}
+	for partition := range gateway.Placement(m.cfg).Count() {
+		err := m.opened.store.ResetStored(ctx, partition)
+		if err != nil {
+			return err
+		}
+	}
+	if m.cfg.EmbeddedLog() {
+		return pair(ctx, m.cfg, m.log, m.dir)
+	}
+	err := writeRecord(ctx, m.cfg, binding.Record{Store: m.db.Store})
+	if err == nil && m.dir.record.Used() {
+		fmt.Fprintf(m.p.stdout, "%s still has the old messages, which no longer expire; delete that file when the gateways work\n", m.dir.database())
+	}
+	return err
+}
