@@ -71,7 +71,7 @@ function Messages({ chat, transport, firstCursor }: Conversation): ReactNode {
 }
 
 function Message({ message, chat, busy }: { message: CallMessage; chat: Chat<CallMessage>; busy: boolean }): ReactNode {
-  const { status, queueReason, approvers, choices } = message.metadata ?? {};
+  const { status, queueReason, held, approvers, choices } = message.metadata ?? {};
   // A rejected reply stays in the chat, after its question.
   const asks = status === "waiting_input" && message.id === chat.messages.findLast(({ role }) => role === "assistant")?.id;
   const edit = (): void => {
@@ -82,6 +82,7 @@ function Message({ message, chat, busy }: { message: CallMessage; chat: Chat<Cal
     <li className={message.role}>
       {message.parts.map((part, i) => <Part key={i} part={part} chat={chat} />)}
       {status === "queued" && <p>Waiting for the agent: {queueReason}</p>}
+      {held && <p>The call waits for a fix of the agent, and will then continue.</p>}
       {status === "cancelled" && <p>Stopped.</p>}
       {asks && approvers && <p>Waiting for {approvers.join(" or ")}.</p>}
       {asks && choices?.map((text) => <button key={text} type="button" onClick={() => void chat.sendMessage({ text })}>{text}</button>)}

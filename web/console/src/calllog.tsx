@@ -106,6 +106,7 @@ function Bubble({ passage: p, children }: { passage: Passage; children: Componen
 /** Returns the colour and the words for the status of a call. A completed call with output needs none. */
 function statusOf({ transcript: t, disconnected, queueReason, error }: FollowedCall): readonly [tone: string, text: string] | undefined {
   if (error !== "") return ["red", error];
+  if (t.held && !t.ended) return ["amber", "The call waits for a fix of the agent, and will then continue."];
   switch (t.status) {
     case "queued":
       if (t.attempt > 1 && t.reason !== "") return ["amber pulse", "The last attempt failed. Waiting for the next one."];
@@ -136,7 +137,7 @@ function Status({ call, sendAsMessage }: { call: FollowedCall; sendAsMessage: ()
   if (!status) return null;
   const [tone, text] = status;
   const t = call.transcript;
-  const queued = t.status === "queued";
+  const queued = t.status === "queued" && !t.held;
   return (
     <div class={`call-status${queued ? " delayed" : ""}${tone === "red" ? " bad-text" : ""}`} data-testid="call-status">
       <p><i class={`dot tone-${tone}`} /><bdi>{plain(text)}</bdi></p>

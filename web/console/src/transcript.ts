@@ -66,6 +66,8 @@ export class Transcript {
   status = "queued";
   /** The reason of the status, such as the error. */
   reason = "";
+  /** The call waits for a fix of the agent. */
+  held = false;
   attempt = 1;
   /** A worker has begun the call. It is queued again after a sleep, a reply or a release. */
   started = false;
@@ -84,6 +86,7 @@ export class Transcript {
     for (const e of events) t.apply(e);
     t.status = (TaskStatus[task.status] ?? "").toLowerCase();
     t.reason = task.error;
+    t.held = task.held;
     t.attempt = Math.max(1, task.attempt);
     t.started = task.startedAt > 0n;
     t.truncated = truncated;
@@ -122,6 +125,7 @@ export class Transcript {
   /** Applies the call's next event. It skips unknown kinds. */
   apply(e: AnswerEvent): void {
     this.attempt = Math.max(this.attempt, e.attempt);
+    if (e.kind !== "input") this.held = e.held === true;
     switch (e.kind) {
       case "status":
         if (e.status === "waiting_input" && e.question !== undefined) {

@@ -36,6 +36,8 @@ export interface AnswerEvent {
   /** Of a status event: the error or the question. */
   readonly reason: string;
   readonly timestamp: Date;
+  /** Of a status event: the call waits for a fix of the agent, and will then continue. Any later status or output ends that. */
+  readonly held?: boolean;
   /** Of a status event that asks a question: the question's id. */
   readonly question?: number;
   /** Of such an event: the question, with its data and choices. */
@@ -57,7 +59,7 @@ export interface AnswerEvent {
 /** The options of reading an answer. */
 export interface ReadOptions {
   signal?: AbortSignal;
-  /** Gets the reason why the call has not started, after a few seconds and whenever it changes. */
+  /** Gets the reason why the call has not started, after a few seconds and whenever it changes. It also gets the notice of a call that is held. */
   onQueued?: (reason: string) => void;
 }
 
@@ -79,6 +81,7 @@ export function eventOf(e: StoredEvent, files?: Files): AnswerEvent {
     ...(asks && { question: Number(e.seq), asked: questionOf(e) }),
     ...(files && e.files.length > 0 && { files: files.wrap(e.files) }),
     ...(e.interjected && { interjected: true, unread: e.unread }),
+    ...(e.held && { held: true }),
     ...(e.note && { note: e.note }),
     ...(e.by !== "" && { by: e.by }),
     ...(e.originSeq > 0n && { originSeq: Number(e.originSeq) }),
@@ -94,6 +97,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
   protected cursor: Cursor;
   #json: Uint8Array | undefined;
   #status: string = "";
+  #held: boolean = false;
   #text: string = "";
   #asked: Question | undefined;
   readonly #afterSeq: number;
@@ -119,6 +123,11 @@ export class Answer implements AsyncIterable<AnswerEvent> {
   /** The status as of the last event that was read; "" before the first. */
   get status(): string {
     return this.#status;
+  }
+
+  /** As of the last event that was read, the call waits for a fix of the agent. */
+  get held(): boolean {
+    return this.#held;
   }
 
   /** The id of the last question that was read; 0 before the first. */
@@ -170,13 +179,16 @@ export class Answer implements AsyncIterable<AnswerEvent> {
         if (stored.seq) this.cursor.afterAtMs = stored.atMs;
         if (stored.position) this.cursor.position = stored.position;
         this.#status = e.status || this.#status;
+        if (e.kind !== "input") this.#held = stored.held;
         this.#text = e.kind === "reset" ? "" : this.#text + e.text;
         this.#asked = e.asked ?? this.#asked;
+        if (e.held && !batch.status && stored === batch.events.findLast(({ kind }) => kind !== Kind.INPUT)) options.onQueued?.(e.reason);
         yield e;
       }
       if (!batch.status) continue;
       const { status, reason, asked } = eventOf(batch.status);
       this.#status = status;
+      this.#held = false;
       this.#asked = asked ?? this.#asked;
       if (status === "completed") return;
       if (status === "cancelled") throw new AetherError("CLIENT_CALL_CANCELLED", reason || "the call was cancelled");

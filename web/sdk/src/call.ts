@@ -9,7 +9,7 @@ import type { Attachment, FileOptions, StoredFile, WireContent } from "./files.j
 import { TaskStatus } from "./gen/aether/v1/task_pb.js";
 import type { ChatMessage, ConversationPage } from "./history.js";
 import { readConversation, readHistory } from "./history.js";
-import type { Callback } from "./input.js";
+import type { Callback, MessagesOptions } from "./input.js";
 import { Inputs } from "./input.js";
 import { ask, sleep, timeout } from "./journal/pauses.js";
 import { never } from "./lifetime.js";
@@ -45,6 +45,8 @@ export class Call extends ActivityWriter {
   readonly contextId: string;
   /** Counts from 1. */
   readonly attempt: number;
+  /** The `version` of the strict handler that has begun the call; 0 if another handler has. */
+  readonly version: number;
   readonly metadata: Readonly<Record<string, string>>;
   /** `text` and `data` are the reply to a question, not the request. It is false in a resumable handler. */
   readonly resumed: boolean;
@@ -85,6 +87,7 @@ export class Call extends ActivityWriter {
     this.caller = a.call?.caller ?? "";
     this.contextId = a.call?.contextId ?? "";
     this.attempt = a.attempt;
+    this.version = run.engine ? Math.min(run.engine.order.version, run.engine.handlerVersion) : 0;
     this.metadata = a.metadata;
     this.resumed = a.call?.input !== undefined;
     this.data = content.data;
@@ -151,7 +154,8 @@ export class Call extends ActivityWriter {
    * result instead. The name must be unique in the call. If the worker dies before the result is stored, `work` runs again.
    *
    * An error of `work` is stored too, and thrown as CLIENT_STEP_FAILED. A new attempt runs the step again, unless the handler
-   * has continued past that error. Errors of `retryAfter` and `drop` pass through. `work` cannot use `step`, `ask`, `sleep`, `timeout` or `call`.
+   * has continued past that error. An error of `drop` passes through, and without `strict` so does one of `retryAfter`.
+   * `work` cannot use `step`, `ask`, `sleep`, `timeout` or `call`.
    */
   step<T, R>(options: TypedStepOptions<Stored<Awaited<T>>, R>, work: (step: Step) => T): Promise<Awaited<R>>;
   step<T>(name: string | StepOptions, work: (step: Step) => T): Promise<Stored<Awaited<T>>>;
@@ -191,10 +195,10 @@ export class Call extends ActivityWriter {
     return this.#inputs.callback(name);
   }
 
-  /** Returns what the caller has added with `answer.send` since the last time, oldest first. It does not wait for a message, and needs the option `messages` of `serve`. */
-  messages(): Promise<Reply[]> {
+  /** Returns what the caller has added with `answer.send` since the last time, oldest first. It waits for a message only with `wait`, and needs the option `messages` of `serve`. */
+  messages(options: MessagesOptions = {}): Promise<Reply[]> {
     this.#inputs ??= new Inputs(this.#run);
-    return this.#inputs.messages();
+    return this.#inputs.messages(options);
   }
 
   /**

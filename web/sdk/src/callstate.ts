@@ -32,6 +32,7 @@ export interface StateEntry {
 /**
  * The private store of a conversation and a target. A call starts from the state of the last completed call, so a failed
  * or replaced call leaves no trace. A key has up to 256 bytes, and a value up to 16 MiB. The writes of a step are undone if it fails.
+ * In a strict call, a key that a running step has changed belongs to that step: `get`, `put` and `delete` throw ERR_INVALID_ARGUMENT elsewhere.
  */
 export class CallState {
   readonly #run: Run;
@@ -116,7 +117,11 @@ export class CallState {
     const covers = (key: string): boolean => (query.op === Op.GET ? key === query.key : key.startsWith(query.key) && byCodePoint(key, query.after) > 0);
     const { engine } = this.#run;
     const step: StepRun | undefined = engine?.ordered ? this.#run.step : undefined;
-    const visible = (): StateChange[] => engine?.changes.visible(step?.ended ? undefined : step, covers) ?? [];
+    const visible = (): StateChange[] => {
+      const reader: StepRun | undefined = step?.ended ? undefined : step;
+      if (query.op === Op.GET) engine?.changes.requireFree(query.key, reader);
+      return engine?.changes.visible(reader, covers) ?? [];
+    };
     const before: StateChange[] = visible(); // their steps may end during the request
     const { entries, more } = await this.#fetch(query, options);
     const changes: StateChange[] = [...before, ...visible()];

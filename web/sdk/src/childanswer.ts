@@ -22,6 +22,7 @@ import type { Run } from "./run.js";
 
 /** Reads a child. It relays the output, and passes a question up if the parent is resumable. After the handler has returned, it is like any other answer. */
 export class ChildAnswer extends Answer {
+  declare id: string;
   readonly #run: Run;
   readonly #child: Child;
   /** The call whose events were read. A replay may begin with one that a new attempt has replaced. */
@@ -33,6 +34,19 @@ export class ChildAnswer extends Answer {
     this.#run = run;
     this.#child = child;
     this.#source = child.id;
+  }
+
+  /** Follows the retry or the replacement of a child that the handler already has. */
+  restart(id: string): void {
+    const child: Child = this.#child;
+    this.id = id;
+    child.id = id;
+    child.inherited = true;
+    child.stop = undefined;
+    if (id === this.#source || this.cursor.afterSeq > 0n) return; // a reader that has got events gets a reset
+    if (child.relay) child.voidRelayed(this.#source, 0n);
+    this.#source = id;
+    this.#reach();
   }
 
   override async *events(options: ReadOptions = {}): AsyncGenerator<AnswerEvent, void> {

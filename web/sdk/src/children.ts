@@ -47,7 +47,7 @@ export class Child {
   /** `creation` is the id of the operation that has made it. */
   constructor(
     private readonly run: Run,
-    readonly id: string,
+    public id: string,
     readonly to: string,
     readonly creation: string,
     { endUser = "", detached = false, afterEnd = false }: ChildOptions,
@@ -107,12 +107,15 @@ export class Children {
     const parent: Parent = { ...run.fence, link: detached || afterEnd ? Link.DETACHED : Link.CHILD, ordinal: numberOf(byContent), afterEnd };
     const patient: boolean = options.timeoutMs === undefined;
     const send = async (signal: AbortSignal): Promise<string> => (await createCall(run.host.rpc, run.host.feeds, to, content, { ...options, signal, patient }, parent)).id;
-    const id: string = await (run.engine ? createOnce(run.engine, creation, send, options.signal) : run.guard(send, options.signal));
+    let answer: ChildAnswer | undefined;
+    const restarted = (callId: string): void => answer?.restart(callId);
+    const id: string = await (run.engine ? createOnce(run.engine, creation, { send, restarted }, options.signal) : run.guard(send, options.signal));
     const child: Child = this.#children.get(id) ?? new Child(run, id, to, creation, options);
     child.relay ||= relay;
     child.inherited = run.assignment.call?.replay === true && (relay || !isNew);
     this.#children.set(id, child);
-    return new ChildAnswer(run, child, options.live);
+    answer = new ChildAnswer(run, child, options.live);
+    return answer;
   }
 
   /** Reads the relayed children to their end, and throws if one of them does not complete. */
@@ -130,9 +133,21 @@ export class Children {
   }
 }
 
+interface ChildRequest {
+  /** Resolves with the child's id. */
+  send(signal: AbortSignal): Promise<string>;
+  /** Gets the id after a new attempt has sent the request again. */
+  restarted(id: string): void;
+}
+
 /** Makes a child as an operation, and returns its id. */
-async function createOnce(engine: Engine, creation: string, send: (signal: AbortSignal) => Promise<string>, signal: AbortSignal | undefined): Promise<string> {
+async function createOnce(engine: Engine, creation: string, { send, restarted }: ChildRequest, signal: AbortSignal | undefined): Promise<string> {
   let id: string = "";
+  // The gateway retries or replaces a child that failed in an earlier attempt. If it refuses, the handler reads the child as it is.
+  const restart = async (): Promise<void> => {
+    id = await send(engine.run.life.signal).catch(() => id);
+    restarted(id);
+  };
   const operation: Operation = new Operation(creation, {
     hasEffect: true,
     async perform(own: AbortSignal): Promise<Result> {
@@ -141,8 +156,9 @@ async function createOnce(engine: Engine, creation: string, send: (signal: Abort
     },
     async load({ data }: Result): Promise<void> {
       id = textOf("", data);
-      // The gateway retries or replaces a child that failed in an earlier attempt. If it refuses, the handler reads the child as it is.
-      if (engine.order.staleChildren.has(creation)) id = await send(engine.run.life.signal).catch(() => id);
+      if (!engine.order.staleChildren.has(creation)) return;
+      if (engine.fit) engine.fit.restarts.push(restart);
+      else await restart();
     },
   });
   await engine.execute(operation, signal);

@@ -15,7 +15,7 @@ export type { Content } from "./content.js";
 export type { AskOptions, EndUserOptions, Priority, WhenBusy } from "./create.js";
 export type { CallRecord, ChatMessage, ConversationPage } from "./history.js";
 export type { Conversation, ConversationOptions, OpenQuestion } from "./conversations.js";
-export type { Callback, CallbackBody, CallbackWaitOptions } from "./input.js";
+export type { Callback, CallbackBody, CallbackWaitOptions, MessagesOptions } from "./input.js";
 export { InputRequired, Reply } from "./question.js";
 export type { Question, QuestionOptions, WaitOptions } from "./question.js";
 export { Call } from "./call.js";

@@ -12,6 +12,7 @@ import { Operation } from "./journal/operation.js";
 import type { Result } from "./journal/order.js";
 import { newResult } from "./journal/order.js";
 import { timeout } from "./journal/pauses.js";
+import type { InputCodec } from "./journal/receive.js";
 import { Receive } from "./journal/receive.js";
 import { invalid } from "./options.js";
 import { checkLabel } from "./output.js";
@@ -47,6 +48,17 @@ export interface Callback {
   wait(options?: CallbackWaitOptions): Promise<CallbackBody>;
 }
 
+/** The options of `call.messages`. */
+export interface MessagesOptions {
+  /** Waits for at least one message. Until then the worker releases the call, as for `call.ask`. */
+  wait?: boolean;
+  /** Withdraws the wait. One that merely loses a `Promise.race` still takes the next messages. */
+  signal?: AbortSignal;
+}
+
+const firstBody: InputCodec = { encode: ([body]) => toBinary(StoredEventSchema, body) };
+const encodePage = (inputs: StoredEvent[]): Uint8Array => toBinary(InputPageSchema, create(InputPageSchema, { inputs }));
+
 /** How much input one run has given to its handler. Only the outcomes of operations move it. @internal */
 export class Inputs {
   readonly #bodies = new Map<string, number>();
@@ -70,11 +82,21 @@ export class Inputs {
     return { name, url: textOf("", data), wait: (options = {}) => this.#wait(name, options) };
   }
 
-  async messages(): Promise<Reply[]> {
+  async messages({ wait = false, signal }: MessagesOptions): Promise<Reply[]> {
     const { run } = this;
     const { engine } = run.durable("messages");
     if (!run.readsMessages) throw invalid("messages needs the option messages of serve");
+    if (wait && !run.assignment.call?.wakesForMessages) throw new AetherError("ERR_NOT_IMPLEMENTED", "a wait for messages needs a gateway of release 0.5.0 or later, and `gateway migrate finalize`");
+    if (wait && !engine.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "a wait for messages does not work in a browser, nor in a call that an SDK or a gateway before 0.4.0 has begun");
     if (!engine.ordered) return []; // an older SDK or gateway has begun the call, so it takes no messages
+    for (;;) {
+      const messages: Reply[] = await this.#nextMessages(engine, wait, signal);
+      if (!wait || messages.length > 0) return messages;
+    }
+  }
+
+  async #nextMessages(engine: Engine, wait: boolean, withdrawal: AbortSignal | undefined): Promise<Reply[]> {
+    const { run } = this;
     const position: number = this.#messages;
     const events: StoredEvent[] = [];
     const load = async ({ data }: Result): Promise<void> => {
@@ -82,12 +104,12 @@ export class Inputs {
     };
     const perform = async (signal: AbortSignal): Promise<Result> => {
       const { inputs } = await run.request({ case: "readInput", value: { ...run.fence, after: position } }, "inputPage", { extension: journalExtension, signal });
-      const result: Result = newResult({ data: toBinary(InputPageSchema, create(InputPageSchema, { inputs })) });
+      const result: Result = newResult({ data: encodePage(inputs) });
       await load(result);
       return result;
     };
-    const operation: Operation = new Operation(engine.numbers.take(`messages:${position}`), { perform, load });
-    await engine.execute(operation);
+    const operation: Operation = new Operation(engine.numbers.take(`messages:${position}`), wait ? new Receive(engine, "", position, { encode: encodePage, load }) : { perform, load });
+    await engine.execute(operation, withdrawal);
     operation.throwIfRejected();
     const unseen: StoredEvent[] = events.slice(this.#messages - position); // another branch may have got some
     this.#messages += unseen.length;
@@ -103,7 +125,7 @@ export class Inputs {
   async #nextBody(engine: Engine, name: string, signal: AbortSignal | undefined): Promise<CallbackBody> {
     for (;;) {
       const position: number = this.#bodies.get(name) ?? 0;
-      const operation: Operation = new Operation(engine.numbers.take(`receive:${position} ${name}`), new Receive(engine, name, position));
+      const operation: Operation = new Operation(engine.numbers.take(`receive:${position} ${name}`), new Receive(engine, name, position, firstBody));
       const result: Result = await engine.execute(operation, signal);
       operation.throwIfRejected();
       if ((this.#bodies.get(name) ?? 0) !== position) continue; // another branch has got it

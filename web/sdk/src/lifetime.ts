@@ -25,6 +25,11 @@ export class Lifetime {
     for (const branch of this.#branches) branch.abort(reason);
   }
 
+  /** Resolves when the signal has aborted. */
+  async ended(): Promise<void> {
+    if (!this.signal.aborted) await new Promise((resolve) => this.signal.addEventListener("abort", resolve));
+  }
+
   /** Returns a signal that aborts with this lifetime, or with `other`. */
   branch(other?: AbortSignal): Branch {
     const own: AbortController = new AbortController();

@@ -40,11 +40,13 @@ export interface Buffered extends Omit<Part, "kind" | "data"> {
 /** The step or the child from which output comes. */
 type Source = { step: string } | { childId: string };
 
+/** What the sender does at a barrier. It resolves with the events that take this place. */
+type Act = (signal: AbortSignal) => Promise<Buffered[]>;
+
 /** A place in the buffer. The sender passes it when the earlier events are stored. */
 interface Barrier {
   passed: Deferred<void>;
-  /** What the sender does there. It resolves with the events that take this place. */
-  act?: (signal: AbortSignal) => Promise<Buffered[]>;
+  act?: Act;
   /** Stores the events around this place, instead of an append. */
   carry?: (events: Part[]) => Promise<void>;
 }
@@ -106,6 +108,8 @@ export class Output {
   #linger: AbortController | undefined; // ends the wait for relaxedMs
   readonly #live: LiveWriter;
   #check: boolean = false;
+  /** What `publish` will buffer. */
+  #withheld: (() => void)[] | undefined;
   #closed: { reason: unknown } | undefined;
 
   constructor(
@@ -115,6 +119,17 @@ export class Output {
   ) {
     this.files = new Files(rpc);
     this.#live = new LiveWriter(rpc, taskId, turn);
+  }
+
+  /** Keeps further output, and changes of the stored output, in memory until {@link publish}. */
+  withhold(): void {
+    this.#withheld = [];
+  }
+
+  publish(): void {
+    const withheld: (() => void)[] = this.#withheld ?? [];
+    this.#withheld = undefined;
+    for (const buffer of withheld) buffer();
   }
 
   /** Whether an output of a step ends inside a character. "" means the output outside steps, here and in the writes. */
@@ -204,10 +219,20 @@ export class Output {
         return [];
       }
     };
-    this.#events.push({ passed, act: upload });
+    this.#events.push({ passed, act: this.#withheld ? this.withholdResult(upload) : upload });
     if (step === "") this.filter?.blocked(passed.promise);
     this.#waker.wake();
     return result;
+  }
+
+  /** The handler may wait for an upload, so that runs at once. Only its event waits for {@link publish}. */
+  private withholdResult(upload: Act): Act {
+    const events: Buffered[] = [];
+    this.#withheld?.push(() => void this.enqueue({ act: async () => events }));
+    return async (signal) => {
+      events.push(...(await upload(signal)));
+      return [];
+    };
   }
 
   /** Copies an output event of a child. */
@@ -233,7 +258,7 @@ export class Output {
   withdraw(source: Source): Promise<void> {
     for (const key of this.#partial.keys()) if ("step" in source && key.startsWith(`${source.step}\0`)) this.#partial.delete(key);
     const value = { taskId: this.taskId, turn: this.turn, ...source };
-    return this.barrier((signal) => {
+    return this.changeStored((signal) => {
       if ("step" in source) this.writers.delete(source.step);
       return this.rpc.request({ case: "voidOutput", value }, "callDone", { patient: true, signal });
     });
@@ -241,7 +266,7 @@ export class Output {
 
   /** Appends the output that a step or a child last had, or without a source voids all output. */
   repair(restore: Source | undefined): void {
-    void this.barrier((signal) => {
+    void this.changeStored((signal) => {
       const value = { taskId: this.taskId, turn: this.turn, offset: this.offset, ...(restore && { restore }) };
       return this.rpc.request({ case: "repairOutput", value }, "callDone", { patient: true, signal, extension: journalExtension });
     });
@@ -252,6 +277,12 @@ export class Output {
     const [flushed, resumed] = [this.flush(), deferred<void>()];
     void this.barrier(() => resumed.promise);
     return { flushed, resume: resumed.resolve };
+  }
+
+  private changeStored(request: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
+    if (!this.#withheld) return this.barrier(request);
+    this.#withheld.push(() => void this.barrier(request));
+    return Promise.resolve();
   }
 
   private barrier(work: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
@@ -353,6 +384,10 @@ export class Output {
 
   /** Buffers an event. Text joins the text before it, if both have the same output and source and neither is repeated. */
   private add(event: Buffered): void {
+    if (this.#withheld) {
+      this.#withheld.push(() => this.add(event));
+      return;
+    }
     const copy: StepCopy | undefined = this.copies.get(event.step);
     copy?.add(event);
     if (copy && this.#closed) return;

@@ -42,6 +42,10 @@ export interface Mode {
   ordered: boolean;
   /** The option of `serve`. */
   messages?: boolean;
+  /** 0 without `strict`. */
+  version?: number;
+  /** In a strict call, the tries of each step that sets none. */
+  attempts?: number;
 }
 
 /** How a handler has ended. It has no field if the handler returned. */
@@ -81,9 +85,10 @@ export class Run {
   constructor(
     readonly host: Host,
     readonly assignment: TaskAssignment,
-    { resumable, ordered, messages = false }: Mode,
+    readonly mode: Mode,
     readonly holder: Holder,
   ) {
+    const { resumable, ordered, messages = false } = mode;
     this.fence = { taskId: assignment.taskId, turn: assignment.turn };
     this.output = new Output(host.rpc, assignment.taskId, assignment.turn);
     this.resumable = resumable;
@@ -144,11 +149,14 @@ export class Run {
   }
 
   async #replay(handler: () => Promise<void>): Promise<void> {
-    if (this.engine && this.assignment.call?.replay) await this.engine.restore();
+    if (this.engine) await this.engine.prepare();
     await this.host.context.run({ run: this }, handler);
   }
 
-  async #close(engine: Engine, steps: Steps, { thrown }: Outcome): Promise<Outcome> {
+  async #close(engine: Engine, steps: Steps, outcome: Outcome): Promise<Outcome> {
+    const { thrown } = outcome;
+    engine.requireFit(outcome);
+    if (engine.waits.misfit) await this.life.ended();
     if (!thrown) steps.patience.abort(null);
     await engine.close({ completing: !thrown });
     if (!thrown) return {};

@@ -7,22 +7,35 @@ import type { ReleaseCall } from "./gen/aether/v1/application_pb.js";
 import type { TurnEnded } from "./gen/aether/v1/call_pb.js";
 import type { RunningTasks, TaskAssignment, WhenBusy as WireWhenBusy } from "./gen/aether/v1/task_pb.js";
 import { CallParent_Link as Link, TaskOperation_OpType as Op } from "./gen/aether/v1/task_pb.js";
+import { randomId } from "./ids.js";
 import { invalid } from "./options.js";
 import { lostTurn, turnEnded } from "./responses.js";
 import type { Host, Mode, Run } from "./run.js";
 import { Turn } from "./turn.js";
 
+const maxVersion: number = 2 ** 31 - 1;
+
 /** The options of `serve`. */
 export interface ServeOptions {
   /** How many handlers run at once, including cancelled ones; default 16, at most 1024. Further calls stay queued at the gateway. */
   concurrency?: number;
-  /** The maximum number of attempts of calls whose caller set none; default 1, at most 100. Allow more only if the handler is safe to repeat. */
+  /**
+   * The maximum number of attempts of calls whose caller set none; default 1, at most 100. Allow more only if the handler is safe to repeat.
+   * With `strict`, it is the number of tries of each step that sets none, and the call gets no further attempt.
+   */
   attempts?: number;
   /**
    * Declares that the handler's side effects are in steps, and allows `step`, `ask` and `sleep`. After a question, a
    * sleep, a deploy or a crash, any replica runs the handler again from its first line.
    */
   resumable?: boolean;
+  /**
+   * With `resumable`, and recommended: a call whose journal the handler does not fit waits for code that does, so a deploy repeats
+   * no effect. It needs AsyncLocalStorage, and a gateway of release 0.4.0 or later.
+   */
+  strict?: boolean;
+  /** With `strict`: the number of this code, from 1, which is the default. New calls get it as `call.version`. The handler holds a call with a higher one. */
+  version?: number;
   /** The default for the calls of a conversation: "queue" for a resumable handler, and "parallel" otherwise. */
   whenBusy?: WhenBusy;
   /**
@@ -47,6 +60,8 @@ interface Server extends Mode {
   handler: CallHandler;
   concurrency: number;
   maxAttempts: number;
+  /** By it the gateway remembers which handlers have held a call. */
+  handlerId: string;
   keepState: boolean;
   whenBusy: WireWhenBusy;
 }
@@ -67,14 +82,19 @@ export class Serving {
     private readonly failed: (reason: unknown) => void,
   ) {}
 
-  async serve(handler: CallHandler, { concurrency = 16, attempts = 1, resumable = false, ordered = true, keepState = false, messages = false, whenBusy }: ServeOptions): Promise<CallServer> {
+  async serve(handler: CallHandler, options: ServeOptions): Promise<CallServer> {
+    const { concurrency = 16, attempts = 1, resumable = false, ordered = true, keepState = false, messages = false, strict, whenBusy } = options;
     if (typeof handler !== "function") throw invalid("the handler is not a function");
     if (!(Number.isInteger(concurrency) && concurrency >= 1 && concurrency <= 1024)) throw invalid("concurrency must be 1 to 1024");
     if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
     if (messages && !(resumable && ordered)) throw invalid("messages needs the option resumable, and does not work in a framework adapter");
     if (keepState && !resumable) throw invalid("keepState needs the option resumable");
     if (this.#server) throw invalid("the session already serves calls");
-    const server: Server = { handler, concurrency, maxAttempts: attempts, resumable, ordered, keepState, messages, whenBusy: wireWhenBusy(whenBusy) };
+    const mode: Mode = { resumable, ordered, messages, attempts, version: this.versionOf(options) };
+    const server: Server = { ...mode, handler, handlerId: resumable ? randomId() : "", concurrency, maxAttempts: strict ? 1 : attempts, keepState, whenBusy: wireWhenBusy(whenBusy) };
+    if (resumable && ordered && strict === undefined && this.keepsOrder) {
+      console.warn("aether: pass strict: true to serve, so that a deploy cannot repeat a step of an open call; strict: false keeps the older rules without this notice");
+    }
     this.#server = server;
     this.#declared = server;
     try {
@@ -84,6 +104,23 @@ export class Serving {
       throw e;
     }
     return { stop: (): Promise<void> => (this.#server === server ? this.stop() : Promise.resolve()) };
+  }
+
+  /** Checks the options of a strict handler, and returns its version; 0 for any other handler. */
+  private versionOf({ strict = false, version = 1, resumable, ordered = true }: ServeOptions): number {
+    if (typeof strict !== "boolean") throw invalid("strict must be true or false");
+    if (!(Number.isInteger(version) && version >= 1 && version <= maxVersion)) throw invalid(`version must be 1 to ${maxVersion}`);
+    if (!strict && version !== 1) throw invalid("version needs the option strict");
+    if (!strict) return 0;
+    if (!(resumable && ordered)) throw invalid("strict needs the option resumable, and does not work in a framework adapter");
+    if (!this.host.rpc.journal) throw new AetherError("ERR_NOT_IMPLEMENTED", "strict needs a gateway of release 0.4.0 or later");
+    if (!this.keepsOrder) throw new AetherError("ERR_NOT_IMPLEMENTED", "strict needs AsyncLocalStorage, which this runtime lacks");
+    return version;
+  }
+
+  /** Without AsyncLocalStorage, the SDK cannot tell the handler's operations from those inside its steps. */
+  private get keepsOrder(): boolean {
+    return this.host.rpc.journal && !(this.host.context instanceof SyncStorage);
   }
 
   /** Takes no further calls, and resolves when the running ones have ended. */
@@ -193,7 +230,7 @@ export class Serving {
   /** The server, if it has a slot for a turn. A borrowed turn runs in the slot of its ancestor, also during a drain that waits for it. */
   private withRoom(turn: Turn): Server | undefined {
     const server: Server | undefined = this.#server ?? (turn.borrowed && !turn.run.resumable ? this.#declared : undefined);
-    if (server?.resumable !== turn.run.resumable) return undefined; // the turn was assigned to an earlier server
+    if (server?.resumable !== turn.run.resumable || server.version !== (turn.run.mode.version ?? 0)) return undefined; // the turn was assigned to an earlier server
     if (turn.borrowed || this.#busy.size < server.concurrency) return server;
     return [...this.#busy].filter((other: Turn): boolean => !other.run.leaving && (!other.borrowed || other.ended)).length < server.concurrency ? server : undefined;
   }
@@ -211,10 +248,9 @@ export class Serving {
   private announce(): Promise<unknown> {
     const send = (): Promise<unknown> => {
       const lingering: number = this.lingering();
-      const { resumable = false, keepState = false, messages = false, whenBusy = 0 } = this.#declared ?? {};
-      // Without AsyncLocalStorage, the SDK cannot tell the handler's operations from those inside its steps.
-      const journal: boolean = resumable && this.host.rpc.journal && !(this.host.context instanceof SyncStorage);
-      const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0, resumable, journal, keepState: keepState && journal, messages: messages && journal, whenBusy };
+      const { resumable = false, keepState = false, messages = false, whenBusy = 0, handlerId = "" } = this.#declared ?? {};
+      const journal: boolean = resumable && this.keepsOrder;
+      const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0, resumable, journal, keepState: keepState && journal, messages: messages && journal, whenBusy, handlerId };
       return this.host.rpc.request({ case: "serveCalls", value }, "serveCalls", { patient: true, ...needsApps(resumable || whenBusy) });
     };
     this.#announcing = this.#announcing.then(send, send);

@@ -26,6 +26,8 @@ export class StepRun extends ActivityWriter implements Step {
   wrote: boolean = false;
   /** It has written after its signal aborted, so its output or its state is incomplete. */
   refused: boolean = false;
+  /** False once it has used a key of the state that another step owns. */
+  mayRetry: boolean = true;
   readonly #output: Output;
 
   constructor(

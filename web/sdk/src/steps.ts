@@ -15,16 +15,16 @@ import type { Step } from "./steprun.js";
 
 export type { Step };
 
-/** The gateway's limit of steps in a call. */
-const maxSteps: number = 1000;
-/** How often a step's `retryAfter` makes the call sleep, before it costs an attempt. */
+/** The limit of steps in a call, if the gateway names none. */
+const defaultMaxSteps: number = 1000;
+/** Without `strict`: how often a step's `retryAfter` makes the call sleep, before it costs an attempt. */
 const maxRepeats: number = 10;
 
 /** A step's name with its options. */
 export interface StepOptions {
   /** Unique in the call. */
   name: string;
-  /** The tries before the handler sees a failure; default 1, at most 100. They share one key, and none starts before the last has returned. */
+  /** The tries before the handler sees a failure; at most 100. The default is 1, or with `strict` the `attempts` of `serve`. They share one key, and none starts before the last has returned. */
   attempts?: number;
   /** After this time the signal of a try aborts with CLIENT_TIMEOUT. The last try then fails at once. */
   timeoutMs?: number;
@@ -91,7 +91,7 @@ export class Steps {
     const { engine } = this;
     const [causes, next] = [this.#causes(error), nextAttemptOf(error)];
     const first: string | undefined = engine.order.tail().find((entry) => causes.some(({ id }) => id === entry.id))?.id;
-    if (!first || engine.replay || engine.over || next.dropped || causes.some(({ stored }) => stored.code !== stepCodes.retryAfter)) return undefined;
+    if (!first || engine.order.strict || engine.replay || engine.over || next.dropped || causes.some(({ stored }) => stored.code !== stepCodes.retryAfter)) return undefined;
     if ((engine.order.repeats.get(first) ?? 0) >= maxRepeats) return undefined;
     engine.log.append(newEntry({ kind: Kind.RETRY, id: first, atMs: engine.nowMs() }));
     await engine.log.flush();
@@ -104,8 +104,9 @@ export class Steps {
   }
 
   #claim(name: string): void {
-    const { order, log } = this.engine;
-    if (this.#used.has(name)) throw invalid(`the call already has a step "${name}"; in a loop, put an index into the name`);
+    const { order, log, run } = this.engine;
+    const maxSteps: number = run.assignment.call?.maxSteps || defaultMaxSteps;
+    if (this.#used.has(name)) throw invalid(`the call already has a step "${name}"; in a loop, put the item's id into the name`);
     this.#counted ??= new Set([...order.results.keys()].filter((id) => typeOf(id) === "step").map(nameOf).concat([...log.steps.keys()]));
     // The gateway would reject the result only after the side effect.
     if (this.#counted.size >= maxSteps && !this.#counted.has(name)) throw new AetherError("ERR_CALL_LIMIT", `a call has at most ${maxSteps} steps`);

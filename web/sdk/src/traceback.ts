@@ -18,7 +18,7 @@ export function describeFailure(error: unknown, { replayed = false }: { replayed
   return { reason: replayed ? diagnostic(`${cause}; ${notRunAgain}`) : cause, failure: { traceback: tracebackOf(error), chosen: isDrop(error) } };
 }
 
-function tracebackOf(thrown: unknown): string {
+export function tracebackOf(thrown: unknown): string {
   const errors: unknown[] = [thrown];
   const stacks: string[] = [];
   try {

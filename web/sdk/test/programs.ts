@@ -49,12 +49,30 @@ export function mutate(random: Random, before: Block): Block {
   return program;
 }
 
+/** Like {@link mutate}, but the deploy may also rename steps, write other text, or throw. */
+export function change(random: Random, before: Block): Block {
+  const kind: string = pick(random, ["mutated", "mutated", "renamed", "renamed", "text", "typo"]);
+  if (kind === "mutated") return mutate(random, before);
+  const program: Block = structuredClone(before);
+  if (kind === "renamed") {
+    for (const node of blocksOf(program).flat()) if (node[0] === "step" && random(3) > 0) node[0] = kind;
+  } else {
+    const block: Block = pick(random, blocksOf(program).slice(0, pick(random, [1, 99])));
+    block.splice(random(block.length), 0, [kind, "", 0]);
+  }
+  return program;
+}
+
+export class Typo extends Error {}
+
 export const isFailure = (e: unknown): boolean => ["CLIENT_STEP_FAILED", "CLIENT_CALL_FAILED"].includes((e as AetherError).code);
 const msOf = (variant: number): number => [2, 20, 60, 200][variant % 4] ?? 0;
 
 /** The world on which a program has effects. */
 export interface Outside {
   childAddress: string;
+  /** Whether each child gets a key. */
+  keysChildren: boolean;
   pause(): Promise<void>;
   effect(run: Interpreter, label: string, signal: AbortSignal | undefined): Promise<string>;
 }
@@ -86,7 +104,7 @@ export class Interpreter {
     for (const node of nodes) {
       const [kind, site, variant, first] = node;
       const value: unknown = await (first ? this.#inner(node, { seen, path, locked }) : this.#leaf(kind, site + path, variant, seen));
-      seen = createHash("sha256").update(JSON.stringify([seen, value])).digest().readUInt32BE();
+      if (kind !== "text") seen = createHash("sha256").update(JSON.stringify([seen, value])).digest().readUInt32BE();
     }
     return seen;
   }
@@ -97,6 +115,12 @@ export class Interpreter {
     switch (kind) {
       case "step":
         return this.#observe(label, call.step(place, (step) => this.#step(step, place, label, variant)));
+      case "renamed":
+        return this.#observe(label, call.step(`new ${place}`, (step) => this.#step(step, place, label, variant)));
+      case "text":
+        return this.#write("News. ");
+      case "typo":
+        throw new Typo();
       case "child":
         return this.#observe(label, this.#child(variant, label));
       case "timed":
@@ -178,7 +202,8 @@ export class Interpreter {
   }
 
   async #child(variant: number, label: string, timeoutMs?: number): Promise<string> {
-    const child = await this.call.call(this.outside.childAddress, String(variant % 2), { metadata: { label } });
+    const [key = ""] = this.outside.keysChildren ? label.split(" ") : [];
+    const child = await this.call.call(this.outside.childAddress, String(variant % 2), { key, metadata: { label } });
     return child.text(timeoutMs ? { signal: AbortSignal.timeout(timeoutMs) } : {});
   }
 

@@ -32,3 +32,12 @@ for (const { why, entries, expect } of vectors.folds) {
     assert.deepEqual({ order: order.entries.length, results, loose, stale, strikes: order.strikes, unanswered, timers }, expect);
   });
 }
+
+for (const { why, entries, expect } of vectors.strict_folds) {
+  test(`strict folding: ${why}`, () => {
+    const order: Order = new Order();
+    for (const entry of entries) order.apply(fromJson(JournalEntrySchema, entry));
+    const [required, outcomes, results] = [[...order.required], [...order.outcomes().keys()].sort(), [...order.results.keys()].sort()];
+    assert.deepEqual({ version: order.version, required, outcomes, results, strikes: order.strikes }, expect);
+  });
+}

@@ -44,6 +44,7 @@ export interface Command {
   units?: number;
 
   resumable?: boolean;
+  strict?: boolean;
   messages?: boolean;
   whenBusy?: WhenBusy;
   replaces?: string;

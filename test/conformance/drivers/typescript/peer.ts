@@ -27,7 +27,7 @@ function statusName(status: TaskStatus): string {
 }
 
 function taskResult(info: TaskInfo): Result {
-  return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason };
+  return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason, held: info.held };
 }
 
 function transcript(messages: ChatMessage[]): Result {
@@ -95,8 +95,8 @@ export class Peer {
         return session.report(given({ taskId: c.task, state: c.status, summary: c.text, completion: c.completion }));
 
       case "serve": {
-        const handler = (call: Call): Promise<void> => (c.scripted ? this.onScript(call, c.text) : this.onCall(call));
-        await session.serve(handler, given({ concurrency: c.concurrency, resumable: c.resumable, messages: c.messages, whenBusy: c.whenBusy }));
+        const handler = (call: Call): Promise<void> => (c.scripted ? this.onScript(call, c) : this.onCall(call));
+        await session.serve(handler, given({ concurrency: c.concurrency, resumable: c.resumable, strict: c.strict, version: c.number, messages: c.messages, whenBusy: c.whenBusy }));
         return;
       }
       case "call":
@@ -263,9 +263,10 @@ export class Peer {
     fail(end);
   }
 
-  private onScript(call: Call, version: string): Promise<void> {
+  private onScript(call: Call, { text, script }: Command): Promise<void> {
     return runScript(call, {
-      version,
+      version: text,
+      code: script,
       session: this.#session,
       emit: (event: string, fields: Result): void => this.emit(event, fields),
       hold: async (text: string): Promise<void> => fail(await this.wait({ call }, "hold", { task: call.id, text })),
@@ -279,7 +280,7 @@ export class Peer {
 
   private async read(answer: Answer, until: number): Promise<Result> {
     for await (const e of answer) {
-      this.emit("output", { task: answer.id, number: e.seq, kind: e.kind, name: e.name, text: e.text, data: e.text ? "" : decode(e.data) });
+      this.emit("output", { task: answer.id, number: e.seq, kind: e.kind, held: e.held, name: e.name, text: e.text, data: e.text ? "" : decode(e.data) });
       if (e.seq === until) return {};
     }
     return { text: await answer.text() };

@@ -7,16 +7,21 @@ import { callOptions, complete, decode, given } from "./frame.js";
 interface Stage {
   session: Session;
   version: string;
+  /** Replaces each request. */
+  code: Partial<Command>[] | undefined;
   /** Settles when the last branch that has asked for the lock has left it. */
   lock?: Promise<unknown>;
   emit(event: string, fields: Result): void;
   hold(text: string): Promise<void>;
 }
 
+/** The error of the action "raise". */
+class Raised extends Error {}
+
 /** Runs a call's request as a script. Frame.Scripted in frame.go describes the actions. */
 export function runScript(call: Call, stage: Stage): Promise<void> {
   stage.emit("run", { task: call.id, attempt: call.attempt, parent: call.parentId, user: call.user, endUser: call.endUser });
-  return perform(call, JSON.parse(call.text.replaceAll("{version}", stage.version)) as Partial<Command>[] | null, stage);
+  return perform(call, stage.code ?? (JSON.parse(call.text.replaceAll("{version}", stage.version)) as Partial<Command>[] | null), stage);
 }
 
 async function perform(call: Call, script: Partial<Command>[] | null | undefined, stage: Stage): Promise<void> {
@@ -52,7 +57,7 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
     case "receive":
       return receive(call, c, stage);
     case "messages":
-      return `[${(await call.messages()).map(({ text }): string => text).join(",")}]`;
+      return `[${(await call.messages({ wait: c.kind === "wait" })).map(({ text }): string => text).join(",")}]`;
     case "fill":
       await call.state.put(c.key, new Uint8Array(c.number));
       return "";
@@ -75,9 +80,30 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
     }
     case "try":
       return tryScript(call, c, stage);
+    case "raise":
+      throw new Raised(c.text);
+    case "compensate":
+      return compensate(call, c, stage);
+    case "version":
+      return String(call.version);
     default:
       throw new Error(`unknown action ${c.op}`);
   }
+}
+
+async function compensate(call: Call, c: Command, stage: Stage): Promise<string> {
+  try {
+    await perform(call, c.script, stage);
+    return "";
+  } catch (error: unknown) {
+    if (error instanceof Raised) await perform(call, c.next, stage);
+    throw error;
+  }
+}
+
+function parseWiderRecord(stored: { text: string; currency: string }): { text: string } {
+  if (typeof stored.currency !== "string") throw new TypeError("the record has no currency");
+  return stored;
 }
 
 async function receive(call: Call, c: Command, stage: Stage): Promise<string> {
@@ -100,6 +126,8 @@ async function runStep(call: Call, c: Command, stage: Stage): Promise<string> {
     };
   };
   if (c.kind === "unstorable") return String(await call.step(c.name, returning(1n)));
+  if (c.kind === "record") return (await call.step(c.name, returning({ text: c.text }))).text;
+  if (c.kind === "widerRecord") return (await call.step({ name: c.name, parse: parseWiderRecord }, returning({ text: c.text, currency: "EUR" }))).text;
   if (c.kind !== "date") return call.step(c.name, returning(c.text));
   const date: Date = await call.step({ name: c.name, parse: (stored: unknown): Date => new Date(String(stored)) }, returning(new Date(c.text)));
   return String(date.getUTCFullYear());
@@ -127,9 +155,9 @@ async function tryScript(call: Call, c: Command, stage: Stage): Promise<string> 
 
 async function callFrom(call: Call, c: Command, session: Session): Promise<string> {
   if (c.kind === "plain") return (await session.call(c.to, c.text, callOptions(c))).text({ signal: call.signal });
-  const [relay, detached] = [c.kind === "relay", c.kind === "detached"];
-  const answer: Answer = await call.call(c.to, c.text, { ...callOptions(c), relay, detached });
-  if (detached) return "";
+  const [relay, detached, afterEnd] = [c.kind === "relay", c.kind === "detached", c.kind === "afterEnd"];
+  const answer: Answer = await call.call(c.to, c.text, { ...callOptions(c), relay, detached, afterEnd });
+  if (detached || afterEnd) return "";
   for (const message of c.texts ?? []) await answer.send(message);
   const text: string = await (c.delayMs ? call.timeout(c.delayMs, (signal: AbortSignal): Promise<string> => answer.text({ signal })) : answer.text());
   return relay ? "" : text;

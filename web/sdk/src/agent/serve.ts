@@ -23,7 +23,7 @@ import { requireSupportedVersion } from "./version.js";
 const maxCacheBytes: number = 64 << 20;
 
 /** The options of {@link serveAgent}. A function may be async, and runs again on a replay. */
-export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState"> {
+export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState" | "strict" | "version"> {
   /** Returns the content of the user message. The default has the request's text and files. */
   input?: (call: Call) => UserContent | Promise<UserContent>;
   /** Returns the text of an earlier message that the caller has supplied, or null to drop it. */

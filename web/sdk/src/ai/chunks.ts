@@ -62,6 +62,7 @@ async function* chunksOf(turn: Promise<Turn>, address: string, signal: AbortSign
   let replies: number = 0;
   let reason: string = "";
   let paused: boolean = false;
+  let held: boolean = false;
   try {
     for await (const e of withQueueStatus(answer, signal)) {
       if ("queueReason" in e) {
@@ -70,7 +71,10 @@ async function* chunksOf(turn: Promise<Turn>, address: string, signal: AbortSign
       }
       fold.add(await linked(e));
       if (e.kind === "input" && !e.interjected && ++replies === index) yield start();
-      if (replies >= index) yield* writer.write(fold.answer("running").parts);
+      if (replies < index) continue;
+      yield* writer.write(fold.answer("running").parts);
+      if (held !== answer.held) yield { type: "message-metadata", messageMetadata: { held: answer.held } };
+      held = answer.held;
     }
   } catch (e) {
     if (!(e instanceof AetherError && outcomes.includes(e.code))) throw e;
@@ -82,7 +86,7 @@ async function* chunksOf(turn: Promise<Turn>, address: string, signal: AbortSign
   yield* writer.write(paused ? [...parts, { type: "text", text: reason }] : parts);
   yield* writer.close();
   const failed: boolean = status === "failed" || status === "rejected";
-  const messageMetadata = { ...metadata, ...(paused && { questionId: answer.question }) };
+  const messageMetadata = { ...metadata, ...(held && { held: false }), ...(paused && { questionId: answer.question }) };
   yield { type: "finish", finishReason: failed ? "error" : status === "cancelled" ? "other" : "stop", messageMetadata };
   if (failed) yield { type: "error", errorText: reason };
 }

@@ -53,9 +53,10 @@ export class StoredChats {
     const [request, ...events] = call.events ?? [];
     const fold: Fold = new Fold(call.task.taskId, this.options.session.address, request && (await linked(request)));
     for (const e of events) fold.add(await linked(e));
-    const messages: CallMessage[] = fold.messages(statusOf(call));
+    const messages: CallMessage[] = fold.messages(call.task.held ? "running" : statusOf(call));
     const metadata = messages.at(-1)?.metadata;
     if (metadata?.status === "queued") metadata.queueReason = call.task.queueReason;
+    if (metadata && call.task.held) metadata.held = true;
     return messages;
   }
 

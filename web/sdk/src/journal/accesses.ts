@@ -51,16 +51,19 @@ export class Accesses {
   /** Returns whether the change is new. After a read, a repeated one may have another value. */
   noteChange(value: Uint8Array, time: number): boolean {
     const [checksum, isDerived] = [crc32(value.subarray(0, checkedBytes)), this.#hasRead];
+    const wholeChecksum: number = crc32(value.subarray(checkedBytes), checksum);
     this.#hasRead = false;
     while (this.earlierRead) this.#position++;
     const earlier: Access | undefined = this.#all[this.#position]?.access;
-    if (earlier && (isDerived || earlier.checksum === checksum)) {
+    // SDKs before 0.5.0 store only the checksum of the first bytes.
+    const isEqual: boolean = earlier?.checksum === checksum && (earlier.wholeChecksum ?? wholeChecksum) === wholeChecksum;
+    if (earlier && (isDerived || isEqual)) {
       this.#position++;
       return false;
     }
     this.#all.length = this.#position;
     this.#stored = Math.min(this.#stored, this.#position);
-    this.#append(create(AccessSchema, { checksum }), time);
+    this.#append(create(AccessSchema, { checksum, wholeChecksum }), time);
     return true;
   }
 

@@ -4,6 +4,7 @@ import { bytesType, sameBytes } from "../content.js";
 import { AetherError } from "../errors.js";
 import { appsExtension, journalExtension } from "../extensions.js";
 import { CallStateOperation_OpType as Op } from "../gen/aether/v1/application_pb.js";
+import { invalid } from "../options.js";
 import type { RpcOptions } from "../rpc.js";
 import type { Run } from "../run.js";
 import type { StepRun } from "../steprun.js";
@@ -38,7 +39,7 @@ interface Pending {
   time: number;
 }
 
-/** The changes that running steps have made. Each is stored with its step's result, or never. */
+/** The changes that running steps have made. Each is stored with its step's result, or never. In a strict call, steps share no key, so no accesses are tracked. */
 export class Changes {
   readonly #byKey = new Map<string, Map<StepRun, Pending>>(); // oldest first
   readonly #bytes = new Map<StepRun, number>();
@@ -49,13 +50,22 @@ export class Changes {
 
   constructor(private readonly order: Order) {}
 
+  /** Throws if the call is strict, and a running step other than `user` has changed the key. */
+  requireFree(key: string, user: StepRun | undefined): void {
+    const [owner] = this.#byKey.get(key)?.keys() ?? [];
+    if (!this.order.strict || !owner || owner === user) return;
+    if (user) user.mayRetry = false; // another try would repeat its effects, and hide the mistake
+    throw invalid(`the key "${key}" of the state belongs to the running step "${owner.name}", which has changed it; return the value from the step, and change the key in the handler`);
+  }
+
   add(step: StepRun, change: StateChange): void {
+    this.requireFree(change.key, step);
     const writers = this.#byKey.get(change.key) ?? new Map<StepRun, Pending>();
     const size: number = (this.#bytes.get(step) ?? 0) + change.value.length - (writers.get(step)?.change.value.length ?? 0);
     // A step may delete all keys, and put as many others.
     if (size > maxBytes || this.#byKey.size > 2 * maxKeys) throw new AetherError("ERR_CALL_LIMIT", `the state may have at most ${maxKeys} keys and ${maxBytes} bytes`);
     const time: number = ++this.#time;
-    if (!this.#accessesOf(step, change.key).noteChange(change.value, time)) return;
+    if (!this.order.strict && !this.#accessesOf(step, change.key).noteChange(change.value, time)) return;
     this.#bytes.set(step, size);
     writers.delete(step);
     this.#byKey.set(change.key, writers.set(step, { change, time }));
@@ -63,6 +73,7 @@ export class Changes {
 
   /** Returns what a read must show in place of the stored values. */
   visible(step: StepRun | undefined, covers: (key: string) => boolean): StateChange[] {
+    if (this.order.strict) return [...this.#byKey].flatMap(([key, writers]) => (step && covers(key) && writers.get(step)?.change) || []);
     const included = step && this.order.included.get(step.name);
     return [...this.#byKey.keys(), ...(included?.keys() ?? [])].filter(covers).flatMap((key): StateChange | [] => {
       const earlier: StateChange | undefined = step && included?.has(key) ? this.#accessesOf(step, key).earlierRead : undefined;
@@ -71,7 +82,7 @@ export class Changes {
   }
 
   noteRead(step: StepRun, key: string, value: Uint8Array | undefined): void {
-    this.#accessesOf(step, key).noteRead(value, ++this.#time);
+    if (!this.order.strict) this.#accessesOf(step, key).noteRead(value, ++this.#time);
   }
 
   /** Returns the entry for a read of what other steps have changed, unless it is stored. After a crash, the handler may still change the key by that read. */
@@ -113,6 +124,7 @@ export class Changes {
 
   /** A change outside steps replaces those of a key. Returns an entry for the ones that it includes. */
   overwrite(key: string): Entry | undefined {
+    this.requireFree(key, undefined);
     this.#byKey.delete(key);
     const seen: Uint8Array = this.#storedSeen(key);
     const included: Uint8Array = this.#include(this.#seen.has(key) ? new Uint8Array() : seen, key, ++this.#time);

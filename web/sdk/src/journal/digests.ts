@@ -15,13 +15,16 @@ export function digest(...parts: (string | Uint8Array)[]): string {
   return bytesToHex(hash.digest()).slice(0, 32);
 }
 
+const crcTable: Int32Array = /* @__PURE__ */ Int32Array.from({ length: 256 }, (_, byte: number): number => {
+  let crc: number = byte;
+  for (let bit: number = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  return crc;
+});
+
 /** Continues a CRC-32. */
 export function crc32(data: string | Uint8Array, before: number = 0): number {
   let crc: number = ~before;
-  for (const byte of toBytes(data)) {
-    crc ^= byte;
-    for (let bit: number = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  }
+  for (const byte of toBytes(data)) crc = (crc >>> 8) ^ (crcTable[(crc ^ byte) & 0xff] ?? 0);
   return ~crc >>> 0;
 }
 

@@ -1,20 +1,25 @@
 import type { Clock } from "../clock.js";
+import { messageOf, reasonOf } from "../errors.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
 import { never } from "../lifetime.js";
-import type { Run } from "../run.js";
+import { nextAttemptOf } from "../retry.js";
+import type { Outcome, Run } from "../run.js";
 import { diagnostic } from "../text.js";
+import { tracebackOf } from "../traceback.js";
 import { Changes } from "./changes.js";
 import { crc32 } from "./digests.js";
+import { Fit } from "./fit.js";
 import { Log } from "./log.js";
 import type { Reaction } from "./numbers.js";
 import { Numbers } from "./numbers.js";
 import { Operation } from "./operation.js";
 import type { Entry, Order, Result } from "./order.js";
-import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
+import { forgiveness, isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
+import { Receive } from "./receive.js";
 import { marginMs, Replay } from "./replay.js";
 import { Transcript } from "./transcript.js";
 import { missedSleep, swapTimeouts } from "./twins.js";
-import { Waits } from "./waits.js";
+import { varies, Waits } from "./waits.js";
 import { Work } from "./work.js";
 
 /** Runs a function once no promise callback is left, so the handler is quiet. In Node, nothing else comes between two that are queued together. */
@@ -33,6 +38,8 @@ export class Engine {
   /** The handler has returned or thrown. */
   closed: boolean = false;
   replay: Replay | undefined;
+  /** Set while a strict run has not repeated its journal. */
+  fit: Fit | undefined;
   readonly clock: Clock;
   readonly open = new Map<string, Operation>();
   readonly reaction: Reaction = { cause: 0, prompt: false };
@@ -81,13 +88,23 @@ export class Engine {
     return this.ordered && !this.closed;
   }
 
+  /** A handler without `strict` runs a strict call as version 1. */
+  get handlerVersion(): number {
+    return this.run.mode.version || 1;
+  }
+
   /** Returns the time by the gateway's clock. */
   nowMs(): bigint {
     return BigInt(Math.floor(this.#clockOffset + this.clock.now()));
   }
 
-  /** Reads what the earlier turns have stored. */
-  async restore(): Promise<void> {
+  /** Reads what the earlier turns have stored. If that is nothing, the call takes the handler's version. */
+  async prepare(): Promise<void> {
+    if (this.run.assignment.call?.replay) await this.#restore();
+    if (this.ordered && this.log.isEmpty) this.order.version = this.run.mode.version ?? 0;
+  }
+
+  async #restore(): Promise<void> {
     const page: JournalPage | undefined = this.ordered ? await this.log.open() : undefined;
     if (!page) {
       this.ordered = false;
@@ -103,6 +120,10 @@ export class Engine {
     if (attempt > this.order.attempt) this.log.append(newEntry({ kind: Kind.RETRY, attempt, atMs: this.nowMs() }));
     this.numbers.restore(this.order);
     this.replay = new Replay(this.order, this.transcript, this.clock);
+    if (!this.order.strict) return;
+    this.fit = new Fit(this);
+    this.work.block();
+    this.run.output.withhold();
   }
 
   /** Resolves when the handler may run its first line. */
@@ -114,6 +135,21 @@ export class Engine {
         resolve();
       });
     });
+  }
+
+  /** Holds a strict call that this handler cannot continue, and fails the attempt of any other. */
+  refuse(error: unknown): void {
+    if (this.order.strict && !this.closed) this.waits.holdCall({ description: messageOf(error) });
+    else this.run.holder.reject(error);
+  }
+
+  /** Follows the handler's end, and holds a strict call if that has come before the journal's end. */
+  requireFit({ thrown }: Outcome): void {
+    const { fit } = this;
+    fit?.noteEnd();
+    if (!fit || this.#startedAt === undefined) return;
+    if (!fit.isTooOld && (fit.isComplete || nextAttemptOf(thrown?.error).dropped)) return;
+    this.waits.holdCall(thrown ? { ...fit.describe(`throws: ${reasonOf(thrown.error)}`), traceback: tracebackOf(thrown.error) } : fit.describe("returns"));
   }
 
   /**
@@ -208,6 +244,7 @@ export class Engine {
   #deliver(operation: Operation, result: Result | undefined): void {
     const { id } = operation;
     this.replay?.noteOutcome(id, { wakes: typeOf(id) === "sleep" && result !== undefined });
+    this.fit?.noteOutcome(id);
     this.#forget(operation);
     this.#outcomes++;
     this.reaction.cause = crc32(id);
@@ -226,7 +263,7 @@ export class Engine {
   interrupt(operation: Operation): void {
     this.#forget(operation);
     if (this.run.released || typeOf(operation.id) === "timeout") return;
-    if (["ask", "sleep", "wait", "receive"].includes(typeOf(operation.id))) this.run.giveUp();
+    if (["ask", "sleep", "wait"].includes(typeOf(operation.id)) || operation.action instanceof Receive) this.run.giveUp();
     else operation.outcome.reject(this.run.life.signal.reason);
   }
 
@@ -235,11 +272,13 @@ export class Engine {
     this.closed = true;
     this.#clearAlarm();
     await this.waits.releasing;
-    if (this.run.released) return;
+    // A run that does not fit leaves the journal and the output as they are.
+    if (this.run.released || this.fit?.isComplete === false || this.fit?.isTooOld) return;
     if (!this.over) {
       if (this.replay && !this.replay.expected({ quiet: true })) this.#goLive(this.replay);
       // An error amid a replay must not cost the order.
       else if (this.replay && completing) this.#diverge(this.replay, "returns early");
+      if (this.fit) await this.#accept(this.fit);
       this.work.admit(completing || !this.waits.draining);
       for (const operation of this.open.values()) if (operation.action.childId && operation.result && !this.replay) this.hand(operation, operation.result);
     }
@@ -296,6 +335,7 @@ export class Engine {
       if (this.replay?.isMisplaced(entry)) this.#diverge(this.replay, "asks a question at another point");
     }
     this.open.set(operation.id, operation);
+    this.fit?.noteBegin(operation.id);
     this.nudge();
     if (this.replay) {
       this.replay.early.set(operation.id, entry);
@@ -322,9 +362,10 @@ export class Engine {
   #advance(): void {
     if (this.#startedAt === undefined || this.closed || this.over || this.#holds > 0 || this.waits.releasing !== undefined) return;
     this.#clearAlarm();
-    if (!this.replay) this.#advanceLive();
+    if (!this.replay && !this.fit && !this.waits.misfit) this.#advanceLive();
     else if (this.waits.draining) this.waits.consider();
-    else this.#advanceReplay(this.replay);
+    else if (this.replay) this.#advanceReplay(this.replay);
+    else if (this.fit) this.#advanceUnfit(this.fit);
   }
 
   #advanceLive(): void {
@@ -345,10 +386,54 @@ export class Engine {
     else if (this.open.size > 0) this.#awaitEntry(replay, expected);
   }
 
+  /** Gives a strict run that has left the order its stored outcomes, and nothing else. */
+  #advanceUnfit(fit: Fit): void {
+    const { loose } = this.order;
+    const abandoned: Operation | undefined = this.work.nextAbandoned();
+    let ended: Operation | undefined = this.work.nextEnded();
+    if (ended && !loose.has(ended.id) && this.waits.hasMissedTimer()) ended = undefined; // the timer may have come first
+    // A time limit must not overtake what a slow branch has finished within it.
+    const overtakes: boolean = ended !== undefined && typeOf(ended.id) === "timeout" && ended.id !== loose.keys().next().value;
+    if (fit.isComplete) void this.#accept(fit);
+    else if (abandoned) this.hand(abandoned, undefined);
+    else if (ended && !overtakes) this.#handResult(ended);
+    else if (!ended && fit.needsOnlyAQuestion()) void this.#accept(fit);
+    else if (this.open.size > 0) this.#awaitFit(fit, ended);
+  }
+
+  #awaitFit(fit: Fit, firedLimit: Operation | undefined): void {
+    const patienceMs: number = fit.patienceMs() + this.#ownTimeMs();
+    if (patienceMs > 0) this.wakeIn(patienceMs);
+    else if (firedLimit) this.#handResult(firedLimit);
+    else this.waits.holdCall(fit.describe());
+  }
+
+  /** Lets a strict run store, show and start things. */
+  async #accept(fit: Fit): Promise<void> {
+    if (fit.isTooOld) return this.waits.holdCall(fit.describe());
+    if (!this.closed && fit.questions().some(({ id }) => this.waits.hasStruckOut(id))) return this.refuse(varies("a question"));
+    for (const id of fit.missing()) this.log.append(forgiveness(id));
+    this.fit = undefined;
+    this.run.output.publish();
+    const starting: Promise<void> = this.work.during(this.#startWork(fit));
+    this.hold(starting);
+    await starting;
+  }
+
+  async #startWork({ restarts }: Fit): Promise<void> {
+    for (const restart of restarts) await restart();
+    if (!this.closed && this.waits.hasMissedTimer()) this.work.admit(false);
+    this.work.unblock();
+  }
+
+  /** If only time limits are open, no branch waits for the SDK, and the handler may use up the shortest. */
+  #ownTimeMs(): number {
+    return Math.min(...[...this.open.values()].map(({ id, begin }) => (typeOf(id) === "timeout" ? Number(begin.durationMs) : 0)));
+  }
+
   #awaitEntry(replay: Replay, expected: Entry): void {
-    const limitsMs: number[] = [...this.open.values()].map(({ id, begin }) => (typeOf(id) === "timeout" ? Number(begin.durationMs) : 0));
     const missed: Operation | undefined = missedSleep(this, replay);
-    const patienceMs: number = replay.patienceMs(expected, { brief: missed !== undefined }) + Math.min(...limitsMs);
+    const patienceMs: number = replay.patienceMs(expected, { brief: missed !== undefined }) + this.#ownTimeMs();
     if (swapTimeouts(this, expected)) this.nudge();
     // A sleep may become due meanwhile.
     else if (patienceMs > 0 && !replay.contradicts(expected)) this.wakeIn(Math.min(patienceMs, marginMs));
@@ -370,7 +455,7 @@ export class Engine {
       loading = operation.result.error ? undefined : operation.action.load?.(operation.result);
     }
     if (loading === undefined) this.hand(operation, operation.result);
-    else this.hold(loading.catch((e: unknown): void => this.run.holder.reject(e)));
+    else this.hold(loading.catch((e: unknown): void => (this.fit || this.waits.misfit ? this.refuse(e) : this.run.holder.reject(e))));
   }
 
   #recordBegin(entry: Entry): void {
@@ -400,6 +485,7 @@ export class Engine {
     const id: string = replay.expected({ quiet: false })?.id ?? "";
     this.log.append(newEntry({ kind: Kind.CUT, id, label: diagnostic(how, 128), position: replay.position, atMs: this.nowMs() }));
     this.transcript.diverged = true;
+    this.fit?.noteCut();
     this.#goLive(replay);
   }
 }

@@ -15,9 +15,11 @@ import { Confirmed, overhead } from "./cache.js";
 import type { StateChange } from "./changes.js";
 import { storeChange } from "./changes.js";
 import type { Entry, Result } from "./order.js";
-import { Kind, nameOf, newEntry, Order, typeOf } from "./order.js";
+import { Kind, nameOf, newEntry, Order, typeOf, versionEntry } from "./order.js";
 
 const batchBytes: number = 1 << 20;
+/** The gateway's limit of names in one ReadSteps. */
+const maxReadSteps: number = 1000;
 /** What a frame holds beyond the largest payload. */
 const frameRoom: number = 32 << 10;
 const needsJournal: RpcOptions = { extension: journalExtension };
@@ -61,6 +63,11 @@ export class Log {
     private readonly run: Run,
     private readonly onDetached: () => void,
   ) {}
+
+  /** The gateway has confirmed no record. */
+  get isEmpty(): boolean {
+    return this.#confirmed.seq === 0n;
+  }
 
   /** Reads the records that the cache lacks. Returns the last page, or undefined if the call has no order. */
   async open(): Promise<JournalPage | undefined> {
@@ -114,7 +121,7 @@ export class Log {
       if (typeOf(id) !== "step" || result.failed || this.#confirmed.steps.has(name) || (names.length === 0 && name !== first)) continue;
       names.push(name);
       size += Number(result.size);
-      if (size > batchBytes) break;
+      if (size > batchBytes || names.length === maxReadSteps) break;
     }
     const { steps } = await this.run.request({ case: "readSteps", value: { ...this.run.fence, names } }, "journal", needsJournal);
     this.steps.clear();
@@ -202,6 +209,7 @@ export class Log {
   #encode(batch: Unstored[]): { steps: CallStep[]; change: Uint8Array; encodedRecord: Uint8Array; digest: Uint8Array } {
     const [run, confirmed] = [this.run, this.#confirmed];
     const record = create(JournalRecordSchema, { entries: batch.map((item) => item.entry) });
+    if (this.isEmpty && this.order.strict) record.entries.unshift(versionEntry(this.order.version));
     const steps: CallStep[] = batch.flatMap((item) => item.step ?? []);
     const [state, events] = [batch.flatMap((item) => item.state ?? []), batch.flatMap((item) => item.events ?? [])];
     const fields = { record, steps, state, events, showing: batch.at(-1)?.showing ?? "" };

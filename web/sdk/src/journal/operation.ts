@@ -27,7 +27,7 @@ export class Operation {
   /** Aborts when the handler stops waiting. */
   readonly cancellation: AbortController = new AbortController();
   /** Resolves when the work may start. */
-  readonly admission: Deferred<void> = deferred();
+  admission: Deferred<void> = deferred();
   /** Run when the operation is no longer open. */
   readonly cleanUps: (() => void)[] = [];
   /** No earlier run has begun it. */
@@ -35,6 +35,8 @@ export class Operation {
   /** The program can cancel it with a signal of its own, which may be a timer. */
   hasNativeSignal: boolean = false;
   running: boolean = false;
+  /** Set while a step waits like a timer after its `retryAfter`. If it `sleeps`, that frees the worker. */
+  postponed: { dueMs: bigint; sleeps: boolean } | undefined;
   result: Result | undefined;
   /** What `perform` has thrown in this run. */
   error: unknown;

@@ -1,4 +1,4 @@
-// Folds a journal's entries into what a run needs. docs/reference/journal.md has the rules.
+// Folds a journal's entries into what a run needs. docs/reference/journal-specification.md has the rules.
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { create, fromBinary } from "@bufbuild/protobuf";
 import type { IncludedChanges_Access as Access, JournalEntry as Entry, JournalResult as Result } from "../gen/aether/v1/journal_pb.js";
@@ -16,6 +16,12 @@ const committing: readonly string[] = ["step", "child", "ask", "put", "reply", "
 export const newEntry = (fields: MessageInitShape<typeof JournalEntrySchema>): Entry => create(JournalEntrySchema, fields);
 export const newResult = (fields: MessageInitShape<typeof JournalResultSchema> = {}): Result => create(JournalResultSchema, fields);
 
+const forgivenId: string = "forgiven:#0";
+
+// These two are results of no operation, which older SDKs ignore.
+export const versionEntry = (version: number): Entry => newEntry({ kind: Kind.RESULT, id: `version:${version}#0`, result: {} });
+export const forgiveness = (id: string): Entry => newEntry({ kind: Kind.RESULT, id: forgivenId, label: id, result: {} });
+
 // An operation's id is TYPE:NAME#NUMBER. The name of a read is the id of the child's creation.
 export const typeOf = (id: string): string => id.slice(0, id.indexOf(":"));
 export const nameOf = (id: string): string => id.slice(id.indexOf(":") + 1, id.lastIndexOf("#"));
@@ -29,6 +35,10 @@ const isOutcome = ({ kind }: Entry): boolean => kind === Kind.END || kind === Ki
 export class Order {
   /** What a replay repeats, in order. */
   readonly entries: Entry[] = [];
+  /** That of the handler that has begun the call; 0 if it was not strict. */
+  version: number = 0;
+  /** The operations that a strict run must repeat, oldest first. */
+  readonly required = new Set<string>();
   readonly begins = new Map<string, Entry>();
   readonly results = new Map<string, Result>();
   /** The outcomes that a run has seen and that have lost their place, oldest first. */
@@ -53,8 +63,32 @@ export class Order {
   /** By interrupted step and key, the accesses to the state that stored values include. */
   readonly included = new Map<string, Map<string, Access[]>>();
 
+  get strict(): boolean {
+    return this.version > 0;
+  }
+
   apply(entry: Entry): void {
+    const { kind, id, label } = entry;
+    if (kind === Kind.RESULT && typeOf(id) === "version") {
+      this.version = Number(nameOf(id));
+      this.strikes = 0;
+    } else if (kind === Kind.RESULT && id === forgivenId) {
+      this.required.delete(label);
+      if (this.loose.get(label)?.kind === Kind.ABANDON) this.loose.delete(label);
+    } else {
+      this.#fold(entry);
+    }
+  }
+
+  /** Returns the END or ABANDON of each operation that has one, also a loose one. */
+  outcomes(): Map<string, Entry> {
+    return new Map([...this.loose.values(), ...this.entries.filter(isOutcome)].map((entry) => [entry.id, entry]));
+  }
+
+  #fold(entry: Entry): void {
     const { kind } = entry;
+    // A late write has no BEGIN.
+    if (kind === Kind.BEGIN || (kind === Kind.RESULT && typeOf(entry.id) === "step")) this.required.add(entry.id);
     if (kind === Kind.CUT) this.#diverge(entry);
     else if (kind === Kind.REOPEN) this.reopened.add(entry.id);
     else if (kind === Kind.TRY) this.#failTry(entry);
@@ -151,6 +185,7 @@ export class Order {
     const removed: Entry[] = first < 0 ? [] : this.entries.splice(first - tail.length);
     while (this.entries.at(-1)?.kind === Kind.WRITE) this.entries.pop();
     for (const { kind, id } of removed) {
+      if (kind === Kind.BEGIN) this.required.delete(id);
       if (kind !== Kind.BEGIN || typeOf(id) === "sleep") continue;
       this.begins.delete(id);
       this.results.delete(id);

@@ -37,7 +37,10 @@ export class Reads {
     const { engine, child } = this;
     const read: Operation = new Operation(engine.numbers.takeNext(`read:${child.creation}`), {
       passive: true,
-      childId: child.id,
+      // A retry may replace the child after the read has begun.
+      get childId(): string {
+        return child.id;
+      },
       perform: (own) => this.#perform(own, read).finally(() => this.#setBehind(read, false)),
       load: (result) => this.#load(result),
     });

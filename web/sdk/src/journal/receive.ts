@@ -1,7 +1,6 @@
-import { toBinary } from "@bufbuild/protobuf";
 import { sleep } from "../clock.js";
 import { journalExtension } from "../extensions.js";
-import { StoredEventSchema } from "../gen/aether/v1/task_pb.js";
+import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import { never } from "../lifetime.js";
 import type { Engine } from "./engine.js";
 import type { Action, Operation } from "./operation.js";
@@ -11,7 +10,12 @@ import { newResult } from "./order.js";
 /** The time between two reads while other branches keep the call on its worker. */
 const pollMs: number = 1000;
 
-/** Waits for the body of a callback at one position. That consumes nothing, so a cancellation loses no body. */
+/** How a result stores input. */
+export interface InputCodec extends Pick<Action, "load"> {
+  encode(inputs: [StoredEvent, ...StoredEvent[]]): Uint8Array;
+}
+
+/** Waits for the body of a callback at one position, or under the empty name for messages. That consumes nothing, so a cancellation loses no body. */
 export class Receive implements Action {
   readonly passive: boolean = true;
   /** It has missed no body that came before this time. */
@@ -22,7 +26,12 @@ export class Receive implements Action {
     private readonly engine: Engine,
     readonly callback: string,
     readonly position: number,
+    private readonly codec: InputCodec,
   ) {}
+
+  load(result: Result): Promise<void> | undefined {
+    return this.codec.load?.(result);
+  }
 
   /** Returns whether a timer may fire. If a body may precede that, it reads again at once. */
   catchUp({ result }: Operation, timer: Operation, dueMs: bigint): boolean {
@@ -40,8 +49,13 @@ export class Receive implements Action {
     do {
       const beganMs: bigint = engine.nowMs();
       const value = { ...run.fence, callback: this.callback, after: this.position };
-      const [body] = (await run.request({ case: "readInput", value }, "inputPage", { extension: journalExtension, signal })).inputs;
-      if (body) return newResult({ data: toBinary(StoredEventSchema, body), atMs: body.atMs });
+      const [body, ...more] = (await run.request({ case: "readInput", value }, "inputPage", { extension: journalExtension, signal })).inputs;
+      if (body) {
+        const result: Result = newResult({ data: this.codec.encode([body, ...more]), atMs: body.atMs });
+        work.occupy(operation);
+        await this.load(result);
+        return result;
+      }
       this.#readMs = beganMs;
       work.vacate(operation);
       await this.#pause(signal);

@@ -29,6 +29,9 @@ import { Kind, newEntry, newResult, stepCodes } from "./order.js";
 import { graceMs } from "./work.js";
 
 export const maxBackoffMs: number = 60_000;
+/** The shortest wait after a strict step's `retryAfter`, and the shortest that frees the worker. */
+const minPostponeMs: number = 10;
+const minSleepMs: number = 1000;
 
 type Encoded = Omit<WireContent, "files">;
 
@@ -71,13 +74,16 @@ export class StepAction implements Action {
 
   async perform(signal: AbortSignal, operation: Operation): Promise<Result> {
     const { run, clock, seed, order, work } = this.engine;
-    const { name, attempts = 1, backoffMs = 500 } = this.options;
+    const { name, backoffMs = 500 } = this.options;
+    const attempts: number = this.options.attempts ?? (order.strict ? run.mode.attempts : undefined) ?? 1;
     const key: string = seed ? stepKey(seed, name) : releasedStepKey(run.fence.taskId, name);
     this.#startedAt = clock.now();
     const earlier = order.tries.get(operation.id);
     if (earlier) {
       this.#tries = earlier.position;
-      await work.rest(operation, Math.max(Number(earlier.atMs - this.engine.nowMs()), 0), signal);
+      const leftMs: number = Math.max(Number(earlier.atMs - this.engine.nowMs()), 0);
+      if (earlier.label !== stepCodes.retryAfter) await work.rest(operation, leftMs, signal);
+      else if (leftMs > 0) await work.postpone(operation, { dueMs: earlier.atMs, sleeps: leftMs >= minSleepMs }, signal);
     }
     for (;;) {
       await run.holder.confirm();
@@ -94,6 +100,11 @@ export class StepAction implements Action {
       await this.#discard(step);
       signal.throwIfAborted();
       const { dropped, delayMs } = nextAttemptOf(tried.error);
+      if (!step.mayRetry && !dropped) return this.#storeFailure(operation, stepCodes.failed, tried.error);
+      if (order.strict && codeOf(tried.error) === stepCodes.retryAfter) {
+        await this.#postpone(operation, Math.max(delayMs || Math.ceil(backoffMs), minPostponeMs), signal);
+        continue;
+      }
       if (isLast || dropped || delayMs > maxBackoffMs) return this.#storeFailure(operation, codeOf(tried.error), tried.error);
       const longestMs: number = Math.min(backoffMs * 2 ** (this.#tries - 1), maxBackoffMs);
       const pauseMs: number = Math.ceil(Math.max((longestMs * (1 + clock.random())) / 2, delayMs));
@@ -102,10 +113,19 @@ export class StepAction implements Action {
     }
   }
 
-  async #storeTry({ id }: Operation, pauseMs: number): Promise<void> {
+  /** Follows a strict step's `retryAfter`, which costs no try. */
+  async #postpone(operation: Operation, delayMs: number, signal: AbortSignal): Promise<void> {
+    const sleeps: boolean = delayMs >= minSleepMs;
+    const dueMs: bigint = this.engine.nowMs() + BigInt(delayMs);
+    this.#tries--;
+    if (sleeps) await this.#storeTry(operation, delayMs, stepCodes.retryAfter);
+    await this.engine.work.postpone(operation, { dueMs, sleeps }, signal);
+  }
+
+  async #storeTry({ id }: Operation, pauseMs: number, label: string = ""): Promise<void> {
     const { engine } = this;
     if (!engine.ordered) return;
-    engine.log.append(newEntry({ kind: Kind.TRY, id, position: this.#tries, atMs: engine.nowMs() + BigInt(pauseMs) }));
+    engine.log.append(newEntry({ kind: Kind.TRY, id, label, position: this.#tries, atMs: engine.nowMs() + BigInt(pauseMs) }));
     await engine.log.flush();
   }
 
@@ -237,7 +257,7 @@ export class StepAction implements Action {
       this.value = await this.#decode(content);
     } catch (e) {
       const error: AetherError = diverged(`the result of the step "${stored.name}" no longer fits its type: ${messageOf(e)}`);
-      this.engine.run.holder.reject(error);
+      this.engine.refuse(error);
       throw error;
     }
   }

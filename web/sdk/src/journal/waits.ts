@@ -1,5 +1,7 @@
-// Releases the worker of a resumable call: for a question, a timer, a callback, a child or a shutdown.
+// Releases the worker of a resumable call: for a question, a timer, a callback, a child, a hold or a shutdown.
 import { toBinary } from "@bufbuild/protobuf";
+import { sleep } from "../clock.js";
+import { reasonOf } from "../errors.js";
 import type { CallJournal, EndedWait } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
@@ -7,6 +9,8 @@ import { StoredEvent_Kind as EventKind, TaskOperation_OpType as Op, StoredEventS
 import { lostTurn, turnEnded } from "../responses.js";
 import type { Operation as TaskOperation } from "../rpc.js";
 import type { Engine } from "./engine.js";
+import type { Misfit } from "./hold.js";
+import { holdOperation } from "./hold.js";
 import type { Operation } from "./operation.js";
 import { diverged, failure } from "./operation.js";
 import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
@@ -18,6 +22,8 @@ const patienceMs: number = 5000;
 /** How long a call then waits at the question, before those branches go on. */
 const pauseMs: bigint = 1000n;
 const maxStrikes: number = 3;
+/** The time after which the worker repeats a hold that the gateway has rejected. */
+const holdAgainMs: number = 5000;
 
 export type WaitSpec = Exclude<TaskOperation["waitSpec"], { $typeName: string } | undefined>;
 
@@ -35,6 +41,11 @@ export function hibernation(delayMs: bigint, key: string = "timer", callbacks: R
   return { op: Op.WAIT_FOR, waitSpec: { reason: WaitReason.HIBERNATION, key, ordered: true, timeoutMs: delayMs || 1n, callbacks } };
 }
 
+/** The error of a handler that keeps losing the reply to a question. */
+export function varies(question: string): Error {
+  return diverged(`the handler differs in each run before ${question}; move what varies into a step, or give the question a key`);
+}
+
 /**
  * Ends the turn when the handler is quiet, all is stored, and no step runs. The handler is given up
  * only after the gateway has accepted the release, so it can catch the rejection of a question.
@@ -45,6 +56,8 @@ export class Waits {
   /** The reads of children that may have ended while the call had no worker. */
   readonly catchingUp = new Set<Operation>();
   draining: boolean = false;
+  /** Why the turn ends with a hold. */
+  misfit: Misfit | undefined;
   releasing: Promise<void> | undefined;
   readonly #ended = new Map<string, EndedWait[]>(); // of a call without an order: by key, oldest first
   readonly #pending = new Map<string, Wait>();
@@ -93,6 +106,20 @@ export class Waits {
     this.engine.nudge();
   }
 
+  /** Lets the call wait for other code, as soon as no step runs. */
+  holdCall(misfit: Misfit): void {
+    if (this.misfit || this.engine.over) return;
+    console.warn(`aether: call ${this.engine.run.fence.taskId} is held until a handler fits it: ${misfit.description}\n${misfit.traceback ?? ""}`.trimEnd());
+    this.misfit = misfit;
+    this.drain();
+  }
+
+  /** Whether a question would probably lose its reply once more. */
+  hasStruckOut(id: string): boolean {
+    const { order } = this.engine;
+    return order.strikes >= maxStrikes && !(order.strict && order.isDistinct(id));
+  }
+
   /** Releases the worker if the handler waits for its children. That would lose a native timeout, so a handler with one leaves only in a deadlock. */
   yieldSlot(deadlock: boolean): void {
     this.#deadlock = deadlock || (this.#yielding && this.#deadlock);
@@ -102,12 +129,13 @@ export class Waits {
 
   /** Ends the first timer if it is due, and otherwise sets the alarm for it. */
   fireTimer(): void {
+    this.#resumeSteps();
     const [engine, timer] = [this.engine, this.#firstTimer()];
     if (!timer) return;
     const due: bigint = this.#due(timer);
     // Even the shortest sleep releases the worker.
     const releases: boolean = timer.isNew && typeOf(timer.id) === "sleep" && timer.begin.durationMs > 0n && this.#onlySleeps();
-    if (due > engine.nowMs()) {
+    if (due > engine.nowMs() || timer.postponed) {
       engine.wakeIn(Number(due - engine.nowMs()));
       return;
     }
@@ -150,9 +178,26 @@ export class Waits {
     });
   }
 
+  /** The end of the turn stores no entries, because the run may not fit the journal. */
+  get #withholds(): boolean {
+    return this.engine.fit !== undefined || this.misfit !== undefined;
+  }
+
+  /** `consider` then starts the postponed steps that are due, unless a timer cancels them first. */
+  #resumeSteps(): void {
+    const { engine } = this;
+    for (const step of this.timers) {
+      if (!step.postponed || step.postponed.dueMs > engine.nowMs()) continue;
+      step.postponed = undefined;
+      this.timers.delete(step);
+      engine.work.admit(false);
+      engine.work.add(step);
+    }
+  }
+
   #due(timer: Operation): bigint {
     const { atMs, durationMs } = this.engine.order.begins.get(timer.id) ?? timer.begin;
-    return atMs + durationMs;
+    return timer.postponed?.dueMs ?? atMs + durationMs;
   }
 
   #firstTimer(): Operation | undefined {
@@ -163,7 +208,7 @@ export class Waits {
 
   /** Returns the operations for which a call hibernates. */
   #sleeps(): Operation[] {
-    return [...this.timers].filter((timer) => typeOf(timer.id) === "sleep").concat([...this.receives.keys()]);
+    return [...this.timers].filter((timer) => typeOf(timer.id) === "sleep" || timer.postponed?.sleeps).concat([...this.receives.keys()]);
   }
 
   #onlySleeps(): boolean {
@@ -190,24 +235,29 @@ export class Waits {
     const pause = engine.run.output.pause();
     try {
       await pause.flushed;
-      await engine.log.flush();
+      if (!this.#withholds) await engine.log.flush();
       const moved: boolean = engine.open.size !== waiting.length || waiting.some((o) => o.cancelled || o.result);
       if (engine.closed || engine.over || (!draining && (moved || this.draining))) return;
       engine.log.remember();
-      await engine.run.release(draining ? { op: Op.REJECT } : this.#propose(wait));
+      await engine.run.release(draining ? this.#leave() : this.#propose(wait));
     } catch (e) {
-      if (!engine.over) this.#rejected(wait, e);
+      if (!engine.over) await this.#rejected(wait, e);
     } finally {
       if (!engine.run.released) pause.resume();
     }
+  }
+
+  #leave(): TaskOperation {
+    const { handlerVersion, run } = this.engine;
+    return this.misfit ? holdOperation(this.misfit, handlerVersion, run.fence.turn) : { op: Op.REJECT };
   }
 
   #show({ id, text }: Wait): void {
     const { engine } = this;
     const { order, run } = engine;
     if (order.showing?.id === id) return;
-    if (order.strikes >= maxStrikes) {
-      run.holder.reject(diverged(`the handler differs in each run before the question "${text.slice(0, 256)}"; move what varies into a step, or give the question a key`));
+    if (this.hasStruckOut(id)) {
+      engine.refuse(varies(`the question "${text.slice(0, 256)}"`));
       return;
     }
     const label: string = `${run.fence.turn}.${order.entries.length}.${engine.nowMs()}`;
@@ -233,16 +283,20 @@ export class Waits {
     return { op: Op.WAIT_FOR, reason: wait?.text ?? "", waitSpec };
   }
 
-  #rejected(wait: Wait | undefined, error: unknown): void {
+  async #rejected(wait: Wait | undefined, error: unknown): Promise<void> {
+    const { run, clock, work } = this.engine;
     if (lostTurn(error)) {
-      this.engine.run.holder.reject(turnEnded());
+      run.holder.reject(turnEnded());
+    } else if (this.#withholds) {
+      console.warn(`aether: call ${run.fence.taskId} keeps its worker: ${reasonOf(error)}`);
+      await sleep(clock, holdAgainMs, run.life.signal);
     } else if (wait) {
       wait.reject(error);
     } else if (this.draining || this.#yielding) {
       this.draining = false;
       this.#yielding = false;
     } else {
-      for (const sleep of this.#sleeps()) this.engine.work.end(sleep, failure(error));
+      for (const sleeper of this.#sleeps()) work.end(sleeper, failure(error));
     }
   }
 }

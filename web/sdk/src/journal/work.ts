@@ -6,11 +6,14 @@ import type { Engine } from "./engine.js";
 import type { Operation } from "./operation.js";
 import { diverged, failure } from "./operation.js";
 import type { Entry, Result } from "./order.js";
-import { isTimer, Kind, newResult, typeOf } from "./order.js";
+import { forgiveness, isTimer, Kind, newResult, typeOf } from "./order.js";
 import { marginMs } from "./replay.js";
 
 /** How long the call waits for a function that ignores its time limit. JavaScript cannot stop it. */
 export const graceMs: number = 30_000;
+
+/** The time after which a strict step that has started at once stores its BEGIN. */
+const unstoredBeginMs: number = 10;
 
 /** After a divergence, the results of inserted steps go before the outcomes of earlier runs. */
 const ranks = { inserted: 0, loose: 1, new: 2 } as const;
@@ -32,9 +35,11 @@ export class Work {
   #idle: Deferred<void> | undefined;
   #admitting: boolean = true;
   readonly #held = new Set<Operation>();
+  /** Set while nothing starts and no timer runs, because the run may not fit its journal. */
+  #blocked: Set<Operation> | undefined;
   readonly #inserted = new Set<Operation>();
   readonly #abandoned = new Set<Operation>();
-  #ended: Ended[] = [];
+  readonly #ended: Ended[] = [];
   #looseRanks: Map<string, number> | undefined;
 
   constructor(private readonly engine: Engine) {}
@@ -68,6 +73,8 @@ export class Work {
       this.stalled.set(operation, clock.now() + Number(loose.waitMs) + marginMs);
     } else if (stored) {
       this.#push({ operation, rank: ranks.new, key: Number(stored.atMs) });
+    } else if (this.#blocked) {
+      this.#blocked.add(operation);
     } else if (isTimer(id)) {
       waits.timers.add(operation);
     } else {
@@ -75,6 +82,16 @@ export class Work {
       if (this.#admitting || operation.action.passive) this.#start(operation);
       else this.#held.add(operation);
     }
+  }
+
+  block(): void {
+    this.#blocked = new Set();
+  }
+
+  unblock(): void {
+    const blocked: Iterable<Operation> = this.#blocked ?? [];
+    this.#blocked = undefined;
+    for (const operation of blocked) this.add(operation);
   }
 
   cancel(operation: Operation): void {
@@ -87,7 +104,9 @@ export class Work {
 
   remove(operation: Operation): void {
     for (const waiting of [this.#inserted, this.#held, this.#abandoned, this.stalled, this.engine.waits.timers, this.engine.waits.receives]) waiting.delete(operation);
-    this.#ended = this.#ended.filter((ended) => ended.operation !== operation);
+    this.#blocked?.delete(operation);
+    const index: number = this.#ended.findIndex((ended) => ended.operation === operation);
+    if (index >= 0) this.#ended.splice(index, 1);
   }
 
   /** Lets new work start, or holds it back while the call prepares to release its worker. */
@@ -135,6 +154,17 @@ export class Work {
     this.#resting.delete(operation);
   }
 
+  /** Lets a step wait like a timer. It never resolves if the handler gives the step up, or the turn ends. */
+  postpone(step: Operation, until: Operation["postponed"], signal: AbortSignal): Promise<void> {
+    signal.throwIfAborted();
+    step.postponed = until;
+    step.running = false;
+    step.admission = deferred();
+    this.engine.waits.timers.add(step);
+    this.vacate(step);
+    return step.admission.promise;
+  }
+
   /** Holds back new steps and children until `ended`, so that no compensation overtakes a function that ignores its time limit. */
   async overrun(ended: Promise<void>): Promise<void> {
     this.#overrunning.add(ended);
@@ -163,8 +193,10 @@ export class Work {
     const { action, cancellation } = operation;
     const branch = this.engine.run.life.branch(cancellation.signal);
     let result: Result;
+    let clearTimer: (() => void) | undefined;
     try {
       if (action.hasEffect && !this.#isImplied(operation)) await this.engine.log.flush();
+      else if (action.hasEffect && this.engine.order.strict) clearTimer = this.engine.clock.after(unstoredBeginMs, () => this.#storeBegin());
       if (this.#overrunning.size > 0 && ["step", "child"].includes(typeOf(operation.id))) await this.#awaitOverruns(branch.signal);
       branch.signal.throwIfAborted();
       result = (await action.perform?.(branch.signal, operation)) ?? newResult();
@@ -173,6 +205,7 @@ export class Work {
       operation.error = e;
       result = failure(e);
     }
+    clearTimer?.();
     branch.done();
     operation.running = false;
     this.end(operation, result);
@@ -210,14 +243,26 @@ export class Work {
     return first?.rank === ranks.loose && this.#inserted.size > 0 ? undefined : first?.operation;
   }
 
-  /** Fails a call whose new code would use what its old code has given up. */
+  /** Fails a call whose new code would use what its old code has given up. A strict run gets here only if that is forgiven. */
   checkStalled(): void {
     const { engine } = this;
-    for (const [{ id }, due] of this.stalled) {
+    for (const [operation, due] of this.stalled) {
       const patienceMs: number = due - engine.clock.now();
       if (patienceMs > 0) engine.wakeIn(patienceMs);
-      else engine.run.holder.reject(diverged(`an earlier run gave up "${id}", but the handler now waits for it`));
+      else if (engine.order.strict) this.#startForgiven(operation);
+      else engine.run.holder.reject(diverged(`an earlier run gave up "${operation.id}", but the handler now waits for it`));
     }
+  }
+
+  #startForgiven(operation: Operation): void {
+    this.stalled.delete(operation);
+    this.engine.log.append(forgiveness(operation.id));
+    this.add(operation);
+    this.engine.nudge();
+  }
+
+  #storeBegin(): void {
+    if (!this.engine.over) this.engine.log.flush().catch((): void => undefined); // the log fails the attempt itself
   }
 
   #push(ended: Ended): void {
@@ -238,6 +283,8 @@ export class Work {
    */
   #isImplied(operation: Operation): boolean {
     const { open, order, log } = this.engine;
+    // Other code might not begin it, and only a step is stored soon.
+    if (order.strict && typeOf(operation.id) !== "step") return false;
     if (open.size > 1 || order.entries.at(-1) !== operation.begin) return false;
     // Only its stored begin makes a failure final.
     if (order.tail(order.entries.length - 1).some((entry) => order.isFailure(entry))) return false;

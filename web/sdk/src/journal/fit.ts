@@ -1,0 +1,123 @@
+// Decides whether a strict run fits its journal, and describes one that does not.
+import type { Engine } from "./engine.js";
+import type { Misfit } from "./hold.js";
+import type { Operation } from "./operation.js";
+import type { Entry } from "./order.js";
+import { isTimer, Kind, nameOf, typeOf } from "./order.js";
+import { longMarginMs, marginMs } from "./replay.js";
+
+const effects: readonly string[] = ["step", "child", "put", "cancel", "reply", "send"];
+const maxNamed: number = 3;
+
+const descriptions: Readonly<Record<string, string>> = {
+  child: "a child",
+  read: "a child's answer",
+  ask: "a question",
+  sleep: "a sleep",
+  timeout: "a time limit",
+  get: "a read of the state",
+  put: "a change of the state",
+};
+
+/** What a run must still repeat before it starts, stores or shows anything. */
+export class Fit {
+  /** They restart the failed children of an earlier attempt, once the run fits. */
+  readonly restarts: (() => Promise<void>)[] = [];
+  /** The required operations whose outcome this run has not got. */
+  readonly #pending: Set<string>;
+  #outcomes: Map<string, Entry>;
+  #progressAt: number | undefined;
+  #handlerEnded: boolean = false;
+
+  constructor(private readonly engine: Pick<Engine, "order" | "open" | "clock" | "handlerVersion">) {
+    this.#pending = new Set(engine.order.required);
+    this.#outcomes = engine.order.outcomes();
+  }
+
+  /** The call has a higher version, so the run never fits. It only finds out what an operator would have to forgive. */
+  get isTooOld(): boolean {
+    return this.engine.order.version > this.engine.handlerVersion;
+  }
+
+  get isComplete(): boolean {
+    return this.missing().next().done === true;
+  }
+
+  noteBegin(id: string): void {
+    if (this.#pending.has(id)) this.#progressAt = undefined;
+  }
+
+  noteOutcome(id: string): void {
+    if (this.#pending.delete(id)) this.#progressAt = undefined;
+  }
+
+  /** A CUT drops some outcomes, such as the reply to a question without a key. */
+  noteCut(): void {
+    this.#outcomes = this.engine.order.outcomes();
+  }
+
+  /** A handler that has ended does not wait for the ABANDON of what it has cancelled. */
+  noteEnd(): void {
+    this.#handlerEnded = true;
+  }
+
+  /** Yields the operations that the run has not repeated, in the journal's order. */
+  *missing(): Generator<string, void> {
+    for (const id of this.#pending) {
+      const [operation, outcome] = [this.engine.open.get(id), this.#outcomes.get(id)];
+      const isGivenUp: boolean = this.#handlerEnded && operation?.cancelled === true && outcome?.kind === Kind.ABANDON;
+      if (!operation || (outcome && !isGivenUp)) yield id;
+    }
+  }
+
+  /** Returns the open questions that have no reply. */
+  questions(): Operation[] {
+    return this.#waiting().filter(({ id }) => typeOf(id) === "ask");
+  }
+
+  /** Whether the run may ask although it has left out some operations. */
+  needsOnlyAQuestion(): boolean {
+    const needsMore: boolean = this.#waiting().some(({ id, isNew }) => isNew && typeOf(id) !== "ask" && !isTimer(id));
+    return this.questions().length > 0 && !needsMore && ![...this.missing()].some((id) => effects.includes(typeOf(id)));
+  }
+
+  /** Returns the time that a quiet handler has left to repeat the next operation. */
+  patienceMs(): number {
+    const { open, order, clock } = this.engine;
+    const [id = ""] = this.missing();
+    const entry: Entry | undefined = (open.has(id) ? this.#outcomes : order.begins).get(id);
+    const waitMs: number = entry && !entry.prompt ? Number(entry.waitMs) : 0;
+    const mayBeSlow: boolean = waitMs > 0 && !open.has(id) && ![...open.values()].some(({ isNew }) => isNew);
+    this.#progressAt ??= clock.now();
+    return this.#progressAt + waitMs + (mayBeSlow ? longMarginMs : marginMs) - clock.now();
+  }
+
+  /** Completes what the handler has done, such as "returns", with what it has left out. */
+  describe(action: string = this.#describeNeed()): Misfit {
+    const missing: string[] = [...this.missing()];
+    const causes: string[] = [];
+    if (this.isTooOld) causes.push(`the call has version ${this.engine.order.version}, and the handler version ${this.engine.handlerVersion}`);
+    if (missing.length > 0) causes.push(`the handler has not repeated ${names(missing)}, and ${action}`);
+    return { description: causes.join("; "), missing };
+  }
+
+  #describeNeed(): string {
+    const { open } = this.engine;
+    const added: string[] = [...open.values()].filter(({ isNew }) => isNew).map(({ id }) => id);
+    return added.length > 0 ? `needs ${names(added)}` : `waits for ${names([...open.keys()])}`;
+  }
+
+  #waiting(): Operation[] {
+    return [...this.engine.open.values()].filter(({ id }) => !this.engine.order.results.has(id));
+  }
+}
+
+function names(ids: string[]): string {
+  const more: string = ids.length > maxNamed ? ` and ${ids.length - maxNamed} more` : "";
+  return ids.slice(0, maxNamed).map(describeOperation).join(", ") + more;
+}
+
+function describeOperation(id: string): string {
+  const type: string = typeOf(id);
+  return type === "step" || type === "callback" ? `the ${type} "${nameOf(id)}"` : (descriptions[type] ?? "an operation");
+}

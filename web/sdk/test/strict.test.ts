@@ -1,0 +1,235 @@
+// What the conformance scenarios and the generated handlers do not cover of strict handlers.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { after, before, describe, mock, test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
+import { readUIMessageStream } from "ai";
+import type { CallMessage } from "../src/ai/index.js";
+import { AetherChatTransport } from "../src/ai/index.js";
+import { deferred } from "../src/events.js";
+import type { AetherError, Answer, Call, CallHandler, ServeOptions, Session } from "../src/index.js";
+import { drop, InputRequired, retryAfter } from "../src/index.js";
+import { Accesses } from "../src/journal/accesses.js";
+import { Kind, newEntry, Order } from "../src/journal/order.js";
+import { collect, intercepted, Log, Meter, Site, withInit } from "./sessions.js";
+
+const codeOf = (e: AetherError): string => e.code;
+const approve = (call: Call): Promise<unknown> => call.ask("Ship?", { key: "ship" });
+
+async function shop(call: Call): Promise<void> {
+  await call.write(await call.step("charge", () => "charged"));
+  await approve(call);
+  await call.write(` as ${call.version}`);
+}
+
+function typo(): never {
+  throw new Error("a typo");
+}
+
+async function until(condition: () => unknown): Promise<void> {
+  while (!(await condition())) await delay(20);
+}
+
+/** Waits for the notice of a hold, which a gateway of 0.4.0 sends too. */
+async function held(answer: Answer): Promise<void> {
+  for await (const event of answer) if (event.reason.includes("waits for a fix")) return;
+  assert.fail("the call has completed");
+}
+
+describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
+  let site: Site;
+  let user: Session;
+  const replicas = new Map<string, Session>();
+  before(async () => {
+    mock.method(console, "warn", (): void => undefined);
+    site = await Site.start();
+    user = await site.user("ann");
+  });
+  after(() => site.close());
+
+  /** Replaces a pool's only replica. */
+  async function deploy(name: string, handler: CallHandler, options: ServeOptions = {}): Promise<Meter> {
+    await replicas.get(name)?.close({ timeoutMs: 0 });
+    const meter: Meter = new Meter();
+    const replica: Session = await site.replica(name, intercepted(meter.interceptor));
+    replicas.set(name, replica);
+    await replica.serve(handler, { resumable: true, strict: true, ...options });
+    return meter;
+  }
+
+  async function start(name: string, handler: CallHandler, options: ServeOptions = {}): Promise<Answer> {
+    await deploy(name, handler, options);
+    return user.call(`tb::demo::${name}`, "");
+  }
+
+  /** Deploys while a call waits at its question, and then replies. */
+  async function deployAtQuestion(answer: Answer, name: string, handler: CallHandler, options: ServeOptions = {}): Promise<Meter> {
+    await assert.rejects(answer.text(), InputRequired);
+    const meter: Meter = await deploy(name, handler, options);
+    await answer.reply("yes");
+    return meter;
+  }
+
+  test("stores and shows nothing of a run that does not fit", async () => {
+    const answer: Answer = await start("silent", shop);
+    const meter: Meter = await deployAtQuestion(answer, "silent", async (call) => {
+      await call.write("x".repeat(2 << 20));
+      await call.writeFile(new Blob(["new"]));
+      await call.state.put("key", "value");
+    });
+    await held(answer);
+    await deploy("silent", shop);
+    assert.deepEqual([await answer.text(), answer.files], ["charged as 1", []]);
+    assert.deepEqual(meter.frames.filter((frame) => ["writeJournal", "liveOutput", "repairOutput", "callStateOp"].includes(frame.case ?? "")), []);
+  });
+
+  test("asks a reworded question, and then shows its new output", async () => {
+    const answer: Answer = await start("reworded", shop);
+    await deployAtQuestion(answer, "reworded", async (call) => {
+      await call.writeFile(new File(["new"], "terms"));
+      await call.write(`We have ${await call.step("charge", typo)}`);
+      await call.ask("Send?", { key: "ship" });
+    });
+    await assert.rejects(answer.text(), { message: "Send?" });
+    await answer.reply("yes");
+    assert.deepEqual([await answer.text(), answer.files.map(({ name }) => name)], ["We have charged", ["terms"]]);
+  });
+
+  test("holds a call at an early return, and fails it at drop", async () => {
+    const answer: Answer = await start("early", shop);
+    await deployAtQuestion(answer, "early", () => undefined);
+    await held(answer);
+    await deploy("early", () => Promise.reject(drop("no longer sold")));
+    await assert.rejects(answer.text(), { code: "CLIENT_CALL_FAILED", message: "no longer sold" });
+  });
+
+  test("leaves a call the rules and the version with which it began", async () => {
+    const old: Answer = await start("modes", shop, { strict: false });
+    await deployAtQuestion(old, "modes", shop, { version: 2 });
+    assert.equal(await old.text(), "charged as 0");
+    const newer: Answer = await user.call("tb::demo::modes", "");
+    await deployAtQuestion(newer, "modes", shop, { strict: false });
+    await held(newer);
+    await deploy("modes", shop, { version: 3 });
+    assert.equal(await newer.text(), "charged as 2");
+  });
+
+  test("stores the begin of a running step, so that a crash and a rename do not repeat it", async () => {
+    await deploy("crash", (call) => call.step("charge", ({ signal }) => once(signal, "abort").then(typo)));
+    const answer: Answer = await user.call("tb::demo::crash", "");
+    await until(async () => (await site.gateway.command("calls", "list", "--version", "1")).includes(answer.id));
+    await deploy("crash", (call) => call.step("pay", typo));
+    await held(answer);
+    await answer.cancel();
+  });
+
+  test("gives its attempts to the steps, and none to the call", async () => {
+    const log: string[] = [];
+    const flaky = (): Promise<never> => Promise.reject(new Error(String(log.push("try"))));
+    const answer: Answer = await start("tries", (call) => call.step({ name: "flaky", backoffMs: 0 }, flaky).finally(() => call.step("free", () => log.push("free"))), { attempts: 3 });
+    await assert.rejects(answer.text(), { code: "CLIENT_CALL_FAILED" });
+    assert.deepEqual([log, (await user.task(answer.id)).attempt], [["try", "try", "try", "free"], 1]);
+  });
+
+  test("repeats a step after retryAfter until a time limit, and frees the worker for a long wait", async () => {
+    let tries: number = 0;
+    const answer: Answer = await start("limited", async (call) => {
+      await call.step("busy", () => ++tries < 14 && Promise.reject(retryAfter("busy", tries === 12 ? 1000 : 1)));
+      await call.write(await call.timeout(100, () => call.step("never", () => Promise.reject(retryAfter("busy", 3_600_000)))).catch(codeOf));
+    });
+    assert.deepEqual([await answer.text(), tries], ["CLIENT_TIMEOUT", 14]);
+    const sleeper: Answer = await start("limited", (call) => call.step("never", () => Promise.reject(retryAfter("busy", 3_600_000))));
+    for await (const { status } of sleeper) if (status === "hibernated") break;
+    await sleeper.cancel();
+  });
+
+  test("keeps a changed key for its running step", async () => {
+    const [changed, done] = [deferred<void>(), deferred<void>()];
+    const seen: unknown[] = [];
+    const answer: Answer = await start("owner", async (call) => {
+      await call.state.put("key", "stored");
+      const owner = call.step("owner", () => call.state.put("key", "new").then(changed.resolve).then(() => done.promise));
+      await changed.promise;
+      seen.push(await call.state.get("key").catch(codeOf), await call.state.delete("key").catch(codeOf));
+      await assert.rejects(call.step({ name: "other", attempts: 3 }, () => call.state.put("key", String(seen.push("try")))), /belongs to the running step "owner"/);
+      for (const { value } of await collect(call.state.list())) seen.push(Buffer.from(value).toString());
+      done.resolve();
+      await owner;
+      await call.write(new TextDecoder().decode(await call.state.get("key")));
+    });
+    assert.deepEqual([await answer.text(), seen], ["new", ["ERR_INVALID_ARGUMENT", "ERR_INVALID_ARGUMENT", "try", "stored"]]);
+  });
+
+  for (const ending of ["failed", "cancelled"]) {
+    test(`restarts a ${ending} child only in a run that fits`, async () => {
+      const runs = new Log<string>();
+      await (await site.replica(`${ending}-child`)).serve(async (call) => {
+        runs.add(call.id);
+        await call.write(`run ${runs.items.length}`);
+        if (runs.items.length === 1) await (ending === "failed" ? typo() : once(call.signal, "abort"));
+      });
+      const create = (call: Call): Promise<Answer> => call.call(`tb::demo::${ending}-child`, "", { key: "child", relay: true });
+      const parent: CallHandler = async (call) => (await create(call)).text();
+      const answer: Answer = await start(ending, parent);
+      await runs.first(1);
+      if (ending === "cancelled") {
+        for await (const { text } of answer) if (text) break;
+        await answer.cancel();
+      }
+      await assert.rejects(answer.text());
+      const meter: Meter = await deploy(ending, (call) => create(call).then(() => call.step("new", typo)));
+      await site.gateway.command("calls", "retry", answer.id);
+      await held(answer);
+      await deploy(ending, parent);
+      assert.deepEqual([await answer.text(), meter.frames.some((frame) => frame.case === "createTask")], ["run 2", false]);
+    });
+  }
+
+  test("replays more steps than one request can read", async () => {
+    const many: CallHandler = async (call) => {
+      const results: number[] = await Promise.all(Array.from({ length: 1100 }, (_, item) => call.step(`item ${item}`, () => item)));
+      await approve(call);
+      await call.write(String(new Set(results).size));
+    };
+    const answer: Answer = await start("many", many);
+    await deployAtQuestion(answer, "many", many);
+    assert.equal(await answer.text(), "1100");
+  });
+
+  test("shows a hold to readers and in a chat, until Stop", async () => {
+    let runs: number = 0;
+    await deploy("chat", (call) => (runs++ === 0 ? call.sleep(1) : typo()));
+    const transport = new AetherChatTransport({ session: user, to: "tb::demo::chat" });
+    const messages: CallMessage[] = [{ id: "1", role: "user", parts: [{ type: "text", text: "Hi" }] }];
+    const stream = await transport.sendMessages({ chatId: "held", trigger: "submit-message", messageId: undefined, messages, abortSignal: undefined });
+    let last: CallMessage["metadata"];
+    for await (const { metadata } of readUIMessageStream<CallMessage>({ stream })) {
+      if (metadata?.held && !last?.held) {
+        assert.equal((await transport.history("held")).at(-1)?.metadata?.held, true);
+        const reading: AbortController = new AbortController();
+        const reader: Answer = await user.attach(metadata.callId);
+        await assert.rejects(reader.text({ signal: reading.signal, onQueued: (reason) => reading.abort(new Error(reason)) }), /waits for a fix/);
+        await transport.cancel("held");
+      }
+      last = metadata;
+    }
+    assert.deepEqual([last?.status, last?.held], ["cancelled", false]);
+  });
+
+  test("rejects wrong options, and a gateway without the journal", async () => {
+    const replica: Session = await site.replica("old", intercepted(withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => !uri.includes("journal")) }))));
+    for (const wrong of [{ resumable: false }, { version: 0 }, { version: 2 ** 31 }, { strict: false, version: 2 }]) {
+      await assert.rejects(replica.serve(shop, { resumable: true, strict: true, ...wrong }), { code: "ERR_INVALID_ARGUMENT" });
+    }
+    await assert.rejects(replica.serve(shop, { resumable: true, strict: true }), { code: "ERR_NOT_IMPLEMENTED", message: /0\.4\.0/ });
+  });
+});
+
+test("without strict, a repeated change of the state is compared whole", () => {
+  const order: Order = new Order();
+  const value = (last: number): Uint8Array => new Uint8Array(5000).fill(last, -1);
+  const first: Accesses = new Accesses(order, "step", "key");
+  first.noteChange(value(1), 1);
+  order.apply(newEntry({ kind: Kind.RESULT, id: "step:other#0", result: { included: first.encode(2) } }));
+  assert.deepEqual([1, 2].map((last) => new Accesses(order, "step", "key").noteChange(value(last), 1)), [false, true]);
+});
