@@ -25,6 +25,11 @@ test("a reset discards the output, and repeated output returns to its place", ()
   assert.equal(t.attempt, 2);
 });
 
+test("a hold lasts until the next status or output", () => {
+  const later: Partial<AnswerEvent>[] = [{ kind: "input" }, { text: "a" }, status("cancelled")];
+  assert.deepEqual(later.map((e) => transcriptOf({ ...status("hibernated"), held: true }, e).held), [true, false, false]);
+});
+
 test("a retry at a question shows it once, with its new id", () => {
   const t = transcriptOf(
     status("running"), { text: "a" }, asks("which?", 3), status("cancelled"), { kind: "reset" }, status("queued"), { text: "a", originSeq: 2 }, asks("which?", 8),

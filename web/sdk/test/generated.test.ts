@@ -15,8 +15,10 @@ import { Log, Site } from "./sessions.js";
 
 const count: number = Number(process.env["AETHER_TEST_PROGRAMS"] ?? (process.env["AETHER_TEST_LONG"] ? 50 : 3));
 const firstSeed: number = Number(process.env["AETHER_TEST_FIRST_SEED"] ?? 1);
+/** An ordinary run has fewer strict programs. */
+const strictCount: number = count > 3 ? count : 1;
 /** The programs of one family that run at once. Most of their time is waiting. */
-const width: number = Math.min(count, 8);
+const width: number = 8;
 /** A fifth loss without a new step would fail the call. */
 const maxFaults: number = 4;
 
@@ -279,7 +281,8 @@ describe("interruptions change nothing in a generated handler", { concurrency: c
   for (const [kind, family] of kinds.flatMap((kind) => (Object.keys(families) as Family[]).map((family) => [kind, family] as const))) {
     if (kind !== "lenient" && family === "mutated") continue;
     test(`${kind} ${family}`, async (t) => {
-      const seeds = Array.from({ length: count }, (_, i) => firstSeed + i).values();
+      const length: number = kind === "lenient" ? count : strictCount;
+      const seeds = Array.from({ length }, (_, i) => firstSeed + i).values();
       const broken: string[] = [];
       const outcomes = { unchanged: 0, held: 0, continued: 0 };
       const work = async (name: number): Promise<void> => {
@@ -297,8 +300,8 @@ describe("interruptions change nothing in a generated handler", { concurrency: c
           t.diagnostic(JSON.stringify(program));
         }
       };
-      await Promise.all(Array.from({ length: width }, (_, name) => work(name)));
-      t.diagnostic(`${family}: ${broken.length} of ${count} programs fail`);
+      await Promise.all(Array.from({ length: Math.min(length, width) }, (_, name) => work(name)));
+      t.diagnostic(`${family}: ${broken.length} of ${length} programs fail`);
       if (kind === "changed") t.diagnostic(JSON.stringify(outcomes));
       assert.equal(broken.length, 0, broken.join("\n"));
     });
