@@ -169,7 +169,11 @@ describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
         if (runs.items.length === 1) await (ending === "failed" ? typo() : once(call.signal, "abort"));
       });
       const create = (call: Call): Promise<Answer> => call.call(`tb::demo::${ending}-child`, "", { key: "child", relay: true });
-      const parent: CallHandler = async (call) => (await create(call)).text();
+      const parent: CallHandler = async (call) => {
+        const child: Answer = await create(call);
+        await call.step("old", () => null);
+        await child.text();
+      };
       const answer: Answer = await start(ending, parent);
       await runs.first(1);
       if (ending === "cancelled") {
@@ -178,7 +182,7 @@ describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
       }
       await assert.rejects(answer.text());
       const meter: Meter = await deploy(ending, (call) => create(call).then(() => call.step("new", typo)));
-      await site.gateway.command("calls", "retry", answer.id);
+      await site.gateway.command("tasks", "retry", answer.id);
       await held(answer);
       await deploy(ending, parent);
       assert.deepEqual([await answer.text(), meter.frames.some((frame) => frame.case === "createTask")], ["run 2", false]);
