@@ -60,7 +60,8 @@ func (c *Client) Attach(ctx context.Context, id string, opts ...AttachOption) (*
 // Cancel, Question, QueueReason and the Reply methods are safe for concurrent use; the other
 // methods belong to one goroutine at a time.
 type Answer struct {
-	// ID is the call's task id.
+	// ID is the call's task id. If a new attempt of a strict handler replaces a child, it changes when the
+	// handler reads the new child.
 	ID string
 
 	c         *Client
@@ -73,6 +74,7 @@ type Answer struct {
 	live      bool
 	position  *aetherv1.LivePosition // of that event, if the answer is live
 	status    TaskStatus
+	held      bool // queued is the notice of a hold
 	text      strings.Builder
 	files     []*File
 	lastJSON  []byte
@@ -105,7 +107,7 @@ func (a *Answer) Status() TaskStatus { return a.status }
 func (a *Answer) Files() []*File { return a.files }
 
 // Task returns the call's current state.
-func (a *Answer) Task(ctx context.Context) (*TaskInfo, error) { return a.c.Task(ctx, a.ID) }
+func (a *Answer) Task(ctx context.Context) (*TaskInfo, error) { return a.c.Task(ctx, a.currentID()) }
 
 // Events yields each event once and in order, across reconnects, until the call ends
 // or asks a question. A later iteration continues after the last yielded event.
@@ -178,7 +180,12 @@ func (a *Answer) note(e *AnswerEvent) {
 	if e.Kind == EventData {
 		a.files = append(a.files, e.Files...)
 	}
-	if e.Kind == EventStatus && e.Status != TaskQueued {
+	switch {
+	case e.Held:
+		a.held = true
+		a.queued.Store(new(e.Reason))
+	case a.held && e.Kind != EventInput, e.Kind == EventStatus && e.Status != TaskQueued:
+		a.held = false
 		a.queued.Store(nil)
 	}
 	a.text.WriteString(e.Text)
@@ -271,7 +278,7 @@ func (a *Answer) ReplyFiles(ctx context.Context, question uint64, text string, f
 func (a *Answer) replyToLast(ctx context.Context, mediaType string, data []byte, files ...*File) error {
 	question := a.lastQuestion()
 	if question.id == 0 && a.after > 0 {
-		stored := &Answer{ID: a.ID, c: a.c, endUser: a.endUser, seq: a.after - 1}
+		stored := &Answer{ID: a.currentID(), c: a.c, endUser: a.endUser, seq: a.after - 1}
 		err := stored.read(ctx, func(e AnswerEvent) bool {
 			question.id = e.Question
 			return false
@@ -309,7 +316,7 @@ func (a *Answer) sendReply(ctx context.Context, question questionName, mediaType
 	a.dropEarly() // it would end at the question
 	x := transfers{c: a.c, endUser: a.endUser, workspace: a.workspace}
 	if a.workspace == "" {
-		x.call = a.ID
+		x.call = a.currentID()
 	}
 	content, err := x.spill(ctx, &mediaType, &data)
 	if err != nil {
@@ -317,7 +324,7 @@ func (a *Answer) sendReply(ctx context.Context, question questionName, mediaType
 	}
 	defer x.abandon(ctx, content...)
 	return a.c.operateCall(ctx, false, &aetherv1.TaskOperation{
-		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.ID, Question: question.id, QuestionToken: question.token, EndUser: a.endUser,
+		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.currentID(), Question: question.id, QuestionToken: question.token, EndUser: a.endUser,
 		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: data, Files: append(content, refsOf(files...)...)}},
 	})
 }
@@ -326,7 +333,7 @@ func (a *Answer) sendReply(ctx context.Context, question questionName, mediaType
 // readable. Cancelling a call that has ended has no effect.
 func (a *Answer) Cancel(ctx context.Context) error {
 	err := a.child.change(ctx, journal.Cancel, func(ctx context.Context) error {
-		err := a.c.operateCall(ctx, false, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: a.ID, EndUser: a.endUser})
+		err := a.c.operateCall(ctx, false, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: a.currentID(), EndUser: a.endUser})
 		if CodeOf(err) == CodeInvalidArgument { // only an ended task cannot be cancelled
 			return nil
 		}

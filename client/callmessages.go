@@ -21,34 +21,91 @@ func ServeMessages() ServeOption { return func(s *callServer) { s.messages = tru
 // Messages returns what the caller has added with [Answer.Send] since the last time, oldest first. It does not
 // wait for a message. It needs [ServeMessages].
 func (call *Call) Messages(ctx context.Context) (messages []Reply, err error) {
-	r, misuse := call.resumable(ctx, "Messages")
+	r, misuse := call.readsMessages(ctx, "Messages")
 	switch {
 	case misuse != nil:
 		return nil, misuse
-	case !call.turn.server.messages:
-		return nil, refused(CodeInvalidArgument, "Messages needs the option ServeMessages")
 	case !r.ordered():
 		return nil, nil // an older SDK or gateway has begun the call, so it takes no messages
 	}
-	position := r.inputs.of(callerMessages)
-	op := &journal.Operation{Type: journal.Messages, Name: strconv.Itoa(int(position))}
-	op.Load = func(result *journal.Result) (err error) {
-		messages, err = call.decodeMessages(r.ctx, result.GetData())
-		return err
-	}
+	read := &messageRead{call: call, position: r.inputs.of(callerMessages)}
+	op := &journal.Operation{Type: journal.Messages, Name: strconv.Itoa(int(read.position)), Load: read.load}
 	_, err = r.request(ctx, op, func(ctx context.Context) ([]byte, error) {
-		inputs, err := call.readInput(ctx, callerMessages, position)
-		if err != nil {
-			return nil, err
-		}
-		page, err := proto.Marshal(&aetherv1.InputPage{Inputs: inputs})
-		return page, cmp.Or(err, op.Load(&journal.Result{Data: page}))
+		result, err := read.fetch(ctx)
+		return result.GetData(), err
 	})
 	if err != nil {
 		return nil, err
 	}
-	unseen := r.inputs.advance(callerMessages, position+uint32(len(messages))) // another branch may have got some
-	return messages[len(messages)-unseen:], nil
+	return read.take(), nil
+}
+
+// WaitForMessages is [Call.Messages], but returns at least one. Until there is one, it releases the worker as [Call.Ask]
+// does, and returns CodeReleased. [Call.Timeout] bounds the wait. CodeNotImplemented: the gateway cannot wake the call.
+func (call *Call) WaitForMessages(ctx context.Context) (messages []Reply, err error) {
+	r, misuse := call.readsMessages(ctx, "WaitForMessages")
+	switch {
+	case misuse != nil:
+		return nil, misuse
+	case !r.Assignment.GetCall().GetWakesForMessages():
+		return nil, refused(CodeNotImplemented, "WaitForMessages needs a gateway of release 0.5.0 or later, after `gateway migrate finalize`")
+	case !r.ordered():
+		return nil, refused(CodeNotImplemented, "WaitForMessages does not work in a call that an SDK or a gateway before 0.4.0 has begun")
+	}
+	for len(messages) == 0 {
+		read := &messageRead{call: call, position: r.inputs.of(callerMessages)}
+		op := r.NewReceive(callerMessages, read.position, func(ctx context.Context) (*journal.Result, error) {
+			result, err := read.fetch(ctx)
+			if err != nil {
+				return r.failed(ctx, err)
+			}
+			return result, nil
+		})
+		op.Load = read.load
+		_, err = r.do(ctx, op)
+		if err != nil {
+			return nil, err
+		}
+		messages = read.take()
+	}
+	return messages, nil
+}
+
+func (call *Call) readsMessages(ctx context.Context, function string) (*resumption, *Error) {
+	r, misuse := call.resumable(ctx, function)
+	if misuse == nil && !call.turn.server.messages {
+		misuse = refused(CodeInvalidArgument, "%s needs the option ServeMessages", function)
+	}
+	return r, misuse
+}
+
+// messageRead is one operation that reads the messages from a position on.
+type messageRead struct {
+	call     *Call
+	position uint32
+	messages []Reply
+}
+
+// fetch returns no result if there is no message.
+func (m *messageRead) fetch(ctx context.Context) (*journal.Result, error) {
+	inputs, err := m.call.readInput(ctx, callerMessages, m.position)
+	if err != nil || len(inputs) == 0 {
+		return nil, err
+	}
+	page, err := proto.Marshal(&aetherv1.InputPage{Inputs: inputs})
+	result := &journal.Result{Data: page, AtMs: inputs[0].GetAtMs()}
+	return result, cmp.Or(err, m.load(result))
+}
+
+func (m *messageRead) load(result *journal.Result) (err error) {
+	m.messages, err = m.call.decodeMessages(m.call.turn.resumption.ctx, result.GetData())
+	return err
+}
+
+// take returns the messages that no other branch has got meanwhile.
+func (m *messageRead) take() []Reply {
+	unseen := m.call.turn.resumption.inputs.advance(callerMessages, m.position+uint32(len(m.messages)))
+	return m.messages[len(m.messages)-unseen:]
 }
 
 // decodeMessages returns the messages of an encoded InputPage, with the content that has travelled as a file.
@@ -83,7 +140,7 @@ func (a *Answer) SendData(ctx context.Context, mediaType string, data []byte, fi
 		op.Name = journal.Digest([]byte(a.child.creation), []byte(mediaType), data)
 	}
 	return a.child.request(ctx, op, func(ctx context.Context) error {
-		x := transfers{c: a.c, endUser: a.endUser, call: a.ID}
+		x := transfers{c: a.c, endUser: a.endUser, call: a.currentID()}
 		content, err := x.spill(ctx, &mediaType, &data)
 		if err != nil {
 			return err
@@ -94,7 +151,7 @@ func (a *Answer) SendData(ctx context.Context, mediaType string, data []byte, fi
 		message := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: data, Files: append(content, refsOf(files...)...)}
 		_, err = a.c.persist(ctx, query{
 			frame: func(id string) *aetherv1.UpstreamMessage {
-				request := &aetherv1.SendToCall{RequestId: id, TaskId: a.ID, Key: key, Message: message, EndUser: a.endUser}
+				request := &aetherv1.SendToCall{RequestId: id, TaskId: a.currentID(), Key: key, Message: message, EndUser: a.endUser}
 				return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SendToCall{SendToCall: request}}
 			},
 			idempotent: always, extension: extensionJournal,

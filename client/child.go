@@ -64,7 +64,7 @@ func (call *Call) callChild(ctx context.Context, to, text string, relay bool, op
 		return nil, refused(CodeInvalidArgument, "a child with AfterEnd starts too late to be relayed")
 	}
 	live := r.GetCall().GetSubscribe().GetLive() && !relay // a replay finds relayed events by their seq
-	ch := &child{parent: call, to: to, relays: relay, afterEnd: parent.GetAfterEnd()}
+	ch := &child{parent: call, to: to, latest: new(atomic.Value), relays: relay, afterEnd: parent.GetAfterEnd()}
 	create := ch.createUnordered
 	if call.turn.resumption.ordered() {
 		create = ch.createInOrder
@@ -73,7 +73,8 @@ func (call *Call) callChild(ctx context.Context, to, text string, relay bool, op
 	if err != nil {
 		return nil, err
 	}
-	a := &Answer{ID: cmp.Or(ch.successor, ch.source), c: call.c, endUser: r.GetCall().GetEndUser(), live: live, child: ch}
+	ch.latest.CompareAndSwap(nil, ch.source)
+	a := &Answer{ID: ch.current(), c: call.c, endUser: r.GetCall().GetEndUser(), live: live, child: ch}
 	if relay && parent.GetLink() == aetherv1.CallParent_LINK_CHILD {
 		ch.delivered.Store(&childPosition{source: ch.source})
 		call.turn.children.addRelay(a)
@@ -85,8 +86,8 @@ func (call *Call) callChild(ctx context.Context, to, text string, relay bool, op
 type child struct {
 	parent           *Call
 	to               string
-	creation         string // the id of that operation; empty without an order
-	successor        string // the call with which this attempt has replaced it, or ""
+	creation         string        // the id of that operation; empty without an order
+	latest           *atomic.Value // see current
 	relays, afterEnd bool
 	settled          atomic.Bool // the handler has read its end, or has cancelled it
 
@@ -96,6 +97,18 @@ type child struct {
 	// These belong to the reader of the answer.
 	source string // the call whose events it has got
 	behind bool   // the child may have events from before this run
+}
+
+// current returns the call that has the child's next events. A new attempt may replace the child, and a strict
+// run does so when the handler already has the answer.
+func (ch *child) current() string { return ch.latest.Load().(string) }
+
+// currentID returns the call to which the answer's requests go.
+func (a *Answer) currentID() string {
+	if a.child != nil {
+		return a.child.current()
+	}
+	return a.ID
 }
 
 type childPosition struct {
@@ -127,7 +140,12 @@ func (ch *child) createInOrder(ctx context.Context, r *aetherv1.CreateTaskReques
 	op := &journal.Operation{Type: journal.Child, Name: ch.contentName(r), Key: r.GetIdempotencyKey()}
 	op.Load = func(result *journal.Result) error {
 		if op.Stale && !result.GetFailed() { // the gateway retries or replaces a child that has failed
-			ch.successor, _ = ch.create(run.ctx, r, uint32(op.Number)) // otherwise the handler reads it as it is
+			run.OnceFit(func() {
+				successor, err := ch.create(run.workerCtx, r, uint32(op.Number))
+				if err == nil { // otherwise the handler reads the child as it is
+					ch.latest.Store(successor)
+				}
+			})
 		}
 		return nil
 	}
@@ -239,14 +257,14 @@ func (cs *children) finishRelays(ctx context.Context) error {
 	cs.mu.Unlock()
 	for _, a := range relayed {
 		// A key can return one call several times.
-		if slices.ContainsFunc(relayed, func(same *Answer) bool { return same.ID == a.ID && same.child.settled.Load() }) {
+		if slices.ContainsFunc(relayed, func(same *Answer) bool { return same.currentID() == a.currentID() && same.child.settled.Load() }) {
 			continue
 		}
 		from := a.child.delivered.Load()
 		rest := &child{
-			parent: a.child.parent, to: a.child.to, creation: a.child.creation, successor: a.child.successor, relays: true, source: from.source,
+			parent: a.child.parent, to: a.child.to, creation: a.child.creation, latest: a.child.latest, relays: true, source: from.source,
 		}
-		for _, err := range (&Answer{ID: a.ID, c: a.c, endUser: a.endUser, child: rest, seq: from.seq}).Events(ctx) {
+		for _, err := range (&Answer{ID: a.currentID(), c: a.c, endUser: a.endUser, child: rest, seq: from.seq}).Events(ctx) {
 			if err != nil {
 				return err
 			}

@@ -70,7 +70,7 @@ func (cr *childReader) reach() {
 func (cr *childReader) next(ctx context.Context, inStep bool) (err error) {
 	r := cr.parent.turn.resumption
 	if r != nil && !inStep {
-		cr.op = &journal.Operation{Type: journal.Read, Name: cr.creation, Child: cr.current(), Behind: cr.behind, Load: cr.load, Perform: cr.perform}
+		cr.op = &journal.Operation{Type: journal.Read, Name: cr.creation, Child: cr.current, Behind: cr.behind, Load: cr.load, Perform: cr.perform}
 		_, err = r.do(ctx, cr.op)
 		if err == nil || r.ctx.Err() == nil || ctx.Err() != nil || r.Released() {
 			return err
@@ -84,9 +84,6 @@ func (cr *childReader) next(ctx context.Context, inStep bool) (err error) {
 	}
 	return cr.fetch(ctx)
 }
-
-// current returns the call that has the child's next events.
-func (cr *childReader) current() string { return cmp.Or(cr.successor, cr.source) }
 
 // readOf returns the seq of the last event of a call that the handler has got.
 func (cr *childReader) readOf(id string) uint64 {
@@ -204,6 +201,10 @@ func (cr *childReader) deliver(yield func(AnswerEvent) bool) (more bool, err err
 	a := cr.answer
 	if id := cr.batch.GetTaskId(); id != cr.source { // a new attempt has replaced the child
 		err = cr.relay(AnswerEvent{Kind: EventReset, Seq: math.MaxUint64})
+		cr.latest.CompareAndSwap(cr.source, id)
+		if cr.parent.Version() > 0 {
+			a.ID = id
+		}
 		wasRead := a.seq > 0
 		cr.source, a.seq, a.position = id, 0, nil
 		cr.reach()
@@ -256,7 +257,7 @@ func (ch *child) relay(e AnswerEvent) error {
 	case EventReset:
 		hasOutput := out.transcript.ResetChild(ch.source, e.Seq)
 		if hasOutput {
-			return out.void(ch.parent.turn.ctx, "", ch.source)
+			return out.voidChild(ch.parent.turn.ctx, ch.source)
 		}
 	}
 	return nil

@@ -60,13 +60,16 @@ type AnswerEvent struct {
 	DataFile *File
 	// QuestionToken is the [Question.Token] of a status event that asks.
 	QuestionToken string
+	// Held marks the status of a call that waits for a fix of its agent, and then continues. Any later status or
+	// output ends the hold.
+	Held bool
 }
 
 func newEvent(w *aetherv1.StoredEvent) AnswerEvent {
 	e := AnswerEvent{
 		Seq: w.GetSeq(), Attempt: int(w.GetAttempt()), Kind: EventKind(strings.ToLower(strings.TrimPrefix(w.GetKind().String(), "KIND_"))),
 		Name: w.GetName(), MediaType: w.GetMediaType(), Data: w.GetData(), Time: time.UnixMilli(w.GetAtMs()), OriginSeq: w.GetOriginSeq(),
-		By: w.GetBy(), QuestionToken: w.GetQuestionToken(),
+		By: w.GetBy(), QuestionToken: w.GetQuestionToken(), Held: w.GetHeld(),
 	}
 	switch {
 	case e.Kind == EventStatus:

@@ -107,9 +107,8 @@ func (r *resumption) writeLate(ctx context.Context, late lateStep) error {
 	step.Files = append(step.Files, files...)
 	events := late.output.split(call.c.payloadLimit())
 	late.result.Wrote, late.result.Size = len(events) > 0, uint64(len(step.GetData()))
-	result := r.ResultEntry(late.id, late.result)
 	digest := []byte(rand.Text())[:16] // it joins the parts; the gateway chooses the seq
 	return r.writeChange(ctx, &aetherv1.WriteJournal{Seq: 1, Digest: digest, Late: true}, &aetherv1.JournalChange{
-		Record: &aetherv1.JournalRecord{Entries: []*aetherv1.JournalEntry{result}}, Steps: []*aetherv1.CallStep{step}, State: late.state, Events: events,
+		Record: r.LateRecord(late.id, late.result), Steps: []*aetherv1.CallStep{step}, State: late.state, Events: events,
 	})
 }

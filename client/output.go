@@ -49,6 +49,9 @@ type output struct {
 	check    bool                     // the next request is sent even if it is empty
 	err      error                    // of every further write
 	dropped  bool                     // a write outside a step has returned err
+
+	withholds bool
+	withheld  []withheldOutput // oldest first
 }
 
 // textStream is an output as one step writes it. The step is nil outside steps.
@@ -136,8 +139,8 @@ func (s *stepOutput) openCopy() *stepCopy {
 	return s.copy
 }
 
-// buffer adds what the transcript has returned. It splits and joins text. The lock is held.
-func (o *output) buffer(pieces []journal.Piece, limit int) {
+// addPieces splits and joins text. The lock is held.
+func (o *output) addPieces(pieces []journal.Piece, limit int) {
 	for _, p := range pieces {
 		switch e := p.Event; {
 		case e == nil:

@@ -10,7 +10,8 @@ import (
 const maxUnknown = 256
 
 // QueueReason returns why the call has not started, for example because its target is offline or busy. The
-// gateway reports that to a reader that has waited for a few seconds. Otherwise it is "".
+// gateway reports that to a reader that has waited for a few seconds. It also says that a call is held; see
+// [AnswerEvent.Held]. Otherwise it is "".
 func (a *Answer) QueueReason() string { return *cmp.Or(a.queued.Load(), new("")) }
 
 // noteQueueReason takes the reason that a batch may have. An unknown target is usually a typing error,

@@ -6,26 +6,32 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 // partRoom is what a part of a journal's write holds beyond the largest payload.
 const partRoom = 32 << 10
 
+// holdAgain is the time after which a worker returns a call whose hold the gateway has rejected.
+const holdAgain = 5 * time.Second
+
 // resumption joins the turn of a resumable call to the journal's engine, whose host it is.
 type resumption struct {
 	*journal.Run
-	turn    *callTurn
-	keySeed string          // empty if the call has the old form
-	ctx     context.Context // the handler's
-	cancel  context.CancelCauseFunc
-	changes stateChanges
-	inputs  inputPositions
+	turn      *callTurn
+	keySeed   string          // empty if the call has the old form
+	ctx       context.Context // the handler's
+	cancel    context.CancelCauseFunc
+	workerCtx context.Context // its parent, which outlasts a release and the handler's return
+	changes   stateChanges
+	inputs    inputPositions
 
 	mu    sync.Mutex
 	steps map[string]bool // all of the call, by name: whether this run has used it
@@ -35,7 +41,10 @@ type resumption struct {
 func newResumption(t *callTurn, a *aetherv1.TaskAssignment) *resumption {
 	c := t.call.c
 	r := &resumption{turn: t, keySeed: a.GetCall().GetKeySeed(), steps: map[string]bool{}}
-	r.Run = journal.New(journal.Options{Host: r, Cache: &c.serving.journals, Transcript: t.call.out.transcript, Logger: c.opts.Logger, Assignment: a})
+	r.Run = journal.New(journal.Options{
+		Host: r, Cache: &c.serving.journals, Transcript: t.call.out.transcript, Logger: c.opts.Logger, Assignment: a,
+		HandlerVersion: t.server.strictVersion(),
+	})
 	return r
 }
 
@@ -45,13 +54,18 @@ func (r *resumption) ordered() bool { return r != nil && r.Ordered() }
 // resume runs the handler, and returns the turn's last operation. released reports that this is not
 // the handler's own result.
 func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.TaskOperation, released bool) {
+	r.workerCtx = ctx
 	r.ctx, r.cancel = context.WithCancelCause(ctx)
 	err := r.Start(r.ctx)
-	if err = cmp.Or(err, r.ctx.Err()); err == nil {
+	if err = cmp.Or(err, context.Cause(r.ctx)); err == nil {
+		r.changes.exclusive = r.Strict()
 		for _, name := range r.StoredSteps() {
 			r.steps[name] = false
 		}
 		op, err = r.turn.handle(r.ctx, s)
+		if s.ctx.Err() == nil {
+			r.Returned(err, op.GetFinal())
+		}
 	} else {
 		op = s.outcomeOf(err)
 	}
@@ -62,6 +76,10 @@ func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.Ta
 	end := r.Close(err, s.ctx.Err() != nil)
 	r.storeLate(s.ctx)
 	r.turn.call.out.repair(func(*journal.Transcript) []journal.Piece { return end.Repair })
+	if report := end.Release.GetWaitSpec().GetHold(); report != nil {
+		r.reportHold(report, end.Failure, err)
+		_ = r.turn.call.out.flush() // a hold has no events; the sender reports a failure
+	}
 	if end.Release != nil {
 		return end.Release, true
 	}
@@ -86,6 +104,11 @@ func (r *resumption) end(op *aetherv1.TaskOperation) error {
 	err = r.turn.operate(op)
 	if err == nil || lostTurn(err) || r.turn.ctx.Err() != nil {
 		return err
+	}
+	if op.GetWaitSpec().GetHold() != nil {
+		r.turn.report("holding a call failed", err)
+		delay.Sleep(r.turn.server.ctx, holdAgain)
+		return r.turn.operate(journal.ReturnCall())
 	}
 	stored := r.Rejected(op, failedResult(err))
 	if stored {
@@ -172,6 +195,10 @@ func (r *resumption) Interrupt(failure error) {
 	_ = r.turn.call.out.close(cause) // first, so that nothing that the handler writes about it is stored
 	r.cancel(cause)
 }
+
+func (r *resumption) Withhold() { r.turn.call.out.withhold() }
+
+func (r *resumption) Publish() { r.turn.call.out.publish(r.turn.ctx) }
 
 func (r *resumption) Open(ctx context.Context, afterSeq uint64, digest []byte) (*aetherv1.JournalPage, error) {
 	call := r.turn.call

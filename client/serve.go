@@ -21,11 +21,13 @@ func ServeConcurrency(n int) ServeOption { return func(s *callServer) { s.concur
 
 // ServeAttempts sets the maximum number of attempts of calls whose caller set none,
 // 1 to 100. The default is 1. Allow more only if the handler is safe to repeat.
+// With [ServeStrict] it is the default of [StepOptions.Attempts] instead, and gives the call no attempts.
 func ServeAttempts(n int) ServeOption { return func(s *callServer) { s.attempts = n } }
 
 // ServeResumable declares that the handler's side effects are in steps; see [RunStep]. After a
 // question, a sleep, a deploy or a crash, any replica runs the handler again from its first
 // line. It then gets the stored results in their old order, and stored output is not repeated.
+// Use it with [ServeStrict].
 func ServeResumable() ServeOption { return func(s *callServer) { s.resumable = true } }
 
 // ServeWhenBusy sets the default for the calls of one conversation. Without it, that is
@@ -43,6 +45,8 @@ const (
 // serveMode is what the gateway stores about a handler.
 type serveMode struct {
 	resumable bool
+	strict    bool
+	handlerID string // by it the gateway remembers who has held a call
 	messages  bool
 	whenBusy  aetherv1.WhenBusy
 }
@@ -52,6 +56,8 @@ type callServer struct {
 	serveMode
 	handler               CallHandler
 	concurrency, attempts int
+	version               int
+	declinesStrict        bool
 	ctx                   context.Context // the parent of the handlers' contexts
 	stopped               chan struct{}   // closed when it takes no more calls
 	// busy are the turns that have a slot; the lock of serving guards it. A cancelled
@@ -59,6 +65,8 @@ type callServer struct {
 	busy map[*callTurn]bool
 	// borrowed is how many of them run in the slot of an ancestor, beyond the concurrency.
 	borrowed int
+	// narrowedTypes are the types of results for which it has logged a lost field.
+	narrowedTypes sync.Map
 }
 
 // serving is a client's part as a worker for calls.
@@ -90,7 +98,7 @@ func newServing() *serving {
 // A resumable handler is released instead: by Close when no step runs, and by the end of ctx
 // at once. Another worker continues its call, which costs no attempt.
 func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOption) error {
-	s := &callServer{handler: handler, concurrency: defaultCallConcurrency, attempts: 1, stopped: make(chan struct{})}
+	s := &callServer{handler: handler, concurrency: defaultCallConcurrency, attempts: 1, version: 1, stopped: make(chan struct{})}
 	for _, opt := range opts {
 		opt(s)
 	}
@@ -106,6 +114,15 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	case s.attempts < 1 || s.attempts > maxAttempts:
 		return refused(CodeInvalidArgument, "the attempts must be 1 to %d", maxAttempts)
 	}
+	if e := s.checkStrict(); e != nil {
+		return e
+	}
+	if s.resumable {
+		s.handlerID = newMessageID()
+	}
+	if s.resumable && !s.strict && !s.declinesStrict {
+		c.opts.Logger.Info("add ServeStrict, so that a deploy cannot repeat a step or fail an open call; ServeWithoutStrict omits this line")
+	}
 	var cancel context.CancelFunc
 	s.ctx, cancel = context.WithCancel(ctx)
 	defer cancel()
@@ -115,6 +132,9 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 		return e
 	}
 	err := c.announceCalls(s.ctx)
+	if s.strict && CodeOf(err) == CodeNotImplemented {
+		err = refused(CodeNotImplemented, "ServeStrict needs a gateway of release 0.4.0 or later")
+	}
 	if err == nil {
 		select {
 		case <-s.ctx.Done():
@@ -255,16 +275,24 @@ func (c *Client) announceCalls(ctx context.Context) error {
 func (sv *serving) extension() string {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
+	if sv.mode.strict {
+		return extensionJournal
+	}
 	return callExtension(sv.mode != serveMode{})
 }
 
 func (sv *serving) capacity() *aetherv1.ServeCalls {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
-	r := &aetherv1.ServeCalls{Resumable: sv.mode.resumable, Journal: sv.mode.resumable, WhenBusy: sv.mode.whenBusy, Messages: sv.mode.messages}
+	r := &aetherv1.ServeCalls{
+		Resumable: sv.mode.resumable, Journal: sv.mode.resumable, WhenBusy: sv.mode.whenBusy, Messages: sv.mode.messages, HandlerId: sv.mode.handlerID,
+	}
 	if s := sv.server; s != nil {
 		n := min(s.lingering(), s.concurrency)
 		r.Concurrency, r.Lingering, r.MaxAttempts = uint32(s.concurrency-n), uint32(n), uint32(s.attempts)
+		if s.strict {
+			r.MaxAttempts = 1
+		}
 	}
 	return r
 }

@@ -16,6 +16,9 @@ import (
 // checkpoints. A call starts from the state of the last completed call, so a failed or replaced call
 // leaves no trace. A call sees its own writes. Those of a step are stored with its result, or not at all.
 // A key has at most 256 bytes, and a value 16 MiB. State is safe for concurrent use.
+//
+// In a strict call, a key that a running step has changed belongs to that step. Any other use of it is
+// CodeInvalidArgument, and [State.Items] shows its stored value.
 type State struct{ call *Call }
 
 // State returns the state of the call's conversation. A call without a conversation starts with an
@@ -83,7 +86,11 @@ func (s State) change(ctx context.Context, verb string, change *journal.StateCha
 	}
 	op := &journal.Operation{Type: journal.Put, Name: journal.Digest(verb, change.GetKey())}
 	_, err = r.request(ctx, op, func(ctx context.Context) ([]byte, error) {
-		if err := r.StoreIncluded(change.GetKey(), r.changes.overwrite(change.GetKey())); err != nil {
+		included, err := r.changes.overwrite(change.GetKey())
+		if err == nil {
+			err = r.StoreIncluded(change.GetKey(), included)
+		}
+		if err != nil {
 			return nil, err
 		}
 		return nil, s.store(ctx, change)
@@ -143,12 +150,17 @@ func (s State) fetchWithChanges(ctx context.Context, step *stepOutput, request *
 	pending := &s.call.turn.resumption.changes
 	for {
 		changes := map[string]*journal.StateChange{}
-		pending.collect(step, request, changes) // their steps may end during the request
-		page, err := s.fetch(ctx, request)
+		err := pending.collect(step, request, changes) // their steps may end during the request
 		if err != nil {
 			return nil, err
 		}
-		pending.collect(step, request, changes)
+		page, err := s.fetch(ctx, request)
+		if err == nil {
+			err = pending.collect(step, request, changes)
+		}
+		if err != nil {
+			return nil, err
+		}
 		stored, entries := page.GetEntries(), withChanges(page, changes)
 		if len(entries) > 0 || len(stored) == 0 || !page.GetMore() {
 			if step != nil {

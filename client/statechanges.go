@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -18,6 +19,9 @@ const maxStateValue, maxStateKeys, maxStateBytes = 16 << 20, 10_000, 64 << 20
 // stateChanges are the changes that running steps have made. Each is stored with its step's result, or
 // never. The zero value is ready, and it is safe for concurrent use.
 type stateChanges struct {
+	// exclusive is set before a strict run. A key then belongs to the step that has changed it, so no accesses are noted.
+	exclusive bool
+
 	mu    sync.Mutex
 	byKey map[string][]stepChange // oldest first, and at most one of each step
 	// accesses has those of each running try, by key. time counts them.
@@ -36,6 +40,8 @@ type stepState struct {
 	bytes    int
 	closed   bool
 	included []byte // what commit has found
+	// usedForeignKey makes the try the last, because another would repeat its effects and hide the mistake.
+	usedForeignKey atomic.Bool
 }
 
 func (step *stepOutput) made(c stepChange) bool { return c.step == step }
@@ -67,6 +73,19 @@ func (cs *stateChanges) access(step *stepOutput, key string) *journal.Accesses {
 	return cs.accesses[step][key]
 }
 
+// checkOwner rejects the use of a key that belongs to another step. user is nil outside the steps. The lock is held.
+func (cs *stateChanges) checkOwner(user *stepOutput, key string) error {
+	changes := cs.byKey[key]
+	if !cs.exclusive || len(changes) == 0 || changes[0].step == user {
+		return nil
+	}
+	if user != nil {
+		user.state.usedForeignKey.Store(true)
+	}
+	const advice = "return the value from the step, and change the key in the handler"
+	return refused(CodeInvalidArgument, "the key %q of the state belongs to the running step %q, which has changed it; %s", key, changes[0].step.name, advice)
+}
+
 func (cs *stateChanges) add(step *stepOutput, change *journal.StateChange) error {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
@@ -80,8 +99,15 @@ func (cs *stateChanges) add(step *stepOutput, change *journal.StateChange) error
 	case size > maxStateBytes || len(cs.byKey) > 2*maxStateKeys: // a step may delete all keys, and put as many others
 		return refused(CodeCallLimit, "the state may have at most %d keys and %d bytes", maxStateKeys, maxStateBytes)
 	}
-	accesses := cs.access(step, change.GetKey())
-	if accesses.NoteChange(change.GetValue(), cs.time) {
+	if err := cs.checkOwner(step, change.GetKey()); err != nil {
+		return err
+	}
+	isNew := true
+	if !cs.exclusive {
+		accesses := cs.access(step, change.GetKey())
+		isNew = accesses.NoteChange(change.GetValue(), cs.time)
+	}
+	if isNew {
 		step.state.bytes = size
 		cs.byKey[change.GetKey()] = append(slices.DeleteFunc(changes, step.made), stepChange{step, change, cs.time})
 	}
@@ -89,22 +115,25 @@ func (cs *stateChanges) add(step *stepOutput, change *journal.StateChange) error
 }
 
 // collect adds what a GET or a LIST must show in place of the stored values. step is nil outside the steps.
-func (cs *stateChanges) collect(step *stepOutput, read *aetherv1.CallStateOperation, visible map[string]*journal.StateChange) {
+func (cs *stateChanges) collect(step *stepOutput, read *aetherv1.CallStateOperation, visible map[string]*journal.StateChange) error {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
 	keys := []string{read.GetKey()}
 	if read.GetOp() == aetherv1.CallStateOperation_OP_TYPE_LIST {
 		keys = slices.AppendSeq(slices.Collect(maps.Keys(cs.byKey)), maps.Keys(cs.accesses[step]))
+	} else if err := cs.checkOwner(step, read.GetKey()); err != nil {
+		return err
 	}
 	for _, key := range keys {
 		switch earlier, changes := cs.accesses[step][key].EarlierRead(), cs.byKey[key]; {
 		case !strings.HasPrefix(key, read.GetKey()) || key <= read.GetAfter():
 		case earlier != nil:
 			visible[key] = earlier
-		case len(changes) > 0:
+		case len(changes) > 0 && (!cs.exclusive || step.made(changes[0])):
 			visible[key] = changes[len(changes)-1].StateChange
 		}
 	}
+	return nil
 }
 
 // noteRead takes the entries that a read in a step returns, and what collect has added for it.
@@ -121,7 +150,7 @@ func (cs *stateChanges) noteRead(step *stepOutput, read *aetherv1.CallStateOpera
 	}
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
-	if step.state.closed {
+	if step.state.closed || cs.exclusive {
 		return
 	}
 	for key, entry := range shown {
@@ -191,11 +220,14 @@ func (cs *stateChanges) drop(step *stepOutput) {
 }
 
 // overwrite precedes a change outside the steps. It returns the encoded changes that this includes.
-func (cs *stateChanges) overwrite(key string) []byte {
+func (cs *stateChanges) overwrite(key string) ([]byte, error) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
+	if err := cs.checkOwner(nil, key); err != nil {
+		return nil, err
+	}
 	delete(cs.byKey, key)
-	return cs.include(nil, key, cs.time+1)
+	return cs.include(nil, key, cs.time+1), nil
 }
 
 // withChanges returns the entries of a page as they are after some changes.

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -9,14 +10,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
 const (
-	// maxSteps is the gateway's limit of steps in a call.
+	// maxSteps is the gateway's limit of steps in a call, unless the assignment names another.
 	maxSteps = 1000
 
 	mediaJSON, mediaBytes = "application/json", "application/octet-stream"
@@ -26,8 +30,9 @@ const (
 type StepOptions struct {
 	// Name is unique in the call.
 	Name string
-	// Attempts is the number of tries before the handler sees a failure, up to 100. The default is 1. All
-	// tries have one [Call.StepKey], and none starts before the last has returned.
+	// Attempts is the number of tries before the handler sees a failure, up to 100. The default is 1, or
+	// [ServeAttempts] in a strict call. All tries have one [Call.StepKey], and none starts before the last
+	// has returned.
 	Attempts int
 	// Timeout ends the context of a try after that time; 0 means never.
 	Timeout time.Duration
@@ -49,9 +54,12 @@ type StepOptions struct {
 // the step again, unless the handler has gone on to another step, child or question. A result that cannot
 // be encoded or uploaded is CodeStepFailed too, and no attempt repeats that step.
 //
-// Errors of [RetryAfter], [Drop], [Call.Fail] and [Call.Reject] pass through. If the handler returns that of
-// RetryAfter, the call sleeps and repeats the step, up to ten times without a new attempt. If fn fails after
-// ctx has ended, RunStep returns an error that wraps the context's.
+// Errors of [Drop], [Call.Fail] and [Call.Reject] pass through. If fn fails after ctx has ended, RunStep returns
+// an error that wraps the context's.
+//
+// In a strict call, [RetryAfter] repeats fn until ctx ends. That costs no try, and from 1 s on it releases the worker
+// as [Call.Sleep] does. Otherwise that error passes through too. If the handler returns it, the call sleeps and
+// repeats the step, up to ten times without a new attempt.
 func RunStep[T any](ctx context.Context, call *Call, name string, fn func(ctx context.Context, call *Call) (T, error)) (T, error) {
 	return RunStepWith(ctx, call, StepOptions{Name: name}, fn)
 }
@@ -70,9 +78,20 @@ func RunStepWith[T any](ctx context.Context, call *Call, o StepOptions, fn func(
 	case o.Timeout < 0 || o.Backoff < 0:
 		return zero, refused(CodeInvalidArgument, "a step's timeout and backoff must not be negative")
 	}
+	if o.Attempts == 0 && r.Strict() {
+		o.Attempts = call.turn.server.attempts
+	}
 	var mismatch error
 	s := &stepRun{StepOptions: o, call: call, run: r}
-	s.decode = func(step *aetherv1.CallStep) { value, mismatch = decodeStep[T](step) }
+	s.decode = func(step *aetherv1.CallStep) {
+		value, mismatch = decodeStep[T](step)
+		switch {
+		case mismatch != nil && r.Strict():
+			r.Fail(journal.Diverged(fmt.Sprintf("the stored result of the step %q is no %T: %v", o.Name, zero, mismatch)))
+		case mismatch == nil && s.try == nil:
+			warnOfLostField(s, step, &value)
+		}
+	}
 	s.invoke = func(ctx context.Context, call *Call) (*aetherv1.CallStep, error) {
 		result, err := fn(ctx, call)
 		if err != nil {
@@ -120,6 +139,34 @@ func decodeStep[T any](step *aetherv1.CallStep) (value T, err error) {
 		err = json.Unmarshal(step.GetData(), &value)
 	}
 	return value, err
+}
+
+// warnOfLostField logs a stored field that the result's type lacks, once for each type.
+func warnOfLostField[T any](s *stepRun, step *aetherv1.CallStep, value *T) {
+	if step.GetMediaType() == mediaBytes {
+		return
+	}
+	field := unknownField[T](step.GetData())
+	if field == "" {
+		return
+	}
+	current, _ := json.Marshal(value)      // without an encoding, the field counts as lost
+	if unknownField[T](current) == field { // the type's MarshalJSON adds it
+		return
+	}
+	_, warned := s.call.turn.server.narrowedTypes.LoadOrStore(reflect.TypeFor[T](), true)
+	if !warned {
+		s.run.Logger.Warn("the stored result of a step has a field that its type has lost", "task", s.call.ID, "step", s.Name, "field", field)
+	}
+}
+
+// unknownField returns the first field of some JSON that T lacks, or "". Only the text of an error has its name.
+func unknownField[T any](data []byte) string {
+	decoder := json.NewDecoder(bytes.NewReader(data))
+	decoder.DisallowUnknownFields()
+	err := decoder.Decode(new(T))
+	_, quoted, _ := strings.Cut(fmt.Sprint(err), "unknown field ")
+	return strings.Trim(quoted, `"`)
 }
 
 // digest is the SHA-256 of a list, in base64url. The keys of calls in the old form depend on it, so it must

@@ -74,11 +74,12 @@ func (s *stepRun) execute(ctx context.Context) error {
 func (r *resumption) useStep(name string) *Error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	limit := cmp.Or(int(r.Assignment.GetCall().GetMaxSteps()), maxSteps)
 	switch used, known := r.steps[name]; {
 	case used:
-		return refused(CodeInvalidArgument, "the call already has a step %q; in a loop, put an index into the name", name)
-	case !known && len(r.steps) >= maxSteps: // the gateway would reject it only after its side effect
-		return refused(CodeCallLimit, "a call can have %d steps", maxSteps)
+		return refused(CodeInvalidArgument, "the call already has a step %q; in a loop, put the item's id into the name", name)
+	case !known && len(r.steps) >= limit: // the gateway would reject it only after its side effect
+		return refused(CodeCallLimit, "a call can have %d steps", limit)
 	}
 	r.steps[name] = true
 	return nil
@@ -104,15 +105,19 @@ func (s *stepRun) load(result *journal.Result) error {
 	}
 	whole := &aetherv1.CallStep{MediaType: stored.GetMediaType(), Data: stored.GetData()}
 	_, err = s.call.transfers().fetch(s.run.ctx, stored.GetFiles(), &whole.MediaType, &whole.Data)
-	s.decode(whole)
+	if err == nil {
+		s.decode(whole)
+	}
 	return err
 }
 
 func (s *stepRun) perform(ctx context.Context) (*journal.Result, error) {
 	backoff := delay.Exponential{First: cmp.Or(s.Backoff, defaultStepBackoff), Max: maxStepBackoff, Jitter: 0.5}
-	var pause time.Duration
-	s.tries, pause = s.run.EarlierTries(s.op)
-	for s.began = time.Now(); ; {
+	tries, pause, postponed := s.run.EarlierTries(s.op)
+	if postponed && pause > 0 {
+		return nil, s.run.Postpone(s.op, tries, pause)
+	}
+	for s.tries, s.began = tries, time.Now(); ; {
 		if pause > 0 {
 			slept := s.run.Backoff(ctx, s.op, pause)
 			if !slept {
@@ -135,7 +140,12 @@ func (s *stepRun) perform(ctx context.Context) (*journal.Result, error) {
 			return nil, s.abort(ctx, s.cause)
 		}
 		hint := milliseconds(failure.GetRetryAfterMs())
-		if s.tries >= s.Attempts || hasHappened || failure.GetCode() == journal.CodeDrop || hint > maxStepBackoff {
+		mayRetry := !hasHappened && !s.try.state.usedForeignKey.Load()
+		if s.run.Strict() && mayRetry && failure.GetCode() == journal.CodeRetryAfter {
+			s.discard()
+			return nil, s.run.Postpone(s.op, s.tries-1, hint)
+		}
+		if s.tries >= s.Attempts || !mayRetry || failure.GetCode() == journal.CodeDrop || hint > maxStepBackoff {
 			return s.storeFailure(failure)
 		}
 		s.discard()

@@ -85,6 +85,8 @@ type TaskInfo struct {
 	// QueueReason is why a queued call has not started: its target is unknown, offline,
 	// launching or busy, or its conversation is busy.
 	QueueReason string
+	// Held reports that the call waits for a fix of its agent; see [ServeStrict].
+	Held bool
 	// ParentID, User, EndUser, ConversationScope and Deadline are those of a [Call].
 	ParentID, User, EndUser, ConversationScope string
 	Deadline                                   time.Time
@@ -126,7 +128,7 @@ func newTask(i *aetherv1.TaskInfo) *TaskInfo {
 		Attempt: int(i.GetAttempt()), MaxAttempts: int(i.GetMaxAttempts()), Reason: i.GetError(), Metadata: i.GetMetadata(),
 		Created: timeOf(i.GetCreatedAt()), Started: timeOf(i.GetStartedAt()), Ended: timeOf(i.GetCompletedAt()),
 		QueueReason: i.GetQueueReason(), ParentID: i.GetParentTaskId(), User: i.GetUser(), EndUser: i.GetEndUser(), Deadline: timeOfMS(i.GetDeadlineAtMs()),
-		ConversationScope: i.GetConversationScope(),
+		ConversationScope: i.GetConversationScope(), Held: i.GetHeld(),
 	}
 }
 

@@ -65,7 +65,7 @@ func (r *Run) NoteSeen(key string, seen []byte) {
 	defer r.mu.Unlock()
 	if !bytes.Equal(seen, r.order.results[includedID(key)].GetData()) {
 		r.seen[key] = true
-		r.append(r.ResultEntry(includedID(key), &Result{Data: seen}))
+		r.append(r.resultEntry(includedID(key), &Result{Data: seen}))
 	}
 }
 
@@ -80,7 +80,7 @@ func (r *Run) StoreIncluded(key string, included []byte) error {
 	if !r.seen[key] {
 		included = slices.Concat(seen, included)
 	}
-	r.append(r.ResultEntry(includedID(key), &Result{Included: included}))
+	r.append(r.resultEntry(includedID(key), &Result{Included: included}))
 	r.mu.Unlock()
 	return r.flush()
 }
@@ -124,18 +124,24 @@ func (a *Accesses) NoteRead(value []byte, found bool, time int) {
 
 // NoteChange reports whether a change is new. After a read, a repeated one may have another value.
 func (a *Accesses) NoteChange(value []byte, time int) (isNew bool) {
-	checksum, isDerived := crc32.ChecksumIEEE(value[:min(len(value), checkedBytes)]), a.hasRead
+	change := &access{Checksum: crc32.ChecksumIEEE(value[:min(len(value), checkedBytes)]), WholeChecksum: new(crc32.ChecksumIEEE(value))}
+	isDerived := a.hasRead
 	a.hasRead = false
 	for a.EarlierRead() != nil {
 		a.position++
 	}
-	if a.position < len(a.all) && (isDerived || a.all[a.position].GetChecksum() == checksum) {
+	if a.position < len(a.all) && (isDerived || sameChange(a.all[a.position], change)) {
 		a.position++
 		return false
 	}
 	a.all, a.times, a.stored = a.all[:a.position], a.times[:a.position], min(a.stored, a.position)
-	a.append(&access{Checksum: checksum}, time)
+	a.append(change, time)
 	return true
+}
+
+// sameChange compares whole values, unless an SDK before 0.5.0 has stored the change.
+func sameChange(stored, change *access) bool {
+	return stored.GetChecksum() == change.GetChecksum() && (stored.WholeChecksum == nil || stored.GetWholeChecksum() == change.GetWholeChecksum())
 }
 
 // Encode returns the unstored accesses before a time as an IncludedChanges, if one is a change. a may be nil.

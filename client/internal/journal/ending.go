@@ -43,11 +43,18 @@ func (r *Run) Raised(op *Operation, err error) {
 	}
 }
 
-// Fail fails the attempt, whatever the handler does.
+// Fail fails the attempt, whatever the handler does. It holds a strict call instead, if the run does not fit yet
+// or the error is [Diverged].
 func (r *Run) Fail(err error) { r.update(func() { r.fail(err) }) }
 
 func (r *Run) fail(err error) {
-	if !r.isOver() {
+	switch _, diverged := errors.AsType[Diverged](err); {
+	case r.isOver():
+	case diverged && r.Strict():
+		r.hold(err.Error(), nil, nil)
+	case r.fit != nil:
+		r.hold("the replay fails: "+err.Error(), nil, err)
+	default:
 		r.failures.fatal = err
 		r.Host.Interrupt(err)
 	}
@@ -57,7 +64,7 @@ func (r *Run) fail(err error) {
 type Ending struct {
 	// Repair is the last output.
 	Repair []Piece
-	// Release or Failure replaces the handler's result.
+	// Release or Failure replaces the handler's result. A hold is a release, and may have its cause as Failure.
 	Release *aetherv1.TaskOperation
 	Failure error
 	// Final reports that a further attempt would fail alike.
@@ -86,11 +93,14 @@ func (r *Run) Close(result error, interrupted bool) Ending {
 // last operation was applied in the same write.
 func (r *Run) StoreRest(end *aetherv1.TaskOperation) (applied bool, err error) {
 	completes := end.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE
-	if completes && !r.hasCut {
+	if completes && r.cut == nil {
 		return false, nil
 	}
 	if !completes && !end.GetFinal() {
 		r.log.remember(r.Cache) // the next turn may begin before the gateway's response
+	}
+	if r.fit != nil || r.held != nil {
+		return false, nil
 	}
 	applied = r.log.endWith(end)
 	if applied {
@@ -104,13 +114,13 @@ func (r *Run) conclude(result error) (end Ending) {
 		_, diverged := errors.AsType[Diverged](fatal)
 		return Ending{Failure: fatal, Final: diverged}
 	}
-	if r.replay != nil && r.waits.release == nil {
-		expected := r.expected()
-		if expected == nil {
-			r.goLive()
-		} else if result == nil { // an error amid a replay must not cost the order
-			r.diverge("returns early")
-		}
+	switch {
+	case r.held != nil:
+		return Ending{Release: r.held.wait, Failure: r.held.cause}
+	case r.fit != nil:
+		return Ending{Release: r.waits.release}
+	case r.waits.release == nil:
+		r.endReplay(result)
 	}
 	end.Release = r.waits.release
 	moves := end.Release.GetOp() == aetherv1.TaskOperation_OP_TYPE_REJECT
@@ -134,6 +144,17 @@ func (r *Run) conclude(result error) (end Ending) {
 	return end
 }
 
+// endReplay follows the handler's result.
+func (r *Run) endReplay(result error) {
+	switch {
+	case r.replay == nil:
+	case r.expected() == nil:
+		r.goLive()
+	case result == nil: // an error amid a replay must not cost the order
+		r.diverge("returns early")
+	}
+}
+
 // prepareRetry looks at the failures of operations that have left the handler. If they all ask for a later
 // try, it returns the sleep before that.
 func (r *Run) prepareRetry(result error) (sleep *aetherv1.TaskOperation, final bool) {
@@ -146,7 +167,7 @@ func (r *Run) prepareRetry(result error) (sleep *aetherv1.TaskOperation, final b
 		}
 		stored := f.op.result.GetError()
 		final = final || stored.GetCode() == CodeUnstorable
-		repeatable := r.replay == nil && r.reopen(f)
+		repeatable := !r.Strict() && r.replay == nil && r.reopen(f)
 		repeats = repeats && repeatable && stored.GetCode() == CodeRetryAfter
 		delayMS = max(delayMS, stored.GetRetryAfterMs())
 		if first == "" {

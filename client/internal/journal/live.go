@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 )
 
-// advanceLive does the next thing in a run that has caught up. It reports whether it has handed out an outcome.
+// advanceLive does the next thing in a run that has caught up. It reports whether it has handed out an outcome,
+// or has held the call.
 func (r *Run) advanceLive() bool {
+	r.resumeSteps()
 	r.fireTimer()
 	missed := slices.ContainsFunc(r.open, func(op *Operation) bool { return op.Type == Sleep && !op.New && op.result != nil })
 	r.waits.overslept = r.waits.overslept || missed && len(r.open) > 1
@@ -24,7 +27,7 @@ func (r *Run) advanceLive() bool {
 	if next == nil && !r.holdsWork() {
 		r.considerRelease()
 	}
-	return false
+	return r.held != nil
 }
 
 // holdsWork reports whether new work must wait for a sleep that may race it. Such a sleep is due, or belongs
@@ -45,7 +48,7 @@ func (r *Run) nextOutcome() (*Operation, *Result) {
 	var loose, oldest *Operation
 	inserting, behind := false, false
 	for _, op := range r.open {
-		inserting = inserting || op.New && op.Type == Step && (op.phase != idle || r.admitsWork())
+		inserting = inserting || op.New && op.Type == Step && !op.isPostponed() && (op.phase != idle || r.admitsWork())
 		switch result := r.resultOf(op); {
 		case op.phase == loading:
 			behind = r.ordered
@@ -63,6 +66,9 @@ func (r *Run) nextOutcome() (*Operation, *Result) {
 		case oldest == nil || result.GetAtMs() < r.resultOf(oldest).GetAtMs():
 			oldest = op
 		}
+	}
+	if r.fit != nil { // nothing starts, so nothing is worth waiting for
+		inserting, behind = false, false
 	}
 	switch {
 	case behind:
@@ -93,7 +99,7 @@ func (r *Run) startOperations() {
 		if !r.awaitsStart(op) {
 			continue
 		}
-		if op.Type.keepsWorker() {
+		if op.keepsWorker() {
 			// A release waits for the running steps, and those may need a lock that a branch holds around the state.
 			unblocks := stepRuns && (op.Type == Get || op.Type == Put)
 			if held || !admits && !unblocks {
@@ -107,12 +113,15 @@ func (r *Run) startOperations() {
 }
 
 func (r *Run) awaitsStart(op *Operation) bool {
-	return op.phase == idle && op.Perform != nil && op.loose == nil && !op.isCancelled() && r.resultOf(op) == nil
+	return op.phase == idle && !op.isPostponed() && op.Perform != nil && op.loose == nil && !op.isCancelled() && r.resultOf(op) == nil
 }
 
 // isImplied reports whether any later run begins an operation too, even without the unstored entries.
 // A lone operation after a stored success is implied, so a sequential step costs one write.
 func (r *Run) isImplied(op *Operation) bool {
+	if r.Strict() && op.Type != Step { // other code might not begin it, and nothing would store it soon
+		return false
+	}
 	entries := r.order.entries
 	last := len(entries) - 1
 	if len(r.open) > 1 || entries[last] != op.begin || op.branch != r.branches.root {
@@ -123,11 +132,12 @@ func (r *Run) isImplied(op *Operation) bool {
 }
 
 func (r *Run) isWorking() bool {
-	return slices.ContainsFunc(r.open, func(op *Operation) bool { return op.phase == performing && op.Type.keepsWorker() && !op.resting })
+	return slices.ContainsFunc(r.open, func(op *Operation) bool { return op.phase == performing && op.keepsWorker() && !op.resting })
 }
 
 // checkStalled reports whether the handler waits for what an earlier run gave up. That run may have acted
-// on it, so the call fails unless the handler gives it up in time too.
+// on it, so the call fails unless the handler gives it up in time too. In a strict run that fits, the operation
+// was forgiven, and starts then.
 func (r *Run) checkStalled() bool {
 	i := slices.IndexFunc(r.open, func(op *Operation) bool { return op.loose.GetKind() == kindAbandon })
 	if i < 0 {
@@ -135,7 +145,13 @@ func (r *Run) checkStalled() bool {
 	}
 	op := r.open[i]
 	waiting := r.waitUntil(r.activeAt.Add(milliseconds(op.loose.GetWaitMs()) + margin))
-	if !waiting {
+	switch {
+	case waiting:
+	case r.Strict():
+		r.append(fact(forgivenID, op.ID))
+		r.findLoose(op)
+		r.setAlarm(time.Now())
+	default:
 		r.fail(Diverged(fmt.Sprintf("an earlier run gave up %q, but the handler now waits for it", op.ID)))
 	}
 	return true

@@ -17,6 +17,9 @@ import (
 // batchBytes is about the size of one write, and of one read of steps.
 const batchBytes = 1 << 20
 
+// maxNames is the gateway's limit of steps in one read.
+const maxNames = 1000
+
 // lastBytes bounds the entries that share a frame with the turn's last operation.
 const lastBytes = 32 << 10
 
@@ -35,6 +38,7 @@ type log struct {
 	turn             uint64
 	writing, reading chan struct{} // locks that are held across a request
 	rejection        error         // writing guards it
+	first            *entry        // the version, with which the first record of a strict call begins
 
 	mu        sync.Mutex
 	confirmed *confirmed
@@ -135,7 +139,10 @@ func (l *log) namesFrom(first string) []string {
 	start := slices.IndexFunc(l.unread, func(e *entry) bool { return nameOf(e.GetId()) == first })
 	for _, e := range l.unread[start+1:] {
 		size += e.GetResult().GetSize()
-		if name := nameOf(e.GetId()); size <= batchBytes && l.confirmed.steps[name] == nil {
+		if size > batchBytes || len(names) == maxNames {
+			break
+		}
+		if name := nameOf(e.GetId()); l.confirmed.steps[name] == nil {
 			names = append(names, name)
 		}
 	}
@@ -241,7 +248,19 @@ func (l *log) nextChange() *aetherv1.JournalChange {
 	return change
 }
 
+// recordOf returns the next record, with the version if it is the first.
+func (l *log) recordOf(entries ...*entry) *aetherv1.JournalRecord {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.first != nil && l.confirmed.seq == 0 {
+		entries = slices.Insert(entries, 0, l.first)
+	}
+	return &aetherv1.JournalRecord{Entries: entries}
+}
+
 func (l *log) write(change *aetherv1.JournalChange, end *aetherv1.TaskOperation) error {
+	count := len(change.GetRecord().GetEntries())
+	change.Record = l.recordOf(change.GetRecord().GetEntries()...)
 	record, err := proto.Marshal(change.GetRecord())
 	if err != nil {
 		return err
@@ -258,7 +277,6 @@ func (l *log) write(change *aetherv1.JournalChange, end *aetherv1.TaskOperation)
 	for _, step := range change.GetSteps() {
 		c.keep(step)
 	}
-	count := len(change.GetRecord().GetEntries())
 	l.queue, l.written = slices.Delete(l.queue, 0, count), l.written+count
 	return nil
 }

@@ -11,6 +11,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
+// unstoredBegin is how long a strict step that has started at once runs before its BEGIN is stored.
+const unstoredBegin = 10 * time.Millisecond
+
 // ErrInterrupted means that an operation has no result, because its context or the run has ended.
 var ErrInterrupted = errors.New("the operation was interrupted")
 
@@ -23,8 +26,8 @@ type Operation struct {
 	// Label is that of a question, and DurationMS that of a timer.
 	Label      string
 	DurationMS int64
-	// Child is the call that a read waits for.
-	Child string
+	// Child returns the call that a read waits for. It runs under the lock.
+	Child func() string
 	// Behind marks a read of what its child did before this run, until [Run.CaughtUp]. Newer results wait for it.
 	Behind bool
 	// Scope is what [Run.Scope] returns inside Perform.
@@ -53,13 +56,16 @@ type Operation struct {
 	resting bool    // it waits between two tries
 	awaited bool    // its branch is blocked in it
 
+	postponedToMS int64 // when a step goes on after [Run.Postpone]
+	sleeps        bool  // it needs no worker until then
+
 	loose     *entry // its outcome before a cut
 	looseRank int
 
 	wait      *aetherv1.TaskOperation // with which it wants to end the turn
 	waitSince time.Time
 
-	receiving    *receiving // of a receive
+	receiving    *receiving // of a receive, or of a wait for messages
 	needsReceive bool       // it is a time limit that does not fire until its branch has begun a receive
 }
 
@@ -74,6 +80,8 @@ const (
 )
 
 func (op *Operation) isCancelled() bool { return op.ctx.Err() != nil }
+
+func (op *Operation) keepsWorker() bool { return op.Type.keepsWorker() && op.receiving == nil }
 
 // Do begins an operation, and waits for its outcome. If an earlier run got a result, so does this one,
 // even if ctx has ended. The error is that of Perform, or else [ErrInterrupted].
@@ -125,6 +133,7 @@ func (r *Run) begin(ctx context.Context, b *branch, op *Operation) (stored *Resu
 	op.begin = &entry{Kind: kindBegin, Id: op.ID, Cause: b.cause, WaitMs: r.waitOf(b), Label: op.Label, DurationMs: op.DurationMS}
 	op.begin.Build, op.begin.Turn = build(), r.Assignment.GetTurn()
 	r.activeAt = op.beganAt
+	r.fit.noteBegin(op)
 	switch {
 	case op.Type.isTimer():
 		op.begin.AtMs = r.nowMS()
@@ -169,7 +178,7 @@ func (r *Run) await(op *Operation) (result *Result, err error) {
 		case <-r.ctx.Done():
 		}
 		r.update(func() {
-			if op.phase == performing && op.Type.keepsWorker() { // the run ended just before its start
+			if op.phase == performing && op.keepsWorker() { // the run ended just before its start
 				r.working.Done()
 			}
 			if op.phase == handed {
@@ -195,10 +204,13 @@ func (r *Run) perform(op *Operation, storeFirst bool) (err error) {
 	defer r.update(func() { // Perform may panic
 		op.branch.scope = outer
 		op.phase, op.result, op.wait = performed, cmp.Or(result, r.order.results[op.ID]), nil
+		if op.postponedToMS > 0 {
+			op.phase = idle
+		}
 		if result != nil && result.GetAtMs() == 0 {
 			result.AtMs = r.nowMS()
 		}
-		if op.Type.keepsWorker() {
+		if op.keepsWorker() {
 			r.working.Done()
 		}
 	})
@@ -212,6 +224,10 @@ func (r *Run) perform(op *Operation, storeFirst bool) (err error) {
 	}
 	if err != nil || ctx.Err() != nil || r.ctx.Err() != nil {
 		return ErrInterrupted
+	}
+	if r.Strict() && op.Type == Step && !storeFirst {
+		storing := time.AfterFunc(unstoredBegin, func() { _ = r.flush() }) // a failure ends the run
+		defer storing.Stop()
 	}
 	result, err = op.Perform(ctx)
 	return err

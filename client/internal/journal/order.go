@@ -3,6 +3,7 @@ package journal
 import (
 	"maps"
 	"slices"
+	"strconv"
 
 	"google.golang.org/protobuf/proto"
 
@@ -32,6 +33,17 @@ const (
 	CodeUnstorable = "UNSTORABLE"
 )
 
+// The entries that belong to no operation. The name of the first is the call's version.
+const (
+	versionType Type = "version"
+	forgivenID       = "forgiven:#0"
+)
+
+// fact returns an entry outside the order, which older SDKs ignore.
+func fact(id, label string) *entry {
+	return &entry{Kind: kindResult, Id: id, Label: label, Result: &Result{}}
+}
+
 func isOutcome(e *entry) bool { return e.GetKind() == kindEnd || e.GetKind() == kindAbandon }
 
 // order is the folded state of a journal. It does no I/O, and never changes an entry.
@@ -53,12 +65,18 @@ type order struct {
 	inherited map[string]*Result // the results of earlier attempts
 	attempt   int32
 	strikes   int // the divergences in a row that have cost a question its reply
+
+	version int // from 1 on, the call is strict
+	// required has the operations that a strict run must repeat, each with the count of requirements before it.
+	required     map[string]int
+	requirements int
 }
 
 func newOrder() *order {
 	return &order{
 		begins: map[string]*entry{}, results: map[string]*Result{}, reopened: map[string]bool{}, repeats: map[string]int{},
 		tries: map[string]*entry{}, unanswered: map[string]string{}, included: map[string]map[string][]*access{}, attempt: 1,
+		required: map[string]int{},
 	}
 }
 
@@ -67,6 +85,7 @@ func (o *order) apply(e *entry) {
 	case kindBegin:
 		o.entries = append(o.entries, e)
 		o.begins[e.GetId()] = e
+		o.require(e.GetId())
 		clear(o.reopened)
 	case kindWrite:
 		o.entries = append(o.entries, e)
@@ -82,7 +101,7 @@ func (o *order) apply(e *entry) {
 		}
 		o.dropLoose(e.GetId())
 	case kindResult:
-		o.close(e)
+		o.applyResult(e)
 	case kindCut:
 		costReply := o.cut(int(e.GetPosition()), e.GetAtMs())
 		if costReply {
@@ -96,6 +115,36 @@ func (o *order) apply(e *entry) {
 	case kindRetry:
 		o.retry(e)
 	}
+}
+
+func (o *order) applyResult(e *entry) {
+	switch id := e.GetId(); {
+	case typeOf(id) == versionType:
+		o.version, _ = strconv.Atoi(nameOf(id)) // a malformed one counts as 0, as at the gateway
+		o.strikes = 0
+	case id == forgivenID:
+		delete(o.required, e.GetLabel())
+		if i := o.looseIndex(e.GetLabel()); i >= 0 && o.loose[i].GetKind() == kindAbandon {
+			o.dropLoose(e.GetLabel())
+		}
+	case typeOf(id) == Step:
+		o.require(id) // a late write has no BEGIN
+		o.close(e)
+	default:
+		o.close(e)
+	}
+}
+
+func (o *order) require(id string) {
+	if _, known := o.required[id]; !known {
+		o.required[id] = o.requirements
+		o.requirements++
+	}
+}
+
+// requiredIDs returns the required operations, oldest first.
+func (o *order) requiredIDs() []string {
+	return slices.SortedFunc(maps.Keys(o.required), func(a, b string) int { return o.required[a] - o.required[b] })
 }
 
 func (o *order) close(e *entry) {
@@ -118,7 +167,10 @@ func (o *order) looseIndex(id string) int {
 }
 
 func (o *order) dropLoose(id string) {
-	o.loose = slices.DeleteFunc(o.loose, func(e *entry) bool { return e.GetId() == id })
+	if i := o.looseIndex(id); i >= 0 { // it is usually near the start, so the older ones move
+		copy(o.loose[1:], o.loose[:i])
+		o.loose = o.loose[1:]
+	}
 }
 
 // isDistinct reports whether a question has a key or data that no other question of the call has.
@@ -196,6 +248,9 @@ func (o *order) retry(retry *entry) {
 	}
 	o.entries = o.entries[:kept]
 	for _, e := range removed {
+		if e.GetKind() == kindBegin {
+			delete(o.required, e.GetId())
+		}
 		if e.GetKind() == kindBegin && typeOf(e.GetId()) != Sleep {
 			delete(o.begins, e.GetId())
 			delete(o.results, e.GetId())

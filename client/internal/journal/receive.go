@@ -17,9 +17,13 @@ type receiving struct {
 }
 
 // NewReceive returns the operation that waits for the body at a position. read returns nil while there is none.
+// The empty name stands for the messages of the caller.
 func (r *Run) NewReceive(callback string, position uint32, read func(context.Context) (*Result, error)) *Operation {
 	wait := &receiving{callback: callback, position: position, readAgain: make(chan struct{}, 1)}
 	op := &Operation{Type: Receive, Name: fmt.Sprint(position, " ", callback), Behind: true, receiving: wait}
+	if callback == "" {
+		op.Type, op.Name = Messages, fmt.Sprint(position)
+	}
 	op.Perform = func(ctx context.Context) (*Result, error) {
 		for {
 			result, err := read(ctx)
@@ -53,7 +57,7 @@ func (r *Run) noteReceive(b *branch) {
 // rereadCallbacks holds back all results until each receive has read again, because its body may be older than they are.
 func (r *Run) rereadCallbacks() {
 	for _, op := range r.open {
-		if op.Type != Receive || op.phase != performing {
+		if op.receiving == nil || op.phase != performing {
 			continue
 		}
 		op.Behind = true
@@ -68,7 +72,7 @@ func (r *Run) rereadCallbacks() {
 // is too rough to call such a body late.
 func (r *Run) preferBodies() {
 	for _, receive := range r.open {
-		if receive.Type != Receive || receive.result == nil {
+		if receive.receiving == nil || receive.result == nil {
 			continue
 		}
 		for _, timer := range r.open {
@@ -83,7 +87,7 @@ func (r *Run) preferBodies() {
 func (r *Run) awaitedCallbacks() (positions map[string]uint32, receive *Operation) {
 	positions = map[string]uint32{}
 	for _, op := range r.open {
-		if op.Type != Receive {
+		if op.receiving == nil {
 			continue
 		}
 		wait := op.receiving

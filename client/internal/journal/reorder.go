@@ -9,7 +9,8 @@ import (
 
 // A loop over a map begins its operations in another order in each run. The engine must not give a reply to a
 // question after other operations than before, because those may be what the user has approved. It can run the
-// handler again until the order is the stored one, which has no effect but to take some time.
+// handler again until the order is the stored one, which has no effect but to take some time. A strict run
+// does so before a hold too.
 
 // maxReruns bounds those runs. A map of up to eight keys repeats an order in at least one of eight loops.
 const maxReruns = 64
@@ -33,12 +34,17 @@ func (r *Run) rerunForOrder(op *Operation) bool {
 			first, last = cmp.Or(first, e), e
 		}
 	}
-	sameCode := last.GetBuild() != 0 && last.GetBuild() == build()
-	if !sameCode || first.GetId() == op.ID || r.Assignment.GetTurn() > last.GetTurn()+maxReruns || !r.wouldLoseReply() {
+	if !r.mayRerun(last) || first.GetId() == op.ID || !r.wouldLoseReply() {
 		return false
 	}
 	r.release(ReturnCall())
 	return true
+}
+
+// mayRerun reports whether this code has made the journal's last begin, and has runs left to repeat it.
+func (r *Run) mayRerun(last *entry) bool {
+	sameCode := last.GetBuild() != 0 && last.GetBuild() == build() && !r.isOutdated()
+	return sameCode && r.Assignment.GetTurn() <= last.GetTurn()+maxReruns
 }
 
 // wouldLoseReply reports whether a divergence at the replay's position would cost a reply.

@@ -101,7 +101,7 @@ func (r *Run) advanceReplay() bool {
 	}
 	overtakeAfter, divergeAfter := r.patience(expected)
 	if next != nil && r.mayOvertake(next, place) {
-		waiting := r.waitUntil(r.activeAt.Add(overtakeAfter))
+		waiting := r.waitUntil(r.lastProgress().Add(overtakeAfter))
 		return !waiting && r.handStored(next, place)
 	}
 	if overtakeAfter == 0 && r.rerunForOrder(r.open[len(r.open)-1]) {
@@ -110,7 +110,7 @@ func (r *Run) advanceReplay() bool {
 	if divergeAfter >= margin && r.isReplyAtStake() {
 		divergeAfter += longMargin - margin
 	}
-	waiting := r.waitUntil(r.activeAt.Add(divergeAfter))
+	waiting := r.waitUntil(r.lastProgress().Add(divergeAfter))
 	if !waiting {
 		r.diverge("does not repeat " + describe(expected))
 	}
@@ -159,11 +159,14 @@ func (r *Run) mayOvertake(op *Operation, place int) bool {
 func (r *Run) patience(expected *entry) (overtake, diverge time.Duration) {
 	wait := milliseconds(expected.GetWaitMs())
 	switch {
-	case expected.GetCause() == strayCause && r.replay.overtaken > r.replay.position:
+	case expected.GetCause() == strayCause && r.replay != nil && r.replay.overtaken > r.replay.position:
 		return strayReaction, wait + margin
 	case expected.GetCause() == strayCause:
 		return shortMargin, wait + margin
 	case r.branches.running == 0 && !r.branches.hasStrays && !slices.ContainsFunc(r.open, r.awaitsCancellation):
+		if r.fit != nil && r.mayRerun(r.fit.lastBegin) {
+			return 0, 0 // the margin would delay each of the reruns
+		}
 		return 0, shortMargin // no branch can make the entry
 	}
 	return wait + margin, wait + margin
@@ -176,6 +179,9 @@ func (r *Run) isReplyAtStake() bool {
 
 // awaitsCancellation reports whether the handler's own timer may end an operation, as in an earlier run.
 func (r *Run) awaitsCancellation(op *Operation) bool {
+	if r.replay == nil {
+		return op.loose.GetKind() == kindAbandon || r.hasOwnDeadline(op)
+	}
 	i, stored := r.replay.places[entryKey{op.ID, true}]
 	if !stored || r.order.entries[i].GetKind() != kindAbandon || op.Type == Timeout || op.isCancelled() {
 		return false
@@ -262,11 +268,15 @@ func (r *Run) goLive() {
 }
 
 func (r *Run) diverge(how string) {
-	r.Logger.Warn("a handler differs from the journal of its call", "task", r.Assignment.GetTaskId(), "how", how)
-	r.hasCut = true
 	p, expected := r.replay, r.expected()
 	cut := &entry{Kind: kindCut, Id: expected.GetId(), Position: uint32(p.position), AtMs: r.nowMS(), Label: how}
+	r.cut = cut
+	r.warnOfCut()
 	if p.doubtful >= 0 && p.doubtful < p.position { // a swapped reply may be the reason, so a new run asks again
+		if r.Strict() {
+			r.fail(Diverged("the handler " + how + ", and its goroutines may have swapped their replies; give equal questions keys"))
+			return
+		}
 		cut.Position = uint32(p.doubtful)
 		r.append(cut)
 		r.release(ReturnCall())
@@ -275,6 +285,13 @@ func (r *Run) diverge(how string) {
 	r.append(cut)
 	r.Transcript.locked(func() { r.Transcript.diverged = true })
 	r.goLive()
+}
+
+// warnOfCut logs a divergence that will be stored.
+func (r *Run) warnOfCut() {
+	if r.cut != nil && r.fit == nil {
+		r.Logger.Warn("a handler differs from the journal of its call", "task", r.Assignment.GetTaskId(), "how", r.cut.GetLabel())
+	}
 }
 
 func describe(e *entry) string {

@@ -1,6 +1,6 @@
 // Package journal is the engine of the Go SDK's resumable handlers. It gives a handler the outcomes of its
-// operations, stores their order, and repeats that in a replay. docs/reference/journal.md is the
-// specification, and journal-go.md beside it has the rules for goroutines.
+// operations, stores their order, and repeats that in a replay. docs/reference/journal-specification.md
+// has the rules, and journal-go.md beside it has those for goroutines.
 //
 // Package client defines what each operation does, and makes the requests.
 package journal
@@ -8,6 +8,7 @@ package journal
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"log/slog"
 	"sync"
 	"time"
@@ -36,6 +37,9 @@ type Host interface {
 	// Interrupt closes the output, and then ends the handler's context. A nil failure means a release.
 	// It must not call the run.
 	Interrupt(failure error)
+	// Withhold keeps the output in memory, until Publish sends it. Withhold must not call the run.
+	Withhold()
+	Publish()
 }
 
 // Diverged is the failure of a call whose handler cannot continue its journal.
@@ -50,6 +54,8 @@ type Options struct {
 	Transcript *Transcript
 	Logger     *slog.Logger
 	Assignment *aetherv1.TaskAssignment
+	// HandlerVersion is 0 unless the handler is strict.
+	HandlerVersion int
 }
 
 // Run is one run of a handler, from its first line. While it replays, outcomes come from the stored order.
@@ -61,18 +67,23 @@ type Run struct {
 	Options
 	log      *log
 	ordered  bool // fixed by Start
+	version  int  // fixed by Start
 	assigned time.Time
 
 	mu      sync.Mutex
 	ctx     context.Context // the handler's; nil before Start
 	order   *order
 	numbers *numbers
-	replay  *replay // nil once the run has caught up
-	hasCut  bool
+	replay  *replay      // nil once the run has caught up
+	cut     *entry       // nil unless the run has diverged
 	open    []*Operation // oldest first
 	alarm   *time.Timer
 	alarmAt time.Time
 	working sync.WaitGroup // the operations that keep the worker
+
+	fit        *fit // nil unless a strict run has yet to repeat its journal
+	publishing bool // it has just done so, and sends what it has withheld
+	held       *held
 
 	branches branches
 	waits    waits
@@ -116,9 +127,32 @@ func (r *Run) Start(ctx context.Context) error {
 			r.replay = newReplay(r.order)
 		}
 		r.ctx, r.started, r.handedAt = ctx, time.Now(), time.Now()
+		r.takeVersion()
 	})
 	return nil
 }
+
+// takeVersion gives the run the rules under which its call began.
+func (r *Run) takeVersion() {
+	switch {
+	case r.order.version > 0:
+		r.version, r.fit = min(r.order.version, max(r.HandlerVersion, 1)), newFit(r.order)
+		r.Host.Withhold()
+	case r.ordered && r.HandlerVersion > 0 && r.log.confirmed.seq == 0:
+		r.version = r.HandlerVersion
+		r.log.first = fact(idOf(versionType.prefix(fmt.Sprint(r.version)), 0), "")
+	}
+}
+
+// Version returns that of the call, which is 0 unless it is strict.
+func (r *Run) Version() int { return r.version }
+
+// isOutdated reports whether the call's version exceeds the handler's. Such a run never fits. It replays only to
+// tell the operator what it leaves out.
+func (r *Run) isOutdated() bool { return r.order.version > r.version }
+
+// Strict reports whether the call has the strict rules.
+func (r *Run) Strict() bool { return r.version > 0 }
 
 // restore precedes the handler, and needs no lock.
 func (r *Run) restore(ctx context.Context) error {
@@ -216,13 +250,18 @@ func (r *Run) StoreStep(op *Operation, result *Result, step *aetherv1.CallStep, 
 		return r.Host.WriteUnordered(&aetherv1.JournalChange{Steps: []*aetherv1.CallStep{step}, State: commit()})
 	}
 	r.mu.Lock()
-	r.appendItem(unstored{entry: r.ResultEntry(op.ID, result), step: step, state: commit()})
+	r.appendItem(unstored{entry: r.resultEntry(op.ID, result), step: step, state: commit()})
 	r.mu.Unlock()
 	return r.flush()
 }
 
-// ResultEntry returns the entry of a result that an operation has got just now. It needs no lock.
-func (r *Run) ResultEntry(id string, result *Result) *aetherv1.JournalEntry {
+// LateRecord returns the record of a step that has succeeded after its call's end.
+func (r *Run) LateRecord(id string, result *Result) *aetherv1.JournalRecord {
+	return r.log.recordOf(r.resultEntry(id, result))
+}
+
+// resultEntry returns the entry of a result that an operation has got just now. It needs no lock.
+func (r *Run) resultEntry(id string, result *Result) *aetherv1.JournalEntry {
 	result.AtMs = r.nowMS()
 	return &entry{Kind: kindResult, Id: id, Result: result}
 }
@@ -236,11 +275,12 @@ func (r *Run) StoreTry(op *Operation, tries int, backoff time.Duration) error {
 }
 
 // EarlierTries returns the tries that a step has failed in earlier runs, and what is left of its backoff.
-func (r *Run) EarlierTries(op *Operation) (tries int, backoff time.Duration) {
+// postponed reports that this is the delay of [Run.Postpone].
+func (r *Run) EarlierTries(op *Operation) (tries int, backoff time.Duration, postponed bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	last := r.order.tries[op.ID]
-	return int(last.GetPosition()), milliseconds(max(last.GetAtMs()-r.nowMS(), 0))
+	return int(last.GetPosition()), milliseconds(max(last.GetAtMs()-r.nowMS(), 0)), last.GetLabel() == CodeRetryAfter
 }
 
 // flush stores all entries, or fails the attempt. The lock is not held.
@@ -303,10 +343,16 @@ func (r *Run) update(change func()) {
 	change()
 	for progress := true; progress && !r.isOver(); {
 		switch {
+		case r.held != nil && !r.isWorking():
+			r.release(r.held.wait)
+		case r.held != nil || r.publishing:
+			progress = false
 		case r.waits.draining && !r.isWorking():
 			r.release(ReturnCall())
 		case r.replay != nil:
 			progress = r.advanceReplay()
+		case r.fit != nil:
+			progress = r.advanceUnfit()
 		default:
 			progress = r.advanceLive()
 		}
@@ -320,18 +366,22 @@ func (r *Run) isOver() bool { return r.ctx == nil || r.ctx.Err() != nil }
 
 // waitUntil reports whether a time is still to come, and then makes the run advance at that time.
 func (r *Run) waitUntil(due time.Time) (waiting bool) {
-	left := time.Until(due)
-	if left <= 0 {
-		return false
+	waiting = time.Until(due) > 0
+	if waiting {
+		r.setAlarm(due)
 	}
-	switch {
+	return waiting
+}
+
+// setAlarm makes the run advance at a time, or earlier.
+func (r *Run) setAlarm(due time.Time) {
+	switch left := time.Until(due); {
 	case r.alarm == nil:
 		r.alarm, r.alarmAt = time.AfterFunc(left, r.advance), due
 	case due.Before(r.alarmAt) || !r.alarmAt.After(time.Now()):
 		r.alarm.Reset(left)
 		r.alarmAt = due
 	}
-	return true
 }
 
 func milliseconds(ms int64) time.Duration { return time.Duration(ms) * time.Millisecond }

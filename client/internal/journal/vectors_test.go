@@ -30,6 +30,16 @@ type vectors struct {
 		Entries []json.RawMessage
 		Expect  folded
 	}
+	StrictFolds []struct {
+		Why     string
+		Entries []json.RawMessage
+		Expect  strictlyFolded
+	} `json:"strict_folds"`
+}
+
+type strictlyFolded struct {
+	Version, Strikes            int
+	Required, Outcomes, Results []string
 }
 
 type folded struct {
@@ -44,7 +54,7 @@ func readVectors(t *testing.T) (v vectors) {
 	if err == nil {
 		err = json.Unmarshal(data, &v)
 	}
-	if err != nil || min(len(v.Digests), len(v.StepKeys), len(v.Questions), len(v.Folds)) == 0 {
+	if err != nil || min(len(v.Digests), len(v.StepKeys), len(v.Questions), len(v.Folds), len(v.StrictFolds)) == 0 {
 		t.Fatalf("the vectors are incomplete: %v", err)
 	}
 	return v
@@ -75,14 +85,7 @@ func TestIdentitiesMatchTheVectors(t *testing.T) {
 
 func TestFoldsMatchTheVectors(t *testing.T) {
 	for _, c := range readVectors(t).Folds {
-		o := newOrder()
-		for _, encoded := range c.Entries {
-			e := &entry{}
-			if err := protojson.Unmarshal(encoded, e); err != nil {
-				t.Fatal(err)
-			}
-			o.apply(e)
-		}
+		o := fold(t, c.Entries)
 		got := folded{
 			Order: len(o.entries), Strikes: o.strikes, Unanswered: o.unanswered, Timers: map[string]int64{},
 			Results: slices.Sorted(maps.Keys(o.results)), Stale: slices.Sorted(maps.Keys(o.stale)),
@@ -99,4 +102,32 @@ func TestFoldsMatchTheVectors(t *testing.T) {
 			t.Errorf("%s\n got %+v\nwant %+v", c.Why, got, c.Expect)
 		}
 	}
+}
+
+func TestStrictFoldsMatchTheVectors(t *testing.T) {
+	for _, c := range readVectors(t).StrictFolds {
+		o := fold(t, c.Entries)
+		got := strictlyFolded{Version: o.version, Strikes: o.strikes, Required: o.requiredIDs(), Results: slices.Sorted(maps.Keys(o.results))}
+		for _, e := range slices.Concat(o.entries, o.loose) {
+			if isOutcome(e) {
+				got.Outcomes = append(got.Outcomes, e.GetId())
+			}
+		}
+		slices.Sort(got.Outcomes)
+		if fmt.Sprint(got) != fmt.Sprint(c.Expect) {
+			t.Errorf("%s\n got %+v\nwant %+v", c.Why, got, c.Expect)
+		}
+	}
+}
+
+func fold(t *testing.T, entries []json.RawMessage) *order {
+	o := newOrder()
+	for _, encoded := range entries {
+		e := &entry{}
+		if err := protojson.Unmarshal(encoded, e); err != nil {
+			t.Fatal(err)
+		}
+		o.apply(e)
+	}
+	return o
 }

@@ -98,12 +98,12 @@ func (r *Run) nextWait() (next *Operation) {
 
 func (r *Run) dueMS(timer *Operation) int64 {
 	begin := r.order.begins[timer.ID]
-	return begin.GetAtMs() + begin.GetDurationMs()
+	return cmp.Or(timer.postponedToMS, begin.GetAtMs()+begin.GetDurationMs())
 }
 
 func (r *Run) firstTimer() (first *Operation) {
 	for _, op := range r.open {
-		if op.Type.isTimer() && r.resultOf(op) == nil && (first == nil || r.dueMS(op) < r.dueMS(first)) {
+		if (op.Type.isTimer() || op.isPostponed()) && r.resultOf(op) == nil && (first == nil || r.dueMS(op) < r.dueMS(first)) {
 			first = op
 		}
 	}
@@ -117,6 +117,10 @@ func (r *Run) fireTimer() {
 		return
 	}
 	due := r.dueMS(timer)
+	if timer.isPostponed() { // it may have become due since resumeSteps
+		r.setAlarm(time.Now().Add(milliseconds(due - r.nowMS())))
+		return
+	}
 	waiting := r.waitUntil(time.Now().Add(milliseconds(due - r.nowMS())))
 	// Even a short sleep releases the worker, so that it behaves like a long one.
 	releases := timer.New && timer.Type == Sleep && timer.DurationMS > 0 && r.onlySleeps() && (r.branches.running == 0 || r.branches.hasStrays)
@@ -128,10 +132,11 @@ func (r *Run) fireTimer() {
 
 func (r *Run) onlySleeps() (sleeps bool) {
 	for _, op := range r.open {
-		if op.Perform != nil && op.Type != Receive {
+		isSleep := op.Type == Sleep || op.receiving != nil || op.isPostponed() && op.sleeps
+		if op.Perform != nil && !isSleep {
 			return false
 		}
-		sleeps = sleeps || op.Type == Sleep || op.Type == Receive
+		sleeps = sleeps || isSleep
 	}
 	return sleeps
 }
@@ -139,8 +144,8 @@ func (r *Run) onlySleeps() (sleeps bool) {
 // children returns the children that the handler reads, except those that ask.
 func (r *Run) children() (ids []string) {
 	for _, op := range r.open {
-		if op.Child != "" && op.wait == nil {
-			ids = append(ids, op.Child)
+		if op.Child != nil && op.wait == nil {
+			ids = append(ids, op.Child())
 		}
 	}
 	slices.Sort(ids)
@@ -156,7 +161,7 @@ func (r *Run) hasOwnDeadline(op *Operation) bool {
 // isBusy reports whether an operation will make progress without a release.
 func (op *Operation) isBusy() bool {
 	isAboutToWait := (op.Type == Ask || op.Type == Wait) && op.wait == nil
-	return op.phase == loading || op.phase == performing && (op.Type.keepsWorker() || op.Behind || isAboutToWait || op.isCancelled())
+	return op.phase == loading || op.phase == performing && (op.keepsWorker() || op.Behind || isAboutToWait || op.isCancelled())
 }
 
 // considerRelease ends the run if the handler can only wait.
@@ -179,9 +184,8 @@ func (r *Run) considerRelease() {
 	if waiting {
 		return
 	}
-	if question != nil && question.Type == Ask && question.ID != r.order.showing.GetId() && r.order.strikes >= maxStrikes {
-		const advice = "the handler differs in each run before the question %.256q; move what varies into a step, or give the question a key"
-		r.fail(Diverged(fmt.Sprintf(advice, question.wait.GetReason())))
+	if question != nil && r.hasStruckOut(question) {
+		r.fail(varies(fmt.Sprintf("the question %.256q", question.wait.GetReason())))
 		return
 	}
 	wait := r.propose(question)
@@ -191,6 +195,18 @@ func (r *Run) considerRelease() {
 		r.waits.waiter = receive
 	}
 	r.release(wait)
+}
+
+// hasStruckOut reports whether an operation is a question that would probably lose its reply once more.
+func (r *Run) hasStruckOut(op *Operation) bool {
+	if op.Type != Ask || op.ID == r.order.showing.GetId() || r.order.strikes < maxStrikes {
+		return false
+	}
+	return !r.Strict() || !r.order.isDistinct(op.ID)
+}
+
+func varies(question string) Diverged {
+	return Diverged("the handler differs in each run before " + question + "; move what varies into a step, or give the question a key")
 }
 
 // quietAt returns when the branches have had time to begin their next operations.
@@ -286,7 +302,7 @@ func (r *Run) show() {
 func (r *Run) Rejected(op *aetherv1.TaskOperation, failure *Result) bool {
 	r.mu.Lock()
 	waiter := r.waits.waiter
-	storable := op == r.waits.release && waiter != nil && (waiter.Type == Ask || waiter.Type == Sleep || waiter.Type == Receive)
+	storable := op == r.waits.release && waiter != nil && (waiter.Type == Ask || waiter.Type == Sleep || waiter.receiving != nil)
 	if storable {
 		r.append(&entry{Kind: kindResult, Id: waiter.ID, Result: failure})
 	}

@@ -1,0 +1,21 @@
+package journal
+
+import "testing"
+
+func TestARepeatedChangeIsComparedWhole(t *testing.T) {
+	value := func(last byte) []byte { return append(make([]byte, checkedBytes), last) }
+	for _, c := range []struct {
+		last             byte
+		olderSDK, wanted bool
+	}{{last: 'a'}, {last: 'b', wanted: true}, {last: 'a', olderSDK: true}} {
+		a := NewAccesses("step", "key")
+		a.NoteChange(value('a'), 1)
+		a.position = 0
+		if c.olderSDK {
+			a.all[0].WholeChecksum = nil
+		}
+		if isNew := a.NoteChange(value(c.last), 2); isNew != c.wanted {
+			t.Errorf("%+v: the change is new: %v", c, isNew)
+		}
+	}
+}

@@ -1,0 +1,92 @@
+package journal
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+)
+
+const (
+	heldReason = "The call waits for a fix of the agent, and will then continue."
+	maxHoldMS  = 600_000
+	// A report lists at most maxMissing operations, and its description names maxNamed.
+	maxMissing, maxNamed = 1000, 3
+)
+
+// held is why a turn ends with a hold.
+type held struct {
+	wait  *aetherv1.TaskOperation
+	cause error // may be nil
+}
+
+// hold lets the call wait for other code, as soon as no step runs. The handler gets no further outcome.
+func (r *Run) hold(description string, missing []string, cause error) {
+	if r.held != nil {
+		return
+	}
+	if r.isOutdated() {
+		description = fmt.Sprintf("the call has version %d, and the handler version %d; %s", r.order.version, r.version, description)
+	}
+	backoffMS := min(1000*math.Pow(1.3, float64(r.Assignment.GetTurn())), maxHoldMS) // only a gateway of 0.4.0 uses it
+	wait := hibernation("held", int64(backoffMS))
+	wait.Reason = heldReason
+	wait.WaitSpec.Hold = &aetherv1.HoldReport{
+		Description: diagnostic.Clean(description, diagnostic.MaxReason), Missing: missing, Version: uint32(max(r.HandlerVersion, 1)),
+	}
+	r.held = &held{wait, cause}
+}
+
+// holdUnfit completes what the handler has done, such as "returns", with what it has left out.
+func (r *Run) holdUnfit(action string, cause error) {
+	var ids []string
+	for e := range r.missing() {
+		ids = append(ids, e.GetId())
+	}
+	r.hold(fmt.Sprintf("the handler has not repeated %s, and %s", describeOperations(ids), action), ids[:min(len(ids), maxMissing)], cause)
+}
+
+func describeResult(result error) string {
+	if result == nil {
+		return "returns"
+	}
+	return "fails: " + result.Error()
+}
+
+func (r *Run) describeNeed() string {
+	var all, added []string
+	for _, op := range r.open {
+		all = append(all, op.ID)
+		if op.New {
+			added = append(added, op.ID)
+		}
+	}
+	if len(added) > 0 {
+		return "needs " + describeOperations(added)
+	}
+	return "waits for " + describeOperations(all)
+}
+
+// descriptions has the operations whose names mean nothing to an operator.
+var descriptions = map[Type]string{
+	Child: "a child", Read: "a child's answer", Cancel: "a child's cancellation", Reply: "a reply to a child", Send: "a message to a child",
+	Ask: "a question", Sleep: "a sleep", Timeout: "a time limit", Get: "a read of the state", Put: "a change of the state",
+	Receive: "a callback's body", Messages: "a read of the messages", race: "a race",
+}
+
+func describeOperations(ids []string) string {
+	var names []string
+	for _, id := range ids[:min(len(ids), maxNamed)] {
+		name, known := descriptions[typeOf(id)]
+		if !known {
+			name = fmt.Sprintf("the %s %q", typeOf(id), nameOf(id))
+		}
+		names = append(names, name)
+	}
+	if len(ids) > maxNamed {
+		return fmt.Sprintf("%s and %d more", strings.Join(names, ", "), len(ids)-maxNamed)
+	}
+	return strings.Join(names, ", ")
+}

@@ -1,0 +1,27 @@
+package client
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestAStrictServeSaysWhatItLacks(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		c, p := g.connect(g.options(), g.welcomeWith(extensionCalls, extensionApps))
+		for want, options := range map[string][]ServeOption{
+			"needs ServeResumable":   {ServeStrict()},
+			"needs ServeStrict":      {ServeResumable(), ServeVersion(2)},
+			"the version must be 1":  {ServeResumable(), ServeStrict(), ServeVersion(0)},
+			"release 0.4.0 or later": {ServeResumable(), ServeStrict()},
+		} {
+			err := c.Serve(t.Context(), func(context.Context, *Call) error { return nil }, options...)
+			if !strings.Contains(fmt.Sprint(err), want) {
+				t.Errorf("got %v, want %q", err, want)
+			}
+		}
+		p.quiet()
+		g.close(c, p)
+	})
+}
