@@ -9,7 +9,7 @@ import pytest
 
 import aether
 from aether._journal.run import Run
-from world import asked, forever, until
+from world import asked, forever, read_until, until
 
 DAY = 86400
 
@@ -271,3 +271,60 @@ async def test_mistakes_name_their_cause(shop):
 def test_body_follows_its_charset(declared, used):
     body = aether.CallbackBody('"Müller"'.encode(used), f"text/plain; charset={declared}", None)
     assert (body.text, body.json()) == ('"Müller"', "Müller")
+
+
+@pytest.mark.parametrize("strict", [True, False])
+async def test_wait_for_a_message_frees_the_worker(world, strict):
+    def handle(call):
+        (first,) = call.messages(wait=True)
+        call.write(f"{first.text} ")
+        (second,) = call.messages(wait=True)
+        return (first.files[0].read() + second.data).decode()
+
+    agent = await world.serving(handle, messages=True, strict=strict)
+    answer = await (await world.user()).call(agent.address, "")
+    await hibernated(answer)
+    await answer.send("a", files=[aether.File(b"b", "b.txt")])
+    await read_until(answer, "a ")
+    await hibernated(answer)
+    await answer.send("c")
+    assert await answer.text() == "a bc"
+
+
+async def test_message_reaches_one_waiting_branch_while_a_step_runs(world):
+    running, got, finish = asyncio.Event(), asyncio.Queue(), asyncio.Event()
+
+    async def work():
+        running.set()
+        await finish.wait()
+
+    async def handle(call):
+        async def listen():
+            got.put_nowait([message.text for message in await call.messages(wait=True)])
+
+        await asyncio.gather(listen(), listen(), call.step("work", work))
+
+    agent = await world.serving(handle, messages=True, strict=True)
+    answer = await (await world.user()).call(agent.address, "")
+    await running.wait()
+    for text in "ab":
+        await answer.send(text)
+        assert await got.get() == [text]
+    finish.set()
+    await answer.text()
+
+
+async def test_unsupported_wait_for_a_message_fails_alike_after_the_upgrade(world):
+    async def handle(call):
+        call._assignment.call.wakes_for_messages = final
+        with pytest.raises(aether.Unsupported, match=r"0\.5\.0.*gateway migrate finalize"):
+            await call.messages(wait=True)
+        return (await call.ask("What else?")).text
+
+    final = False
+    agent = await world.serving(handle, messages=True, strict=True)
+    answer = await (await world.user()).call(agent.address, "")
+    await asked(answer)
+    final = True
+    await answer.reply("tea")
+    assert await answer.text() == "tea"

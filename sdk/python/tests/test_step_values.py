@@ -4,12 +4,14 @@ import dataclasses
 import datetime
 import decimal
 import string
+import sys
 import zoneinfo
 
 import pydantic
 import pytest
 
 import aether
+from world import asked
 
 
 class Stay(pydantic.BaseModel, frozen=True):
@@ -162,3 +164,60 @@ async def test_sets_in_a_result_have_an_order_that_no_hash_seed_changes(world):
 
     await complete(world, handle)
     assert runs == [(names, names, True, "{" + repr(names)[1:-1] + "}")] * 2
+
+
+class Stream:
+    """Pydantic has no schema for it."""
+
+
+async def test_annotation_that_also_names_a_stream_gives_the_result_by_its_class(world):
+    seen = []
+
+    def create(stream) -> Score | Stream:
+        return Stream() if stream else Score(best=1)
+
+    async def handle(call):
+        seen.append(await call.step("whole", create, stream=False))
+        with pytest.raises(aether.StepFailed, match="Stream"):
+            await call.step("streamed", create, stream=True)
+        await call.sleep(0)
+
+    await complete(world, handle)
+    assert seen == [Score(best=1)] * 2
+
+
+async def test_annotation_of_the_result_counts_although_a_parameters_type_is_unknown(world):
+    names, seen = {"Decimal": decimal.Decimal}, []
+    unknown = "Unknown" if sys.version_info >= (3, 14) else "'Unknown'"
+    exec(f"def prices(shop: {unknown}) -> set[Decimal]: return {{Decimal(2)}}", names)
+
+    async def handle(call):
+        seen.append(await call.step("prices", names["prices"], None))
+        await call.sleep(0)
+
+    await complete(world, handle)
+    assert seen == [{decimal.Decimal(2)}] * 2
+
+
+async def test_stored_field_that_the_type_has_lost_is_named_once(world, caplog):
+    class Slim(pydantic.BaseModel):
+        best: float
+        added: int = 0
+
+    async def handle(call):
+        options = aether.StepOptions("scores", type=dict[str, list[kind]])
+        await call.step(options, lambda: {"bob": [Score(best=1, note="private")]})
+        await call.sleep(0)
+        await call.ask("Go on?")
+        await call.sleep(0)
+
+    kind = Score
+    agent = await world.serving(handle, strict=True)
+    answer = await (await world.user()).call(agent.address, "")
+    await asked(answer)
+    assert not caplog.messages
+    kind = Slim
+    await answer.reply("yes")
+    await answer.text()
+    (warning,) = caplog.messages
+    assert "has stored 'note' in the result of the step 'scores'" in warning

@@ -8,7 +8,6 @@ import threading
 import pytest
 
 import aether
-from aether._journal import steps as _steps
 from world import asked, crash, forever, kinds, read_until
 
 
@@ -125,11 +124,11 @@ async def test_output_of_a_step_without_a_result_is_void(world):
     assert (record.messages[1].text, record.messages[1].parts) == ("kept end", ())
 
 
-async def test_misuse_is_a_typed_error(world, monkeypatch):
-    monkeypatch.setattr(_steps, "MAX_STEPS", 6)
+async def test_misuse_is_a_typed_error(world):
     user, ran = await world.user(), []
 
     async def handle(call):
+        call._steps._limit = 6
         await call.step("once", ran.append, 1)
         for operation, reason in [
             (lambda: call.step("once", ran.append, 2), "already has a step 'once'"),
@@ -364,3 +363,37 @@ async def test_call_of_an_older_plain_version_continues_as_it_began(world):
     await world.serving(handle)
     await answer.reply("this")
     assert await answer.text() == "this False"
+
+
+async def test_another_worker_replays_more_steps_than_one_read_returns(own_world):
+    world, ran = await own_world(AETHER_TASKS_MAX_STEPS="1100"), []
+
+    async def work(number):
+        ran.append(number)
+        return number
+
+    async def handle(call):
+        numbers = await asyncio.gather(*(call.step(str(n), work, n) for n in range(1100)))
+        await call.ask("Go on?")
+        with pytest.raises(aether.CallLimit, match="at most 1100 steps"):
+            await call.step("one more", work, 0)
+        return numbers
+
+    agent = await world.serving(handle, strict=True)
+    answer = await (await world.user()).call(agent.address, "")
+    await asked(answer)
+    await agent.close()
+    await world.serving(handle, strict=True)
+    await answer.reply("yes")
+    assert await answer.json() == sorted(ran) == list(range(1100))
+
+
+async def test_serve_warns_of_a_loop_that_hides_its_timers(world, monkeypatch, caplog):
+    await world.serving(print, "standard", strict=True)
+    plain, resumable = await world.agent("plain"), await world.agent("resumable")
+    with monkeypatch.context() as patch:
+        patch.delattr(asyncio.get_running_loop(), "_scheduled")  # As in uvloop.
+        plain.serve(print)
+        assert "hides its timers" not in caplog.text
+        resumable.serve(print, resumable=True, strict=True)
+    assert caplog.text.count("hides its timers") == 1

@@ -1,12 +1,13 @@
 """`aether.testing`. The guide docs/build/testing.md is tested too."""
 
 import asyncio
+import types
 import uuid
 
 import pytest
 
 import aether
-from aether.testing import STOP, RunsDiffer, agent_tester
+from aether.testing import STOP, ArgumentChanged, CallHeld, RunsDiffer, agent_tester
 
 __all__ = ["agent_tester"]
 
@@ -180,3 +181,109 @@ def test_script_posts_callbacks_and_sends_messages(agent_tester):
     assert (outcome.json, round(outcome.skipped / DAY)) == (["hi", "expired", {"a": 1}], 1)
     with pytest.raises(AssertionError, match="'payment', which `callbacks` lacks"):
         agent_tester.call(checkout, callbacks={"payment": {"a": 1}})
+
+
+def test_options_of_a_strict_handler(agent_tester):
+    divisors = [1, 0]
+
+    async def handle(call):
+        await call.step("flaky", lambda: 1 / divisors.pop())
+        return [call.version, call.attempt]
+
+    assert agent_tester.call(handle, version=3, step_attempts=2).json == [3, 1]
+    assert agent_tester.call(lambda call: [call.version]).json == [0]
+    with pytest.raises(aether.InvalidArgument, match="begun_by needs strict"):
+        agent_tester.call(handle, strict=False, begun_by=handle)
+
+
+def test_strict_step_that_changes_its_argument_gets_a_warning(agent_tester):
+    outside = []
+
+    async def handle(call):
+        await call.step("list", list.append, [], 1)
+        await call.step("object", lambda c: c.ids.add(1), c=types.SimpleNamespace(ids=set()))
+        await call.step("outside", list.append, outside, 1)
+        await call.step("write", aether.Call.write, call, "text")
+
+    with pytest.warns(ArgumentChanged) as caught:
+        agent_tester.call(handle, strict=True)
+    assert [str(warning.message).split("'")[1] for warning in caught] == ["list", "object"]
+
+
+def test_held_child_fails_the_test_with_its_cause(agent_tester):
+    async def child(call):
+        found = {}
+        await call.step("find", lambda: found.update(room=7))
+        await call.sleep(found["room"])
+
+    async def handle(call):
+        return await (await call.call(HOTEL, "")).text()
+
+    with pytest.raises(CallHeld, match=r"(?s)raises KeyError.*Traceback"):
+        agent_tester.call(handle, strict=True, replay=False, children={HOTEL: child})
+
+
+def trip(greeting="old", renamed="", audit_from=99):
+    async def handle(call):
+        async def step(name):
+            await call.step(name.upper() if name == renamed else name, len, greeting)
+
+        await call.write(f"{greeting} {call.version}")
+        if call.version >= audit_from:
+            await step("audit")
+        await step("quote")
+        await call.ask("Book?", key="book")
+        await step("charge")
+        await call.sleep(DAY)
+        await step("book")
+        await (await call.call(HOTEL, "")).text()
+        await step("mail")
+
+    return handle
+
+
+TRIP = {"replies": ["yes"], "children": {HOTEL: "ok"}, "begun_by": trip()}
+
+
+def test_harmless_deploy_passes_at_each_wait(agent_tester):
+    new = trip("new", renamed="mail", audit_from=2)
+    assert agent_tester.call(new, version=2, **TRIP).text == "new 1"
+    with pytest.raises(CallHeld, match="needs the step 'audit'"):
+        agent_tester.call(new, version=2, begun_version=2, **TRIP)
+
+
+@pytest.mark.parametrize(("renamed", "wait"), [("quote", 1), ("charge", 2), ("book", 3)])
+def test_deploy_fails_at_the_first_wait_that_would_hold_the_call(agent_tester, renamed, wait):
+    with pytest.raises(CallHeld, match=f"(?s)not repeated the step '{renamed}'.*at wait {wait} "):
+        agent_tester.call(trip(renamed=renamed), **TRIP)
+
+
+@pytest.mark.parametrize("source", ["callback", "message"])
+def test_deploy_also_happens_at_a_wait_for_input(agent_tester, source):
+    def shop(name):
+        async def handle(call):
+            began = await call.step("begin", str, name)
+            paid = await call.callback("paid")
+            await (paid.wait() if source == "callback" else call.messages(wait=True))
+            return [began, await call.step(name, str, name)]
+
+        return handle
+
+    script = {"callbacks": {"paid": "ok"}, "later_messages": ["ok"]}
+    assert agent_tester.call(shop("new"), begun_by=shop("old"), **script).json == ["old", "new"]
+
+
+def test_user_sends_a_later_message_at_each_wait(agent_tester):
+    async def handle(call):
+        batches = []
+        try:
+            async with call.timeout(DAY):
+                while True:
+                    batches.append([message.text for message in await call.messages(wait=True)])
+        except TimeoutError:
+            return batches
+
+    script = {"messages": ["a", "b"], "later_messages": ["c", "d", None]}
+    assert agent_tester.call(handle, strict=True, **script).json == [["a", "b"], ["c"], ["d"]]
+    with pytest.raises(AssertionError, match="a message, which `later_messages` lacks"):
+        agent_tester.call(handle, strict=True)

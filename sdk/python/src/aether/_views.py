@@ -89,6 +89,10 @@ class Answer(View[_answer.Answer]):
         return self._target.queue_reason
 
     @property
+    def held(self) -> bool:
+        return self._target.held
+
+    @property
     def question(self) -> int:
         return self._target.question
 
@@ -263,9 +267,9 @@ class Call(_call.CallFields, View[_call.Call]):
         """As `aether.Call.callback`."""
         return Callback(self._bridge.wait(self._target.callback(name)), self._bridge)
 
-    def messages(self) -> list[Reply]:
+    def messages(self, *, wait: bool = False) -> list[Reply]:
         """As `aether.Call.messages`."""
-        messages = self._bridge.wait(self._target.messages())
+        messages = self._bridge.wait(self._target.messages(wait=wait))
         return [with_blocking_files(message, self._bridge) for message in messages]
 
     @contextlib.contextmanager

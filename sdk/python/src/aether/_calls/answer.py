@@ -216,6 +216,8 @@ class Answer:
         question: The id of the last question that was read; 0 before the first.
         question_token: The token of that question; see `InputRequired.token`.
         queue_reason: Why the call has not started, once a reader has waited for a few seconds.
+        held: As of the last event that was read, the call waits for a fix of its agent. It then
+            continues by itself, so do not make it again.
         files: The valid files from `Call.write_file`, as far as the answer was read.
     """
 
@@ -235,6 +237,7 @@ class Answer:
         self.id = call_id
         self.status: TaskStatus | None = None
         self.queue_reason = ""
+        self.held = False
         self.question = 0
         self.question_token = ""
         self.files: list[StoredFile] = []
@@ -424,6 +427,8 @@ class Answer:
         self._position = self._position and position_after(stored)
         self._taken += 1
         self.status = event.status or self.status
+        if event.kind != "input":
+            self.held = event.held
         if event.status:
             self._note_question(event)
         if event.kind == "reset":

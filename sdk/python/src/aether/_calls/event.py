@@ -52,6 +52,7 @@ class Event:
         files: The attachments of an `input` event, or the file of a `data` event from
             `Call.write_file`, whose `data` is then only a placeholder.
         question_token: The token of a question; see `InputRequired.token`.
+        held: The `status` event says that the call waits for a fix of its agent; see `Answer.held`.
     """
 
     seq: int
@@ -71,6 +72,7 @@ class Event:
     by: str = ""
     files: tuple[StoredFile, ...] = ()
     question_token: str = ""
+    held: bool = False
 
     def json(self) -> Any:
         """Parses `data` as JSON."""
@@ -127,6 +129,7 @@ def _decode_status(event: pb.StoredEvent) -> Event:
         event.by,
         (),
         event.question_token,
+        event.held,
     )
 
 

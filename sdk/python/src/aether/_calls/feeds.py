@@ -191,6 +191,8 @@ class Feeds(Part):
         if batch.target_unknown and batch.queue_reason not in self._unknown:
             self._unknown.append(batch.queue_reason)
             log.warning("call %s waits; check its address: %s", batch.task_id, batch.queue_reason)
+        if not batch.end and (events := batch.events) and events[-1].held:
+            log.warning("call %s is held; it continues after a fix of its agent", batch.task_id)
         if feed := self._feeds.get(batch.subscription_id):
             feed.batches.append(batch)
             feed.open = not batch.end

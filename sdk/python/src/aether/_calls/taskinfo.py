@@ -56,6 +56,7 @@ class TaskInfo:
         queue_reason: Why a queued call has not started.
         user: The user at the root of a call's tree, or "".
         deadline: When a call fails unless it has ended.
+        held: The call waits for a fix of its agent. Its status changes while a handler tries it.
     """
 
     id: str
@@ -76,6 +77,7 @@ class TaskInfo:
     user: str = ""
     end_user: str = ""
     deadline: datetime | None = None
+    held: bool = False
 
     @property
     def terminal(self) -> bool:
@@ -103,4 +105,5 @@ class TaskInfo:
             user=info.user,
             end_user=info.end_user,
             deadline=from_milliseconds(info.deadline_at_ms),
+            held=info.held,
         )

@@ -4,7 +4,6 @@ import collections
 import dataclasses
 import email.message
 import json
-from collections.abc import Awaitable
 from datetime import datetime
 from typing import Any
 
@@ -16,8 +15,8 @@ from .._connection.session import JOURNAL
 from ..errors import InvalidArgument, Unsupported
 from . import pauses
 from .identity import digest
-from .operation import Operation, Request
-from .receive import Receive
+from .operation import Request
+from .receive import ReadMessages, Receive
 from .run import Run
 from .scope import require_outside_step
 
@@ -85,18 +84,15 @@ class Callback:
 class Inputs:
     """How much input one run has given to its handler. Only the outcomes of operations move it."""
 
-    def __init__(self, run: Run) -> None:
+    def __init__(self, run: Run, wakes_for_messages: bool) -> None:
         self.run = run
+        self._wakes = wakes_for_messages
         self._bodies = collections.Counter[str]()
         self._messages = 0
 
     async def callback(self, name: str) -> Callback:
         check.text("the callback's name", name, check.MAX_NAME, required=True)
-        if not self.run.ordered:
-            raise Unsupported(
-                "call.callback does not work in a framework adapter, nor in a call that an SDK or "
-                "a gateway before 0.4.0 has begun"
-            )
+        self._require_order("call.callback")
 
         async def send() -> bytes:
             frame = pb.UpstreamMessage(open_callback=pb.OpenCallback(name=name))
@@ -116,38 +112,25 @@ class Inputs:
                 self._bodies[callback.name] += 1
                 return CallbackBody(event.data, event.media_type, from_milliseconds(event.at_ms))
 
-    async def messages(self) -> list[Reply]:
+    async def messages(self, *, wait: bool) -> list[Reply]:
         if not self.run.shared.reads_messages:
             raise InvalidArgument("call.messages needs serve(resumable=True, messages=True)")
-        if not self.run.ordered:
+        if not self.run.ordered and not wait:
             return []  # An older SDK or gateway has begun the call, so it takes no messages.
-        read = _ReadMessages(self.run, self._messages)
-        await self.run.execute(read)
-        read.data()
-        new = read.page.inputs[self._messages - read.position :]  # Another branch may have read.
-        self._messages += len(new)
-        return [Reply._decode(event, self.run.hold.files) for event in new]
+        self._require_order("call.messages(wait=True)")
+        while True:
+            read = ReadMessages(self.run, self._messages, wait=wait, can_wait=self._wakes)
+            await self.run.execute(read)
+            read.data()
+            taken = self._messages - read.position  # Another branch may have read.
+            new = read.page.inputs[taken:]
+            self._messages += len(new)
+            if new or not wait:
+                return [Reply._decode(event, self.run.hold.files) for event in new]
 
-
-class _ReadMessages(Operation):
-    def __init__(self, run: Run, position: int) -> None:
-        super().__init__(run.numbers.take(f"messages:{position}"))
-        self.position = position
-        self.page = pb.InputPage()
-        self._hold = run.hold
-
-    async def perform(self) -> pb.JournalResult:
-        frame = pb.UpstreamMessage(read_input=pb.ReadInput(after=self.position))
-        response = await self._hold.request(frame, JOURNAL)
-        self.page = pb.InputPage(inputs=response.inputs)
-        result = pb.JournalResult(data=self.page.SerializeToString())
-        await self._fetch_files()
-        return result
-
-    def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
-        self.page = pb.InputPage.FromString(result.data)
-        return self._fetch_files() if any(event.files for event in self.page.inputs) else None
-
-    async def _fetch_files(self) -> None:
-        for event in self.page.inputs:
-            await self._hold.files.fetch(event)
+    def _require_order(self, operation: str) -> None:
+        if not self.run.ordered:
+            raise Unsupported(
+                f"{operation} does not work in a framework adapter, nor in a call that an SDK or "
+                "a gateway before 0.4.0 has begun"
+            )

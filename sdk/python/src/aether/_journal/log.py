@@ -22,6 +22,7 @@ from .order import BEGIN, RESULT, Entry, Order, name_of, note, type_of
 StateChange = pb.JournalChange.StateChange
 
 _BATCH_BYTES = 1 << 20
+_BATCH_STEPS = 1000
 _FRAME_ROOM = 32 << 10
 """What a frame holds beyond the largest payload."""
 
@@ -117,7 +118,7 @@ class Log:
             if type_of(op_id) == "step" and not result.failed and (names or name_of(op_id) == name):
                 names.append(name_of(op_id))
                 size += result.size
-            if size > _BATCH_BYTES:
+            if size > _BATCH_BYTES or len(names) == _BATCH_STEPS:
                 break
         names = [name for name in names if name not in self._stored.steps]
         frame = pb.UpstreamMessage(read_steps=pb.ReadSteps(names=names))

@@ -16,6 +16,10 @@ _JOINING = ("asyncio.locks", "asyncio.queues", "asyncio.taskgroups", f"{_SDK}_jo
 """The modules in which a task waits for another branch, or for an operation."""
 
 
+def hides_timers(loop: asyncio.AbstractEventLoop) -> bool:
+    return not hasattr(loop, "_scheduled")
+
+
 def may_have_timer(loop: asyncio.AbstractEventLoop, hold: Hold) -> bool:
     """Whether a handler may wait for a timer, such as `asyncio.timeout` or `asyncio.sleep`."""
     # A timer that has just fired is among the ready callbacks, or the task that it woke is.

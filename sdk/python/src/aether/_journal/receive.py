@@ -1,11 +1,13 @@
-"""The operation that waits for the next body of a callback."""
+"""The operations that read input: the next body of a callback, and the messages of the caller."""
 
 import asyncio
 import contextvars
+from collections.abc import Awaitable
 from typing import TYPE_CHECKING
 
 from .. import proto as pb
 from .._connection.session import JOURNAL
+from ..errors import Unsupported
 from .operation import Operation
 
 if TYPE_CHECKING:
@@ -21,8 +23,10 @@ class Receive(Operation):
     keeps_worker = False
 
     def __init__(self, run: "Run", callback: str, url: str, position: int) -> None:
-        super().__init__(run.numbers.take(f"receive:{position} {callback}"))
+        name = f"receive:{position} {callback}" if callback else f"messages:{position}"
+        super().__init__(run.numbers.take(name))
         self.callback = callback
+        """The empty name stands for the messages."""
         self.position = position
         self._run = run
         self._url = url
@@ -44,22 +48,31 @@ class Receive(Operation):
         assert task is not None
         run.waits.receives[self.id] = self
         run.work.occupy(task)  # Until the first read: a body that is there needs no release.
-        body = await self._read()
-        if body is None and run.rehearsal and run.rehearsal.post:
-            await run.rehearsal.post(f"{run.hold.call_id} {self.id}", self.callback, self._url)
-            body = await self._read()
-        while body is None:
+        result = await self._poll()
+        is_scripted = self.callback or not run.has_parent  # A child's messages are its parent's.
+        post = run.rehearsal.post if run.rehearsal and is_scripted else None
+        if result is None and post and not run.waits.rehearse_deploy(self.id):
+            await post(f"{run.hold.call_id} {self.id}", self.callback, self._url)
+            result = await self._poll()
+        while result is None:
             run.work.vacate(task)
             await self._pause()
-            body = await self._read()
-        return pb.JournalResult(data=body.SerializeToString(), at_ms=body.at_ms)
+            result = await self._poll()
+        return result
 
-    async def _read(self) -> pb.StoredEvent | None:
+    async def _poll(self) -> pb.JournalResult | None:
+        """Returns None if there is no input yet."""
         began_ms = self._run.now_ms()
         request = pb.ReadInput(callback=self.callback, after=self.position)
         page = await self._run.hold.request(pb.UpstreamMessage(read_input=request), JOURNAL)
+        result = None
+        if page.inputs:
+            result = pb.JournalResult(data=await self._take(page), at_ms=page.inputs[0].at_ms)
         self._read_ms = began_ms
-        return next(iter(page.inputs), None)
+        return result
+
+    async def _take(self, page: pb.InputPage) -> bytes:
+        return page.inputs[0].SerializeToString()
 
     async def _pause(self) -> None:
         # In the handler's context, the timer would count as a native one of the handler.
@@ -70,3 +83,39 @@ class Receive(Operation):
             await self._read_again.wait()
         finally:
             timer.cancel()
+
+
+class ReadMessages(Receive):
+    """Reads the messages from one position on. Without `wait`, it may find none."""
+
+    def __init__(self, run: "Run", position: int, *, wait: bool, can_wait: bool) -> None:
+        super().__init__(run, "", "", position)
+        self.page = pb.InputPage()
+        self.keeps_worker = not wait
+        self._wait = wait
+        self._can_wait = can_wait
+
+    async def perform(self) -> pb.JournalResult:
+        if not self._wait:
+            found = await self._poll()
+            return pb.JournalResult(data=found.data if found else b"")
+        if not self._can_wait:  # The journal keeps this error, so an upgrade changes no replay.
+            raise Unsupported(
+                "call.messages(wait=True) needs a gateway of release 0.5.0 or later, "
+                "on which an operator has run `gateway migrate finalize`"
+            )
+        return await super().perform()
+
+    def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
+        self.page = pb.InputPage.FromString(result.data)
+        return self._fetch_files() if any(event.files for event in self.page.inputs) else None
+
+    async def _take(self, page: pb.InputPage) -> bytes:
+        self.page = pb.InputPage(inputs=page.inputs)
+        data = self.page.SerializeToString()
+        await self._fetch_files()
+        return data
+
+    async def _fetch_files(self) -> None:
+        for event in self.page.inputs:
+            await self._run.hold.files.fetch(event)

@@ -46,6 +46,10 @@ class Rehearsal:
     """Of the steps that have run, by call, attempt and id."""
     returned: bool = False
     """The tested handler has reached its end once."""
+    leaves_at: Callable[[str], bool] | None = None
+    """Gets the id of a wait for children or for input. True ends the run, as a deploy does."""
+    holds: dict[str, str] = dataclasses.field(default_factory=dict)
+    """The cause for each held call."""
     differences: list[str] = dataclasses.field(default_factory=list)
     warnings: list[str] = dataclasses.field(default_factory=list)
 
@@ -76,6 +80,13 @@ class Shared:
         known = warning in self._warned
         self._warned.add(warning)
         return not known
+
+    def warn_of_lost_fields(self, call_id: str, step: str, fields: set[str]) -> None:
+        """Reports each set of fields once, because the names of steps have no bound."""
+        names = ", ".join(map(repr, sorted(fields)))
+        if names and self.is_first(names):
+            text = "call %s has stored %s in the result of the step %r, whose type now lacks that"
+            log.warning(text, call_id, names, step)
 
     def warn(self, call_id: str, construct: str) -> None:
         """Reports a construct that the journal cannot replay, once for each client."""

@@ -20,6 +20,7 @@ from .tries import StepOptions as StepOptions
 F = TypeVar("F", bound=Callable[..., Any])
 
 MAX_STEPS = 1000
+"""The limit of a gateway that names none."""
 
 
 def passes_keywords(step: F) -> F:
@@ -39,8 +40,9 @@ def passes_keywords(step: F) -> F:
 class Steps:
     """The steps of one turn."""
 
-    def __init__(self, run: Run) -> None:
+    def __init__(self, run: Run, limit: int) -> None:
         self._run = run
+        self._limit = limit or MAX_STEPS
         self._used: set[str] = set()
         self._raised: dict[BaseException, tuple[str, pb.JournalError]] = {}
         """The exceptions that mean more than a failure if they leave the handler."""
@@ -57,11 +59,11 @@ class Steps:
         await run.check()
         if name in self._used:
             raise InvalidArgument(
-                f"the call already has a step {name!r}; in a loop, put an index into the name"
+                f"the call already has a step {name!r}; in a loop, put the item's id into the name"
             )
         # The gateway would reject the result only after the side effect.
-        if len(self._counted) >= MAX_STEPS and name not in self._counted:
-            raise CallLimit(f"a call has at most {MAX_STEPS} steps")
+        if len(self._counted) >= self._limit and name not in self._counted:
+            raise CallLimit(f"a call has at most {self._limit} steps")
         self._used.add(name)
         self._counted.add(name)
         step = StepOperation(run, options, function)

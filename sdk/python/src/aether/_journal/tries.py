@@ -86,6 +86,7 @@ class StepOperation(Operation):
         self.in_thread = False
         self._storing = False
         self.observer = run.rules.observe_step(self.id, function)
+        self._rehearsed: Arguments | None = None
         self._tries = 0
         self._started = 0.0
         self._attempts = options.attempts
@@ -97,7 +98,7 @@ class StepOperation(Operation):
         run, values = self._run, self._function.arguments
         place = run.hold.call_id, run.order.attempt, self.id
         if self.id not in run.order.results:
-            rehearsal.arguments[place] = Arguments(values)
+            rehearsal.arguments[place] = self._rehearsed = Arguments(values)
         elif place in rehearsal.arguments:
             how = rehearsal.arguments[place].difference(self._options.name, values)
             if how:
@@ -143,11 +144,13 @@ class StepOperation(Operation):
         stored = stored or await self._run.log.read_step(self._options.name)
         await self._run.hold.files.fetch(stored)
         assert self.result is not None
+        lost: set[str] = set()
         try:
-            self._value = self._codec.decode(stored.media_type, stored.data, self.result.data)
+            self._value = self._codec.decode(stored.media_type, stored.data, self.result.data, lost)
         except Exception as error:
             reason = f"the result of the step {stored.name!r} no longer fits its type: {error}"
             raise Diverged(reason) from error
+        self._run.shared.warn_of_lost_fields(self._run.hold.call_id, stored.name, lost)
 
     async def perform(self) -> pb.JournalResult:
         options, self._started = self._options, time.monotonic()
@@ -289,6 +292,8 @@ class StepOperation(Operation):
         output: StepCopy | None = None,
     ) -> pb.JournalResult:
         run = self._run
+        if self._rehearsed and run.strict:
+            self._rehearsed.note_end()
         if saved is not None:
             saved.tries = self._tries
             saved.duration_ms = round((time.monotonic() - self._started) * 1000)

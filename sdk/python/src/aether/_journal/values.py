@@ -7,7 +7,7 @@ import inspect
 import json
 import sys
 import typing
-from collections.abc import Awaitable, Callable, Coroutine
+from collections.abc import Awaitable, Callable, Coroutine, Iterator
 from typing import Any
 
 from .._base import checks as check
@@ -36,9 +36,9 @@ class Codec:
                 reason = error.message
             else:
                 return media_type, check.payload("the result", data, limit), b""
-        kind, media_type = self._type(), _TYPED
+        name = class_name(type(value))
+        kind, media_type = self._type(name), _TYPED
         if kind is None:
-            name = class_name(type(value))
             kind, media_type = self._find(name), f'{_TYPED}; class="{name}"'
         untyped = InvalidArgument(f"{reason}; annotate the function's result, or pass its type")
         if kind is None:
@@ -55,16 +55,31 @@ class Codec:
             raise untyped
         return media_type, check.payload("the result", data, limit), details
 
-    def decode(self, media_type: str, data: bytes, details: bytes = b"") -> Any:
+    def decode(
+        self, media_type: str, data: bytes, details: bytes = b"", lost: set[str] | None = None
+    ) -> Any:
+        """Returns the value. It adds the stored fields that the type no longer has to `lost`."""
         if media_type == JSON and self._declared is None:
             return json.loads(data)
         if media_type != JSON and not media_type.startswith(_TYPED):
             return data
-        kind = self._type() or self._find(media_type.partition("class=")[2].strip('"'))
+        name = media_type.partition("class=")[2].strip('"')
+        kind = self._type(name) or self._find(name)
         if kind is None:
             raise InvalidArgument("the stored result has a type that the step no longer declares")
-        value = _adapter(kind).validate_json(data)
-        return restore(value, json.loads(details), self._decode_member) if details else value
+        adapter, decode_member = _adapter(kind), functools.partial(self._decode_member, lost)
+
+        def build() -> Any:
+            value = adapter.validate_json(data)
+            return restore(value, json.loads(details), decode_member) if details else value
+
+        if lost is not None:
+            # It encodes a value of its own, because that exhausts an iterator.
+            with contextlib.suppress(ValueError):
+                kept = adapter.dump_json(build(), by_alias=True, round_trip=True, warnings=False)
+                if kept != data:
+                    lost.update(_lost_fields(json.loads(data), json.loads(kept)))
+        return build()
 
     def _encode_as(
         self, kind: Any, value: object, describer: Describer | None
@@ -93,12 +108,12 @@ class Codec:
             return None
         return [name, data.decode(), details.decode()]
 
-    def _decode_member(self, stored: list[str]) -> object:
+    def _decode_member(self, lost: set[str] | None, stored: list[str]) -> object:
         name, data, details = stored
         kind = self._find(name)
         if kind is None:
             raise InvalidArgument(f"the program no longer has the class {name}")
-        return Codec(self._function, kind).decode(_TYPED, data.encode(), details.encode())
+        return Codec(self._function, kind).decode(_TYPED, data.encode(), details.encode(), lost)
 
     def _find(self, name: str) -> type | None:
         """As `find_class`. It also finds a local class that the function's closure has."""
@@ -112,8 +127,40 @@ class Codec:
                     return kind
         return None
 
-    def _type(self) -> Any:
-        return self._declared if self._declared is not None else _annotation(self._function)
+    def _type(self, value_class: str) -> Any:
+        """Returns the type that the step states, or None if the value's class must do."""
+        if self._declared is not None:
+            return self._declared
+        kind = _annotation(self._function)
+        if kind is not None and self._find(value_class) and not _has_schema(kind):
+            return None  # For example `Completion | Stream`.
+        return kind
+
+
+def _lost_fields(stored: object, kept: object) -> Iterator[str]:
+    """Compares two JSON values. It yields no paths, because the keys of a dict may be private."""
+    if isinstance(stored, dict) and isinstance(kept, dict):
+        for key, member in stored.items():
+            yield from _lost_fields(member, kept[key]) if key in kept else [key]
+    elif isinstance(stored, list) and isinstance(kept, list):
+        for member, kept_member in zip(stored, kept, strict=False):
+            yield from _lost_fields(member, kept_member)
+
+
+def _has_schema(kind: Any) -> bool:
+    try:
+        return _builds_adapter(kind)
+    except TypeError:  # The metadata of `Annotated` may be unhashable.
+        return _builds_adapter.__wrapped__(kind)
+
+
+@functools.lru_cache(maxsize=128)
+def _builds_adapter(kind: Any) -> bool:
+    try:
+        _adapter(kind)
+    except (TypeError, RuntimeError):  # The base of Pydantic's error depends on its version.
+        return False
+    return True
 
 
 def _adapter(kind: Any) -> Any:
@@ -145,7 +192,7 @@ def _annotation(function: Any) -> Any:
         """The annotations of the parameters may name types that only a type checker imports."""
 
     try:
-        result_only.__annotations__ = {"return": function.__annotations__["return"]}
+        result_only.__annotations__ = {"return": _annotations(function)["return"]}
         kind = typing.get_type_hints(result_only, function.__globals__, include_extras=True)[
             "return"
         ]
@@ -155,6 +202,14 @@ def _annotation(function: Any) -> Any:
         kind = typing.get_args(kind)[-1]
     vague = kind in (Any, object, typing.Self) or isinstance(kind, typing.TypeVar)
     return None if vague else kind
+
+
+def _annotations(function: Callable[..., object]) -> dict[str, Any]:
+    if sys.version_info >= (3, 14):  # There, one unknown name makes `__annotations__` raise.
+        import annotationlib
+
+        return annotationlib.get_annotations(function, format=annotationlib.Format.FORWARDREF)
+    return function.__annotations__
 
 
 def class_name(kind: type) -> str:

@@ -138,8 +138,19 @@ class Waits:
             )
         details = f"{report.description}\n{report.traceback}".rstrip()
         log.warning("call %s is held until a handler fits it: %s", run.hold.call_id, details)
+        if run.rehearsal:
+            run.rehearsal.holds[run.hold.call_id] = details
         self.report, run.log.withheld = report, True
         self.drain()
+
+    def rehearse_deploy(self, wait_id: str) -> bool:
+        """Drains the run if a test replaces the handler at this wait, and then returns True."""
+        run = self._run
+        leaves_at = run.rehearsal.leaves_at if run.rehearsal and not run.has_parent else None
+        if leaves_at is None or not leaves_at(wait_id):
+            return False
+        self.drain()
+        return True
 
     def has_struck_out(self, op_id: str) -> bool:
         """Whether a question would probably lose its reply once more."""
@@ -189,6 +200,8 @@ class Waits:
         if run.work.stalled and not self.draining:
             run.work.check_stalled()
             return
+        if run.rehearsal and (children := self._children()):
+            self.rehearse_deploy(" ".join(children))
         self._yielding = self._yielding and bool(self._children())
         if self._yielding and not (self.draining or wait) and self._stays_for_timer():
             self._decline()

@@ -115,7 +115,7 @@ class Call(CallFields):
         self._children = children
         self._run = run
         self._inputs: Inputs | None = None
-        self._steps = Steps(run) if run else None
+        self._steps = Steps(run, assignment.call.max_steps) if run else None
 
     @property
     def version(self) -> int:
@@ -246,7 +246,7 @@ class Call(CallFields):
             StepFailed: The function raised an exception, or its result cannot be stored.
                 `Drop` and a cancellation pass through unchanged. So does `RetryAfter`, except in
                 a strict call, where the step waits and then runs again.
-            CallLimit: The call has 1,000 steps.
+            CallLimit: The call has as many steps as the gateway's `tasks.max_steps` allows.
         """
         return await self._step(name, Function(function, args, kwargs))
 
@@ -309,16 +309,22 @@ class Call(CallFields):
         """
         return await self._require_inputs("call.callback").callback(name)
 
-    async def messages(self) -> list[Reply]:
+    async def messages(self, *, wait: bool = False) -> list[Reply]:
         """Returns what the caller has added with `Answer.send` since the last time, oldest first.
 
-        It does not wait for a message. It needs `serve(resumable=True, messages=True)`.
+        It needs `serve(resumable=True, messages=True)`.
+
+        Args:
+            wait: Until there is a message, release the worker, as `ask` does. `timeout` limits it.
+
+        Raises:
+            Unsupported: With `wait`, the gateway's upgrade to release 0.5.0 is not final.
         """
-        return await self._require_inputs("call.messages").messages()
+        return await self._require_inputs("call.messages").messages(wait=wait)
 
     def _require_inputs(self, operation: str) -> Inputs:
         run = self._require_replay(operation)
-        self._inputs = self._inputs or Inputs(run)
+        self._inputs = self._inputs or Inputs(run, self._assignment.call.wakes_for_messages)
         return self._inputs
 
     async def _fetch(self) -> None:

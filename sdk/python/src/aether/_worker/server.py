@@ -13,6 +13,7 @@ from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.query import insist
 from .._connection.session import APPS, CALLS, JOURNAL
+from .._journal import native
 from .._journal.shared import Shared
 from ..errors import AetherError, InvalidArgument, Unsupported
 from . import inference
@@ -84,6 +85,13 @@ class Server(Part):
         self.shared.version, self.shared.step_attempts = service.version, service.attempts
         if service.resumable and not service.version:
             inference.prepare(service.handler)
+        if service.resumable and self.shared.ordered and native.hides_timers(connection.loop):
+            log.warning(
+                "the event loop of %s hides its timers, so asyncio.timeout, wait_for or sleep "
+                "outside a step can send a replay down another branch; use call.timeout and "
+                "call.sleep, or the standard loop",
+                type(connection.loop).__module__,
+            )
         if connection.link is not None:
             self.attach(connection.link)
 

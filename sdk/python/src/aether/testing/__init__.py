@@ -10,9 +10,18 @@ from collections.abc import Iterator
 import pytest
 
 from ._gateway import DevGateway
-from ._tester import STOP, AgentTester, Outcome, RunsDiffer
+from ._tester import STOP, AgentTester, ArgumentChanged, CallHeld, Outcome, RunsDiffer
 
-__all__ = ["STOP", "AgentTester", "DevGateway", "Outcome", "RunsDiffer", "agent_tester"]
+__all__ = [
+    "STOP",
+    "AgentTester",
+    "ArgumentChanged",
+    "CallHeld",
+    "DevGateway",
+    "Outcome",
+    "RunsDiffer",
+    "agent_tester",
+]
 
 
 @pytest.fixture(scope="session")

@@ -5,18 +5,24 @@ import collections
 import contextlib
 import dataclasses
 import enum
-from collections.abc import Callable, Mapping, Sequence
+import warnings
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any, TypeAlias, TypedDict, Unpack, overload
 
 from .. import _views
+from .._base import checks as check
 from .._calls.answer import Answer
 from .._calls.event import Content
 from .._client import Client, connect
+from .._journal.order import describe
 from .._journal.shared import Rehearsal
+from .._messages.message import Drop
 from .._worker.call import Call, CallFields
+from .._worker.server import ServeOptions
 from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
 from ._adapters import adapter_of
 from ._callbacks import Senders
+from ._deploy import Deploy
 from ._gateway import DevGateway
 
 
@@ -31,10 +37,19 @@ Handler: TypeAlias = Callable[[Any], Any]
 
 _POLL = 0.01
 _CALL_OPTIONS = ("attempts", "context_id", "end_user")
+_STRICT_OPTIONS = frozenset({"version", "step_attempts", "begun_by", "begun_version"})
 
 
 class RunsDiffer(AssertionError):
     """A replay of the handler did something else than an earlier run, or could do so."""
+
+
+class CallHeld(RunsDiffer):
+    """A strict handler does not fit the call's journal, so the call would wait for other code."""
+
+
+class ArgumentChanged(UserWarning):
+    """A step of a strict handler has changed its argument, which a replay does not repeat."""
 
 
 class Script(TypedDict, total=False):
@@ -48,6 +63,17 @@ class Script(TypedDict, total=False):
     """By name: the body that is posted, or a list of one per wait. With None, its time runs out."""
     messages: Sequence[Content]
     """What the user sends after the request. The handler's first `call.messages()` returns it."""
+    later_messages: Sequence[Content | None]
+    """One for each `call.messages(wait=True)` that finds none. With None, its time runs out."""
+    strict: bool
+    """As in `serve`, also for the children's handlers. Each of the next four implies it."""
+    version: int
+    step_attempts: int
+    """The `attempts` of a strict `serve`."""
+    begun_by: Handler
+    """The handler before a deploy. For each of its waits, a call changes its handler there."""
+    begun_version: int
+    """The version of `begun_by`. The default is the one before `version`, or 1."""
     attempts: int
     context_id: str
     """Calls with the same id share their conversation, also across tests."""
@@ -101,11 +127,13 @@ class AgentTester:
         """Runs a call to its end, and waits for its detached children. It skips all sleeps.
 
         `handler` may be a compiled graph or an agent of Pydantic AI. The keyword arguments then
-        include the options of its adapter.
+        include the options of its adapter. With `begun_by` it makes several calls, and returns
+        the outcome of the one whose handler has changed at the last wait.
 
         Raises:
             CallFailed: The call has failed.
             RunsDiffer: The handler depends on something outside its steps.
+            CallHeld: A strict handler has held the call or a child.
             AssertionError: The script lacks a reply, a body or a child, or the time is up.
         """
         return asyncio.run(self.acall(handler, request, **script))
@@ -129,15 +157,50 @@ class AgentTester:
         options = {k: v for k, v in script.items() if k not in Script.__optional_keys__}
         if unknown := options.keys() - (adapter.Options.__optional_keys__ if adapter else ()):
             raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
-        if adapter and script.get("messages"):
+        if adapter and (script.get("messages") or script.get("later_messages")):
             raise InvalidArgument("an adapter reads no messages; call again with the context_id")
-        async with contextlib.AsyncExitStack() as clients:
-            return await _Play(self.gateway, script, clients).run(handler, request, options)
+        implying = _STRICT_OPTIONS & script.keys()
+        strict = script.setdefault("strict", bool(implying))
+        if implying and not strict:
+            raise InvalidArgument(f"{min(implying)} needs strict=True")
+        if adapter and strict:
+            raise InvalidArgument(f"an adapter does not take {min(implying, default='strict')}")
+        if script.keys() & {"begun_by", "begun_version"} and not callable(script.get("begun_by")):
+            raise InvalidArgument("begun_by must be a handler")
+
+        async def play(deploy: Deploy | None) -> Outcome:
+            async with contextlib.AsyncExitStack() as clients:
+                played = _Play(self.gateway, script, clients, deploy)
+                return await played.run(handler, request, options)
+
+        deployed = await _deploy_at_each_wait(play) if "begun_by" in script else None
+        return deployed or await play(None)
+
+
+async def _deploy_at_each_wait(play: Callable[[Deploy], Awaitable[Outcome]]) -> Outcome | None:
+    """Makes calls until the old handler ends one by itself. Returns None if it never waits."""
+    last, deploy = None, Deploy(1)
+    while True:
+        try:
+            outcome = await play(deploy)
+        except (AssertionError, CallFailed) as error:
+            if deploy.done:
+                error.add_note(f"The new handler took over at wait {deploy.wait} of the old one.")
+            elif last and isinstance(error, CallFailed):
+                return last  # The deploy may be the fix for this failure.
+            raise
+        if not deploy.done:
+            return last
+        last, deploy = outcome, Deploy(deploy.wait + 1)
 
 
 class _Play:
     def __init__(
-        self, gateway: DevGateway, script: Script, clients: contextlib.AsyncExitStack
+        self,
+        gateway: DevGateway,
+        script: Script,
+        clients: contextlib.AsyncExitStack,
+        deploy: Deploy | None,
     ) -> None:
         replies = script.get("replies", ())
         if isinstance(replies, str):
@@ -146,8 +209,9 @@ class _Play:
             raise InvalidArgument(
                 "a list of replies cannot have None; use a dict by the texts of the questions"
             )
-        if isinstance(script.get("messages"), str):
-            raise InvalidArgument("messages takes a list")
+        for name in ("messages", "later_messages"):
+            if isinstance(script.get(name), str):
+                raise InvalidArgument(f"{name} takes a list")
         if "user" in script and "end_user" in script:
             raise InvalidArgument("set either user or end_user, not both")
         self._by_text = replies if isinstance(replies, Mapping) else {}
@@ -156,8 +220,13 @@ class _Play:
         workspaces = (address.split("::")[1] for address in self._children if "::" in address)
         self._workspace = next(workspaces, "test")
         unanswered = frozenset(text for text, reply in self._by_text.items() if reply is None)
-        self._rehearsal = Rehearsal(script.get("replay", True), unanswered=unanswered)
-        self._senders = Senders(script.get("callbacks", {}))
+        replay = script.get("replay", True) and deploy is None
+        self._rehearsal = Rehearsal(replay, unanswered=unanswered)
+        self._rehearsal.leaves_at = deploy.note_wait if deploy else None
+        self._deploy = deploy
+        self._answer: Answer | None = None
+        later_messages = script.get("later_messages", ())
+        self._senders = Senders(script.get("callbacks", {}), later_messages, self._send)
         self._rehearsal.post = self._senders.post
         self._messages_sent = asyncio.Event()
         self._gateway = gateway
@@ -168,11 +237,11 @@ class _Play:
 
     async def run(self, handler: object, request: Content, options: dict[str, Any]) -> Outcome:
         outcome, address = self._outcome, f"ag::{self._workspace}::tested::1"
-        runs = await self._serve(address, handler, options)
+        runs = await self._serve(address, handler, options, self._deploy)
         children = {to: await self._serve(to, child, {}) for to, child in self._children.items()}
         caller = await self._caller()
         passed: Any = {k: v for k, v in self._script.items() if k in _CALL_OPTIONS}
-        answer = await caller.call(address, request, **passed)
+        answer = self._answer = await caller.call(address, request, **passed)
         conversation = asyncio.create_task(self._converse(answer))
         try:
             async with asyncio.timeout(self._script.get("timeout", 60)):
@@ -184,6 +253,7 @@ class _Play:
         finally:
             conversation.cancel()
             await asyncio.gather(conversation, answer.cancel(), return_exceptions=True)
+            self._warn_of_changes()
         conversation.result()
         outcome.text, outcome.json = answer.partial_text, answer._json and answer._json.json()
         outcome.runs = len(runs)
@@ -192,18 +262,32 @@ class _Play:
             outcome.children[to] = list({call.id: call for call in calls}.values())
         return outcome
 
+    def _warn_of_changes(self) -> None:
+        for (_, _, step_id), arguments in self._rehearsal.arguments.items():
+            if arguments.changed:
+                text = (
+                    f"an argument of {describe(step_id)} has changed while the step ran; "
+                    "a replay skips the step, so return the new value"
+                )
+                warnings.warn(text, ArgumentChanged, stacklevel=1)
+
     def _check(self) -> None:
+        for call_id, cause in self._rehearsal.holds.items():
+            if call_id in self._rehearsal.skipped_ms:  # Otherwise an earlier test has left it.
+                raise CallHeld(f"the call is held: {cause}")
         if self._rehearsal.warnings:
             raise RunsDiffer(f"the handler {self._rehearsal.warnings[0]}")
-        if self._rehearsal.differences:
+        if self._rehearsal.differences and self._deploy is None:  # New code may differ.
             how = self._rehearsal.differences[0]
             raise RunsDiffer(f"in a replay, the handler {how}; move what varies into a step")
-        if name := self._senders.lacking:
-            raise AssertionError(
-                f"the handler waits for a body of {name!r}, which `callbacks` lacks"
-            )
+        if self._senders.lacking:
+            raise AssertionError(f"the handler waits for {self._senders.lacking}")
         if missing := self._rehearsal.called - self._children.keys():
             raise AssertionError(f"the handler calls {min(missing)}, which `children` lacks")
+
+    async def _send(self, message: Content) -> None:
+        assert self._answer is not None
+        await self._answer.send(message)
 
     async def _converse(self, answer: Answer) -> None:
         for message in self._script.get("messages", ()):
@@ -246,7 +330,9 @@ class _Play:
                 f"the gateway rejects the reply {reply!r} to {text!r}: {error.message}"
             ) from None
 
-    async def _serve(self, address: str, behaviour: object, options: dict[str, Any]) -> list[Call]:
+    async def _serve(
+        self, address: str, behaviour: object, options: dict[str, Any], deploy: Deploy | None = None
+    ) -> list[Call]:
         """Serves an address, and returns the list of the runs there."""
         match address.split("::"):
             case ["ag" | "tb", self._workspace, name, *specifier]:
@@ -261,18 +347,22 @@ class _Play:
             handler = service.handler
         else:
             handler = client._adapt(behaviour, _views.Call) if callable(behaviour) else None
+        old = client._adapt(self._script["begun_by"], _views.Call) if deploy else None
         runs: list[Call] = []
 
         async def handle(call: Call) -> object:
             if call.parent_id and call.parent_id not in self._rehearsal.skipped_ms:
-                raise CallFailed("an earlier test has left this call behind")
+                raise Drop("an earlier test has left this call behind")
             self._rehearsal.skipped_ms.setdefault(call.id, 0)
             await self._messages_sent.wait()
+            if deploy and runs:
+                deploy.note_wait(len(runs))
+            current = old if deploy and not deploy.done else handler
             runs.append(call)
             try:
                 if isinstance(behaviour, Exception):
                     raise behaviour
-                return await handler(call) if handler else behaviour
+                return await current(call) if current else behaviour
             finally:
                 if not call.released:
                     self._ended.add(call.id)
@@ -281,8 +371,24 @@ class _Play:
         if adapter:
             dataclasses.replace(service, handler=handle).register()
         else:
-            client.serve(handle, resumable=True, messages=True)
+            client.serve(handle, **self._serve_options(begun_by_old=deploy is not None))
         return runs
+
+    def _serve_options(self, *, begun_by_old: bool) -> ServeOptions:
+        script = self._script
+        version = check.integer("version", script.get("version", 1), 1, check.MAX_INT64)
+        if begun_by_old:
+            begun = script.get("begun_version", max(version - 1, 1))
+            if check.integer("begun_version", begun, 1, check.MAX_INT64) > version:
+                raise CallHeld(f"the call has version {begun}, and the handler version {version}")
+            version = begun
+        return ServeOptions(
+            resumable=True,
+            messages=True,
+            strict=script["strict"],
+            version=version,
+            attempts=script.get("step_attempts", 1),
+        )
 
     async def _caller(self) -> Client:
         if "end_user" not in self._script:
