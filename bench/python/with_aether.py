@@ -41,8 +41,9 @@ async def caller(addr: str, cell: str) -> AsyncIterator[Caller]:
 def _serve_workloads(client: aether.Client, cell: str) -> None:
     behaviour = workloads.Agent()
     steps = workloads.steps_of(cell)
+    resumable = steps > 0 or cell in conversations.CELLS
 
-    @client.serve(concurrency=256, resumable=steps > 0 or cell in conversations.CELLS)
+    @client.serve(concurrency=256, resumable=resumable, strict=resumable)
     async def answer(call: aether.Call) -> None:
         for index in range(steps):
             await call.step(str(index), workloads.empty)
@@ -54,7 +55,7 @@ def _serve_workloads(client: aether.Client, cell: str) -> None:
 
 
 def _serve_children(client: aether.Client) -> None:
-    @client.serve(concurrency=256, resumable=True)
+    @client.serve(concurrency=256, resumable=True, strict=True)
     async def answer(call: aether.Call) -> str:
         async def child() -> str:
             return await (await call.call(_POOL, call.text)).text()

@@ -80,7 +80,8 @@ async def answer(call: aether.Call) -> None:
         await call.state.put("history", result["history"] + not_run)
         for item in waiting:
             data = {"tool_call": tool_call(item)}
-            reply = await call.ask(f"Run {item.name}?", data=data, choices=["approve", "deny"])
+            choices, key = ["approve", "deny"], item.raw_item.call_id
+            reply = await call.ask(f"Run {item.name}?", data=data, choices=choices, key=key)
             if reply.text == "approve":
                 start.approve(item)
             else:
@@ -92,7 +93,7 @@ async def answer(call: aether.Call) -> None:
 async def main() -> None:
     async with aether.connect() as client:
         # With keep_state, a new message cancels a call whose approval the user has ignored.
-        client.serve(answer, resumable=True, keep_state=True)
+        client.serve(answer, resumable=True, strict=True, keep_state=True)
         await client.run()
 
 

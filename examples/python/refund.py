@@ -10,7 +10,7 @@ def book(entry: str) -> None:  # stands in for a payment service
 
 async def refund(call: aether.Call) -> str:
     await call.step("reserve", book, f"reserved {call.text}")
-    reply = await call.ask(f"Refund {call.text}?", choices=["yes", "no"])
+    reply = await call.ask(f"Refund {call.text}?", choices=["yes", "no"], key="refund")
     outcome = "refunded" if reply.text == "yes" else "released"
     await call.step("settle", book, f"{outcome} {call.text}")
     return f"I have {outcome} {call.text}."
@@ -18,7 +18,7 @@ async def refund(call: aether.Call) -> str:
 
 async def main() -> None:
     async with aether.connect() as client:
-        client.serve(refund, resumable=True)
+        client.serve(refund, resumable=True, strict=True)
         await client.run()
 
 

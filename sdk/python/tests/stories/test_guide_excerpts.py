@@ -39,14 +39,18 @@ def function(parameters: str, body: str, /, **names):
 def test_stored_timeout(agent_tester, reply, text):
     [waiting] = excerpts("resumable.md", "Waiting")
     handler = function("call", waiting + "return 'Booked.'")
-    assert agent_tester.call(handler, "", replies={"Book the room?": reply}).text == text
+    assert (
+        agent_tester.call(handler, "", strict=True, replies={"Book the room?": reply}).text == text
+    )
 
 
 def test_clean_up_after_stop(agent_tester):
     [ordering] = excerpts("resumable.md", "Cleaning up after Stop")
     held = []
     handler = function("call", ordering + "await call.ask('Book?')", hold_room=held.append)
-    outcome = agent_tester.call(handler, "", replies=[STOP], children={"tb::shop::rooms": "free"})
+    outcome = agent_tester.call(
+        handler, "", strict=True, replies=[STOP], children={"tb::shop::rooms": "free"}
+    )
     [clean_up] = outcome.children["tb::shop::rooms"]
     assert (clean_up.parent_status, [clean_up.json()["release"]]) == ("cancelled", held)
 
