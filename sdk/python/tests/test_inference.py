@@ -80,8 +80,11 @@ async def test_a_replay_does_not_append_to_a_list_in_a_large_global(world, modul
             await call.ask("Second?")
     """)
     program = importlib.import_module(name)
-    await replying(await start(world, program.handle), "yes", "yes")
-    assert program.OUTBOX[12_400] == ["mail"]
+    answer = await start(world, program.handle)
+    await asked(answer)
+    assert program.OUTBOX[12_400].pop() == "mail"
+    await replying(answer, "yes", "yes")
+    assert not program.OUTBOX[12_400]
 
 
 @pytest.mark.parametrize("strict", [False, True])
