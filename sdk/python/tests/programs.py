@@ -79,7 +79,7 @@ def mutate(rng: random.Random, program: Block) -> Block:
 
 
 def change(rng: random.Random, program: Block, how: str, reached: Container[str]) -> Block:
-    """Returns the program with one of CHANGES, at a step. It prefers one whose site is `reached`."""
+    """Returns the program with one of CHANGES, at a step. It prefers a `reached` site."""
     program = copy.deepcopy(program)
     steps = [(block, node) for block in blocks_of(program) for node in block if node[0] == "step"]
     block, step = rng.choice([found for found in steps if found[1][1] in reached] or steps)

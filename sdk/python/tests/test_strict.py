@@ -13,6 +13,7 @@ import aether
 from aether import proto as pb
 from aether._connection.session import JOURNAL
 from aether._journal import replay
+from aether._journal.fit import Fit
 from aether._journal.log import Log
 from aether._journal.run import Run
 from world import World, asked, crash, forever, kinds
@@ -146,6 +147,34 @@ async def test_a_reworded_question_that_a_step_has_followed_is_not_asked(shop):
     await answer.cancel()
     with pytest.raises(aether.CallFailed):
         await answer.text()
+
+
+async def test_a_handler_may_wait_for_a_shared_lock_inside_a_time_limit(shop, monkeypatch):
+    lock, patience = asyncio.Lock(), Fit.patience
+
+    def handler(first, second):
+        async def handle(call):
+            async with call.timeout(3600):
+                await shop.step(call, first)
+                async with lock:
+                    await shop.step(call, second)
+                await call.ask("Ship?", key="ship")
+
+        return handle
+
+    def releasing(fit):
+        seconds = patience(fit)
+        lock.release()
+        return seconds
+
+    monkeypatch.setattr(Fit, "patience", releasing)
+    answer = await shop.start(handler("reserve", "charge"))
+    await asked(answer)
+    await shop.deploy(handler("charge", "reserve"))
+    await lock.acquire()
+    await answer.reply("yes")
+    await answer.text()
+    assert shop.holds.empty()
 
 
 async def test_drop_ends_a_call_and_leaves_its_journal(shop):

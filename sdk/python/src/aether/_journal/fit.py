@@ -60,11 +60,11 @@ class Fit:
         stored = self._outcomes if op_id in self._open else self._order.begins
         entry = stored.get(op_id, Entry())
         busy = native.is_busy(self._hold)
-        if entry.prompt and not busy and not self._may_wake():
-            return 0
         late = time.monotonic() - self._progress - (0 if entry.prompt else entry.wait_ms / 1000)
         if all(type_of(o.id) == "timeout" for o in operations):  # No branch waits for the SDK.
             late -= min(limit.begin.duration_ms for limit in operations) / 1000
+        elif entry.prompt and not busy and not self._may_wake():
+            return 0
         may_only_be_slow = busy and entry.kind != ABANDON and not any(o.new for o in operations)
         if may_only_be_slow and replay.MARGIN <= late < replay.BUSY_MARGIN:
             return replay.MARGIN
