@@ -95,6 +95,23 @@ describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
     assert.deepEqual([await answer.text(), answer.files.map(({ name }) => name)], ["We have charged", ["terms"]]);
   });
 
+  test("fits its own journal when an equal question follows one that it has asked again", async () => {
+    const asksTwice = (text: string) => async (call: Call): Promise<void> => {
+      await call.write(text);
+      await delay(20);
+      await call.ask("Go?");
+      await call.step("go", () => null);
+      await call.ask("Go?");
+    };
+    const answer: Answer = await start("again", asksTwice("old"));
+    await deployAtQuestion(answer, "again", asksTwice("newer"));
+    for (const reply of ["again", "second"]) {
+      await assert.rejects(answer.text(), InputRequired);
+      await answer.reply(reply);
+    }
+    assert.equal(await answer.text({ onQueued: (reason) => assert.doesNotMatch(reason, /a fix/) }), "newer");
+  });
+
   test("holds a call at an early return, and fails it at drop", async () => {
     const answer: Answer = await start("early", shop);
     await deployAtQuestion(answer, "early", () => undefined);

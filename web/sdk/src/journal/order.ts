@@ -47,6 +47,8 @@ export class Order {
   showing: Entry | undefined;
   /** The label of the SHOW of each question whose reply would count, even if it is abandoned. */
   readonly unanswered = new Map<string, string>();
+  /** The questions that a CUT has voided while they had no equal. Unless it is made again, their BEGIN may have the output of other code. */
+  readonly askedAgain = new Set<string>();
   /** The children of earlier attempts that the gateway must start again if they have failed. */
   staleChildren = new Set<string>();
   /** The operations whose result is from an earlier attempt. */
@@ -105,6 +107,11 @@ export class Order {
     return Boolean(label) && [...this.begins.values()].filter((begin) => begin.label === label).length === 1;
   }
 
+  /** Whether another operation has the same type and name. */
+  hasEqual(id: string): boolean {
+    return [...this.begins.keys()].some((other) => other !== id && prefixOf(other) === prefixOf(id));
+  }
+
   isFailure({ kind, id }: Entry): boolean {
     return kind === Kind.ABANDON ? !isTimer(id) : kind === Kind.END && this.results.get(id)?.failed === true;
   }
@@ -117,6 +124,7 @@ export class Order {
 
   #begin(entry: Entry): void {
     this.begins.set(entry.id, entry);
+    this.askedAgain.delete(entry.id);
     this.reopened.clear();
   }
 
@@ -169,6 +177,7 @@ export class Order {
     const voided: string[] = this.#withoutOutcome().filter((id) => typeOf(id) === "ask" && !this.isDistinct(id));
     const costsReply: boolean = voided.some((id) => this.results.has(id));
     for (const id of voided) {
+      if (!this.hasEqual(id)) this.askedAgain.add(id);
       this.results.delete(id);
       this.loose.delete(id);
       this.unanswered.delete(id);

@@ -1,6 +1,6 @@
 import type { Clock } from "../clock.js";
 import type { Entry, Order } from "./order.js";
-import { Kind, prefixOf } from "./order.js";
+import { Kind } from "./order.js";
 import type { Transcript } from "./transcript.js";
 import { sameOutput } from "./transcript.js";
 
@@ -74,9 +74,11 @@ export class Replay {
       if (this.order.isDistinct(question.id)) return false;
       // The cause after a sleep may be that of an equal sleep.
       if (stored.prompt && question.prompt && !this.#afterSleep && stored.cause !== question.cause) return true;
+      // Only its SHOW has the output that the user has seen. No code could fit both that and the BEGIN.
+      if (this.order.strict && this.order.askedAgain.has(question.id) && stored.position === question.position) return false;
     }
     // An independent branch may ask earlier than it did, if no other question is equal.
-    return [...this.order.begins.keys()].some((id) => id !== question.id && prefixOf(id) === prefixOf(question.id));
+    return this.order.hasEqual(question.id);
   }
 
   #isRepeated(entry: Entry, quiet: boolean): boolean {
