@@ -125,6 +125,7 @@ async def test_a_call_waits_for_the_rollback(shop, monkeypatch, new, plain, acti
         (ORDER, "'Other reserve ?Ship charge ship", 0),
         (ORDER, "'Other reserve charge ?Send ship ?Happy", 2),
         ("'Hello reserve charge ~Ship ship", "'Other reserve charge ~Ship ship", 1),
+        ("'Hello reserve ~Go charge ~Go ship", "'Other reserve ~Go charge ~Go ship", 2),
     ],
 )
 async def test_a_harmless_deploy_needs_nothing(shop, old, new, questions):

@@ -76,6 +76,8 @@ class Order:
         """The SHOW of the question that takes a reply."""
         self.unanswered: dict[str, str] = {}
         """The label of the SHOW of each question whose reply would count, also after an ABANDON."""
+        self.asked_again: set[str] = set()
+        """The questions that a CUT has voided while they had no equal, until their next BEGIN."""
         self.stale_children: set[str] = set()
         """The children of earlier attempts that the gateway must start again if they failed."""
         self.displaced: set[str] = set()
@@ -122,6 +124,7 @@ class Order:
             self.entries.append(entry)
         if kind == BEGIN:
             self.begins[entry.id] = entry
+            self.asked_again.discard(entry.id)
             self.reopened.clear()
         elif kind == SHOW:
             self.showing = entry
@@ -140,6 +143,11 @@ class Order:
         """Whether a question has a key or data that no other question of the call has."""
         label = self.begins[question_id].label
         return bool(label) and sum(begin.label == label for begin in self.begins.values()) == 1
+
+    def has_equal(self, op_id: str) -> bool:
+        """Whether another operation has the same type and name."""
+        prefix = op_id.rpartition("#")[0]
+        return any(other != op_id and other.rpartition("#")[0] == prefix for other in self.begins)
 
     def tail(self, omit: int = 0) -> list[Entry]:
         """Returns the last entries, whose failures are not final. It ignores the last `omit`."""
@@ -210,6 +218,7 @@ class Order:
         questions = [op_id for op_id in self._without_outcome() if type_of(op_id) == "ask"]
         void = [op_id for op_id in questions if not self.is_distinct(op_id)]
         cost_a_reply = any(op_id in self.results for op_id in void)
+        self.asked_again.update(op_id for op_id in void if not self.has_equal(op_id))
         for op_id in void:
             self.results.pop(op_id, None)
             self.loose.pop(op_id, None)

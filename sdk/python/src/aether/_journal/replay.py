@@ -4,7 +4,7 @@ import time
 
 from .._calls.hold import Hold
 from . import native
-from .order import ABANDON, BEGIN, END, SHOW, WRITE, Entry, Order, name_of, type_of
+from .order import ABANDON, BEGIN, END, SHOW, WRITE, Entry, Order
 from .transcript import Transcript, same_output
 
 MARGIN = 2.0
@@ -101,8 +101,7 @@ class Replay:
 
     def is_misplaced(self, question: Entry) -> bool:
         """Whether a question that the handler begins might get the reply to another one."""
-        begins, name = self._order.begins, name_of(question.id)
-        stored = begins.get(question.id)
+        stored = self._order.begins.get(question.id)
         if stored is not None:
             same_place = stored.position == question.position
             if same_place and same_output(stored.output, question.output):
@@ -111,6 +110,8 @@ class Replay:
                 return False
             if stored.cause != question.cause:
                 return True
+            # Its BEGIN has the output of older code. Only its SHOW has what the user has seen.
+            if self._order.version and same_place and question.id in self._order.asked_again:
+                return False
         # An independent branch may ask earlier than it did, if no other question is equal.
-        others = begins.keys() - {question.id}
-        return any(type_of(op_id) == "ask" and name_of(op_id) == name for op_id in others)
+        return self._order.has_equal(question.id)

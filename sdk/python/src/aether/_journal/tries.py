@@ -198,6 +198,7 @@ class StepOperation(Operation):
 
     async def _postpone(self, delay_ms: int) -> None:
         """Follows a strict step's `RetryAfter`, which costs no try."""
+        delay_ms = delay_ms or math.ceil(self._options.backoff * 1000)
         self._tries -= 1
         self._storing = False
         self.due_ms = self._run.now_ms() + max(delay_ms, _MIN_RETRY_AFTER_MS)
