@@ -1,7 +1,9 @@
 package handlers
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"maps"
@@ -19,22 +21,50 @@ import (
 )
 
 var (
-	programs  = flag.Int("programs", testtier.Size(40, 2000), "the number of generated programs")
-	firstSeed = flag.Int("programs.seed", 0, "the seed of the first program")
-	shrink    = flag.Bool("programs.shrink", true, "reduce the first program that fails")
-	process   = flag.String("programs.gateway", "", "the path of a gateway program, to run on its gateway dev in real time")
+	programs   = flag.Int("programs", 0, "the number of generated programs of each test; 0 selects that of the tier")
+	firstSeed  = flag.Int("programs.seed", 0, "the seed of the first program")
+	shrink     = flag.Bool("programs.shrink", true, "reduce the first program that fails")
+	strictness = flag.Bool("programs.strict", true, "false serves the strict programs without ServeStrict, to see their test fail")
+	process    = flag.String("programs.gateway", "", "the path of a gateway program, to run on its gateway dev in real time")
 )
 
 // Each program meets releases, crashes, graceful restarts and new attempts. Every fourth is also changed
 // between two runs, and must then keep only the rule about approvals and text.
 func TestGeneratedProgramsKeepTheContract(t *testing.T) {
-	const perGateway = 40
+	testPrograms(t, withoutStrict, testtier.Size(40, 2000))
+}
+
+// A strict program meets the same interruptions, and is never held.
+func TestGeneratedStrictProgramsAreNotHeld(t *testing.T) {
+	testPrograms(t, unchanged, testtier.Size(20, 500))
+}
+
+// A strict program is changed at a question, and rolled back at its hold or at its next question.
+func TestGeneratedStrictProgramsSurviveARollback(t *testing.T) {
+	testPrograms(t, rolledBack, testtier.Size(12, 500))
+}
+
+// treatment is how a trial serves and changes its program.
+type treatment int
+
+const (
+	withoutStrict treatment = iota
+	unchanged
+	rolledBack
+)
+
+func testPrograms(t *testing.T, how treatment, count int) {
+	count = cmp.Or(*programs, count)
+	perGateway := 40
+	if *process != "" {
+		perGateway = 100 // they mostly wait
+	}
 	var failed []*trial
 	counts := map[string]int{}
-	for done := 0; done < *programs; done += perGateway {
+	for done := 0; done < count; done += perGateway {
 		var trials []*trial
-		for i := done; i < min(done+perGateway, *programs); i++ {
-			trials = append(trials, newTrial(*firstSeed+i))
+		for i := done; i < min(done+perGateway, count); i++ {
+			trials = append(trials, newTrial(*firstSeed+i, how))
 		}
 		failed = append(failed, runTrials(t, trials)...)
 		for _, tr := range trials {
@@ -43,9 +73,9 @@ func TestGeneratedProgramsKeepTheContract(t *testing.T) {
 			}
 		}
 	}
-	t.Logf("%d of %d programs break the contract; %v", len(failed), *programs, counts)
+	t.Logf("%d of %d programs break the contract; %v", len(failed), count, counts)
 	for _, tr := range failed {
-		t.Errorf("seed %d: %s\n%v", tr.seed, tr.violation, tr.original)
+		t.Errorf("seed %d: %s\n%v\nthe deploy: %v", tr.seed, tr.violation, tr.original, tr.rollout.next)
 	}
 	if len(failed) > 0 && *shrink {
 		tr := smallest(t, failed[0])
@@ -56,7 +86,7 @@ func TestGeneratedProgramsKeepTheContract(t *testing.T) {
 func smallest(t *testing.T, tr *trial) *trial {
 	var variants []*trial
 	for _, program := range tr.original.smaller() {
-		variant := newTrial(tr.seed)
+		variant := newTrial(tr.seed, tr.treatment)
 		variant.original = program
 		variants = append(variants, variant)
 	}
@@ -85,8 +115,10 @@ func runTrials(t *testing.T, trials []*trial) (failed []*trial) {
 
 // trial is one call of a generated program, and what all its runs have done.
 type trial struct {
-	seed     int
-	original node
+	seed      int
+	original  node
+	treatment treatment
+	rollout   rollout
 
 	mu        sync.Mutex
 	generator generator
@@ -100,15 +132,20 @@ type trial struct {
 	replies   map[string]string // the site of each number
 	answered  map[string]string // the number of each site
 	completed *execution
+	text      string // what the user has read
 	violation string
 }
 
-func newTrial(seed int) *trial {
+func newTrial(seed int, how treatment) *trial {
 	tr := &trial{
 		seed: seed, generator: generator{Rand: rand.New(rand.NewPCG(uint64(seed), 0))}, counts: map[string]int{}, decided: map[string]string{},
 		keys: map[string]string{}, tries: map[string]int{}, succeeded: map[string]*world.Host{}, replies: map[string]string{}, answered: map[string]string{},
 	}
-	tr.original = tr.generator.program()
+	tr.original, tr.treatment = tr.generator.program(), how
+	if how == rolledBack { // it needs a wait
+		tr.generator.nodes++
+		tr.original.body = slices.Insert(tr.original.body, 3, node{kind: "ask", id: tr.generator.nodes, keyed: seed%2 == 0})
+	}
 	return tr
 }
 
@@ -129,20 +166,33 @@ func (tr *trial) run(s *scene, name string) {
 	tr.program = tr.original
 	ctx, stop := context.WithTimeout(s.ctx, 3*time.Minute)
 	var worker sync.WaitGroup
-	worker.Go(func() { tr.work(ctx, s, name) })
+	if tr.treatment == rolledBack {
+		tr.rollout = rollout{trial: tr, scene: s, name: name}
+		tr.rollout.deploy(tr.original)
+	} else {
+		worker.Go(func() { tr.work(ctx, s, name) })
+	}
 	text, err := tr.converse(ctx, s, name)
 	tr.locked(func() { tr.checkEnd(text, err) })
 	stop()
 	worker.Wait()
 }
 
+func (tr *trial) startWorker(s *scene, name string) (*world.Host, *client.Client) {
+	h, rules := s.Host(name), client.ServeWithoutStrict()
+	if tr.treatment != withoutStrict && *strictness {
+		rules = client.ServeStrict()
+	}
+	c := h.MustConnect(client.Options{Identity: agent(name), WaitForIdentity: time.Minute})
+	go func() { _ = c.Serve(h.Context(), tr.handler(h), client.ServeResumable(), rules) }()
+	return h, c
+}
+
 // work serves the program in one process after another.
 func (tr *trial) work(ctx context.Context, s *scene, name string) {
 	random := rand.New(rand.NewPCG(uint64(tr.seed), 1))
 	for faults := random.IntN(4); ctx.Err() == nil; faults-- {
-		h := s.Host(name)
-		c := h.MustConnect(client.Options{Identity: agent(name), WaitForIdentity: time.Minute})
-		go func() { _ = c.Serve(h.Context(), tr.handler(h), client.ServeResumable()) }()
+		h, c := tr.startWorker(s, name)
 		if faults == 0 {
 			<-ctx.Done()
 		}
@@ -170,14 +220,34 @@ func (tr *trial) converse(ctx context.Context, s *scene, name string) (string, e
 		return "", err
 	}
 	for number := 0; ; number++ {
-		text, err := answer.Text(ctx)
+		text, err := tr.read(ctx, answer)
 		question := questionOf(err)
 		if question == nil {
 			return text, err
 		}
+		if tr.treatment == rolledBack {
+			tr.rollout.atQuestion(text)
+		}
 		time.Sleep(pick(random, durations))
 		_ = question.Reply(ctx, fmt.Sprint(number, " ", text)) // the handler may have withdrawn it
 	}
+}
+
+// read returns the whole text at the next question or at the end. Only a deploy may cause a hold.
+func (tr *trial) read(ctx context.Context, answer *client.Answer) (string, error) {
+	for e, err := range answer.Events(ctx) {
+		isHold := strings.Contains(e.Reason, "waits for a fix") // a gateway of 0.4.0 does not set Held
+		switch {
+		case err != nil:
+			return tr.text, err
+		case e.Kind == client.EventReset:
+			tr.text = ""
+		case isHold && !tr.rollout.atHold():
+			return tr.text, errors.New("a hold")
+		}
+		tr.text += e.Text
+	}
+	return tr.text, nil
 }
 
 func (tr *trial) handler(h *world.Host) client.CallHandler {
@@ -186,7 +256,7 @@ func (tr *trial) handler(h *world.Host) client.CallHandler {
 		tr.locked(func() {
 			tr.counts["runs"]++
 			tr.counts["new attempts"] = call.Attempt - 1
-			if tr.seed%4 == 3 && tr.counts["runs"] == 2+tr.seed%3 {
+			if tr.treatment == withoutStrict && tr.seed%4 == 3 && tr.counts["runs"] == 2+tr.seed%3 {
 				tr.program, tr.changed = tr.generator.mutate(tr.program), true
 				tr.counts["mutations"]++
 			}
@@ -243,10 +313,10 @@ func (x *execution) checkReply(site, number, shown string) {
 
 func (tr *trial) checkEnd(text string, err error) {
 	switch {
-	case isFlaky(err):
+	case isFlaky(err), tr.changed && strings.Contains(fmt.Sprint(err), errTypo.Error()):
 		tr.counts["failed by their own error"]++
 		return
-	case tr.changed && strings.Contains(fmt.Sprint(err), "CLIENT_DIVERGED"):
+	case tr.treatment == withoutStrict && tr.changed && strings.Contains(fmt.Sprint(err), "CLIENT_DIVERGED"):
 		tr.counts["failed as diverged"]++
 		return
 	case err != nil:

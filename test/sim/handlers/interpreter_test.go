@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
-var errFlaky = errors.New("flaky")
+var errFlaky, errTypo = errors.New("flaky"), errors.New("a typo")
 
 // execution is one run of a generated handler. The lock of its trial guards the fields below call.
 type execution struct {
@@ -100,6 +100,8 @@ func (x *execution) perform(ctx context.Context, b *branch, n node) (err error) 
 		return x.call.SleepWithKey(ctx, key, n.takes+time.Duration(x.call.Turn()%3)*time.Millisecond)
 	case "write":
 		return x.write(b, site+"="+b.last)
+	case "raise":
+		return errTypo
 	case "count":
 		return x.count(ctx, site)
 	}
@@ -177,7 +179,11 @@ func (x *execution) count(ctx context.Context, site string) error {
 
 func (x *execution) step(ctx context.Context, b *branch, n node, site string) error {
 	x.locked(func() { x.reached[site] = true })
-	value, err := client.RunStep(ctx, x.call, site, func(ctx context.Context, call *client.Call) (string, error) {
+	name := site
+	if n.renamed {
+		name += " renamed"
+	}
+	value, err := client.RunStep(ctx, x.call, name, func(ctx context.Context, call *client.Call) (string, error) {
 		tries := x.beginEffect(b, site, call.StepKey)
 		value := fmt.Sprint(site, "/", tries)
 		var err error

@@ -9,13 +9,14 @@ import (
 
 // node is a part of a generated handler; see execution.perform for the kinds.
 type node struct {
-	kind   string
-	id     int
-	takes  time.Duration
-	flaky  bool // a step or a child fails the first time
-	writes bool // a step writes, or a child is relayed
-	keyed  bool
-	body   []node
+	kind    string
+	id      int
+	takes   time.Duration
+	flaky   bool // a step or a child fails the first time
+	writes  bool // a step writes, or a child is relayed
+	keyed   bool
+	renamed bool // a step has another name, but the same side effect
+	body    []node
 }
 
 func (n node) String() string {
@@ -23,9 +24,9 @@ func (n node) String() string {
 	if slices.Contains([]string{"step", "child", "sleep", "timeout"}, n.kind) {
 		text += fmt.Sprint(":", n.takes)
 	}
-	for i, set := range []bool{n.flaky, n.writes, n.keyed} {
+	for i, set := range []bool{n.flaky, n.writes, n.keyed, n.renamed} {
 		if set {
-			text += []string{":flaky", ":writes", ":keyed"}[i]
+			text += []string{":flaky", ":writes", ":keyed", ":renamed"}[i]
 		}
 	}
 	if len(n.body) > 0 {
@@ -78,6 +79,34 @@ func (g *generator) mutate(n node) node {
 		slices.Reverse(n.body)
 	default:
 		n.body[i] = g.mutate(n.body[i])
+	}
+	return n
+}
+
+// change returns a program with one of the changes that a strict handler must survive.
+func (g *generator) change(n node) node {
+	n.body = slices.Clone(n.body)
+	i := g.IntN(len(n.body))
+	switch kind := pick(g.Rand, []string{"rename", "rename", "drop", "move", "step", "write", "raise"}); {
+	case kind == "rename":
+		n.body[i] = n.body[i].withRenamedSteps()
+	case len(n.body[i].body) > 0 && g.IntN(2) == 0:
+		n.body[i] = g.change(n.body[i])
+	case kind == "drop":
+		n.body[i] = node{kind: "sequence", id: n.body[i].id}
+	case kind == "move":
+		n.body = append(n.body[1:], n.body[0])
+	default:
+		g.nodes++
+		n.body[i] = node{kind: "sequence", id: n.body[i].id, body: []node{{kind: kind, id: g.nodes}, n.body[i]}}
+	}
+	return n
+}
+
+func (n node) withRenamedSteps() node {
+	n.renamed, n.body = n.kind == "step", slices.Clone(n.body)
+	for i, part := range n.body {
+		n.body[i] = part.withRenamedSteps()
 	}
 	return n
 }

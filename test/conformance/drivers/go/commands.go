@@ -61,10 +61,13 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 	case "serve":
 		handler, opts := p.onCall, []client.ServeOption{client.ServeConcurrency(f.Concurrency), client.ServeWhenBusy(client.WhenBusy(f.WhenBusy))}
 		if f.Scripted {
-			handler = p.scriptHandler(f.Text)
+			handler = p.scriptHandler(f.Text, f.Script)
 		}
 		if f.Messages {
 			opts = append(opts, client.ServeMessages())
+		}
+		if f.Strict {
+			opts = append(opts, client.ServeStrict(), client.ServeVersion(int(max(f.Number, 1))))
 		}
 		if f.Resumable {
 			opts = append(opts, client.ServeResumable())
@@ -257,7 +260,7 @@ func taskResult(info *client.TaskInfo, err error) (frame, error) {
 	if err != nil {
 		return frame{}, err
 	}
-	return frame{Status: string(info.Status), Attempt: info.Attempt, Reason: info.Reason, QueueReason: info.QueueReason}, nil
+	return frame{Status: string(info.Status), Attempt: info.Attempt, Reason: info.Reason, QueueReason: info.QueueReason, Held: info.Held}, nil
 }
 
 func (p *peer) keep(a *client.Answer, err error) (frame, error) {
@@ -278,7 +281,7 @@ func (p *peer) read(ctx context.Context, a *client.Answer, until int64) (frame, 
 		if err != nil {
 			return frame{}, err
 		}
-		event := frame{Event: "output", Task: a.ID, Number: int64(e.Seq), Kind: string(e.Kind), Name: e.Name, Text: e.Text}
+		event := frame{Event: "output", Task: a.ID, Number: int64(e.Seq), Kind: string(e.Kind), Name: e.Name, Text: e.Text, Held: e.Held}
 		if e.Text == "" {
 			event.Data = string(e.Data)
 		}

@@ -20,10 +20,37 @@ type performer struct {
 	lock sync.Mutex
 }
 
-// scriptHandler runs each call's request as a script.
-func (p *peer) scriptHandler(version string) client.CallHandler {
+// scriptError is the error of the action "raise".
+type scriptError string
+
+func (e scriptError) Error() string { return string(e) }
+
+type record struct {
+	Text string `json:"text"`
+}
+
+type widerRecord struct {
+	Text     string `json:"text"`
+	Currency string `json:"currency"`
+}
+
+// UnmarshalJSON makes the currency a required field.
+func (r *widerRecord) UnmarshalJSON(data []byte) error {
+	type fields widerRecord
+	err := json.Unmarshal(data, (*fields)(r))
+	if err == nil && r.Currency == "" {
+		return errors.New("the currency is missing")
+	}
+	return err
+}
+
+// scriptHandler runs code, or else each call's request as a script.
+func (p *peer) scriptHandler(version string, code []frame) client.CallHandler {
 	return func(ctx context.Context, call *client.Call) error {
 		p.emit(frame{Event: "run", Task: call.ID, Attempt: call.Attempt, Parent: call.ParentID, User: call.User, EndUser: call.EndUser})
+		if code != nil {
+			return (&performer{peer: p}).perform(ctx, call, code)
+		}
 		var script []frame
 		if err := json.Unmarshal([]byte(strings.ReplaceAll(call.Text, "{version}", version)), &script); err != nil {
 			return err
@@ -80,12 +107,26 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 	case "receive":
 		return p.receiveBody(ctx, call, f)
 	case "messages":
-		messages, err := call.Messages(ctx)
+		read := call.Messages
+		if f.Kind == "wait" {
+			read = call.WaitForMessages
+		}
+		messages, err := read(ctx)
 		var texts []string
 		for _, m := range messages {
 			texts = append(texts, m.Text)
 		}
 		return "[" + strings.Join(texts, ",") + "]", err
+	case "raise":
+		return "", scriptError(f.Text)
+	case "compensate":
+		err := p.perform(ctx, call, f.Script)
+		if _, raised := errors.AsType[scriptError](err); raised {
+			err = cmp.Or(p.perform(ctx, call, f.Next), err)
+		}
+		return "", err
+	case "version":
+		return fmt.Sprint(call.Version()), nil
 	case "fill":
 		return "", call.State().Put(ctx, f.Key, make([]byte, f.Number))
 	case "measure":
@@ -134,6 +175,12 @@ func (p *performer) step(ctx context.Context, call *client.Call, f frame) (strin
 	case "unstorable":
 		_, err := runStep(ctx, p, call, f, make(chan int))
 		return "", err
+	case "record":
+		result, err := runStep(ctx, p, call, f, record{Text: f.Text})
+		return result.Text, err
+	case "widerRecord":
+		result, err := runStep(ctx, p, call, f, widerRecord{Text: f.Text, Currency: "EUR"})
+		return result.Text, err
 	case "date":
 		date, _ := time.Parse(time.RFC3339, f.Text) // an error gives the wrong year
 		date, err := runStep(ctx, p, call, f, date)
@@ -191,11 +238,13 @@ func (p *peer) callFrom(ctx context.Context, call *client.Call, f frame) (string
 		start = call.Relay
 	case "detached":
 		opts = append(opts, client.Detached())
+	case "afterEnd":
+		opts = append(opts, client.AfterEnd())
 	case "plain":
 		start = p.Call
 	}
 	answer, err := start(ctx, f.To, f.Text, opts...)
-	if err != nil || f.Kind == "detached" {
+	if err != nil || f.Kind == "detached" || f.Kind == "afterEnd" {
 		return "", err
 	}
 	for _, message := range f.Texts {
