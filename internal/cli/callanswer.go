@@ -98,6 +98,9 @@ func printAnswer(ctx context.Context, p *program, answer *client.Answer) (failur
 		case client.CodeOf(err) == client.CodeCallFailed, client.CodeOf(err) == client.CodeNeedsInput:
 			err = cmp.Or(out.withdraw(), err)
 		case err != nil, e.Attempt < attempt:
+		case isStillHeld(ctx, answer, e):
+			out.endLine()
+			fmt.Fprintln(p.stderr, heldNotice)
 		case e.Kind == client.EventReset && e.Attempt > attempt:
 			out.endLine()
 			out.printed, out.valid, attempt = nil, 0, e.Attempt
@@ -114,10 +117,32 @@ func printAnswer(ctx context.Context, p *program, answer *client.Answer) (failur
 	return out.withdraw()
 }
 
+const heldNotice = "gateway: the call waits for a fix of the agent, and will then continue"
+
+// isStillHeld reports whether an event is a hold that has not ended. An attached reader also gets the earlier ones.
+func isStillHeld(ctx context.Context, answer *client.Answer, e client.AnswerEvent) bool {
+	if !e.Held {
+		return false
+	}
+	task, err := answer.Task(ctx)
+	return err != nil || task.Held
+}
+
 // printAnswerJSON waits for the end of the answer, and prints it also if the call did not complete.
 func printAnswerJSON(ctx context.Context, p *program, answer *client.Answer) error {
-	text, err := answer.Text(ctx)
-	result := map[string]any{"task_id": answer.ID, "status": answer.Status(), "text": text}
+	var text strings.Builder
+	var e client.AnswerEvent
+	var err error
+	for e, err = range answer.Events(ctx) {
+		if e.Kind == client.EventReset {
+			text.Reset()
+		}
+		text.WriteString(e.Text)
+		if isStillHeld(ctx, answer, e) {
+			fmt.Fprintln(p.stderr, heldNotice)
+		}
+	}
+	result := map[string]any{"task_id": answer.ID, "status": answer.Status(), "text": text.String()}
 	if files := answer.Files(); len(files) > 0 {
 		result["files"] = describeFiles(ctx, files)
 	}

@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"io"
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
@@ -178,5 +180,22 @@ func TestAnAnswerIsPrintedAgainOnlyIfOutputWasWithdrawn(t *testing.T) {
 		if got := regexp.MustCompile("\ngateway: .*\n").ReplaceAllString(out.String(), "!"); got != want {
 			t.Errorf("%q printed %q, want %q", pieces, got, want)
 		}
+	}
+}
+
+func TestCallSaysThatTheCallIsHeld(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	servePool(t, launchDev(t, dir), dir, "shop", func(ctx context.Context, call *client.Call) error {
+		if call.Turn() > 1 {
+			return nil
+		}
+		return call.Sleep(ctx, time.Millisecond)
+	}, client.ServeResumable(), client.ServeStrict())
+	for _, flags := range [][]string{{"--as", "us::ann::cli"}, {"--as", "us::bob::cli", "--output", "json"}} {
+		caller := begin(t, nil, append([]string{"call", "--data-dir", dir, "--to", "tb::demo::shop", "--text", "buy"}, flags...)...)
+		caller.stderr.wait(t, "waits for a fix")
+		succeed(t, nil, "calls", "cancel", "--data-dir", dir, "--to", "tb::demo::shop", "--yes")
+		_, _ = io.Copy(io.Discard, caller.stdout) // until the command ends
 	}
 }

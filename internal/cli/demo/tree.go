@@ -48,7 +48,7 @@ func (c *campaign) plan(ctx context.Context, call *client.Call) error {
 	if _, err := call.WriteString("Drafted. "); err != nil {
 		return err
 	}
-	child, err := call.Relay(ctx, Mailer, draft, client.InConversation(c.id))
+	child, err := call.Relay(ctx, Mailer, draft, client.InConversation(c.id), client.WithCallKey(call.ID+"/mail"))
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (c *campaign) plan(ctx context.Context, call *client.Call) error {
 
 // mail asks for approval. Its question goes up to the user.
 func (c *campaign) mail(ctx context.Context, call *client.Call) error {
-	reply, err := call.Ask(ctx, "Mail all customers?", client.AskData(map[string]string{"text": call.Text}), client.AskChoices("yes", "no"))
+	reply, err := call.Ask(ctx, "Mail all customers?", client.AskKey("mail"), client.AskData(map[string]string{"text": call.Text}), client.AskChoices("yes", "no"))
 	if err != nil || reply.Text != "yes" {
 		return err
 	}
@@ -82,7 +82,7 @@ func (s *stage) withReplica(ctx context.Context, impl string, handler client.Cal
 	}
 	serving, stop := context.WithCancel(ctx)
 	served := make(chan error, 1)
-	go func() { served <- replica.c.Serve(serving, handler, client.ServeResumable()) }()
+	go func() { served <- replica.c.Serve(serving, handler, client.ServeResumable(), client.ServeStrict()) }()
 	err = do()
 	stop()
 	return errors.Join(err, <-served, s.leave(ctx, replica))
