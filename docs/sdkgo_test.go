@@ -18,7 +18,7 @@ import (
 const goGuide = "build/sdk-go.md"
 
 func refund(ctx context.Context, call *client.Call) error {
-	reply, err := call.Ask(ctx, "Refund "+call.Text+"?", client.AskChoices("yes", "no"))
+	reply, err := call.Ask(ctx, "Refund "+call.Text+"?", client.AskKey("refund"), client.AskChoices("yes", "no"))
 	if err != nil || reply.Text != "yes" {
 		return err
 	}
@@ -54,7 +54,7 @@ func approve(ctx context.Context, user *client.Client, out io.Writer) error {
 func book(ctx context.Context, call *client.Call) error {
 	offerOf := func(hotel string) func(context.Context) (string, error) {
 		return func(ctx context.Context) (string, error) {
-			child, err := call.Call(ctx, "tb::shop::"+hotel, call.Text)
+			child, err := call.Call(ctx, "tb::shop::"+hotel, call.Text, client.WithCallKey(call.ID+"/"+hotel))
 			if err != nil {
 				return "", err
 			}
@@ -66,7 +66,7 @@ func book(ctx context.Context, call *client.Call) error {
 		return err
 	}
 	err = call.Timeout(ctx, "offer", 24*time.Hour, func(ctx context.Context) error {
-		_, err := call.Ask(ctx, "Book the "+hotel+"?", client.AskData(offer), client.AskChoices("yes"))
+		_, err := call.Ask(ctx, "Book the "+hotel+"?", client.AskKey("book"), client.AskData(offer), client.AskChoices("yes"))
 		return err
 	})
 	if errors.Is(err, context.DeadlineExceeded) {
@@ -131,7 +131,7 @@ func openShop(t *testing.T, handlers map[string]client.CallHandler) *client.Clie
 	}
 	for name, handler := range handlers {
 		agent := connect(client.AgentReplica("shop", name), g.AgentToken("shop", name))
-		serving.Go(func() { _ = agent.Serve(t.Context(), handler, client.ServeResumable()) })
+		serving.Go(func() { _ = agent.Serve(t.Context(), handler, client.ServeResumable(), client.ServeStrict()) })
 	}
 	return connect(client.User("alice", "cli"), g.UserToken("alice", "shop"))
 }
