@@ -143,7 +143,7 @@ func (s *stepRun) perform(ctx context.Context) (*journal.Result, error) {
 		mayRetry := !hasHappened && !s.try.state.usedForeignKey.Load()
 		if s.run.Strict() && mayRetry && failure.GetCode() == journal.CodeRetryAfter {
 			s.discard()
-			return nil, s.run.Postpone(s.op, s.tries-1, hint)
+			return nil, s.run.Postpone(s.op, s.tries-1, cmp.Or(hint, backoff.Delay(s.tries-1)))
 		}
 		if s.tries >= s.Attempts || !mayRetry || failure.GetCode() == journal.CodeDrop || hint > maxStepBackoff {
 			return s.storeFailure(failure)
