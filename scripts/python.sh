@@ -5,6 +5,7 @@
 #   scripts/python.sh lint        the generated modules, ruff and mypy
 #   scripts/python.sh test [ARG]  pytest, against the gateway that AETHER_TEST_GATEWAY names or a new build
 #   scripts/python.sh test-lowest [ARG]  the same, on the lowest supported versions of the frameworks
+#   scripts/python.sh test-lowest-openai  the tests of the OpenAI Agents SDK, on its lowest version
 #   scripts/python.sh install     only create the environment, and print the path of its interpreter
 #   scripts/python.sh install-bench  the same for the benchmark's environment
 #   scripts/python.sh fmt         format the code
@@ -81,16 +82,16 @@ run_tests() {
 	(cd sdk/python && "$venv/bin/python" -m pytest -q "$@")
 }
 
-# Puts the packages of tools/python-lowest.txt before those of the environment.
+# Puts the packages of tools/$1.txt before those of the environment.
 prefer_lowest() {
 	environment
-	lowest=$root/.cache/python-lowest
-	if ! cmp -s tools/python-lowest.txt "$lowest/.state"; then
+	lowest=$root/.cache/$1
+	if ! cmp -s "tools/$1.txt" "$lowest/.state"; then
 		rm -rf "$lowest"
-		"$venv/bin/python" -m pip install --quiet --disable-pip-version-check --no-deps --no-compile --target "$lowest" -r tools/python-lowest.txt >&2
+		"$venv/bin/python" -m pip install --quiet --disable-pip-version-check --no-deps --no-compile --target "$lowest" -r "tools/$1.txt" >&2
 		# As a namespace package, it would also have the modules of the newest version.
-		touch "$lowest/langgraph/__init__.py"
-		cp tools/python-lowest.txt "$lowest/.state"
+		[ ! -d "$lowest/langgraph" ] || touch "$lowest/langgraph/__init__.py"
+		cp "tools/$1.txt" "$lowest/.state"
 	fi
 	export PYTHONPATH="$lowest"
 }
@@ -105,8 +106,12 @@ all)
 lint) lint ;;
 test) run_tests "$@" ;;
 test-lowest)
-	prefer_lowest
+	prefer_lowest python-lowest
 	run_tests "$@"
+	;;
+test-lowest-openai)
+	prefer_lowest python-lowest-openai
+	run_tests tests/test_openai_agents.py "$@"
 	;;
 install)
 	environment
@@ -127,5 +132,5 @@ generate)
 	rm -f "$modules"/*_pb2.py "$modules"/*_pb2.pyi
 	cp "$temp"/aether/v1/* "$modules"
 	;;
-*) fail "unknown command $command; use lint, test, test-lowest, install, install-bench, fmt or generate" ;;
+*) fail "unknown command $command; use lint, test, test-lowest, test-lowest-openai, install, install-bench, fmt or generate" ;;
 esac

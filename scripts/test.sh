@@ -162,7 +162,7 @@ slow_suites() {
 }
 
 # Only these Python tests import the frameworks, which takes many seconds in each process.
-adapters="tests/stories tests/test_langgraph.py tests/test_pydantic_ai.py"
+adapters="tests/stories tests/test_langgraph.py tests/test_pydantic_ai.py tests/test_openai_agents.py"
 
 # python_third N runs every third file of the other Python tests.
 # shellcheck disable=SC2046,SC2086 # lists
@@ -217,6 +217,7 @@ installed_packages() {
 	stage "Python package" scripts/python.sh test tests/test_install.py
 	stage "Python frameworks" scripts/python.sh test tests/frameworks
 	stage "Python lowest versions" scripts/python.sh test-lowest tests/test_langgraph.py tests/test_pydantic_ai.py tests/stories/test_tool_replies.py tests/stories/test_mcp.py
+	stage "Python lowest OpenAI agents" scripts/python.sh test-lowest-openai
 }
 
 # measure NAME PACKAGE TESTS is a stage of the bounds tier. It prints each measurement.
@@ -251,6 +252,7 @@ long)
 	stage TypeScript scripts/web.sh
 	stage Python scripts/python.sh test
 	stage "Python lowest versions" scripts/python.sh test-lowest $adapters
+	stage "Python lowest OpenAI agents" scripts/python.sh test-lowest-openai
 	stage benchmark bench_test -race -count=1
 	stage release go_test -count=1 -p 1 -timeout 1h ./test/packages ./scripts
 	build_gateway # the race detector would multiply its memory

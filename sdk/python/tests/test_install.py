@@ -71,7 +71,7 @@ async def test_installed_sdk_runs_a_call(world, sources, source, tmp_path):
     assert [r.partition(">")[0] for r in requirements.split()] == ["grpcio", "protobuf", "pydantic"]
 
 
-@pytest.mark.parametrize("extra", ["langgraph", "pydantic_ai"])
+@pytest.mark.parametrize("extra", ["langgraph", "openai_agents", "pydantic_ai"])
 def test_adapter_imports_with_its_extra_and_names_it_otherwise(sources, extra, tmp_path):
     pip = [sys.executable, "-m", "pip", "install", "--disable-pip-version-check", "--no-index"]
     plan = subprocess.check_output(

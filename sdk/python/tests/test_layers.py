@@ -24,7 +24,7 @@ LAYERS = [
     {"_tasks", "_shutdown", "_views"},
     {"_client"},
     {"_adapter", "blocking"},
-    {"langgraph", "pydantic_ai", "testing"},
+    {"langgraph", "openai_agents", "pydantic_ai", "testing"},
     {"__init__"},
 ]
 RANKS = {name: rank for rank, layer in enumerate(LAYERS) for name in layer}

@@ -7,8 +7,8 @@ async with aether.connect(user="alice", workspace="shop") as client:
         print(" [reset] " if event.kind == "reset" else event.text, end="")
 ```
 
-`aether.blocking` has the same client for programs without asyncio. `aether.langgraph` and
-`aether.pydantic_ai` serve the agents of those frameworks.
+`aether.blocking` has the same client for programs without asyncio. `aether.langgraph`,
+`aether.openai_agents` and `aether.pydantic_ai` serve the agents of those frameworks.
 """
 
 import importlib as _importlib
@@ -178,6 +178,6 @@ if not _typing.TYPE_CHECKING:  # A type checker would accept any name.
 
     def __getattr__(name: str) -> object:
         """Imports an adapter, and its framework, at the first use."""
-        if name in ("langgraph", "pydantic_ai"):
+        if name in ("langgraph", "openai_agents", "pydantic_ai"):
             return _importlib.import_module(f"{__name__}.{name}")
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

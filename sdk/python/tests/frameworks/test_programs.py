@@ -1,5 +1,6 @@
 """The examples that use a framework, as programs."""
 
+import functools
 import json
 import os
 import re
@@ -8,8 +9,9 @@ import pytest
 
 import aether
 from gateway import ROOT
+from stories.scripted_model import Response, ScriptedModel, use
 from test_examples import beside, demo_user
-from world import asked, outline
+from world import asked, outline, read_until
 
 EXAMPLES = ROOT / "examples"
 
@@ -58,37 +60,39 @@ async def test_pydantic_ai_agent_uses_its_tool_and_the_history(world):
     assert await ask() == ([], '{"open_orders":0}')
 
 
-async def test_openai_agent_asks_before_its_tool_and_keeps_the_history(world):
-    _, env = await mock_model(world)
-    agent = await launch(world, "refunds", "python/openai_agents_agent.py", **env)
-    user = await demo_user(world)
-    # The mock counts each message as one input token.
-    for reply, messages in (("approve", [1, 3]), ("deny", [5, 7])):
-        answer = await user.call("tb::demo::refunds", "A7", context_id="chat")
-        use = (await beside(agent, asked(answer))).data["tool_call"]
-        await answer.reply(reply)
-        text = await answer.text()
-        assert (text == "Refunded A7.") == (reply == "approve")
-        assert await outline(user, answer) == [use, {"id": use["id"], "result": text}, text]
-        usage = [
-            e.json() async for e in await user.attach(answer.id) if e.media_type == aether.USAGE
-        ]
-        assert [counts["input_tokens"] for counts in usage] == messages
+async def test_openai_agent_outlives_a_kill_at_each_stage(world):
+    stalled, user = Response("It is", stalls=True), await demo_user(world)
+    with ScriptedModel() as model:
+        model.play([use("refund", "Wait.", order="A7"), stalled, "Done.", stalled, "Bye."])
+        env = {"OPENAI_BASE_URL": model.url, "OPENAI_API_KEY": "none", "MODEL": "mock"}
+        workers = []
 
+        async def on_new_worker(work):
+            path = "python/openai_agents_agent.py"
+            workers.append(await launch(world, "refunds", path, no_proxy="*", **env))
+            return await beside(workers[-1], work)
 
-async def test_openai_agent_cancels_an_ignored_approval(world):
-    _, env = await mock_model(world)
-    agent = await launch(world, "refunds", "python/openai_agents_agent.py", **env)
-    user = await demo_user(world)
-    ignored = await user.call("tb::demo::refunds", "A7", context_id="chat")
-    await beside(agent, asked(ignored))
-    answer = await user.call("tb::demo::refunds", "B8", context_id="chat")
-    await asked(answer)
-    await answer.reply("approve")
-    assert await answer.text() == "Refunded B8."
-    assert [question async for question in user.questions()] == []
-    usage = [e.json() async for e in await user.attach(answer.id) if e.media_type == aether.USAGE]
-    assert [counts["input_tokens"] for counts in usage] == [4, 6]
+        say = functools.partial(user.call, "tb::demo::refunds", context_id="chat")
+        answer = await say("A7", files=[aether.File(b"12 EUR", "bill.txt")])
+        tool_call = (await on_new_worker(asked(answer))).data["tool_call"]
+        workers.pop().kill()
+        await answer.reply("approve")
+        await on_new_worker(read_until(answer, "It is"))
+        workers.pop().kill()
+        assert await on_new_worker(answer.text()) == "Wait.\n\nDone."
+        stopped = await say("When?")
+        await read_until(stopped, "It is")
+        await stopped.cancel()
+        workers.pop().kill()
+        assert await on_new_worker((await say("Thanks.")).text()) == "Bye."
+        model.shutdown()
+    result = {"id": tool_call["id"], "result": "Refunded A7."}
+    assert await outline(user, answer) == ["Wait.", tool_call, result, "\n\nDone."]
+    events = [event async for event in await user.attach(answer.id)]
+    assert sum(e.media_type == aether.USAGE and not e.origin_seq for e in events) == 2
+    request, *rest = (content for _, content in model.prompts()[-1])
+    assert request[1]["text"] == "The file 'bill.txt':\n12 EUR"
+    assert rest == ["Wait.", "Refunded A7.", "Done.", "When?", "It is", "Thanks."]
 
 
 @pytest.mark.parametrize("name", ["planner.py", "researcher.py"])

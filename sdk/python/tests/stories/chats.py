@@ -2,10 +2,12 @@
 
 import asyncio
 import contextlib
+import functools
 import uuid
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+import agents
 import openai
 from langchain.agents import create_agent
 from langchain_core.messages import ToolMessage
@@ -22,7 +24,7 @@ from pydantic_ai import (
     capture_run_messages,
 )
 from scripted_model import Response
-from stage import Decide, Stage
+from stage import Decide, Stage, state_after
 
 import aether
 from aether._adapter.opentools import NOT_RUN
@@ -42,6 +44,10 @@ def bank(stage: Stage, framework: str, *tools: Callable[..., Any]) -> Any:
         """Wires an amount."""
         return stage.pay(amount)
 
+    if framework == "openai_agents":
+        wrap = functools.partial(agents.function_tool, failure_error_function=None)
+        all_tools = [wrap(stage.pay), wrap(wire, needs_approval=True), *map(wrap, tools)]
+        return stage.openai_agent(tools=all_tools, instructions="Be brief.")
     if framework == "pydantic_ai":
         all_tools = [stage.pay, Tool(wire, requires_approval=True), *tools]
         return Agent(stage.pydantic_model(), tools=all_tools, system_prompt="Be brief.")
@@ -99,6 +105,9 @@ class Direct(Chat):
         self._before = self._messages = self._before if edit else self._closed()
         if isinstance(self.agent, Agent):
             await self._run(script, self._run_agent(user_prompt=text))
+        elif isinstance(self.agent, agents.Agent):
+            request = {"role": "user", "content": text}
+            await self._run(script, self._run_openai_agent([*self._messages, request]))
         else:
             self._checkpoints = InMemorySaver()
             await self._run(script, self._run_graph({"messages": [*self._messages, text]}))
@@ -109,11 +118,18 @@ class Direct(Chat):
             approvals = {response.tool_calls[-1].tool_call_id: decision.native}
             results = DeferredToolResults(approvals=approvals)
             await self._run(script, self._run_agent(deferred_tool_results=results))
+        elif isinstance(self.agent, agents.Agent):
+            await self._run(script, self._run_openai_agent(state_after(self._result, decision)))
         else:
             await self._run(script, self._run_graph(Command(resume=resuming(decision.native))))
 
     def _closed(self) -> list[Any]:
         messages = list(self._messages)
+        match messages:
+            case [*_, {"type": "function_call", "call_id": tool_id}]:
+                messages.append(
+                    {"type": "function_call_output", "call_id": tool_id, "output": NOT_RUN}
+                )
         for use in getattr(messages[-1], "tool_calls", ()) if messages else ():
             if isinstance(self.agent, Agent):
                 result = ToolReturnPart(use.tool_name, NOT_RUN, use.tool_call_id)
@@ -132,6 +148,15 @@ class Direct(Chat):
         options |= {"message_history": self._messages, "output_type": [str, DeferredToolRequests]}
         with capture_run_messages() as self._messages:
             await self.agent.run(**options)
+
+    async def _run_openai_agent(self, start: Any) -> None:
+        def keep(request: Any) -> Any:
+            self._messages = request.model_data.input
+            return request.model_data
+
+        config = agents.RunConfig(call_model_input_filter=keep)
+        self._result = await agents.Runner.run(self.agent, start, run_config=config)
+        self._messages = self._result.to_input_list()
 
     async def _run_graph(self, request: object) -> None:
         graph = self.agent.copy({"checkpointer": self._checkpoints})

@@ -1,4 +1,4 @@
-"""A scripted model behind OpenAI's chat completions API."""
+"""A scripted model behind OpenAI's Chat Completions and Responses APIs."""
 
 import contextlib
 import dataclasses
@@ -13,6 +13,13 @@ from typing import Any
 Json = dict[str, Any]
 
 _USAGE = {"prompt_tokens": 10, "completion_tokens": 1, "total_tokens": 11}
+_TOKENS = {
+    "input_tokens": 10,
+    "output_tokens": 1,
+    "total_tokens": 11,
+    "input_tokens_details": {"cached_tokens": 0},
+    "output_tokens_details": {"reasoning_tokens": 0},
+}
 _ERROR = {"error": {"message": "overloaded", "type": "server_error", "code": "server_error"}}
 
 
@@ -58,6 +65,8 @@ class _Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if self.path.endswith("/responses"):
+            request["messages"] = list(_messages(request))
         self.server.requests.append(request)
         with contextlib.suppress(ConnectionError):
             self._answer(request)
@@ -83,6 +92,8 @@ class _Handler(BaseHTTPRequestHandler):
         end = {"index": 0, "finish_reason": "tool_calls" if calls else "stop"}
         if response.status != 200:
             self._send(response.status, _ERROR)
+        elif "input" in request:
+            self._answer_with_items(request, response, calls)
         elif request.get("stream"):
             self._begin(200, "text/event-stream")
             for chunk in _chunks(response, calls, end):
@@ -104,6 +115,21 @@ class _Handler(BaseHTTPRequestHandler):
             self.server.on_stall()
             self.rfile.read()  # Until the client leaves.
 
+    def _answer_with_items(self, request: Json, response: Response, calls: list[Json]) -> None:
+        part = {"type": "output_text", "text": response.text, "annotations": []}
+        message = {"type": "message", "role": "assistant", "status": "completed", "content": [part]}
+        items = [message | {"id": f"msg_{len(self.server.requests)}"}] if response.text else []
+        items += [{"type": "function_call", "call_id": c["id"], **c["function"]} for c in calls]
+        whole = {"id": uuid.uuid4().hex, "status": "completed", "output": items, "usage": _TOKENS}
+        if request.get("stream"):
+            self._begin(200, "text/event-stream")
+            events = [{"type": "response.output_text.delta", "delta": response.text}]
+            if not response.stalls and not response.breaks:
+                events.append({"type": "response.completed", "response": whole})
+            self.wfile.write("".join(f"data: {json.dumps(e)}\n\n" for e in events).encode())
+        elif not response.stalls:
+            self._send(200, whole)
+
     def _begin(self, status: int, media_type: str) -> None:
         self.send_response(status)
         self.send_header("Content-Type", media_type)
@@ -116,6 +142,19 @@ class _Handler(BaseHTTPRequestHandler):
 
     def log_message(self, *_: object) -> None:
         pass
+
+
+def _messages(request: Json) -> Iterator[Json]:
+    """Converts a request of the Responses API."""
+    if request.get("instructions"):
+        yield {"role": "system", "content": request["instructions"]}
+    for item in request["input"]:
+        if item.get("type") == "function_call":
+            yield {"role": "assistant", "tool_calls": [{"id": item["call_id"]}]}
+        elif item.get("type") == "function_call_output":
+            yield {"role": "tool", "tool_call_id": item["call_id"], "content": item["output"]}
+        else:
+            yield item
 
 
 def _chunks(response: Response, calls: list[Json], end: Json) -> Iterator[Json]:

@@ -6,6 +6,7 @@ import uuid
 from collections.abc import Sequence
 from typing import Any
 
+import agents
 from langchain_openai import ChatOpenAI
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.store.memory import InMemoryStore
@@ -56,6 +57,16 @@ def http_client() -> DefaultAsyncHttpxClient:
     return DefaultAsyncHttpxClient(trust_env=False, verify=NO_CERTIFICATES)
 
 
+def state_after(result: agents.RunResult, decision: Decide) -> Any:
+    """Decides the only approval of an OpenAI agent's run. A text is the message of a denial."""
+    state, [item] = result.to_state(), result.interruptions
+    if decision.native is True:
+        state.approve(item)
+    else:
+        state.reject(item, rejection_message=decision.native or None)
+    return state
+
+
 class Stage:
     def __init__(self, world: World, model: ScriptedModel, openai: AsyncOpenAI) -> None:
         self.world = world
@@ -81,10 +92,16 @@ class Stage:
     def pydantic_model(self, name: str = "main") -> OpenAIChatModel:
         return OpenAIChatModel(name, provider=OpenAIProvider(openai_client=self._openai))
 
+    def openai_agent(self, **options: Any) -> agents.Agent:
+        model = agents.OpenAIChatCompletionsModel("main", self._openai)
+        return agents.Agent("main", model=model, **options)
+
     async def play(self, agent: Any, script: Any, *story: Any, **options: Any) -> Played:
         """Requires the same final text, payments and requests to the model in both runs."""
         self.model.play(script)
         direct = self._run_agent if isinstance(agent, Agent) else self._run_graph
+        if isinstance(agent, agents.Agent):
+            direct = self._run_openai_agent
         final_text = await direct(agent, story)
         prompts, paid = self.model.prompts(), self.paid
         self.paid = []
@@ -100,6 +117,8 @@ class Stage:
             await crash(self._worker)
         self._worker = await self.world.agent(wait_for_identity=60, **self.connection)
         adapter = aether.pydantic_ai if isinstance(agent, Agent) else aether.langgraph
+        if isinstance(agent, agents.Agent):
+            adapter = aether.openai_agents
         adapter.serve(self._worker, agent, **options)
         return self._worker.address
 
@@ -139,6 +158,17 @@ class Stage:
             self.control = await graph.ainvoke(request, config, context={})
         last = self.control.get("messages", [])[-1:]
         return "".join(message.text for message in last if message.type != "human")
+
+    async def _run_openai_agent(self, agent: agents.Agent, story: Sequence[Any]) -> str:
+        items = []
+        for action in story:
+            if isinstance(action, Decide):
+                start = state_after(self.control, action)
+            else:
+                start = [*items, {"role": "user", "content": action}]
+            self.control = await agents.Runner.run(agent, start)
+            items = self.control.to_input_list()
+        return self.control.final_output
 
     async def _run_agent(self, agent: Agent[Any, Any], story: Sequence[Any]) -> str:
         asks = any(isinstance(action, Decide) for action in story)

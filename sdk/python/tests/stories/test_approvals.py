@@ -2,6 +2,7 @@
 
 import random
 
+import agents
 import pytest
 from langchain.agents import create_agent
 from langgraph.types import interrupt
@@ -57,6 +58,10 @@ def reviewed_graph(stage: Stage, mode: str = "batched", **config):
 
 def reviewed_agent(stage: Stage):
     return Agent(stage.pydantic_model(), tools=[Tool(stage.pay, requires_approval=True)])
+
+
+def reviewed_openai_agent(stage: Stage) -> agents.Agent:
+    return stage.openai_agent(tools=[agents.function_tool(stage.pay, needs_approval=True)])
 
 
 @pytest.mark.parametrize("mode", ["batched", "per_call"])

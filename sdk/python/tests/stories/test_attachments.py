@@ -50,7 +50,12 @@ def test_text_that_was_cut_inside_a_character_stays_utf8() -> None:
 
 
 @pytest.mark.parametrize(
-    "build", [lambda s: create_agent(s.langchain_model()), lambda s: Agent(s.pydantic_model())]
+    "build",
+    [
+        lambda s: create_agent(s.langchain_model()),
+        lambda s: Agent(s.pydantic_model()),
+        Stage.openai_agent,
+    ],
 )
 async def test_model_gets_text_images_and_the_names_of_other_files(stage: Stage, build) -> None:
     stage.model.play(["Read."])

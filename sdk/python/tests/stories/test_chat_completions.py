@@ -8,7 +8,7 @@ import pytest
 from openai import APIError, AsyncOpenAI
 from scripted_model import use
 from stage import Stage, http_client
-from test_approvals import reviewed_agent, reviewed_graph
+from test_approvals import reviewed_agent, reviewed_graph, reviewed_openai_agent
 
 import aether
 from proxy import Proxy
@@ -34,7 +34,7 @@ async def say(client: AsyncOpenAI, messages: list[Any], text: str, **options: An
     return answer
 
 
-@pytest.mark.parametrize("build", [reviewed_graph, reviewed_agent])
+@pytest.mark.parametrize("build", [reviewed_graph, reviewed_agent, reviewed_openai_agent])
 @pytest.mark.parametrize("conversation", ["stored", ""])
 async def test_a_conversation_with_an_approval(
     stage: Stage, build: Callable[[Stage], Any], conversation: str
@@ -92,7 +92,11 @@ def mask(message: aether.Call | aether.ChatMessage) -> str:
 
 @pytest.mark.parametrize(
     ("build", "masked"),
-    [(reviewed_graph, lambda call: {"messages": [mask(call)]}), (reviewed_agent, mask)],
+    [
+        (reviewed_graph, lambda call: {"messages": [mask(call)]}),
+        (reviewed_agent, mask),
+        (reviewed_openai_agent, mask),
+    ],
 )
 async def test_supplied_history_passes_the_option_history(
     stage: Stage, build: Callable[[Stage], Any], masked: Any, caplog: pytest.LogCaptureFixture

@@ -12,7 +12,7 @@ from pydantic_ai import Agent, FunctionToolset, ModelRetry, RunContext, Tool, Us
 from pydantic_ai.capabilities import ProcessHistory
 from scripted_model import Response, use
 from stage import Decide, Stage
-from test_memory import PAY, WIRE, both
+from test_memory import PAY, WIRE, both, every
 
 import aether
 import aether.pydantic_ai
@@ -178,7 +178,7 @@ async def test_enqueued_message_outlives_a_question(stage: Stage) -> None:
     assert stage.model.prompts()[-1][-2:] == [("assistant", "Done."), ("user", "Say goodbye.")]
 
 
-@both
+@every
 async def test_next_attempt_repeats_only_the_failed_request(stage: Stage, framework: str) -> None:
     script = [PAY, RATE_LIMIT, "Done."]
     played = await stage.serve_and_play(bank(stage, framework), script, "Pay.", attempts=2)

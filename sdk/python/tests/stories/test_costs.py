@@ -6,10 +6,12 @@ import random
 import sqlite3
 from typing import Any
 
+import agents
 import pytest
 from langchain.agents import create_agent
 from langchain_core.language_models import GenericFakeChatModel
 from langchain_core.messages import AIMessage
+from openai.types.responses import Response
 from pydantic_ai import Agent, UsageLimits
 from pydantic_ai.models.function import DeltaToolCall, FunctionModel
 from stage import Stage
@@ -28,6 +30,7 @@ JOBS = [
     ("create_agent", 1, 30, 13_000),
     ("deepagents", 2, 10, 75_000),
     ("pydantic_ai", 20, 1, 13_000),
+    ("openai_agents", 20, 1, 13_000),
 ]
 if os.environ.get("AETHER_TEST_LONG"):
     JOBS += [
@@ -37,6 +40,9 @@ if os.environ.get("AETHER_TEST_LONG"):
         ("pydantic_ai", 200, 1, 13_000),
         ("pydantic_ai", 1, 30, 13_000),
         ("pydantic_ai", 1, 300, 13_000),
+        ("openai_agents", 200, 1, 13_000),
+        ("openai_agents", 1, 30, 13_000),
+        ("openai_agents", 1, 300, 13_000),
         ("subgraph", 20, 1, 13_000),
         ("subgraph", 200, 1, 13_000),
     ]
@@ -64,6 +70,20 @@ def build(kind: str, turns: int, rounds: int, size: int) -> tuple[Any, dict[str,
         use = {"id": tool_id, "name": "fetch", "args": {}}
         return AIMessage("", tool_calls=[use]) if tool_id else AIMessage("Done.")
 
+    class ItemModel(agents.Model):
+        stream_response = None
+
+        async def get_response(self, *_: object, **__: object) -> agents.ModelResponse:
+            item = {"type": "function_call", "call_id": next(ids), "name": "fetch", "arguments": ""}
+            if not item["call_id"]:
+                text = {"type": "output_text", "text": "Done."}
+                item = {"type": "message", "role": "assistant", "content": [text]}
+            output = Response.construct(output=[item]).output
+            return agents.ModelResponse(output, agents.Usage(), None)
+
+    if kind == "openai_agents":
+        agent = agents.Agent("main", model=ItemModel(), tools=[agents.function_tool(fetch)])
+        return agent, {"max_turns": None, "stream": False}
     if kind == "pydantic_ai":
         agent = Agent(FunctionModel(stream_function=stream), tools=[fetch])
         return agent, {"usage_limits": UsageLimits(request_limit=None)}

@@ -9,23 +9,7 @@ from pydantic_ai import Agent
 from scripted_model import use
 from stage import Decide, Stage
 
-SERVER = """
-import json, sys
-
-for request in map(json.loads, sys.stdin):
-    result = {
-        "initialize": {
-            "protocolVersion": "2025-06-18",
-            "capabilities": {"tools": {}},
-            "serverInfo": {"name": "bank", "version": "1"},
-        },
-        "tools/list": {"tools": [{"name": sys.argv[1], "inputSchema": {"type": "object"}}]},
-        "tools/call": {"content": [{"type": "text", "text": "served by " + sys.argv[1]}]},
-    }.get(request["method"])
-    body = {"result": result} if result else {"error": {"code": -32601, "message": "unknown"}}
-    if "id" in request:
-        print(json.dumps({"jsonrpc": "2.0", "id": request["id"], **body}), flush=True)
-"""
+SERVER = str(Path(__file__).with_name("mcp_server.py"))
 
 
 async def test_servers_need_no_id_and_may_change_places(stage: Stage, tmp_path: Path) -> None:
@@ -34,9 +18,7 @@ async def test_servers_need_no_id_and_may_change_places(stage: Stage, tmp_path: 
 
     def build(*names: str) -> Agent:
         options = {"keep_alive": False, "log_file": tmp_path / "log"}
-        servers = [
-            transports.StdioTransport(sys.executable, ["-c", SERVER, n], **options) for n in names
-        ]
+        servers = [transports.StdioTransport(sys.executable, [SERVER, n], **options) for n in names]
         toolsets = [mcp.MCPToolset(server).approval_required() for server in servers]
         return Agent(stage.pydantic_model(), toolsets=toolsets)
 

@@ -22,6 +22,7 @@ from test_langgraph import chain
 from world import forever, read_until
 
 both = pytest.mark.parametrize("framework", ["langgraph", "pydantic_ai"])
+every = pytest.mark.parametrize("framework", ["langgraph", "pydantic_ai", "openai_agents"])
 PAY, WIRE = use("pay", amount=500), use("wire", amount=900)
 
 
@@ -37,7 +38,7 @@ async def managed(stage: Stage, agent: Any) -> tuple[Served, aether.Client]:
     return chat, await stage.world.user("bob")
 
 
-@both
+@every
 @pytest.mark.parametrize("end", [RATE_LIMIT, STOP], ids=["error", "stop"])
 async def test_payment_outlives_its_turn(stage: Stage, framework: str, end: Response) -> None:
     async def story(chat: Served) -> None:
@@ -48,7 +49,7 @@ async def test_payment_outlives_its_turn(stage: Stage, framework: str, end: Resp
     assert last_prompt(stage) == ["Pay.", "paid 500", "Did it work?"]
 
 
-@both
+@every
 async def test_message_at_an_approval_ends_that_call(stage: Stage, framework: str) -> None:
     answers = []
 
@@ -63,7 +64,7 @@ async def test_message_at_an_approval_ends_that_call(stage: Stage, framework: st
         await answers[-1].reply("approve")
 
 
-@both
+@every
 async def test_stop_amid_tools_keeps_the_finished_one(stage: Stage, framework: str) -> None:
     async def refund() -> str:
         """Never ends."""
@@ -79,7 +80,7 @@ async def test_stop_amid_tools_keeps_the_finished_one(stage: Stage, framework: s
     assert last_prompt(stage) == ["Pay.", "paid 500", UNKNOWN, "Did it work?"]
 
 
-@both
+@every
 async def test_approved_tool_that_fails_may_have_run(stage: Stage, framework: str) -> None:
     chat = await Served(stage, bank(stage, framework)).start()
     await chat.say("Wire.", WIRE)
@@ -90,7 +91,7 @@ async def test_approved_tool_that_fails_may_have_run(stage: Stage, framework: st
     assert last_prompt(stage) == ["Wire.", UNKNOWN, "Did it work?"]
 
 
-@both
+@every
 async def test_model_sees_the_text_that_stop_cut_off(stage: Stage, framework: str) -> None:
     chat = await Served(stage, bank(stage, framework)).start()
     answer = await chat.send("Pay.", use("pay", "Wait.", amount=5), Response("It is", stalls=True))
@@ -101,7 +102,7 @@ async def test_model_sees_the_text_that_stop_cut_off(stage: Stage, framework: st
     assert last_prompt(stage) == ["Pay.", "Wait.", "paid 5", "It is", "Go on.", "Done.", "Thanks."]
 
 
-@both
+@every
 async def test_managers_late_approval_erases_no_turn(stage: Stage, framework: str) -> None:
     chat, manager = await managed(stage, bank(stage, framework))
     await chat.say("Wire.", WIRE)
@@ -117,7 +118,7 @@ async def test_managers_late_approval_erases_no_turn(stage: Stage, framework: st
     assert last_prompt(stage) == [*between[:2], "Wire.", "paid 900", "Wired.", "Public."]
 
 
-@both
+@every
 async def test_compaction_changes_no_memory(stage: Stage, framework: str, monkeypatch) -> None:
     monkeypatch.setattr(memory, "_MAX_SEGMENTS", 0)
     monkeypatch.setattr(records, "_COMPACT_SEGMENTS", 1)
@@ -193,7 +194,7 @@ async def test_graph_revises_earlier_turns_and_its_subgraph_remembers(stage: Sta
         await stage.play(chain(summarise=summarise, inner=inner).compile(), "123", "a", "b", "c")
 
 
-@both
+@every
 @pytest.mark.parametrize("seed", range(30 if os.environ.get("AETHER_TEST_LONG") else 1))
 async def test_disturbed_chat_equals_its_control(stage: Stage, framework: str, seed: int) -> None:
     """The scripted model also rejects each request that has an unanswered tool call."""
@@ -201,6 +202,9 @@ async def test_disturbed_chat_equals_its_control(stage: Stage, framework: str, s
     if framework == "langgraph":
         changed = {"type": "edit", "edited_action": {"name": "wire", "args": {"amount": 50}}}
         decisions = [(changed, changed), *(d for d in GRAPH_DECISIONS if d[0] != EDIT)]
+    elif framework == "openai_agents":
+        noted = {"choice": "deny", "note": "No."}, "The tool call was denied. The user said: No."
+        decisions = [("approve", True), ("deny", False), noted]
 
     async def story(chat: Served) -> None:
         chance, waits = random.Random(seed), False

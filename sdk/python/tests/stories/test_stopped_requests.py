@@ -10,7 +10,7 @@ from pydantic_ai import Agent
 from pydantic_ai.capabilities import ProcessHistory
 from scripted_model import Response
 from stage import Stage
-from test_memory import both, last_prompt
+from test_memory import both, every, last_prompt
 
 import aether
 from world import read_until
@@ -25,7 +25,7 @@ async def after_stop(stage: Stage, agent: Any, text: str, **options: Any) -> Ser
     return await chat.start(**options)
 
 
-@both
+@every
 async def test_early_stop_equals_a_stop_at_the_model(stage: Stage, framework: str) -> None:
     async def rest(chat: Served | Direct) -> list[Any]:
         await chat.say("Hello?", RATE_LIMIT)
@@ -41,7 +41,7 @@ async def test_early_stop_equals_a_stop_at_the_model(stage: Stage, framework: st
     assert last_prompt(stage) == ["I am Ann.", "Who is it?", "Ann.", "Hello?", "Thanks."]
 
 
-@both
+@every
 async def test_queued_requests_keep_their_order_and_files(stage: Stage, framework: str) -> None:
     chat = await Served(stage, bank(stage, framework)).start()
     running = await chat.send("Pay.", Response("It is", stalls=True))
@@ -80,9 +80,9 @@ async def test_stopped_request_passes_the_guard(stage: Stage, framework: str) ->
     assert stage.model.prompts() == [[("user", "I am [REDACTED_EMAIL]\n\nHello?")]]
 
 
-@both
+@every
 async def test_stop_is_no_way_around_the_option_input(stage: Stage, framework: str) -> None:
-    request = "Checked." if framework == "pydantic_ai" else {"messages": ["Checked."]}
+    request = "Checked." if framework != "langgraph" else {"messages": ["Checked."]}
     chat = await after_stop(stage, bank(stage, framework), "Secret.", input=lambda _: request)
     await chat.say("Hello?", "Hello.")
     assert last_prompt(stage) == ["Checked."]

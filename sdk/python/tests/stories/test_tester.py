@@ -7,7 +7,7 @@ import pytest
 from langchain.agents import create_agent
 from scripted_model import use
 from stage import Decide, Stage
-from test_approvals import SCRIPT, reviewed_agent, reviewed_graph
+from test_approvals import SCRIPT, reviewed_agent, reviewed_graph, reviewed_openai_agent
 
 import aether
 from aether.testing import STOP, AgentTester, agent_tester
@@ -17,7 +17,11 @@ __all__ = ["agent_tester"]
 
 @pytest.mark.parametrize(
     ("build", "native"),
-    [(reviewed_graph, {"decisions": [{"type": "approve"}]}), (reviewed_agent, True)],
+    [
+        (reviewed_graph, {"decisions": [{"type": "approve"}]}),
+        (reviewed_agent, True),
+        (reviewed_openai_agent, True),
+    ],
 )
 async def test_conversation_with_an_approval(
     stage: Stage, agent_tester: AgentTester, build: Callable[[Stage], Any], native: object

@@ -2,18 +2,23 @@
 
 import dataclasses
 import itertools
+import json
 import logging
 from collections.abc import Collection, Sequence
 
 from .. import proto as pb
 from .._worker.call import Call
 from ..errors import InvalidArgument
-from .records import digest
+from .bookmark import bookmark, skip_to
+from .records import Records, digest
+from .serving import as_output
 
 log = logging.getLogger("aether")
 
 SEPARATOR = "\n\n"
 """Stands between the texts of two model responses in the main output."""
+_ANSWER = "answer"
+"""The record of a run that has ended, with the rest of its answer as JSON or bytes."""
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -25,6 +30,31 @@ class Preview:
     """Empty if the text is unknown, because release 0.3.0 has written it."""
     separated: bool
     """A separator precedes the text."""
+
+
+async def conclude(
+    records: Records, previews: Sequence[Preview], remarks: Sequence[str], output: object
+) -> object:
+    """Writes the texts of a run that has ended. Returns an output that is no text."""
+    texts, answer = list(remarks), as_output(output)
+    if isinstance(answer, str):
+        texts.append(answer)
+        answer = None
+    await settle(records.call, previews, texts)
+    rest = {"bytes": answer} if isinstance(answer, bytes) else {"json": json.dumps(answer)}
+    records.put(_ANSWER, {"bookmark": bookmark(records.call), **rest})
+    return answer
+
+
+def has_concluded(records: Records) -> bool:
+    return records.get(_ANSWER) is not None
+
+
+def stored_answer(records: Records) -> object:
+    """Returns what `conclude` has returned to a worker that could not complete the call."""
+    ended = records.get(_ANSWER)
+    skip_to(records.call, ended["bookmark"])
+    return ended["bytes"] if "bytes" in ended else json.loads(ended["json"])
 
 
 async def settle(

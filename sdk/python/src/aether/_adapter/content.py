@@ -58,6 +58,12 @@ class Attachment:
     def readable(self) -> bool:
         return self.media_type in _VISUAL or self.media_type.startswith(("audio/", "video/"))
 
+    @property
+    def notice(self) -> str:
+        """What a model gets in place of a file that it cannot read."""
+        facts = f"{self.media_type}, {len(self.data)} bytes"
+        return f"The file {self.name!r} ({facts}) is attached, but you cannot read its format."
+
 
 def interpret(name: str, media_type: str, data: bytes) -> str | Attachment:
     """Returns the text of a file, or else the file with its real media type."""

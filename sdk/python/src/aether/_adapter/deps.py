@@ -40,7 +40,7 @@ class DepsGuard:
         if fields is None or len(fields) > _MAX_FIELDS:
             fields = {"": self._deps}
         salt = self._records.call.id
-        return {digest(salt, key): digest(salt, _plain(value, ())) for key, value in fields.items()}
+        return {digest(salt, key): digest(salt, plain_data(value)) for key, value in fields.items()}
 
     def note_changes(self, author: str, before: dict[str, str]) -> None:
         after, changes = self.snapshot(), dict(self._records.get(_CHANGES) or {})
@@ -74,7 +74,7 @@ def _fields_of(value: object, *, any_class: bool = False) -> Mapping[object, obj
     return None
 
 
-def _plain(value: object, parents: tuple[int, ...]) -> object:
+def plain_data(value: object, parents: tuple[int, ...] = ()) -> object:
     """Returns the plain data of a value. A client or any other object counts as None."""
     if isinstance(value, _SCALARS):
         return value
@@ -82,8 +82,8 @@ def _plain(value: object, parents: tuple[int, ...]) -> object:
         return None
     parents += (id(value),)
     if isinstance(value, list | tuple | collections.deque):
-        return [_plain(item, parents) for item in list(value)]
+        return [plain_data(item, parents) for item in list(value)]
     if isinstance(value, set | frozenset):
-        return sorted(repr(_plain(item, parents)) for item in list(value))
+        return sorted(repr(plain_data(item, parents)) for item in list(value))
     fields = _fields_of(value)
-    return fields and sorted(repr(_plain(pair, parents)) for pair in fields.items())
+    return fields and sorted(repr(plain_data(pair, parents)) for pair in fields.items())

@@ -5,7 +5,7 @@ import contextlib
 import functools
 import hashlib
 import time
-from collections.abc import AsyncIterator, Collection, Iterable
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable
 from typing import Any, Self
 
 import ormsgpack
@@ -141,6 +141,20 @@ class Records:
                 async with self._compacting(final=False) as changes:
                     await self._store(changes)
                 self._index()
+
+    async def with_step(
+        self, step: str, body: Callable[[], Awaitable[object]], run: Callable[..., Awaitable[Any]]
+    ) -> Any:
+        """Stores the changes in the write that has a step's result. `run` is like `Call.step`."""
+        async with contextlib.AsyncExitStack() as stack:
+
+            async def perform() -> object:
+                result = await body()
+                for change in await stack.enter_async_context(self.writing(step)):
+                    await self.call.state._change(change)
+                return result
+
+            return await run(step, perform)
 
     async def flush(self) -> None:
         async with self.writing() as changes:

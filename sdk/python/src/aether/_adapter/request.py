@@ -61,7 +61,4 @@ async def _read_file(name: str, media_type: str, data: bytes) -> str | Attachmen
 
 
 def _for_model(content: str | Attachment) -> str | Attachment:
-    if isinstance(content, str) or content.readable:
-        return content
-    facts = f"{content.media_type}, {len(content.data)} bytes"
-    return f"The file {content.name!r} ({facts}) is attached, but you cannot read its format."
+    return content if isinstance(content, str) or content.readable else content.notice

@@ -1,6 +1,7 @@
 """The options and the main loop of an adapter."""
 
 import asyncio
+import contextlib
 import dataclasses
 import inspect
 import json
@@ -24,7 +25,7 @@ _MAX_REPORT = 64 << 10
 
 
 class AdapterOptions(TypedDict, total=False):
-    """The options of both adapters. A function may be async, and runs again on a replay."""
+    """The options of all adapters. A function may be async, and runs again on a replay."""
 
     input: Callable[[Call], Any]
     """Returns the framework's input. The default is a user message with the text and the files."""
@@ -67,9 +68,13 @@ class Service:
         client._server.shared.first_read = self.cache.first_read
 
 
-def run_until_stopped(serve: Callable[[Client], None], card: Card) -> None:
+def run_until_stopped(
+    serve: Callable[[Client], None],
+    card: Card,
+    resources: Callable[[], contextlib.AbstractAsyncContextManager[None]] = contextlib.nullcontext,
+) -> None:
     async def main() -> None:
-        async with connect(card=card) as client:
+        async with resources(), connect(card=card) as client:
             serve(client)
             await client.run()
 

@@ -5,7 +5,6 @@ replica continues a call without repeating a finished one.
 """
 
 import functools
-import json
 from collections.abc import Callable, Mapping
 from types import UnionType
 from typing import Any, Union, Unpack, get_args, get_origin
@@ -24,7 +23,7 @@ except ModuleNotFoundError as error:
     error.add_note("Install the SDK with its extra: aether-gateway[pydantic-ai]")
     raise
 
-from .._adapter.answer import settle
+from .._adapter.answer import conclude, has_concluded, stored_answer
 from .._adapter.delegate import Delegate
 from .._adapter.deps import DepsGuard
 from .._adapter.memory import Memory
@@ -34,7 +33,6 @@ from .._adapter.segments import Cache
 from .._adapter.serving import (
     AdapterOptions,
     Service,
-    as_output,
     resolve,
     run_until_stopped,
 )
@@ -44,7 +42,6 @@ from .._connection.card import Card
 from .._worker.call import Call
 from ..errors import CallFailed, InvalidArgument
 from ._approvals import Approvals
-from ._bookmark import bookmark, skip_to
 from ._compat import has_output_validators, name_toolsets
 from ._durability import NAME, Durability, Journal, running
 from ._history import History, user_content
@@ -55,9 +52,6 @@ from ._reporter import Reporter
 from ._rounds import Rounds
 
 __all__ = ["Options", "run", "serve", "tool"]
-
-_ANSWER = "answer"
-"""The record of a run that has ended, with the rest of its answer as JSON or bytes."""
 
 
 class Options(AdapterOptions, total=False):
@@ -126,9 +120,8 @@ def _engine(agent: Agent[Any, Any], options: Options) -> Durability:
 
 async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: Call) -> object:
     records = await Records(call, cache).load()
-    if (ended := records.get(_ANSWER)) is not None:
-        skip_to(call, ended["bookmark"])
-        return ended["bytes"] if "bytes" in ended else json.loads(ended["json"])
+    if has_concluded(records):
+        return stored_answer(records)
     intake = Intake(
         mapped="input" in options, guarded=_has_hooks(agent), history=options.get("history")
     )
@@ -157,14 +150,8 @@ async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: 
     output = (
         await resolve(options["output"], result.output) if "output" in options else result.output
     )
-    texts = _remarks(result, rounds.remarks) if speaks else []
-    answer = as_output(output)
-    if isinstance(answer, str):
-        texts.append(answer)
-        answer = None
-    await settle(call, previews.shown, texts)
-    rest = {"bytes": answer} if isinstance(answer, bytes) else {"json": json.dumps(answer)}
-    records.put(_ANSWER, {"bookmark": bookmark(call), **rest})
+    remarks = _remarks(result, rounds.remarks) if speaks else []
+    answer = await conclude(records, previews.shown, remarks, output)
     rounds.forget()
     await history.finish(result.all_messages())
     return answer

@@ -1,7 +1,6 @@
 """Runs Pydantic AI's model requests and tools as the steps of a call."""
 
 import collections
-import contextlib
 import contextvars
 import re
 from collections.abc import Awaitable, Callable, Iterator
@@ -144,16 +143,7 @@ class Journal:
         return f"{prefix} {counts[prefix]}"
 
     async def _run_with_records(self, step: str, body: Callable[[], Awaitable[object]]) -> Any:
-        """Stores the changes of the records in the write that has the step's result."""
-        async with contextlib.AsyncExitStack() as stack:
-
-            async def perform() -> object:
-                result = await body()
-                for change in await stack.enter_async_context(self.history.records.writing(step)):
-                    await self.call.state._change(change)
-                return result
-
-            return await self._run(step, perform)
+        return await self.history.records.with_step(step, body, self._run)
 
     async def _run(self, step: str, body: Callable[[], Awaitable[object]]) -> Any:
         executed = False

@@ -9,8 +9,8 @@ from pydantic_ai.exceptions import ToolRetryError
 from pydantic_ai.output import OutputContext
 
 from .._adapter.deps import DepsGuard
+from .._adapter.typed import decode_typed, encode_typed
 from ._history import History
-from ._results import decode_typed, encode_typed
 
 _PROCESSED = "Final result processed."
 """What Pydantic AI tells the model of such a tool call."""

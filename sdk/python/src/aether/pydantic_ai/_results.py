@@ -5,31 +5,7 @@ from typing import Any
 
 from pydantic_ai.durable_exec import JSON_CODEC, DurabilityCodec
 
-from .._journal.values import Codec
-from ..errors import InvalidArgument
-
-_MAX_TYPED = 256 << 10
-"""A larger value is stored only as JSON, which leaves room for it in its step."""
-
-_codec = Codec(lambda: None, None)
-
-
-def encode_typed(value: object) -> list[str] | None:
-    """Returns None if no other process could restore the value."""
-    try:
-        media_type, data, details = _codec.encode(value, _MAX_TYPED, detailed=True)
-    except (InvalidArgument, RuntimeError, TypeError, ValueError):
-        return None
-    return [media_type, data.decode("latin-1"), details.decode()]
-
-
-def decode_typed(stored: list[str]) -> Any:
-    """Raises LookupError if a deploy has removed or changed the value's class."""
-    media_type, data, details = stored
-    try:
-        return _codec.decode(media_type, data.encode("latin-1"), details.encode())
-    except (InvalidArgument, ValueError) as error:
-        raise LookupError(media_type) from error
+from .._adapter.typed import decode_typed, encode_typed
 
 
 class Encoded(dict[str, Any]):

@@ -9,7 +9,7 @@ from pydantic_ai.conversation import Conversation
 from pydantic_ai.usage import RunUsage
 
 from .._adapter.answer import Preview
-from ._bookmark import bookmark, skip_to
+from .._adapter.bookmark import bookmark, skip_to
 from ._durability import Journal
 from ._history import History
 from ._previews import Previews

@@ -126,7 +126,7 @@ class AgentTester:
     def call(self, handler: object, request: Content = "", **script: Unpack[Script]) -> Outcome:  # type: ignore[misc]
         """Runs a call to its end, and waits for its detached children. It skips all sleeps.
 
-        `handler` may be a compiled graph or an agent of Pydantic AI. The keyword arguments then
+        `handler` may be a compiled graph or a framework's agent. The keyword arguments then
         include the options of its adapter. With `begun_by` it makes several calls, and returns
         the outcome of the one whose handler has changed at the last wait.
 

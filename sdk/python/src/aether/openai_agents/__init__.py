@@ -1,0 +1,79 @@
+"""Serves an agent of the OpenAI Agents SDK. It needs the extra `openai-agents`.
+
+The conversation is the agent's session. Each model request, tool, guardrail and `on_handoff` is a
+step, so any replica continues a call without repeating a finished one.
+"""
+
+import contextlib
+import functools
+from collections.abc import AsyncIterator
+from typing import Any, Unpack
+
+from .._adapter.versions import require_version
+
+try:
+    require_version("openai-agents", "0.0.12", "1")
+    from agents import Agent, FunctionTool, RunConfig
+except ModuleNotFoundError as error:
+    error.add_note("Install the SDK with its extra: aether-gateway[openai-agents]")
+    raise
+
+from .._adapter.delegate import Delegate
+from .._adapter.segments import Cache
+from .._adapter.serving import Service, run_until_stopped
+from .._client import Client
+from .._connection.card import Card
+from ._nested import intercept_runs
+from ._options import Options, check, reachable
+from ._tools import child_tool
+from ._turn import answer
+
+__all__ = ["Options", "run", "serve", "tool"]
+
+
+def run(agent: Agent[Any], *, card: Card | None = None, **options: Unpack[Options]) -> None:
+    """Connects with the environment's address, identity and token, and serves until SIGTERM.
+
+    It also connects the MCP servers of the agents.
+    """
+    check(agent, options)
+    card = card or Card(description=agent.handoff_description or "")
+    servers = functools.partial(_connected_servers, agent)
+    run_until_stopped(lambda client: serve(client, agent, **options), card, servers)
+
+
+def serve(client: Client, agent: Agent[Any], **options: Unpack[Options]) -> None:
+    """Answers the client's calls with an agent, whose MCP servers must be connected."""
+    _prepare(client, agent, options).register()
+
+
+def tool(
+    address: str, *, name: str = "", description: str = "", files: bool = False
+) -> FunctionTool:
+    """Returns a tool that makes a child call. The model sees the child's answer or its failure.
+
+    Args:
+        name: The default is the implementation in the address.
+        files: Pass the files of the call on to the child.
+    """
+    return child_tool(Delegate(address, name, description, files))
+
+
+def _prepare(client: Client, agent: Agent[Any], options: Options) -> Service:
+    check(agent, options)
+    intercept_runs()
+    cache = Cache("openai_agents/")
+    options = {"run_config": RunConfig(), **options}  # The calls share its model client.
+    handler = functools.partial(answer, agent, options, cache)
+    return Service(client, handler, cache, options, Options)
+
+
+@contextlib.asynccontextmanager
+async def _connected_servers(agent: Agent[Any]) -> AsyncIterator[None]:
+    agents = reachable(agent, through_tools=True)
+    servers: dict[int, Any] = {id(server): server for each in agents for server in each.mcp_servers}
+    async with contextlib.AsyncExitStack() as stack:
+        for server in servers.values():
+            await server.connect()
+            stack.push_async_callback(server.cleanup)
+        yield

@@ -1,0 +1,127 @@
+"""The private names of the OpenAI Agents SDK, and the differences between its versions."""
+
+import inspect
+import sys
+from collections.abc import Callable
+from typing import Any, cast
+
+import agents
+import agents.run
+import agents.tool
+
+_HOSTED = (
+    "FileSearch",
+    "WebSearch",
+    "HostedMCP",
+    "ImageGeneration",
+    "CodeInterpreter",
+    "ToolSearch",
+)
+HOSTED_TOOLS: list[Any] = [getattr(agents, f"{name}Tool", ()) for name in _HOSTED]
+"""The provider runs these inside a model request."""
+
+REJECTS_WITH_MESSAGE = (
+    hasattr(agents, "RunState")
+    and "rejection_message" in inspect.signature(agents.RunState.reject).parameters
+)
+
+
+class Proxy:
+    """Replaces some methods of an object. The framework still finds its class and private hooks."""
+
+    def __init__(self, original: Any, **methods: Any) -> None:
+        vars(self).update(methods, _original=original)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(object.__getattribute__(self, "_original"), name)
+
+    @property  # type: ignore[misc]
+    def __class__(self) -> Any:
+        return self._original.__class__
+
+
+class _Invoker(Proxy):
+    def __call__(self, context: Any, arguments: str) -> Any:
+        return self._replacement(context, arguments)
+
+    def __agents_bind_function_tool__(self, _: object) -> "_Invoker":
+        return self
+
+
+def wrap_runner(wrapper: type[Proxy]) -> None:
+    """The first versions have no such hook, and no approvals that would need it."""
+    if hasattr(agents.run, "get_default_agent_runner"):
+        runner = agents.run.get_default_agent_runner()
+        if not isinstance(runner, wrapper):
+            agents.run.set_default_agent_runner(cast(Any, wrapper(runner)))
+
+
+def tool_id_of(context: Any, name: str, arguments: str, unstarted: list[dict[str, Any]]) -> Any:
+    """The first versions do not tell a tool its call, so it takes the first equal one."""
+    if hasattr(context, "tool_call_id"):
+        return context.tool_call_id
+    use = next(use for use in unstarted if (use["name"], use["arguments"]) == (name, arguments))
+    unstarted.remove(use)
+    return use["call_id"]
+
+
+def replace_invoker(tool: Any, replacement: Callable[..., Any]) -> None:
+    """The replacement must apply the tool's timeout, by calling `invoke` with the original tool.
+
+    The class of an invoker makes the framework check the arguments before a rule for approvals.
+    """
+    original = tool.on_invoke_tool
+    is_own = type(original).__module__.startswith("agents.")
+    tool.on_invoke_tool = _Invoker(original, _replacement=replacement) if is_own else replacement
+    tool.timeout_seconds = None
+
+
+async def invoke(tool: agents.FunctionTool, context: Any, arguments: str) -> Any:
+    if getattr(tool, "timeout_seconds", None) is None:
+        return await tool.on_invoke_tool(context, arguments)
+    return await agents.tool.invoke_function_tool(
+        function_tool=tool, context=context, arguments=arguments
+    )
+
+
+def output_for_model(result: object) -> Any:
+    return getattr(agents.ItemHelpers, "_convert_tool_output", str)(result)
+
+
+def agent_of(tool: object) -> Any:
+    """Returns the agent behind `as_tool`, or None. Versions without approvals do not reveal it."""
+    return getattr(tool, "_agent_instance", None)
+
+
+def target_of(handoff: Any) -> Any:
+    """Returns the agent of a handoff, or None if the author's own function selects it."""
+    if isinstance(handoff, agents.Agent):
+        return handoff
+    function = getattr(handoff.on_invoke_handoff, "func", handoff.on_invoke_handoff)
+    if getattr(function, "__globals__", None) is not agents.handoff.__globals__:
+        return None
+    if hasattr(handoff, "_agent_ref"):
+        return handoff._agent_ref and handoff._agent_ref()
+    return inspect.getclosurevars(function).nonlocals["agent"]
+
+
+def has_sandbox(agent: object) -> bool:
+    return isinstance(agent, getattr(sys.modules.get("agents.sandbox"), "SandboxAgent", ()))
+
+
+def interruptions_of(result: object) -> list[Any]:
+    return getattr(result, "interruptions", [])
+
+
+def forget_inner_run(context: Any) -> None:
+    """Older versions keep an interrupted `as_tool` in a global table, where a replay finds it."""
+    sys.modules["agents.agent_tool_state"].drop_agent_tool_run_result(context.tool_call)
+
+
+def decisions_of(source: object) -> dict[str, Any]:
+    """Returns what a model response, or the last event of a stream, says about the run's end."""
+    source = getattr(source, "_agents_control", source)
+    if getattr(source, "rejected", False) or getattr(source, "checkpoint_reason", None):
+        raise agents.ModelBehaviorError("the model has not completed its response")
+    end_turn = getattr(source, "end_turn", None)
+    return {} if end_turn is None else {"end_turn": end_turn}

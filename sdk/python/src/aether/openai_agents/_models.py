@@ -1,0 +1,156 @@
+"""Runs each model request as a step."""
+
+import dataclasses
+import functools
+from collections.abc import AsyncGenerator, AsyncIterator
+from typing import Any
+
+from agents import Model, ModelBehaviorError, ModelResponse, Usage
+from openai.types.responses import Response, ResponseCompletedEvent
+
+from .._adapter.hints import hint
+from .._adapter.serving import jsonable
+from ._compat import Proxy, decisions_of
+from ._history import tool_calls
+from ._steps import Run, durable
+
+_PARAMETERS = (
+    "system_instructions",
+    "input",
+    "model_settings",
+    "tools",
+    "output_schema",
+    "handoffs",
+)
+
+
+def durable_model(model: Any) -> Any:
+    """Leaves the name of a model to `durable_provider`."""
+    if not isinstance(model, Model) or isinstance(model, Proxy):
+        return model
+
+    async def get(run: Run, *args: Any, **kwargs: Any) -> ModelResponse:
+        request = _Request(run, model, args, kwargs)
+        stored = await request.step(streams=bool(run.reporter and run.reporter.streams))
+        return request.response or _convert(_decode(stored), stored["decisions"])
+
+    async def stream(run: Run, *args: Any, **kwargs: Any) -> AsyncIterator[Any]:
+        """Serves `as_tool(on_stream=...)`. The agent must not act before the step is stored."""
+        request = _Request(run, model, args, kwargs)
+        stored = await request.step(streams=True)
+        end = ResponseCompletedEvent.construct(type="response.completed", response=_decode(stored))
+        if stored["decisions"]:
+            end = model.with_turn_decision(end, **stored["decisions"])
+        for event in request.events or [end]:
+            yield event
+
+    return Proxy(
+        model,
+        get_response=durable(model.get_response, get),
+        stream_response=durable(model.stream_response, stream),
+    )
+
+
+def durable_provider(provider: Any) -> Any:
+    return Proxy(provider, get_model=lambda name: durable_model(provider.get_model(name)))
+
+
+async def end_round(run: Run, items: Any) -> None:
+    """Reports the results that no tool's step has reported."""
+    if run.reporter and run.reporter.unreported:
+        write = functools.partial(
+            run.reporter.write_other_results, [] if isinstance(items, str) else items
+        )
+        await run.journal.step(run.key("results"), write)
+        run.reporter.unreported = {}
+
+
+class _Request:
+    def __init__(self, run: Run, model: Model, args: Any, kwargs: dict[str, Any]) -> None:
+        self.response: ModelResponse | None = None
+        self.events: list[Any] = []
+        self._run = run
+        self._model = model
+        self._args, self._kwargs = args, kwargs
+        self._named = dict(zip(_PARAMETERS, args, strict=False)) | kwargs
+        schema = self._named["output_schema"]
+        self._structured = schema is not None and not schema.is_plain_text()
+
+    async def step(self, *, streams: bool) -> Any:
+        run, reporter, name = self._run, self._run.reporter, self._name()
+        await end_round(run, self._named["input"])
+        if reporter:
+            await reporter.admit(wait=False)
+            reporter.previews.begin(name)
+        stored = await run.journal.step(name, functools.partial(self._perform, streams))
+        run.round += 1
+        run.tool_calls = tool_calls(stored["output"])
+        if reporter:
+            reporter.previews.add(name, stored["preview"])
+            handoffs = self._named["handoffs"]
+            reporter.begin_round(stored["output"], handoffs, structured=self._structured)
+        return stored
+
+    def _name(self) -> str:
+        """The framework may retry a request. A replay skips the tries that have failed."""
+        run, key = self._run, self._run.key("model")
+        name = next((name for name in run.journal.finished if name.startswith(key)), "")
+        while not name or name in run.journal.failed:
+            name = run.next_name(key)
+        return name
+
+    async def _perform(self, streams: bool) -> dict[str, Any]:
+        call, reporter = self._run.journal.call, self._run.reporter
+        if streams:
+            response = await self._stream()
+        else:
+            response = await self._model.get_response(*self._args, **self._kwargs)
+        self.response, usage = response, response.usage
+        if streams and not usage.total_tokens:
+            hint(call, "a model streams no token counts; set ModelSettings(include_usage=True)")
+        name = getattr(self._model, "model", None)
+        label = name if name and isinstance(name, str) else "unknown"
+        await call.usage(label, usage.input_tokens or 0, usage.output_tokens or 0)
+        items, decisions = jsonable(response.to_input_items()), decisions_of(response)
+        if reporter:
+            await reporter.write_response(items)
+        return {
+            "id": response.response_id,
+            "output": items,
+            "usage": jsonable(_counts(usage)),
+            "decisions": decisions,
+            "preview": reporter.previews.written() if reporter else "",
+        }
+
+    async def _stream(self) -> ModelResponse:
+        events = self._model.stream_response(*self._args, **self._kwargs)
+        try:
+            async for event in events:
+                self.events.append(event)
+                if self._run.reporter:
+                    await self._run.reporter.write_event(event, structured=self._structured)
+        finally:
+            if isinstance(events, AsyncGenerator):
+                await events.aclose()
+        end = next((e for e in reversed(self.events) if e.type == "response.completed"), None)
+        if end is None:
+            last = self.events[-1].type if self.events else "no event"
+            raise ModelBehaviorError(f"the model's stream has ended with {last}")
+        done = [event.item for event in self.events if event.type == "response.output_item.done"]
+        end.response.output = end.response.output or done
+        return _convert(end.response, decisions_of(end))
+
+
+def _counts(usage: object) -> dict[str, Any]:
+    values = {field.name: getattr(usage, field.name, None) for field in dataclasses.fields(Usage)}
+    return {name: value for name, value in values.items() if "tokens" in name and value is not None}
+
+
+def _decode(stored: dict[str, Any]) -> Response:
+    """Like OpenAI's client, it does not validate, so it keeps the fields of other providers."""
+    return Response.construct(id=stored["id"], output=stored["output"], usage=stored["usage"])
+
+
+def _convert(response: Response, decisions: dict[str, Any]) -> ModelResponse:
+    usage = Usage(requests=1, **_counts(response.usage))
+    return ModelResponse(response.output, usage, response.id, **decisions)

@@ -1,0 +1,80 @@
+"""The adapter's options, and what it refuses."""
+
+from collections.abc import Callable
+from typing import Any
+
+from agents import Agent, FunctionTool, RunConfig, RunHooks
+
+from .._adapter.serving import AdapterOptions
+from ..errors import InvalidArgument
+from . import _compat
+
+
+class Options(AdapterOptions, total=False):
+    """The keyword arguments of `run` and `serve`."""
+
+    context: Any
+    """A context that each conversation copies, or a function of the call that returns a new one."""
+    keep_context: bool
+    """Later calls of a conversation get the changes of `context`. The default for a value."""
+    keep_agent: bool
+    """A call starts at the `last_agent` of the conversation's previous answer."""
+    output: Callable[[Any], Any]
+    """Returns the answer from `final_output`. The model's text then does not stream."""
+    run_config: RunConfig | Callable[..., Any]
+    """As in `Runner.run`, like the next options. Each may also be a function of the call."""
+    hooks: RunHooks[Any] | Callable[..., Any]
+    max_turns: int | Callable[..., Any] | None
+
+
+def check(agent: Agent[Any], options: Options) -> None:
+    if not isinstance(agent, Agent):
+        raise InvalidArgument(f"expected an agents.Agent, not a {type(agent).__name__}")
+    for each in reachable(agent, through_tools=True):
+        check_agent(each)
+    if "run_config" in options and not callable(options["run_config"]):
+        check_config(options["run_config"])
+    names = [each.name for each in reachable(agent)]
+    if options.get("keep_agent") and len(set(names)) < len(names):
+        raise InvalidArgument("keep_agent needs a different name for each agent")
+
+
+def check_agent(agent: Agent[Any]) -> None:
+    if _compat.has_sandbox(agent):
+        raise InvalidArgument(
+            f"no other worker could continue the sandbox of {agent.name!r}; "
+            "run that agent inside a function tool"
+        )
+    for tool in agent.tools:
+        check_tool(tool)
+
+
+def check_tool(tool: object) -> None:
+    if not isinstance(tool, (FunctionTool, *_compat.HOSTED_TOOLS)):
+        raise InvalidArgument(
+            f"a replay would repeat the actions of a {type(tool).__name__}; use a function tool"
+        )
+
+
+def check_config(config: object) -> None:
+    if not isinstance(config, RunConfig):
+        raise InvalidArgument(f"run_config must be a RunConfig, not a {type(config).__name__}")
+    for name in ("session_input_callback", "session_settings", "input_queue"):
+        if getattr(config, name, None) is not None:
+            raise InvalidArgument(
+                f"the adapter supplies the agent's input, so `{name}` cannot work; "
+                "use `call_model_input_filter`"
+            )
+
+
+def reachable(agent: Agent[Any], *, through_tools: bool = False) -> list[Agent[Any]]:
+    """Returns an agent and those to which it can hand off, directly or not."""
+    found = [agent]
+    for each in found:
+        others = [_compat.target_of(handoff) for handoff in each.handoffs]
+        if through_tools:
+            others += [_compat.agent_of(tool) for tool in each.tools]
+        for other in others:
+            if other is not None and not any(other is known for known in found):
+                found.append(other)
+    return found
