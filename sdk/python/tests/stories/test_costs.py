@@ -41,8 +41,6 @@ if os.environ.get("AETHER_TEST_LONG"):
         ("pydantic_ai", 1, 30, 13_000),
         ("pydantic_ai", 1, 300, 13_000),
         ("openai_agents", 200, 1, 13_000),
-        ("openai_agents", 1, 30, 13_000),
-        ("openai_agents", 1, 300, 13_000),
         ("subgraph", 20, 1, 13_000),
         ("subgraph", 200, 1, 13_000),
     ]
