@@ -164,3 +164,23 @@ func passLargestFile(t *testing.T, store fileStore, tooLarge []byte) {
 		}
 	}
 }
+
+func TestOneServerKeepsItsFilesInABucket(t *testing.T) {
+	testtier.Infra(t)
+	t.Parallel()
+	url, count := seaweedBucket(t)
+	d := deploy(t, "AETHER_DATA_DIR="+t.TempDir(), "AETHER_FILES_URL="+url, "AETHER_POSTGRES_URL=", "AETHER_RABBITMQ_STREAM_URL=")
+	upload := func(total int) {
+		g := d.serve()
+		defer g.stop()
+		caller := d.agent("caller", g.grpc)
+		_, err := caller.Upload(bounded(t), client.Upload{Name: "desk.png", Content: strings.NewReader("a photo")})
+		must(t, errors.Join(err, caller.Close(bounded(t))))
+		eventually(t, "the file in the bucket", func() bool { return count() == total })
+		wantText(t, "doctor", d.run(0, "doctor"), "has a sample of the database's files")
+	}
+	upload(1)
+	d = d.with("AETHER_POSTGRES_URL=" + testservices.Postgres(t).URL())
+	d.run(0, "move")
+	upload(2)
+}
