@@ -30,13 +30,26 @@ func (r *Run) hold(description string, missing []string, cause error) {
 	if r.isOutdated() {
 		description = fmt.Sprintf("the call has version %d, and the handler version %d; %s", r.order.version, r.version, description)
 	}
-	backoffMS := min(1000*math.Pow(1.3, float64(r.Assignment.GetTurn())), maxHoldMS) // only a gateway of 0.4.0 uses it
+	backoffMS := min(1000*math.Pow(1.3, float64(r.heldTurns())), maxHoldMS) // only a gateway of 0.4.0 uses it
 	wait := hibernation("held", int64(backoffMS))
 	wait.Reason = heldReason
 	wait.WaitSpec.Hold = &aetherv1.HoldReport{
 		Description: diagnostic.Clean(description, diagnostic.MaxReason), Missing: missing, Version: uint32(max(r.HandlerVersion, 1)),
 	}
 	r.held = &held{wait, cause}
+}
+
+// heldTurns estimates how often the call was held: its turns since the last begin, without the reruns for an order.
+func (r *Run) heldTurns() uint64 {
+	turns := r.Assignment.GetTurn()
+	if r.fit == nil {
+		return turns
+	}
+	turns -= min(r.fit.lastBegin.GetTurn(), turns)
+	if turns > maxReruns && r.fit.lastBegin.GetBuild() == build() {
+		turns -= maxReruns
+	}
+	return turns
 }
 
 // holdUnfit completes what the handler has done, such as "returns", with what it has left out.
