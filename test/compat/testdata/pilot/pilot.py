@@ -1,4 +1,4 @@
-"""The agent of a pilot that grows: a chat with a memory and a photo, an approval, a payment and a report."""
+"""The agent of a pilot: a chat with a memory and a photo, an approval, a payment and a report."""
 
 import asyncio
 import json
