@@ -35,8 +35,8 @@ const (
 
 // The entries that belong to no operation. The name of the first is the call's version.
 const (
-	versionType Type = "version"
-	forgivenID       = "forgiven:#0"
+	versionType Type   = "version"
+	forgivenID  string = "forgiven:#0"
 )
 
 // fact returns an entry outside the order, which older SDKs ignore.
