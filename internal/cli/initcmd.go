@@ -29,7 +29,7 @@ const initialConfig = `# "gateway doctor --config FILE" checks this file, and "g
 # The calls, conversations, messages and files. Save them with "gateway backup".
 data_dir: %s
 jwt:
-  # Whoever reads this key can create any token. Keep a copy: a backup does not hold it.
+  # Anyone who reads this key can create any token. Keep a copy: a backup does not hold it.
   key_file: [%s]
 
 # Both ports listen on loopback, for a proxy with TLS on this machine.
