@@ -392,7 +392,8 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     const extras = { body: { model: "m" }, metadata: 7 };
     await chat.sendMessage({ text: "a" }, extras);
     await chat.sendMessage({ text: "b", messageId: chat.messages[0]?.id ?? "" }, extras);
-    assert.match(String(warn.mock.calls.at(-1)?.arguments), /replace: true/);
+    // The other tests of this suite run at the same time, and may warn too.
+    assert.equal(warn.mock.calls.filter((call) => /replace: true/.test(String(call.arguments))).length, 1);
     const last = await chat.aether.history("chat", { limit: 1 });
     const first = await chat.aether.history("chat", { cursor: last.cursor });
     assert.deepEqual([new Chat(chat.aether, [...first, ...last]).lines, first.cursor], [["a", " (completed)", "b", " (completed)"], undefined]);
