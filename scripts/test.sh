@@ -248,7 +248,7 @@ long)
 	stage packages go_test -race -count=1 -p 2 -parallel 4 -timeout 1h $(slow -v '/(test/|scripts$|docs$)') $(sized)
 	# The gateway has the race detector; the clients of these tests need none.
 	stage e2e go_test -count=1 -parallel 4 -timeout 1h ./test/e2e
-	stage suites go_test -race -count=1 -p 2 -parallel 4 -timeout 1h $(slow /test/ | grep -vE '/test/(e2e|packages|sim)')
+	stage suites go_test -race -count=1 -p 2 -parallel 4 -timeout 1h -skip '^TestMoveSurvivesKills$' $(slow /test/ | grep -vE '/test/(e2e|packages|sim)')
 	stage TypeScript scripts/web.sh
 	stage Python scripts/python.sh test
 	stage "Python lowest versions" scripts/python.sh test-lowest $adapters

@@ -7,8 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime/debug"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -80,9 +78,6 @@ func (s *site) moveFor(t *testing.T, limit time.Duration) (killed bool, peakKiB 
 func TestMoveSurvivesKills(t *testing.T) {
 	slow(t)
 	calls := testtier.Size(1200, 500_000)
-	if build, _ := debug.ReadBuildInfo(); slices.Contains(build.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
-		t.Skip("the race detector multiplies the memory and the time; the long tier has the stage move for this test")
-	}
 	original := filledDirectory(t, calls)
 	newSite := func() *site {
 		data := t.TempDir()
