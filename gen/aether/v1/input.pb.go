@@ -27,7 +27,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// OpenCallback returns the URL of a callback, whose path depends only on the call and the name. The
+// OpenCallback returns the URL of a callback, whose path depends only on the call, name and repeats. The
 // sender must hold the turn. The errors are those of AppendTaskEvents, and ERR_NOT_IMPLEMENTED if
 // the gateway does not know its public URL.
 type OpenCallback struct {
@@ -36,7 +36,10 @@ type OpenCallback struct {
 	TaskId    string                 `protobuf:"bytes,2,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
 	Turn      uint64                 `protobuf:"varint,3,opt,name=turn,proto3" json:"turn,omitempty"`
 	// 1 to 256 bytes.
-	Name          string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
+	Name string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
+	// Asks for a second URL of the callback, which also stores a body that equals an earlier one. It
+	// needs a finalised schema, because a gateway of release 0.4.0 does not serve that URL.
+	Repeats       bool `protobuf:"varint,5,opt,name=repeats,proto3" json:"repeats,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -99,12 +102,21 @@ func (x *OpenCallback) GetName() string {
 	return ""
 }
 
+func (x *OpenCallback) GetRepeats() bool {
+	if x != nil {
+		return x.Repeats
+	}
+	return false
+}
+
 // CallbackAddress answers an OpenCallback.
 type CallbackAddress struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// Its path is a credential. Never logged.
-	Url           string `protobuf:"bytes,2,opt,name=url,proto3" json:"url,omitempty"`
+	Url string `protobuf:"bytes,2,opt,name=url,proto3" json:"url,omitempty"`
+	// Confirms OpenCallback.repeats, which an older gateway ignores.
+	Repeats       bool `protobuf:"varint,3,opt,name=repeats,proto3" json:"repeats,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -151,6 +163,13 @@ func (x *CallbackAddress) GetUrl() string {
 		return x.Url
 	}
 	return ""
+}
+
+func (x *CallbackAddress) GetRepeats() bool {
+	if x != nil {
+		return x.Repeats
+	}
+	return false
 }
 
 // ReadInput returns the next body of a callback, or the next messages, which then count as read. It
@@ -380,17 +399,19 @@ var File_aether_v1_input_proto protoreflect.FileDescriptor
 
 const file_aether_v1_input_proto_rawDesc = "" +
 	"\n" +
-	"\x15aether/v1/input.proto\x12\taether.v1\x1a\x14aether/v1/task.proto\"n\n" +
+	"\x15aether/v1/input.proto\x12\taether.v1\x1a\x14aether/v1/task.proto\"\x88\x01\n" +
 	"\fOpenCallback\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12\x12\n" +
-	"\x04name\x18\x04 \x01(\tR\x04name\"B\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\x12\x18\n" +
+	"\arepeats\x18\x05 \x01(\bR\arepeats\"\\\n" +
 	"\x0fCallbackAddress\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x10\n" +
-	"\x03url\x18\x02 \x01(\tR\x03url\"\x89\x01\n" +
+	"\x03url\x18\x02 \x01(\tR\x03url\x12\x18\n" +
+	"\arepeats\x18\x03 \x01(\bR\arepeats\"\x89\x01\n" +
 	"\tReadInput\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +

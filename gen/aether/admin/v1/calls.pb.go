@@ -221,6 +221,8 @@ type Call struct {
 	Held bool `protobuf:"varint,28,opt,name=held,proto3" json:"held,omitempty"`
 	// Of an open call that has a journal: the version of its strict handler, or 0 if it is not strict.
 	Version *uint32 `protobuf:"varint,29,opt,name=version,proto3,oneof" json:"version,omitempty"`
+	// "callback" or "message" while it waits for such input. Then due_at_ms is only the gateway's next check.
+	AwaitedInput string `protobuf:"bytes,40,opt,name=awaited_input,json=awaitedInput,proto3" json:"awaited_input,omitempty"`
 	// The start of its request, if that is text.
 	Title string `protobuf:"bytes,22,opt,name=title,proto3" json:"title,omitempty"`
 	// The tokens that its handler has reported in all attempts, without those of its children.
@@ -427,6 +429,13 @@ func (x *Call) GetVersion() uint32 {
 		return *x.Version
 	}
 	return 0
+}
+
+func (x *Call) GetAwaitedInput() string {
+	if x != nil {
+		return x.AwaitedInput
+	}
+	return ""
 }
 
 func (x *Call) GetTitle() string {
@@ -2190,7 +2199,7 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\tend_users\x18\f \x01(\bR\bendUsers\x12\x1d\n" +
 	"\n" +
 	"context_id\x18\r \x01(\tR\tcontextId\x12\x12\n" +
-	"\x04held\x18\x0e \x01(\bR\x04held\"\xfa\a\n" +
+	"\x04held\x18\x0e \x01(\bR\x04held\"\x9f\b\n" +
 	"\x04Call\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\tR\x06status\x12\x1c\n" +
@@ -2218,7 +2227,8 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x12disconnected_at_ms\x18\x14 \x01(\x03R\x10disconnectedAtMs\x12\x17\n" +
 	"\aroot_id\x18\x15 \x01(\tR\x06rootId\x12\x12\n" +
 	"\x04held\x18\x1c \x01(\bR\x04held\x12\x1d\n" +
-	"\aversion\x18\x1d \x01(\rH\x00R\aversion\x88\x01\x01\x12\x14\n" +
+	"\aversion\x18\x1d \x01(\rH\x00R\aversion\x88\x01\x01\x12#\n" +
+	"\rawaited_input\x18( \x01(\tR\fawaitedInput\x12\x14\n" +
 	"\x05title\x18\x16 \x01(\tR\x05title\x12!\n" +
 	"\finput_tokens\x18\x17 \x01(\x03R\vinputTokens\x12#\n" +
 	"\routput_tokens\x18\x18 \x01(\x03R\foutputTokens\x123\n" +

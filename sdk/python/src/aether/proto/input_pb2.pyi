@@ -7,12 +7,14 @@ from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Map
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class CallbackAddress(_message.Message):
-    __slots__ = ["request_id", "url"]
+    __slots__ = ["repeats", "request_id", "url"]
+    REPEATS_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     URL_FIELD_NUMBER: _ClassVar[int]
+    repeats: bool
     request_id: str
     url: str
-    def __init__(self, request_id: _Optional[str] = ..., url: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., url: _Optional[str] = ..., repeats: bool = ...) -> None: ...
 
 class InputPage(_message.Message):
     __slots__ = ["inputs", "request_id"]
@@ -23,16 +25,18 @@ class InputPage(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., inputs: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ...) -> None: ...
 
 class OpenCallback(_message.Message):
-    __slots__ = ["name", "request_id", "task_id", "turn"]
+    __slots__ = ["name", "repeats", "request_id", "task_id", "turn"]
     NAME_FIELD_NUMBER: _ClassVar[int]
+    REPEATS_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
     name: str
+    repeats: bool
     request_id: str
     task_id: str
     turn: int
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., name: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., name: _Optional[str] = ..., repeats: bool = ...) -> None: ...
 
 class ReadInput(_message.Message):
     __slots__ = ["after", "callback", "request_id", "task_id", "turn"]

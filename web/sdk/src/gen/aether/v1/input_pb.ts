@@ -18,10 +18,10 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/input.proto.
  */
 export const file_aether_v1_input: GenFile = /*@__PURE__*/
-  fileDesc("ChVhZXRoZXIvdjEvaW5wdXQucHJvdG8SCWFldGhlci52MSJPCgxPcGVuQ2FsbGJhY2sSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSDAoEbmFtZRgEIAEoCSIyCg9DYWxsYmFja0FkZHJlc3MSEgoKcmVxdWVzdF9pZBgBIAEoCRILCgN1cmwYAiABKAkiXwoJUmVhZElucHV0EhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEhAKCGNhbGxiYWNrGAQgASgJEg0KBWFmdGVyGAUgASgNIkcKCUlucHV0UGFnZRISCgpyZXF1ZXN0X2lkGAEgASgJEiYKBmlucHV0cxgCIAMoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudCJ5CgpTZW5kVG9DYWxsEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRILCgNrZXkYAyABKAkSJwoHbWVzc2FnZRgEIAEoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIQCghlbmRfdXNlchgFIAEoCUI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_task]);
+  fileDesc("ChVhZXRoZXIvdjEvaW5wdXQucHJvdG8SCWFldGhlci52MSJgCgxPcGVuQ2FsbGJhY2sSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSDAoEbmFtZRgEIAEoCRIPCgdyZXBlYXRzGAUgASgIIkMKD0NhbGxiYWNrQWRkcmVzcxISCgpyZXF1ZXN0X2lkGAEgASgJEgsKA3VybBgCIAEoCRIPCgdyZXBlYXRzGAMgASgIIl8KCVJlYWRJbnB1dBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIQCghjYWxsYmFjaxgEIAEoCRINCgVhZnRlchgFIAEoDSJHCglJbnB1dFBhZ2USEgoKcmVxdWVzdF9pZBgBIAEoCRImCgZpbnB1dHMYAiADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQieQoKU2VuZFRvQ2FsbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSCwoDa2V5GAMgASgJEicKB21lc3NhZ2UYBCABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSEAoIZW5kX3VzZXIYBSABKAlCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_task]);
 
 /**
- * OpenCallback returns the URL of a callback, whose path depends only on the call and the name. The
+ * OpenCallback returns the URL of a callback, whose path depends only on the call, name and repeats. The
  * sender must hold the turn. The errors are those of AppendTaskEvents, and ERR_NOT_IMPLEMENTED if
  * the gateway does not know its public URL.
  *
@@ -49,6 +49,14 @@ export type OpenCallback = Message<"aether.v1.OpenCallback"> & {
    * @generated from field: string name = 4;
    */
   name: string;
+
+  /**
+   * Asks for a second URL of the callback, which also stores a body that equals an earlier one. It
+   * needs a finalised schema, because a gateway of release 0.4.0 does not serve that URL.
+   *
+   * @generated from field: bool repeats = 5;
+   */
+  repeats: boolean;
 };
 
 /**
@@ -75,6 +83,13 @@ export type CallbackAddress = Message<"aether.v1.CallbackAddress"> & {
    * @generated from field: string url = 2;
    */
   url: string;
+
+  /**
+   * Confirms OpenCallback.repeats, which an older gateway ignores.
+   *
+   * @generated from field: bool repeats = 3;
+   */
+  repeats: boolean;
 };
 
 /**
