@@ -981,7 +981,10 @@ type OpenQuestion struct {
 	Target    string `protobuf:"bytes,3,opt,name=target,proto3" json:"target,omitempty"`
 	Workspace string `protobuf:"bytes,4,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	// Empty unless the sender is the caller.
-	ContextId     string `protobuf:"bytes,5,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
+	ContextId string `protobuf:"bytes,5,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
+	// Who has made the call, or the root of its tree: a user's id, an end user as in
+	// Question.approvers, or the address of another principal.
+	Caller        string `protobuf:"bytes,6,opt,name=caller,proto3" json:"caller,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1047,6 +1050,13 @@ func (x *OpenQuestion) GetWorkspace() string {
 func (x *OpenQuestion) GetContextId() string {
 	if x != nil {
 		return x.ContextId
+	}
+	return ""
+}
+
+func (x *OpenQuestion) GetCaller() string {
+	if x != nil {
+		return x.Caller
 	}
 	return ""
 }
@@ -1390,7 +1400,9 @@ type CallStateOperation struct {
 	Offset uint64 `protobuf:"varint,212,opt,name=offset,proto3" json:"offset,omitempty"`
 	// With LIST, for a sender that caches values which never change: the SHA-256 of the keys that after
 	// skips, each followed by a NUL. If the state has other keys, the response is empty.
-	KnownSha256   []byte `protobuf:"bytes,213,opt,name=known_sha256,json=knownSha256,proto3" json:"known_sha256,omitempty"`
+	KnownSha256 []byte `protobuf:"bytes,213,opt,name=known_sha256,json=knownSha256,proto3" json:"known_sha256,omitempty"`
+	// With GET or LIST: asks for CallStateResponse.open_calls.
+	ListOpenCalls bool `protobuf:"varint,214,opt,name=list_open_calls,json=listOpenCalls,proto3" json:"list_open_calls,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1502,6 +1514,13 @@ func (x *CallStateOperation) GetKnownSha256() []byte {
 	return nil
 }
 
+func (x *CallStateOperation) GetListOpenCalls() bool {
+	if x != nil {
+		return x.ListOpenCalls
+	}
+	return false
+}
+
 // CallStateResponse answers a CallStateOperation.
 type CallStateResponse struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -1515,8 +1534,10 @@ type CallStateResponse struct {
 	// Of a LIST with ServeCalls.keep_state: the conversation's previous call to this target was cancelled
 	// or has failed. The caller may then have seen something that is not in the state.
 	FollowsStopped bool `protobuf:"varint,211,opt,name=follows_stopped,json=followsStopped,proto3" json:"follows_stopped,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The ids of the conversation's calls to this target that have not ended; at most 1,000.
+	OpenCalls     []string `protobuf:"bytes,212,rep,name=open_calls,json=openCalls,proto3" json:"open_calls,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallStateResponse) Reset() {
@@ -1582,6 +1603,13 @@ func (x *CallStateResponse) GetFollowsStopped() bool {
 		return x.FollowsStopped
 	}
 	return false
+}
+
+func (x *CallStateResponse) GetOpenCalls() []string {
+	if x != nil {
+		return x.OpenCalls
+	}
+	return nil
 }
 
 // Entry is a key with its value.
@@ -1732,14 +1760,15 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x125\n" +
 	"\tquestions\x18\x02 \x03(\v2\x17.aether.v1.OpenQuestionR\tquestions\x12&\n" +
-	"\x0fnext_page_token\x18\x03 \x01(\tR\rnextPageToken\"\xaa\x01\n" +
+	"\x0fnext_page_token\x18\x03 \x01(\tR\rnextPageToken\"\xc2\x01\n" +
 	"\fOpenQuestion\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12,\n" +
 	"\x05event\x18\x02 \x01(\v2\x16.aether.v1.StoredEventR\x05event\x12\x16\n" +
 	"\x06target\x18\x03 \x01(\tR\x06target\x12\x1c\n" +
 	"\tworkspace\x18\x04 \x01(\tR\tworkspace\x12\x1d\n" +
 	"\n" +
-	"context_id\x18\x05 \x01(\tR\tcontextId\"\xa0\x01\n" +
+	"context_id\x18\x05 \x01(\tR\tcontextId\x12\x16\n" +
+	"\x06caller\x18\x06 \x01(\tR\x06caller\"\xa0\x01\n" +
 	"\x11ListConversations\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1c\n" +
@@ -1774,7 +1803,7 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_RENAME\x10\x01\x12\x12\n" +
-	"\x0eOP_TYPE_DELETE\x10\x02\"\xbe\x03\n" +
+	"\x0eOP_TYPE_DELETE\x10\x02\"\xe7\x03\n" +
 	"\x12CallStateOperation\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
@@ -1787,20 +1816,23 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x04file\x18\xd2\x01 \x01(\v2\x12.aether.v1.FileRefR\x04file\x12\x17\n" +
 	"\x06sliced\x18\xd3\x01 \x01(\bR\x06sliced\x12\x17\n" +
 	"\x06offset\x18\xd4\x01 \x01(\x04R\x06offset\x12\"\n" +
-	"\fknown_sha256\x18\xd5\x01 \x01(\fR\vknownSha256\"i\n" +
+	"\fknown_sha256\x18\xd5\x01 \x01(\fR\vknownSha256\x12'\n" +
+	"\x0flist_open_calls\x18\xd6\x01 \x01(\bR\rlistOpenCalls\"i\n" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_TYPE_GET\x10\x01\x12\x0f\n" +
 	"\vOP_TYPE_PUT\x10\x02\x12\x12\n" +
 	"\x0eOP_TYPE_DELETE\x10\x03\x12\x10\n" +
-	"\fOP_TYPE_LIST\x10\x04\"\xa4\x02\n" +
+	"\fOP_TYPE_LIST\x10\x04\"\xc4\x02\n" +
 	"\x11CallStateResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12<\n" +
 	"\aentries\x18\x02 \x03(\v2\".aether.v1.CallStateResponse.EntryR\aentries\x12\x12\n" +
 	"\x04more\x18\x03 \x01(\bR\x04more\x12\x15\n" +
 	"\x05known\x18\xd2\x01 \x01(\bR\x05known\x12(\n" +
-	"\x0ffollows_stopped\x18\xd3\x01 \x01(\bR\x0efollowsStopped\x1a]\n" +
+	"\x0ffollows_stopped\x18\xd3\x01 \x01(\bR\x0efollowsStopped\x12\x1e\n" +
+	"\n" +
+	"open_calls\x18\xd4\x01 \x03(\tR\topenCalls\x1a]\n" +
 	"\x05Entry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value\x12\x13\n" +

@@ -1174,7 +1174,8 @@ type Question struct {
 	// as plain text, the JSON object {"choice": ..., "note": ...}, or one of the decisions. The
 	// gateway stores each form as plain text that equals the choice.
 	Choices []string `protobuf:"bytes,3,rep,name=choices,proto3" json:"choices,omitempty"`
-	// If set, only these users may reply; at most 64 user ids.
+	// If set, only these people may reply; at most 64. Each is a user's id, or an end user of a
+	// service: sv::IMPLEMENTATION#END_USER.
 	Approvers []string `protobuf:"bytes,4,rep,name=approvers,proto3" json:"approvers,omitempty"`
 	// The JSON decisions of an agent framework that the question also takes; at most 64. A key is the
 	// member "type" of such a reply, or else its member "kind". The value is the matching choice.

@@ -40,13 +40,14 @@ class CallJournal(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., steps: _Optional[_Iterable[_Union[CallStep, _Mapping]]] = ..., waits: _Optional[_Iterable[_Union[EndedWait, _Mapping]]] = ..., written: _Optional[_Iterable[_Union[WrittenOutput, _Mapping]]] = ..., relayed: _Optional[_Mapping[str, int]] = ..., next_page_token: _Optional[str] = ..., last_record: _Optional[int] = ...) -> None: ...
 
 class CallStateOperation(_message.Message):
-    __slots__ = ["after", "file", "key", "known_sha256", "offset", "op", "request_id", "sliced", "task_id", "turn", "value"]
+    __slots__ = ["after", "file", "key", "known_sha256", "list_open_calls", "offset", "op", "request_id", "sliced", "task_id", "turn", "value"]
     class OpType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     AFTER_FIELD_NUMBER: _ClassVar[int]
     FILE_FIELD_NUMBER: _ClassVar[int]
     KEY_FIELD_NUMBER: _ClassVar[int]
     KNOWN_SHA256_FIELD_NUMBER: _ClassVar[int]
+    LIST_OPEN_CALLS_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
     OP_FIELD_NUMBER: _ClassVar[int]
     OP_TYPE_DELETE: CallStateOperation.OpType
@@ -63,6 +64,7 @@ class CallStateOperation(_message.Message):
     file: _file_pb2.FileRef
     key: str
     known_sha256: bytes
+    list_open_calls: bool
     offset: int
     op: CallStateOperation.OpType
     request_id: str
@@ -70,10 +72,10 @@ class CallStateOperation(_message.Message):
     task_id: str
     turn: int
     value: bytes
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., op: _Optional[_Union[CallStateOperation.OpType, str]] = ..., key: _Optional[str] = ..., value: _Optional[bytes] = ..., after: _Optional[str] = ..., file: _Optional[_Union[_file_pb2.FileRef, _Mapping]] = ..., sliced: bool = ..., offset: _Optional[int] = ..., known_sha256: _Optional[bytes] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., op: _Optional[_Union[CallStateOperation.OpType, str]] = ..., key: _Optional[str] = ..., value: _Optional[bytes] = ..., after: _Optional[str] = ..., file: _Optional[_Union[_file_pb2.FileRef, _Mapping]] = ..., sliced: bool = ..., offset: _Optional[int] = ..., known_sha256: _Optional[bytes] = ..., list_open_calls: bool = ...) -> None: ...
 
 class CallStateResponse(_message.Message):
-    __slots__ = ["entries", "follows_stopped", "known", "more", "request_id"]
+    __slots__ = ["entries", "follows_stopped", "known", "more", "open_calls", "request_id"]
     class Entry(_message.Message):
         __slots__ = ["key", "sha256", "size", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -89,13 +91,15 @@ class CallStateResponse(_message.Message):
     FOLLOWS_STOPPED_FIELD_NUMBER: _ClassVar[int]
     KNOWN_FIELD_NUMBER: _ClassVar[int]
     MORE_FIELD_NUMBER: _ClassVar[int]
+    OPEN_CALLS_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     entries: _containers.RepeatedCompositeFieldContainer[CallStateResponse.Entry]
     follows_stopped: bool
     known: bool
     more: bool
+    open_calls: _containers.RepeatedScalarFieldContainer[str]
     request_id: str
-    def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ..., known: bool = ..., follows_stopped: bool = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ..., known: bool = ..., follows_stopped: bool = ..., open_calls: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class CallStep(_message.Message):
     __slots__ = ["data", "duration_ms", "failed", "files", "media_type", "name", "tries"]
@@ -199,18 +203,20 @@ class ListQuestions(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., workspace: _Optional[str] = ..., end_user: _Optional[str] = ..., limit: _Optional[int] = ..., page_token: _Optional[str] = ...) -> None: ...
 
 class OpenQuestion(_message.Message):
-    __slots__ = ["context_id", "event", "target", "task_id", "workspace"]
+    __slots__ = ["caller", "context_id", "event", "target", "task_id", "workspace"]
+    CALLER_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
     EVENT_FIELD_NUMBER: _ClassVar[int]
     TARGET_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
+    caller: str
     context_id: str
     event: _task_pb2.StoredEvent
     target: str
     task_id: str
     workspace: str
-    def __init__(self, task_id: _Optional[str] = ..., event: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., target: _Optional[str] = ..., workspace: _Optional[str] = ..., context_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., event: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., target: _Optional[str] = ..., workspace: _Optional[str] = ..., context_id: _Optional[str] = ..., caller: _Optional[str] = ...) -> None: ...
 
 class QuestionList(_message.Message):
     __slots__ = ["next_page_token", "questions", "request_id"]

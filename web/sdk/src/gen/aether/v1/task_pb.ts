@@ -365,7 +365,8 @@ export type Question = Message<"aether.v1.Question"> & {
   choices: string[];
 
   /**
-   * If set, only these users may reply; at most 64 user ids.
+   * If set, only these people may reply; at most 64. Each is a user's id, or an end user of a
+   * service: sv::IMPLEMENTATION#END_USER.
    *
    * @generated from field: repeated string approvers = 4;
    */
