@@ -72,7 +72,9 @@ type ServerInfoResponse struct {
 	// The instance id, unique among the gateways of a deployment.
 	Instance string `protobuf:"bytes,2,opt,name=instance,proto3" json:"instance,omitempty"`
 	// Milliseconds since the process started serving.
-	UptimeMs      int64 `protobuf:"varint,3,opt,name=uptime_ms,json=uptimeMs,proto3" json:"uptime_ms,omitempty"`
+	UptimeMs int64 `protobuf:"varint,3,opt,name=uptime_ms,json=uptimeMs,proto3" json:"uptime_ms,omitempty"`
+	// The request's credential is that of a viewer.
+	Viewer        bool `protobuf:"varint,4,opt,name=viewer,proto3" json:"viewer,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -126,6 +128,13 @@ func (x *ServerInfoResponse) GetUptimeMs() int64 {
 		return x.UptimeMs
 	}
 	return 0
+}
+
+func (x *ServerInfoResponse) GetViewer() bool {
+	if x != nil {
+		return x.Viewer
+	}
+	return false
 }
 
 // Session is a connected principal.
@@ -5644,11 +5653,12 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1baether/admin/v1/users.proto\"\x13\n" +
-	"\x11ServerInfoRequest\"g\n" +
+	"\x11ServerInfoRequest\"\x7f\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
 	"\binstance\x18\x02 \x01(\tR\binstance\x12\x1b\n" +
-	"\tuptime_ms\x18\x03 \x01(\x03R\buptimeMs\"\xe6\x01\n" +
+	"\tuptime_ms\x18\x03 \x01(\x03R\buptimeMs\x12\x16\n" +
+	"\x06viewer\x18\x04 \x01(\bR\x06viewer\"\xe6\x01\n" +
 	"\aSession\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\tR\tsessionId\x12\x1a\n" +
@@ -6109,7 +6119,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xeb+\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xcb,\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6173,7 +6183,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\tListCalls\x12!.aether.admin.v1.ListCallsRequest\x1a\".aether.admin.v1.ListCallsResponse\x12X\n" +
 	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12U\n" +
 	"\n" +
-	"RetryCalls\x12\".aether.admin.v1.RetryCallsRequest\x1a#.aether.admin.v1.RetryCallsResponse\x12[\n" +
+	"RetryCalls\x12\".aether.admin.v1.RetryCallsRequest\x1a#.aether.admin.v1.RetryCallsResponse\x12^\n" +
+	"\rGetTranscript\x12%.aether.admin.v1.GetTranscriptRequest\x1a&.aether.admin.v1.GetTranscriptResponse\x12[\n" +
 	"\fContinueCall\x12$.aether.admin.v1.ContinueCallRequest\x1a%.aether.admin.v1.ContinueCallResponse\x12g\n" +
 	"\x10ListCallFailures\x12(.aether.admin.v1.ListCallFailuresRequest\x1a).aether.admin.v1.ListCallFailuresResponse\x12^\n" +
 	"\rListCallSteps\x12%.aether.admin.v1.ListCallStepsRequest\x1a&.aether.admin.v1.ListCallStepsResponse\x12[\n" +
@@ -6302,47 +6313,49 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ListCallsRequest)(nil),               // 99: aether.admin.v1.ListCallsRequest
 	(*CancelCallsRequest)(nil),             // 100: aether.admin.v1.CancelCallsRequest
 	(*RetryCallsRequest)(nil),              // 101: aether.admin.v1.RetryCallsRequest
-	(*ContinueCallRequest)(nil),            // 102: aether.admin.v1.ContinueCallRequest
-	(*ListCallFailuresRequest)(nil),        // 103: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallStepsRequest)(nil),           // 104: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 105: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 106: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 107: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 108: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 109: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 110: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 111: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 112: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 113: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 114: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 115: aether.admin.v1.DeletePoolResponse
-	(*ListSchedulesResponse)(nil),          // 116: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 117: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 118: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 119: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 120: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 121: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 122: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 123: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 124: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 125: aether.admin.v1.ListAgentControlsResponse
-	(*ListGrantsResponse)(nil),             // 126: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 127: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 128: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 129: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 130: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 131: aether.admin.v1.CancelCallsResponse
-	(*RetryCallsResponse)(nil),             // 132: aether.admin.v1.RetryCallsResponse
-	(*ContinueCallResponse)(nil),           // 133: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 134: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 135: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 136: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 137: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 138: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 139: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 140: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 141: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 142: aether.admin.v1.OpenConsoleResponse
+	(*GetTranscriptRequest)(nil),           // 102: aether.admin.v1.GetTranscriptRequest
+	(*ContinueCallRequest)(nil),            // 103: aether.admin.v1.ContinueCallRequest
+	(*ListCallFailuresRequest)(nil),        // 104: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 105: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 106: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 107: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 108: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 109: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 110: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 111: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 112: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 113: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 114: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 115: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 116: aether.admin.v1.DeletePoolResponse
+	(*ListSchedulesResponse)(nil),          // 117: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 118: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 119: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 120: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 121: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 122: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 123: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 124: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 125: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 126: aether.admin.v1.ListAgentControlsResponse
+	(*ListGrantsResponse)(nil),             // 127: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 128: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 129: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 130: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 131: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 132: aether.admin.v1.CancelCallsResponse
+	(*RetryCallsResponse)(nil),             // 133: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 134: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 135: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 136: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 137: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 138: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 139: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 140: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 141: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 142: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 143: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 144: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6432,80 +6445,82 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	99,  // 84: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
 	100, // 85: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
 	101, // 86: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	102, // 87: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	103, // 88: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	104, // 89: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	105, // 90: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	106, // 91: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	107, // 92: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	108, // 93: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	109, // 94: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	110, // 95: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	111, // 96: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 97: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 98: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 99: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 100: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 101: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	112, // 102: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	113, // 103: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 104: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 105: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 106: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 107: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 108: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 109: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 110: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 111: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	114, // 112: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	115, // 113: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	116, // 114: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	117, // 115: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 116: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 117: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 118: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 119: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 120: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 121: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 122: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 123: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 124: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 125: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 126: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 127: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 128: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	118, // 129: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	119, // 130: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	120, // 131: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	121, // 132: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	122, // 133: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	123, // 134: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	124, // 135: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	125, // 136: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	65,  // 137: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	126, // 138: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	127, // 139: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	128, // 140: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 141: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	129, // 142: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 143: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 144: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 145: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	130, // 146: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	131, // 147: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	132, // 148: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	133, // 149: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	134, // 150: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	135, // 151: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	136, // 152: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	137, // 153: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	138, // 154: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	139, // 155: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	140, // 156: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	141, // 157: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	142, // 158: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	97,  // [97:159] is the sub-list for method output_type
-	35,  // [35:97] is the sub-list for method input_type
+	102, // 87: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	103, // 88: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	104, // 89: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	105, // 90: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	106, // 91: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	107, // 92: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	108, // 93: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	109, // 94: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	110, // 95: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	111, // 96: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	112, // 97: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 98: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 99: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 100: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 101: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 102: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	113, // 103: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	114, // 104: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 105: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 106: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 107: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 108: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 109: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 110: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 111: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 112: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	115, // 113: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	116, // 114: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	117, // 115: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	118, // 116: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 117: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 118: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 119: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 120: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 121: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 122: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 123: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 124: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 125: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 126: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 127: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 128: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 129: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	119, // 130: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	120, // 131: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	121, // 132: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	122, // 133: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	123, // 134: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	124, // 135: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	125, // 136: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	126, // 137: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 138: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	127, // 139: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	128, // 140: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	129, // 141: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 142: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	130, // 143: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 144: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 145: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 146: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	131, // 147: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	132, // 148: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	133, // 149: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	134, // 150: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	135, // 151: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	136, // 152: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	137, // 153: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	138, // 154: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	139, // 155: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	140, // 156: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	141, // 157: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	142, // 158: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	143, // 159: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	144, // 160: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	98,  // [98:161] is the sub-list for method output_type
+	35,  // [35:98] is the sub-list for method input_type
 	35,  // [35:35] is the sub-list for extension type_name
 	35,  // [35:35] is the sub-list for extension extendee
 	0,   // [0:35] is the sub-list for field type_name

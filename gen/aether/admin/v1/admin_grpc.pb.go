@@ -77,6 +77,7 @@ const (
 	Admin_ListCalls_FullMethodName              = "/aether.admin.v1.Admin/ListCalls"
 	Admin_CancelCalls_FullMethodName            = "/aether.admin.v1.Admin/CancelCalls"
 	Admin_RetryCalls_FullMethodName             = "/aether.admin.v1.Admin/RetryCalls"
+	Admin_GetTranscript_FullMethodName          = "/aether.admin.v1.Admin/GetTranscript"
 	Admin_ContinueCall_FullMethodName           = "/aether.admin.v1.Admin/ContinueCall"
 	Admin_ListCallFailures_FullMethodName       = "/aether.admin.v1.Admin/ListCallFailures"
 	Admin_ListCallSteps_FullMethodName          = "/aether.admin.v1.Admin/ListCallSteps"
@@ -217,6 +218,8 @@ type AdminClient interface {
 	CancelCalls(ctx context.Context, in *CancelCallsRequest, opts ...grpc.CallOption) (*CancelCallsResponse, error)
 	// RetryCalls begins a new attempt for a page of failed root calls.
 	RetryCalls(ctx context.Context, in *RetryCallsRequest, opts ...grpc.CallOption) (*RetryCallsResponse, error)
+	// GetTranscript reads the conversation of a call.
+	GetTranscript(ctx context.Context, in *GetTranscriptRequest, opts ...grpc.CallOption) (*GetTranscriptResponse, error)
 	// ContinueCall lets a held call go on with a handler that does not fit its journal.
 	ContinueCall(ctx context.Context, in *ContinueCallRequest, opts ...grpc.CallOption) (*ContinueCallResponse, error)
 	// ListCallFailures returns the causes and tracebacks of a call, and audits the read. NOT_FOUND: no such task.
@@ -787,6 +790,16 @@ func (c *adminClient) RetryCalls(ctx context.Context, in *RetryCallsRequest, opt
 	return out, nil
 }
 
+func (c *adminClient) GetTranscript(ctx context.Context, in *GetTranscriptRequest, opts ...grpc.CallOption) (*GetTranscriptResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(GetTranscriptResponse)
+	err := c.cc.Invoke(ctx, Admin_GetTranscript_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) ContinueCall(ctx context.Context, in *ContinueCallRequest, opts ...grpc.CallOption) (*ContinueCallResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ContinueCallResponse)
@@ -1024,6 +1037,8 @@ type AdminServer interface {
 	CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error)
 	// RetryCalls begins a new attempt for a page of failed root calls.
 	RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error)
+	// GetTranscript reads the conversation of a call.
+	GetTranscript(context.Context, *GetTranscriptRequest) (*GetTranscriptResponse, error)
 	// ContinueCall lets a held call go on with a handler that does not fit its journal.
 	ContinueCall(context.Context, *ContinueCallRequest) (*ContinueCallResponse, error)
 	// ListCallFailures returns the causes and tracebacks of a call, and audits the read. NOT_FOUND: no such task.
@@ -1211,6 +1226,9 @@ func (UnimplementedAdminServer) CancelCalls(context.Context, *CancelCallsRequest
 }
 func (UnimplementedAdminServer) RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method RetryCalls not implemented")
+}
+func (UnimplementedAdminServer) GetTranscript(context.Context, *GetTranscriptRequest) (*GetTranscriptResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method GetTranscript not implemented")
 }
 func (UnimplementedAdminServer) ContinueCall(context.Context, *ContinueCallRequest) (*ContinueCallResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ContinueCall not implemented")
@@ -2185,6 +2203,24 @@ func _Admin_RetryCalls_Handler(srv interface{}, ctx context.Context, dec func(in
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_GetTranscript_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(GetTranscriptRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).GetTranscript(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_GetTranscript_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).GetTranscript(ctx, req.(*GetTranscriptRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_ContinueCall_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ContinueCallRequest)
 	if err := dec(in); err != nil {
@@ -2564,6 +2600,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "RetryCalls",
 			Handler:    _Admin_RetryCalls_Handler,
+		},
+		{
+			MethodName: "GetTranscript",
+			Handler:    _Admin_GetTranscript_Handler,
 		},
 		{
 			MethodName: "ContinueCall",

@@ -9,6 +9,7 @@
 package adminv1
 
 import (
+	v1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
@@ -920,7 +921,9 @@ type ListCallsRequest struct {
 	// Adds the last fields of Call. The audit log records the reader.
 	Details bool `protobuf:"varint,4,opt,name=details,proto3" json:"details,omitempty"`
 	// Only the open calls with this Call.version. A page may then be empty although another one follows.
-	Version       *uint32 `protobuf:"varint,5,opt,name=version,proto3,oneof" json:"version,omitempty"`
+	Version *uint32 `protobuf:"varint,5,opt,name=version,proto3,oneof" json:"version,omitempty"`
+	// Only the root calls whose request, final answer and metadata have all words of this text. It needs search.enabled.
+	Search        string `protobuf:"bytes,6,opt,name=search,proto3" json:"search,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -990,6 +993,119 @@ func (x *ListCallsRequest) GetVersion() uint32 {
 	return 0
 }
 
+func (x *ListCallsRequest) GetSearch() string {
+	if x != nil {
+		return x.Search
+	}
+	return ""
+}
+
+// GetTranscriptRequest asks for a page of the conversation of a call. The audit log records the reader.
+type GetTranscriptRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	CallId        string                 `protobuf:"bytes,1,opt,name=call_id,json=callId,proto3" json:"call_id,omitempty"`
+	PageToken     string                 `protobuf:"bytes,2,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetTranscriptRequest) Reset() {
+	*x = GetTranscriptRequest{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetTranscriptRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetTranscriptRequest) ProtoMessage() {}
+
+func (x *GetTranscriptRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetTranscriptRequest.ProtoReflect.Descriptor instead.
+func (*GetTranscriptRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *GetTranscriptRequest) GetCallId() string {
+	if x != nil {
+		return x.CallId
+	}
+	return ""
+}
+
+func (x *GetTranscriptRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
+// GetTranscriptResponse has the calls as their caller sees them, newest first. A call outside a conversation is alone.
+type GetTranscriptResponse struct {
+	state         protoimpl.MessageState  `protogen:"open.v1"`
+	Entries       []*v1.ConversationEntry `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
+	NextPageToken string                  `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetTranscriptResponse) Reset() {
+	*x = GetTranscriptResponse{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetTranscriptResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetTranscriptResponse) ProtoMessage() {}
+
+func (x *GetTranscriptResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetTranscriptResponse.ProtoReflect.Descriptor instead.
+func (*GetTranscriptResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *GetTranscriptResponse) GetEntries() []*v1.ConversationEntry {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
+func (x *GetTranscriptResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
+}
+
 // ListCallsResponse is a page of calls.
 type ListCallsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1004,7 +1120,7 @@ type ListCallsResponse struct {
 
 func (x *ListCallsResponse) Reset() {
 	*x = ListCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1016,7 +1132,7 @@ func (x *ListCallsResponse) String() string {
 func (*ListCallsResponse) ProtoMessage() {}
 
 func (x *ListCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1029,7 +1145,7 @@ func (x *ListCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallsResponse.ProtoReflect.Descriptor instead.
 func (*ListCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{10}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListCallsResponse) GetCalls() []*Call {
@@ -1073,7 +1189,7 @@ type CancelCallsRequest struct {
 
 func (x *CancelCallsRequest) Reset() {
 	*x = CancelCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1085,7 +1201,7 @@ func (x *CancelCallsRequest) String() string {
 func (*CancelCallsRequest) ProtoMessage() {}
 
 func (x *CancelCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1098,7 +1214,7 @@ func (x *CancelCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCallsRequest.ProtoReflect.Descriptor instead.
 func (*CancelCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{11}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *CancelCallsRequest) GetFilter() *CallFilter {
@@ -1133,7 +1249,7 @@ type CancelCallsResponse struct {
 
 func (x *CancelCallsResponse) Reset() {
 	*x = CancelCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1145,7 +1261,7 @@ func (x *CancelCallsResponse) String() string {
 func (*CancelCallsResponse) ProtoMessage() {}
 
 func (x *CancelCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1158,7 +1274,7 @@ func (x *CancelCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCallsResponse.ProtoReflect.Descriptor instead.
 func (*CancelCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *CancelCallsResponse) GetCancelled() int64 {
@@ -1190,7 +1306,7 @@ type ListCallStepsRequest struct {
 
 func (x *ListCallStepsRequest) Reset() {
 	*x = ListCallStepsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1202,7 +1318,7 @@ func (x *ListCallStepsRequest) String() string {
 func (*ListCallStepsRequest) ProtoMessage() {}
 
 func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1215,7 +1331,7 @@ func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsRequest.ProtoReflect.Descriptor instead.
 func (*ListCallStepsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ListCallStepsRequest) GetCallId() string {
@@ -1259,7 +1375,7 @@ type ListCallStepsResponse struct {
 
 func (x *ListCallStepsResponse) Reset() {
 	*x = ListCallStepsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1271,7 +1387,7 @@ func (x *ListCallStepsResponse) String() string {
 func (*ListCallStepsResponse) ProtoMessage() {}
 
 func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1284,7 +1400,7 @@ func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsResponse.ProtoReflect.Descriptor instead.
 func (*ListCallStepsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ListCallStepsResponse) GetSteps() []*CallStep {
@@ -1322,7 +1438,7 @@ type CallDivergence struct {
 
 func (x *CallDivergence) Reset() {
 	*x = CallDivergence{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1334,7 +1450,7 @@ func (x *CallDivergence) String() string {
 func (*CallDivergence) ProtoMessage() {}
 
 func (x *CallDivergence) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1347,7 +1463,7 @@ func (x *CallDivergence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallDivergence.ProtoReflect.Descriptor instead.
 func (*CallDivergence) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *CallDivergence) GetAtMs() int64 {
@@ -1392,7 +1508,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1404,7 +1520,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1417,7 +1533,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *CallStep) GetName() string {
@@ -1493,7 +1609,7 @@ type ListCallFailuresRequest struct {
 
 func (x *ListCallFailuresRequest) Reset() {
 	*x = ListCallFailuresRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1505,7 +1621,7 @@ func (x *ListCallFailuresRequest) String() string {
 func (*ListCallFailuresRequest) ProtoMessage() {}
 
 func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1518,7 +1634,7 @@ func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresRequest.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{17}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ListCallFailuresRequest) GetCallId() string {
@@ -1538,7 +1654,7 @@ type ListCallFailuresResponse struct {
 
 func (x *ListCallFailuresResponse) Reset() {
 	*x = ListCallFailuresResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1550,7 +1666,7 @@ func (x *ListCallFailuresResponse) String() string {
 func (*ListCallFailuresResponse) ProtoMessage() {}
 
 func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1563,7 +1679,7 @@ func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresResponse.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{18}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ListCallFailuresResponse) GetFailures() []*CallFailure {
@@ -1587,7 +1703,7 @@ type CallFailure struct {
 
 func (x *CallFailure) Reset() {
 	*x = CallFailure{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1599,7 +1715,7 @@ func (x *CallFailure) String() string {
 func (*CallFailure) ProtoMessage() {}
 
 func (x *CallFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1612,7 +1728,7 @@ func (x *CallFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallFailure.ProtoReflect.Descriptor instead.
 func (*CallFailure) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *CallFailure) GetAttempt() int32 {
@@ -1665,7 +1781,7 @@ type RetryCallsRequest struct {
 
 func (x *RetryCallsRequest) Reset() {
 	*x = RetryCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1677,7 +1793,7 @@ func (x *RetryCallsRequest) String() string {
 func (*RetryCallsRequest) ProtoMessage() {}
 
 func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1690,7 +1806,7 @@ func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsRequest.ProtoReflect.Descriptor instead.
 func (*RetryCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *RetryCallsRequest) GetFilter() *CallFilter {
@@ -1760,7 +1876,7 @@ type RetryCallsResponse struct {
 
 func (x *RetryCallsResponse) Reset() {
 	*x = RetryCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1772,7 +1888,7 @@ func (x *RetryCallsResponse) String() string {
 func (*RetryCallsResponse) ProtoMessage() {}
 
 func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1785,7 +1901,7 @@ func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsResponse.ProtoReflect.Descriptor instead.
 func (*RetryCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *RetryCallsResponse) GetCalls() []*RetriedCall {
@@ -1815,7 +1931,7 @@ type RetriedCall struct {
 
 func (x *RetriedCall) Reset() {
 	*x = RetriedCall{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1827,7 +1943,7 @@ func (x *RetriedCall) String() string {
 func (*RetriedCall) ProtoMessage() {}
 
 func (x *RetriedCall) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1840,7 +1956,7 @@ func (x *RetriedCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetriedCall.ProtoReflect.Descriptor instead.
 func (*RetriedCall) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *RetriedCall) GetCallId() string {
@@ -1884,7 +2000,7 @@ type CallCounts struct {
 
 func (x *CallCounts) Reset() {
 	*x = CallCounts{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1896,7 +2012,7 @@ func (x *CallCounts) String() string {
 func (*CallCounts) ProtoMessage() {}
 
 func (x *CallCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1909,7 +2025,7 @@ func (x *CallCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallCounts.ProtoReflect.Descriptor instead.
 func (*CallCounts) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *CallCounts) GetRunning() int64 {
@@ -1968,7 +2084,7 @@ type ListReplicasRequest struct {
 
 func (x *ListReplicasRequest) Reset() {
 	*x = ListReplicasRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1980,7 +2096,7 @@ func (x *ListReplicasRequest) String() string {
 func (*ListReplicasRequest) ProtoMessage() {}
 
 func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1993,7 +2109,7 @@ func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasRequest.ProtoReflect.Descriptor instead.
 func (*ListReplicasRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{24}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ListReplicasRequest) GetWorkspace() string {
@@ -2030,7 +2146,7 @@ type ListReplicasResponse struct {
 
 func (x *ListReplicasResponse) Reset() {
 	*x = ListReplicasResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2042,7 +2158,7 @@ func (x *ListReplicasResponse) String() string {
 func (*ListReplicasResponse) ProtoMessage() {}
 
 func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2055,7 +2171,7 @@ func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasResponse.ProtoReflect.Descriptor instead.
 func (*ListReplicasResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{25}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ListReplicasResponse) GetImplementations() []*Replicas {
@@ -2099,7 +2215,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2111,7 +2227,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2124,7 +2240,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{26}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Replicas) GetWorkspace() string {
@@ -2180,7 +2296,7 @@ var File_aether_admin_v1_calls_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/calls.proto\x12\x0faether.admin.v1\"\x84\x03\n" +
+	"\x1baether/admin/v1/calls.proto\x12\x0faether.admin.v1\x1a\x14aether/v1/call.proto\"\x84\x03\n" +
 	"\n" +
 	"CallFilter\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x12\n" +
@@ -2266,16 +2382,24 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x17\n" +
 	"\afile_id\x18\x02 \x01(\tR\x06fileId\"*\n" +
 	"\x14LinkCallFileResponse\x12\x12\n" +
-	"\x04path\x18\x01 \x01(\tR\x04path\"\xc8\x01\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\"\xe0\x01\n" +
 	"\x10ListCallsRequest\x123\n" +
 	"\x06filter\x18\x01 \x01(\v2\x1b.aether.admin.v1.CallFilterR\x06filter\x12\x1b\n" +
 	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
 	"page_token\x18\x03 \x01(\tR\tpageToken\x12\x18\n" +
 	"\adetails\x18\x04 \x01(\bR\adetails\x12\x1d\n" +
-	"\aversion\x18\x05 \x01(\rH\x00R\aversion\x88\x01\x01B\n" +
+	"\aversion\x18\x05 \x01(\rH\x00R\aversion\x88\x01\x01\x12\x16\n" +
+	"\x06search\x18\x06 \x01(\tR\x06searchB\n" +
 	"\n" +
-	"\b_version\"\x9f\x01\n" +
+	"\b_version\"N\n" +
+	"\x14GetTranscriptRequest\x12\x17\n" +
+	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x1d\n" +
+	"\n" +
+	"page_token\x18\x02 \x01(\tR\tpageToken\"w\n" +
+	"\x15GetTranscriptResponse\x126\n" +
+	"\aentries\x18\x01 \x03(\v2\x1c.aether.v1.ConversationEntryR\aentries\x12&\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\x9f\x01\n" +
 	"\x11ListCallsResponse\x12+\n" +
 	"\x05calls\x18\x01 \x03(\v2\x15.aether.admin.v1.CallR\x05calls\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x14\n" +
@@ -2384,7 +2508,7 @@ func file_aether_admin_v1_calls_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_calls_proto_rawDescData
 }
 
-var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 27)
+var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 29)
 var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*CallFilter)(nil),               // 0: aether.admin.v1.CallFilter
 	(*Call)(nil),                     // 1: aether.admin.v1.Call
@@ -2396,23 +2520,26 @@ var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*LinkCallFileRequest)(nil),      // 7: aether.admin.v1.LinkCallFileRequest
 	(*LinkCallFileResponse)(nil),     // 8: aether.admin.v1.LinkCallFileResponse
 	(*ListCallsRequest)(nil),         // 9: aether.admin.v1.ListCallsRequest
-	(*ListCallsResponse)(nil),        // 10: aether.admin.v1.ListCallsResponse
-	(*CancelCallsRequest)(nil),       // 11: aether.admin.v1.CancelCallsRequest
-	(*CancelCallsResponse)(nil),      // 12: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsRequest)(nil),     // 13: aether.admin.v1.ListCallStepsRequest
-	(*ListCallStepsResponse)(nil),    // 14: aether.admin.v1.ListCallStepsResponse
-	(*CallDivergence)(nil),           // 15: aether.admin.v1.CallDivergence
-	(*CallStep)(nil),                 // 16: aether.admin.v1.CallStep
-	(*ListCallFailuresRequest)(nil),  // 17: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallFailuresResponse)(nil), // 18: aether.admin.v1.ListCallFailuresResponse
-	(*CallFailure)(nil),              // 19: aether.admin.v1.CallFailure
-	(*RetryCallsRequest)(nil),        // 20: aether.admin.v1.RetryCallsRequest
-	(*RetryCallsResponse)(nil),       // 21: aether.admin.v1.RetryCallsResponse
-	(*RetriedCall)(nil),              // 22: aether.admin.v1.RetriedCall
-	(*CallCounts)(nil),               // 23: aether.admin.v1.CallCounts
-	(*ListReplicasRequest)(nil),      // 24: aether.admin.v1.ListReplicasRequest
-	(*ListReplicasResponse)(nil),     // 25: aether.admin.v1.ListReplicasResponse
-	(*Replicas)(nil),                 // 26: aether.admin.v1.Replicas
+	(*GetTranscriptRequest)(nil),     // 10: aether.admin.v1.GetTranscriptRequest
+	(*GetTranscriptResponse)(nil),    // 11: aether.admin.v1.GetTranscriptResponse
+	(*ListCallsResponse)(nil),        // 12: aether.admin.v1.ListCallsResponse
+	(*CancelCallsRequest)(nil),       // 13: aether.admin.v1.CancelCallsRequest
+	(*CancelCallsResponse)(nil),      // 14: aether.admin.v1.CancelCallsResponse
+	(*ListCallStepsRequest)(nil),     // 15: aether.admin.v1.ListCallStepsRequest
+	(*ListCallStepsResponse)(nil),    // 16: aether.admin.v1.ListCallStepsResponse
+	(*CallDivergence)(nil),           // 17: aether.admin.v1.CallDivergence
+	(*CallStep)(nil),                 // 18: aether.admin.v1.CallStep
+	(*ListCallFailuresRequest)(nil),  // 19: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallFailuresResponse)(nil), // 20: aether.admin.v1.ListCallFailuresResponse
+	(*CallFailure)(nil),              // 21: aether.admin.v1.CallFailure
+	(*RetryCallsRequest)(nil),        // 22: aether.admin.v1.RetryCallsRequest
+	(*RetryCallsResponse)(nil),       // 23: aether.admin.v1.RetryCallsResponse
+	(*RetriedCall)(nil),              // 24: aether.admin.v1.RetriedCall
+	(*CallCounts)(nil),               // 25: aether.admin.v1.CallCounts
+	(*ListReplicasRequest)(nil),      // 26: aether.admin.v1.ListReplicasRequest
+	(*ListReplicasResponse)(nil),     // 27: aether.admin.v1.ListReplicasResponse
+	(*Replicas)(nil),                 // 28: aether.admin.v1.Replicas
+	(*v1.ConversationEntry)(nil),     // 29: aether.v1.ConversationEntry
 }
 var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	5,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
@@ -2420,22 +2547,23 @@ var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	1,  // 2: aether.admin.v1.Call.failed_descendant:type_name -> aether.admin.v1.Call
 	2,  // 3: aether.admin.v1.Call.hold:type_name -> aether.admin.v1.CallHold
 	0,  // 4: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	1,  // 5: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
-	0,  // 6: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	16, // 7: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
-	15, // 8: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
-	6,  // 9: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
-	19, // 10: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
-	0,  // 11: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	22, // 12: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
-	26, // 13: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
-	23, // 14: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
-	5,  // 15: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
-	16, // [16:16] is the sub-list for method output_type
-	16, // [16:16] is the sub-list for method input_type
-	16, // [16:16] is the sub-list for extension type_name
-	16, // [16:16] is the sub-list for extension extendee
-	0,  // [0:16] is the sub-list for field type_name
+	29, // 5: aether.admin.v1.GetTranscriptResponse.entries:type_name -> aether.v1.ConversationEntry
+	1,  // 6: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
+	0,  // 7: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	18, // 8: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
+	17, // 9: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
+	6,  // 10: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
+	21, // 11: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
+	0,  // 12: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	24, // 13: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
+	28, // 14: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
+	25, // 15: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
+	5,  // 16: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
+	17, // [17:17] is the sub-list for method output_type
+	17, // [17:17] is the sub-list for method input_type
+	17, // [17:17] is the sub-list for extension type_name
+	17, // [17:17] is the sub-list for extension extendee
+	0,  // [0:17] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }
@@ -2451,7 +2579,7 @@ func file_aether_admin_v1_calls_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_calls_proto_rawDesc), len(file_aether_admin_v1_calls_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   27,
+			NumMessages:   29,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -6,13 +6,15 @@
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
+import type { ConversationEntry } from "../../v1/call_pb.js";
+import { file_aether_v1_call } from "../../v1/call_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 
 /**
  * Describes the file aether/admin/v1/calls.proto.
  */
 export const file_aether_admin_v1_calls: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSKDAgoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJEgwKBGhlbGQYDiABKAgi1gUKBENhbGwSDwoHY2FsbF9pZBgBIAEoCRIOCgZzdGF0dXMYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg4KBnRhcmdldBgEIAEoCRIOCgZjYWxsZXIYBSABKAkSDgoGd29ya2VyGAYgASgJEhIKCmNvbnRleHRfaWQYByABKAkSEQoJcGFyZW50X2lkGAggASgJEgwKBGxpbmsYCSABKAkSDwoHYXR0ZW1wdBgKIAEoBRIUCgxtYXhfYXR0ZW1wdHMYCyABKAUSEgoKY3JlYXRlZF9hdBgMIAEoAxIOCgZyZWFzb24YDSABKAkSEgoKc3RlcF9jb3VudBgOIAEoBRIVCg1jcmVhdGVkX2F0X21zGA8gASgDEhUKDXN0YXJ0ZWRfYXRfbXMYECABKAMSEwoLZW5kZWRfYXRfbXMYESABKAMSFgoOZGVhZGxpbmVfYXRfbXMYEiABKAMSEQoJZHVlX2F0X21zGBMgASgDEhoKEmRpc2Nvbm5lY3RlZF9hdF9tcxgUIAEoAxIPCgdyb290X2lkGBUgASgJEgwKBGhlbGQYHCABKAgSFAoHdmVyc2lvbhgdIAEoDUgAiAEBEhUKDWF3YWl0ZWRfaW5wdXQYKCABKAkSDQoFdGl0bGUYFiABKAkSFAoMaW5wdXRfdG9rZW5zGBcgASgDEhUKDW91dHB1dF90b2tlbnMYGCABKAMSKwoGbGF1bmNoGBkgASgLMhsuYWV0aGVyLmFkbWluLnYxLkxhc3RMYXVuY2gSMAoRcXVldWVkX2Rlc2NlbmRhbnQYGiABKAsyFS5hZXRoZXIuYWRtaW4udjEuQ2FsbBIwChFmYWlsZWRfZGVzY2VuZGFudBgbIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEicKBGhvbGQYHiABKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbEhvbGRCCgoIX3ZlcnNpb24ikgEKCENhbGxIb2xkEg0KBWF0X21zGAEgASgDEg4KBndvcmtlchgCIAEoCRITCgtkZXNjcmlwdGlvbhgDIAEoCRIRCgl0cmFjZWJhY2sYBCABKAkSDwoHbWlzc2luZxgFIAMoCRIVCg1taXNzaW5nX2NvdW50GAYgASgFEhcKD2hhbmRsZXJfdmVyc2lvbhgHIAEoDSJQChNDb250aW51ZUNhbGxSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSDwoHbWlzc2luZxgCIAMoCRIXCg9oYW5kbGVyX3ZlcnNpb24YAyABKA0iFgoUQ29udGludWVDYWxsUmVzcG9uc2UiPQoKTGFzdExhdW5jaBIPCgd0YXNrX2lkGAEgASgJEg4KBnN0YXR1cxgCIAEoCRIOCgZyZWFzb24YAyABKAkiRgoIQ2FsbEZpbGUSDAoEbmFtZRgBIAEoCRISCgptZWRpYV90eXBlGAIgASgJEgwKBHNpemUYAyABKAQSCgoCaWQYBCABKAkiNwoTTGlua0NhbGxGaWxlUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEg8KB2ZpbGVfaWQYAiABKAkiJAoUTGlua0NhbGxGaWxlUmVzcG9uc2USDAoEcGF0aBgBIAEoCSKZAQoQTGlzdENhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCRIPCgdkZXRhaWxzGAQgASgIEhQKB3ZlcnNpb24YBSABKA1IAIgBAUIKCghfdmVyc2lvbiJ2ChFMaXN0Q2FsbHNSZXNwb25zZRIkCgVjYWxscxgBIAMoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRINCgV0b3RhbBgDIAEoAxITCgt0b3RhbF9leGFjdBgEIAEoCCJlChJDYW5jZWxDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISDgoGcmVhc29uGAIgASgJEhIKCnBhZ2VfdG9rZW4YAyABKAkiQQoTQ2FuY2VsQ2FsbHNSZXNwb25zZRIRCgljYW5jZWxsZWQYASABKAMSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJImQKFExpc3RDYWxsU3RlcHNSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSFAoMaW5jbHVkZV9kYXRhGAIgASgIEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIpABChVMaXN0Q2FsbFN0ZXBzUmVzcG9uc2USKAoFc3RlcHMYASADKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbFN0ZXASFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEjQKC2RpdmVyZ2VuY2VzGAMgAygLMh8uYWV0aGVyLmFkbWluLnYxLkNhbGxEaXZlcmdlbmNlIkcKDkNhbGxEaXZlcmdlbmNlEg0KBWF0X21zGAEgASgDEhEKCW9wZXJhdGlvbhgCIAEoCRITCgtkZXNjcmlwdGlvbhgDIAEoCSK4AQoIQ2FsbFN0ZXASDAoEbmFtZRgBIAEoCRIPCgdhdHRlbXB0GAIgASgFEg4KBmZhaWxlZBgDIAEoCBISCgptZWRpYV90eXBlGAQgASgJEgwKBGRhdGEYBSABKAwSDQoFYXRfbXMYBiABKAMSKAoFZmlsZXMYByADKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbGUSEwoLZHVyYXRpb25fbXMYCCABKAMSDQoFdHJpZXMYCSABKAUiKgoXTGlzdENhbGxGYWlsdXJlc1JlcXVlc3QSDwoHY2FsbF9pZBgBIAEoCSJKChhMaXN0Q2FsbEZhaWx1cmVzUmVzcG9uc2USLgoIZmFpbHVyZXMYASADKAsyHC5hZXRoZXIuYWRtaW4udjEuQ2FsbEZhaWx1cmUiTwoLQ2FsbEZhaWx1cmUSDwoHYXR0ZW1wdBgBIAEoBRINCgVhdF9tcxgCIAEoAxINCgVjYXVzZRgDIAEoCRIRCgl0cmFjZWJhY2sYBCABKAki3gEKEVJldHJ5Q2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEhcKD2ZhaWxlZF9zaW5jZV9tcxgCIAEoAxIXCg9mYWlsZWRfdW50aWxfbXMYAyABKAMSFgoOZXJyb3JfY29udGFpbnMYBCABKAkSDgoGcmVhc29uGAUgASgJEh0KFWluY2x1ZGVfbm9uX3Jlc3VtYWJsZRgGIAEoCBIPCgdkcnlfcnVuGAcgASgIEhIKCnBhZ2VfdG9rZW4YCCABKAkiWgoSUmV0cnlDYWxsc1Jlc3BvbnNlEisKBWNhbGxzGAEgAygLMhwuYWV0aGVyLmFkbWluLnYxLlJldHJpZWRDYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSI/CgtSZXRyaWVkQ2FsbBIPCgdjYWxsX2lkGAEgASgJEg4KBnRhcmdldBgCIAEoCRIPCgdza2lwcGVkGAMgASgJInYKCkNhbGxDb3VudHMSDwoHcnVubmluZxgBIAEoAxIOCgZxdWV1ZWQYAiABKAMSDwoHd2FpdGluZxgDIAEoAxIOCgZmYWlsZWQYBCABKAMSGAoQb2xkZXN0X3F1ZXVlZF9tcxgFIAEoAxIMCgRoZWxkGAYgASgDIk8KE0xpc3RSZXBsaWNhc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIncKFExpc3RSZXBsaWNhc1Jlc3BvbnNlEjIKD2ltcGxlbWVudGF0aW9ucxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5SZXBsaWNhcxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSEgoKaW5jb21wbGV0ZRgDIAEoCCLDAQoIUmVwbGljYXMSEQoJd29ya3NwYWNlGAEgASgJEhYKDmltcGxlbWVudGF0aW9uGAIgASgJEhIKCnJlZ2lzdGVyZWQYAyABKAgSEAoIcmVwbGljYXMYBCABKAMSDQoFc2xvdHMYBSABKAMSKgoFY2FsbHMYBiABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIrCgZsYXVuY2gYByABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaEI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM");
+  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSKDAgoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJEgwKBGhlbGQYDiABKAgi1gUKBENhbGwSDwoHY2FsbF9pZBgBIAEoCRIOCgZzdGF0dXMYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg4KBnRhcmdldBgEIAEoCRIOCgZjYWxsZXIYBSABKAkSDgoGd29ya2VyGAYgASgJEhIKCmNvbnRleHRfaWQYByABKAkSEQoJcGFyZW50X2lkGAggASgJEgwKBGxpbmsYCSABKAkSDwoHYXR0ZW1wdBgKIAEoBRIUCgxtYXhfYXR0ZW1wdHMYCyABKAUSEgoKY3JlYXRlZF9hdBgMIAEoAxIOCgZyZWFzb24YDSABKAkSEgoKc3RlcF9jb3VudBgOIAEoBRIVCg1jcmVhdGVkX2F0X21zGA8gASgDEhUKDXN0YXJ0ZWRfYXRfbXMYECABKAMSEwoLZW5kZWRfYXRfbXMYESABKAMSFgoOZGVhZGxpbmVfYXRfbXMYEiABKAMSEQoJZHVlX2F0X21zGBMgASgDEhoKEmRpc2Nvbm5lY3RlZF9hdF9tcxgUIAEoAxIPCgdyb290X2lkGBUgASgJEgwKBGhlbGQYHCABKAgSFAoHdmVyc2lvbhgdIAEoDUgAiAEBEhUKDWF3YWl0ZWRfaW5wdXQYKCABKAkSDQoFdGl0bGUYFiABKAkSFAoMaW5wdXRfdG9rZW5zGBcgASgDEhUKDW91dHB1dF90b2tlbnMYGCABKAMSKwoGbGF1bmNoGBkgASgLMhsuYWV0aGVyLmFkbWluLnYxLkxhc3RMYXVuY2gSMAoRcXVldWVkX2Rlc2NlbmRhbnQYGiABKAsyFS5hZXRoZXIuYWRtaW4udjEuQ2FsbBIwChFmYWlsZWRfZGVzY2VuZGFudBgbIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEicKBGhvbGQYHiABKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbEhvbGRCCgoIX3ZlcnNpb24ikgEKCENhbGxIb2xkEg0KBWF0X21zGAEgASgDEg4KBndvcmtlchgCIAEoCRITCgtkZXNjcmlwdGlvbhgDIAEoCRIRCgl0cmFjZWJhY2sYBCABKAkSDwoHbWlzc2luZxgFIAMoCRIVCg1taXNzaW5nX2NvdW50GAYgASgFEhcKD2hhbmRsZXJfdmVyc2lvbhgHIAEoDSJQChNDb250aW51ZUNhbGxSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSDwoHbWlzc2luZxgCIAMoCRIXCg9oYW5kbGVyX3ZlcnNpb24YAyABKA0iFgoUQ29udGludWVDYWxsUmVzcG9uc2UiPQoKTGFzdExhdW5jaBIPCgd0YXNrX2lkGAEgASgJEg4KBnN0YXR1cxgCIAEoCRIOCgZyZWFzb24YAyABKAkiRgoIQ2FsbEZpbGUSDAoEbmFtZRgBIAEoCRISCgptZWRpYV90eXBlGAIgASgJEgwKBHNpemUYAyABKAQSCgoCaWQYBCABKAkiNwoTTGlua0NhbGxGaWxlUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEg8KB2ZpbGVfaWQYAiABKAkiJAoUTGlua0NhbGxGaWxlUmVzcG9uc2USDAoEcGF0aBgBIAEoCSKpAQoQTGlzdENhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCRIPCgdkZXRhaWxzGAQgASgIEhQKB3ZlcnNpb24YBSABKA1IAIgBARIOCgZzZWFyY2gYBiABKAlCCgoIX3ZlcnNpb24iOwoUR2V0VHJhbnNjcmlwdFJlcXVlc3QSDwoHY2FsbF9pZBgBIAEoCRISCgpwYWdlX3Rva2VuGAIgASgJIl8KFUdldFRyYW5zY3JpcHRSZXNwb25zZRItCgdlbnRyaWVzGAEgAygLMhwuYWV0aGVyLnYxLkNvbnZlcnNhdGlvbkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJ2ChFMaXN0Q2FsbHNSZXNwb25zZRIkCgVjYWxscxgBIAMoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRINCgV0b3RhbBgDIAEoAxITCgt0b3RhbF9leGFjdBgEIAEoCCJlChJDYW5jZWxDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISDgoGcmVhc29uGAIgASgJEhIKCnBhZ2VfdG9rZW4YAyABKAkiQQoTQ2FuY2VsQ2FsbHNSZXNwb25zZRIRCgljYW5jZWxsZWQYASABKAMSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJImQKFExpc3RDYWxsU3RlcHNSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSFAoMaW5jbHVkZV9kYXRhGAIgASgIEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIpABChVMaXN0Q2FsbFN0ZXBzUmVzcG9uc2USKAoFc3RlcHMYASADKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbFN0ZXASFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEjQKC2RpdmVyZ2VuY2VzGAMgAygLMh8uYWV0aGVyLmFkbWluLnYxLkNhbGxEaXZlcmdlbmNlIkcKDkNhbGxEaXZlcmdlbmNlEg0KBWF0X21zGAEgASgDEhEKCW9wZXJhdGlvbhgCIAEoCRITCgtkZXNjcmlwdGlvbhgDIAEoCSK4AQoIQ2FsbFN0ZXASDAoEbmFtZRgBIAEoCRIPCgdhdHRlbXB0GAIgASgFEg4KBmZhaWxlZBgDIAEoCBISCgptZWRpYV90eXBlGAQgASgJEgwKBGRhdGEYBSABKAwSDQoFYXRfbXMYBiABKAMSKAoFZmlsZXMYByADKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbGUSEwoLZHVyYXRpb25fbXMYCCABKAMSDQoFdHJpZXMYCSABKAUiKgoXTGlzdENhbGxGYWlsdXJlc1JlcXVlc3QSDwoHY2FsbF9pZBgBIAEoCSJKChhMaXN0Q2FsbEZhaWx1cmVzUmVzcG9uc2USLgoIZmFpbHVyZXMYASADKAsyHC5hZXRoZXIuYWRtaW4udjEuQ2FsbEZhaWx1cmUiTwoLQ2FsbEZhaWx1cmUSDwoHYXR0ZW1wdBgBIAEoBRINCgVhdF9tcxgCIAEoAxINCgVjYXVzZRgDIAEoCRIRCgl0cmFjZWJhY2sYBCABKAki3gEKEVJldHJ5Q2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEhcKD2ZhaWxlZF9zaW5jZV9tcxgCIAEoAxIXCg9mYWlsZWRfdW50aWxfbXMYAyABKAMSFgoOZXJyb3JfY29udGFpbnMYBCABKAkSDgoGcmVhc29uGAUgASgJEh0KFWluY2x1ZGVfbm9uX3Jlc3VtYWJsZRgGIAEoCBIPCgdkcnlfcnVuGAcgASgIEhIKCnBhZ2VfdG9rZW4YCCABKAkiWgoSUmV0cnlDYWxsc1Jlc3BvbnNlEisKBWNhbGxzGAEgAygLMhwuYWV0aGVyLmFkbWluLnYxLlJldHJpZWRDYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSI/CgtSZXRyaWVkQ2FsbBIPCgdjYWxsX2lkGAEgASgJEg4KBnRhcmdldBgCIAEoCRIPCgdza2lwcGVkGAMgASgJInYKCkNhbGxDb3VudHMSDwoHcnVubmluZxgBIAEoAxIOCgZxdWV1ZWQYAiABKAMSDwoHd2FpdGluZxgDIAEoAxIOCgZmYWlsZWQYBCABKAMSGAoQb2xkZXN0X3F1ZXVlZF9tcxgFIAEoAxIMCgRoZWxkGAYgASgDIk8KE0xpc3RSZXBsaWNhc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIncKFExpc3RSZXBsaWNhc1Jlc3BvbnNlEjIKD2ltcGxlbWVudGF0aW9ucxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5SZXBsaWNhcxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSEgoKaW5jb21wbGV0ZRgDIAEoCCLDAQoIUmVwbGljYXMSEQoJd29ya3NwYWNlGAEgASgJEhYKDmltcGxlbWVudGF0aW9uGAIgASgJEhIKCnJlZ2lzdGVyZWQYAyABKAgSEAoIcmVwbGljYXMYBCABKAMSDQoFc2xvdHMYBSABKAMSKgoFY2FsbHMYBiABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIrCgZsYXVuY2gYByABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaEI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM", [file_aether_v1_call]);
 
 /**
  * CallFilter selects calls; empty fields match all.
@@ -568,6 +570,13 @@ export type ListCallsRequest = Message<"aether.admin.v1.ListCallsRequest"> & {
    * @generated from field: optional uint32 version = 5;
    */
   version?: number | undefined;
+
+  /**
+   * Only the root calls whose request, final answer and metadata have all words of this text. It needs search.enabled.
+   *
+   * @generated from field: string search = 6;
+   */
+  search: string;
 };
 
 /**
@@ -576,6 +585,54 @@ export type ListCallsRequest = Message<"aether.admin.v1.ListCallsRequest"> & {
  */
 export const ListCallsRequestSchema: GenMessage<ListCallsRequest> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_calls, 9);
+
+/**
+ * GetTranscriptRequest asks for a page of the conversation of a call. The audit log records the reader.
+ *
+ * @generated from message aether.admin.v1.GetTranscriptRequest
+ */
+export type GetTranscriptRequest = Message<"aether.admin.v1.GetTranscriptRequest"> & {
+  /**
+   * @generated from field: string call_id = 1;
+   */
+  callId: string;
+
+  /**
+   * @generated from field: string page_token = 2;
+   */
+  pageToken: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.GetTranscriptRequest.
+ * Use `create(GetTranscriptRequestSchema)` to create a new message.
+ */
+export const GetTranscriptRequestSchema: GenMessage<GetTranscriptRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 10);
+
+/**
+ * GetTranscriptResponse has the calls as their caller sees them, newest first. A call outside a conversation is alone.
+ *
+ * @generated from message aether.admin.v1.GetTranscriptResponse
+ */
+export type GetTranscriptResponse = Message<"aether.admin.v1.GetTranscriptResponse"> & {
+  /**
+   * @generated from field: repeated aether.v1.ConversationEntry entries = 1;
+   */
+  entries: ConversationEntry[];
+
+  /**
+   * @generated from field: string next_page_token = 2;
+   */
+  nextPageToken: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.GetTranscriptResponse.
+ * Use `create(GetTranscriptResponseSchema)` to create a new message.
+ */
+export const GetTranscriptResponseSchema: GenMessage<GetTranscriptResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 11);
 
 /**
  * ListCallsResponse is a page of calls.
@@ -611,7 +668,7 @@ export type ListCallsResponse = Message<"aether.admin.v1.ListCallsResponse"> & {
  * Use `create(ListCallsResponseSchema)` to create a new message.
  */
 export const ListCallsResponseSchema: GenMessage<ListCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 10);
+  messageDesc(file_aether_admin_v1_calls, 12);
 
 /**
  * CancelCallsRequest cancels a page of the open calls that match a filter.
@@ -642,7 +699,7 @@ export type CancelCallsRequest = Message<"aether.admin.v1.CancelCallsRequest"> &
  * Use `create(CancelCallsRequestSchema)` to create a new message.
  */
 export const CancelCallsRequestSchema: GenMessage<CancelCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 11);
+  messageDesc(file_aether_admin_v1_calls, 13);
 
 /**
  * CancelCallsResponse counts the cancelled calls of a page.
@@ -666,7 +723,7 @@ export type CancelCallsResponse = Message<"aether.admin.v1.CancelCallsResponse">
  * Use `create(CancelCallsResponseSchema)` to create a new message.
  */
 export const CancelCallsResponseSchema: GenMessage<CancelCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 12);
+  messageDesc(file_aether_admin_v1_calls, 14);
 
 /**
  * ListCallStepsRequest asks for a page of a call's steps.
@@ -704,7 +761,7 @@ export type ListCallStepsRequest = Message<"aether.admin.v1.ListCallStepsRequest
  * Use `create(ListCallStepsRequestSchema)` to create a new message.
  */
 export const ListCallStepsRequestSchema: GenMessage<ListCallStepsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 13);
+  messageDesc(file_aether_admin_v1_calls, 15);
 
 /**
  * ListCallStepsResponse is a page of steps.
@@ -735,7 +792,7 @@ export type ListCallStepsResponse = Message<"aether.admin.v1.ListCallStepsRespon
  * Use `create(ListCallStepsResponseSchema)` to create a new message.
  */
 export const ListCallStepsResponseSchema: GenMessage<ListCallStepsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 14);
+  messageDesc(file_aether_admin_v1_calls, 16);
 
 /**
  * CallDivergence is a run of a handler that differed from its call's journal.
@@ -768,7 +825,7 @@ export type CallDivergence = Message<"aether.admin.v1.CallDivergence"> & {
  * Use `create(CallDivergenceSchema)` to create a new message.
  */
 export const CallDivergenceSchema: GenMessage<CallDivergence> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 15);
+  messageDesc(file_aether_admin_v1_calls, 17);
 
 /**
  * CallStep is a stored step; see aether.v1.CallStep.
@@ -833,7 +890,7 @@ export type CallStep = Message<"aether.admin.v1.CallStep"> & {
  * Use `create(CallStepSchema)` to create a new message.
  */
 export const CallStepSchema: GenMessage<CallStep> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 16);
+  messageDesc(file_aether_admin_v1_calls, 18);
 
 /**
  * ListCallFailuresRequest names a call.
@@ -852,7 +909,7 @@ export type ListCallFailuresRequest = Message<"aether.admin.v1.ListCallFailuresR
  * Use `create(ListCallFailuresRequestSchema)` to create a new message.
  */
 export const ListCallFailuresRequestSchema: GenMessage<ListCallFailuresRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 17);
+  messageDesc(file_aether_admin_v1_calls, 19);
 
 /**
  * ListCallFailuresResponse has the last 20 failures, newest first.
@@ -871,7 +928,7 @@ export type ListCallFailuresResponse = Message<"aether.admin.v1.ListCallFailures
  * Use `create(ListCallFailuresResponseSchema)` to create a new message.
  */
 export const ListCallFailuresResponseSchema: GenMessage<ListCallFailuresResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 18);
+  messageDesc(file_aether_admin_v1_calls, 20);
 
 /**
  * CallFailure is the error with which a handler ended an attempt.
@@ -907,7 +964,7 @@ export type CallFailure = Message<"aether.admin.v1.CallFailure"> & {
  * Use `create(CallFailureSchema)` to create a new message.
  */
 export const CallFailureSchema: GenMessage<CallFailure> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 19);
+  messageDesc(file_aether_admin_v1_calls, 21);
 
 /**
  * RetryCallsRequest retries a page of the failed root calls that match a filter.
@@ -971,7 +1028,7 @@ export type RetryCallsRequest = Message<"aether.admin.v1.RetryCallsRequest"> & {
  * Use `create(RetryCallsRequestSchema)` to create a new message.
  */
 export const RetryCallsRequestSchema: GenMessage<RetryCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 20);
+  messageDesc(file_aether_admin_v1_calls, 22);
 
 /**
  * RetryCallsResponse lists the matching calls of a page.
@@ -995,7 +1052,7 @@ export type RetryCallsResponse = Message<"aether.admin.v1.RetryCallsResponse"> &
  * Use `create(RetryCallsResponseSchema)` to create a new message.
  */
 export const RetryCallsResponseSchema: GenMessage<RetryCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 21);
+  messageDesc(file_aether_admin_v1_calls, 23);
 
 /**
  * RetriedCall is the result for one call.
@@ -1026,7 +1083,7 @@ export type RetriedCall = Message<"aether.admin.v1.RetriedCall"> & {
  * Use `create(RetriedCallSchema)` to create a new message.
  */
 export const RetriedCallSchema: GenMessage<RetriedCall> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 22);
+  messageDesc(file_aether_admin_v1_calls, 24);
 
 /**
  * CallCounts counts calls by their state.
@@ -1080,7 +1137,7 @@ export type CallCounts = Message<"aether.admin.v1.CallCounts"> & {
  * Use `create(CallCountsSchema)` to create a new message.
  */
 export const CallCountsSchema: GenMessage<CallCounts> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 23);
+  messageDesc(file_aether_admin_v1_calls, 25);
 
 /**
  * ListReplicasRequest asks for a page of implementations.
@@ -1113,7 +1170,7 @@ export type ListReplicasRequest = Message<"aether.admin.v1.ListReplicasRequest">
  * Use `create(ListReplicasRequestSchema)` to create a new message.
  */
 export const ListReplicasRequestSchema: GenMessage<ListReplicasRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 24);
+  messageDesc(file_aether_admin_v1_calls, 26);
 
 /**
  * ListReplicasResponse is a page of implementations, by workspace and name.
@@ -1144,7 +1201,7 @@ export type ListReplicasResponse = Message<"aether.admin.v1.ListReplicasResponse
  * Use `create(ListReplicasResponseSchema)` to create a new message.
  */
 export const ListReplicasResponseSchema: GenMessage<ListReplicasResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 25);
+  messageDesc(file_aether_admin_v1_calls, 27);
 
 /**
  * Replicas describes the workers of an implementation in a workspace.
@@ -1201,5 +1258,5 @@ export type Replicas = Message<"aether.admin.v1.Replicas"> & {
  * Use `create(ReplicasSchema)` to create a new message.
  */
 export const ReplicasSchema: GenMessage<Replicas> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 26);
+  messageDesc(file_aether_admin_v1_calls, 28);
 
