@@ -773,7 +773,11 @@ type ReleaseCall struct {
 	// Set instead of turn if other calls merely wait for the slot. The worker declines if a release
 	// would lose a timer of the handler, and the gateway asks again. A worker that does not know this
 	// field cannot make that check, and ignores the request because it holds no turn 0.
-	OptionalTurn  uint64 `protobuf:"varint,3,opt,name=optional_turn,json=optionalTurn,proto3" json:"optional_turn,omitempty"`
+	OptionalTurn uint64 `protobuf:"varint,3,opt,name=optional_turn,json=optionalTurn,proto3" json:"optional_turn,omitempty"`
+	// Set instead of both if the children wait for callbacks, so that the release frees the call's
+	// conversation. The worker also declines if its next turn would repeat finished work. A worker
+	// of release 0.4.0 cannot make that check, and ignores the request.
+	ParkedTurn    uint64 `protobuf:"varint,4,opt,name=parked_turn,json=parkedTurn,proto3" json:"parked_turn,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -825,6 +829,13 @@ func (x *ReleaseCall) GetTurn() uint64 {
 func (x *ReleaseCall) GetOptionalTurn() uint64 {
 	if x != nil {
 		return x.OptionalTurn
+	}
+	return 0
+}
+
+func (x *ReleaseCall) GetParkedTurn() uint64 {
+	if x != nil {
+		return x.ParkedTurn
 	}
 	return 0
 }
@@ -1743,11 +1754,13 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\rtext_of_steps\x18\x14 \x03(\tR\vtextOfSteps\")\n" +
 	"\bCallDone\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x01 \x01(\tR\trequestId\"_\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\"\x80\x01\n" +
 	"\vReleaseCall\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x02 \x01(\x04R\x04turn\x12#\n" +
-	"\roptional_turn\x18\x03 \x01(\x04R\foptionalTurn\"\x9c\x01\n" +
+	"\roptional_turn\x18\x03 \x01(\x04R\foptionalTurn\x12\x1f\n" +
+	"\vparked_turn\x18\x04 \x01(\x04R\n" +
+	"parkedTurn\"\x9c\x01\n" +
 	"\rListQuestions\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1c\n" +

@@ -241,14 +241,16 @@ class ReadJournal(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., page_token: _Optional[str] = ...) -> None: ...
 
 class ReleaseCall(_message.Message):
-    __slots__ = ["optional_turn", "task_id", "turn"]
+    __slots__ = ["optional_turn", "parked_turn", "task_id", "turn"]
     OPTIONAL_TURN_FIELD_NUMBER: _ClassVar[int]
+    PARKED_TURN_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
     optional_turn: int
+    parked_turn: int
     task_id: str
     turn: int
-    def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ..., optional_turn: _Optional[int] = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ..., optional_turn: _Optional[int] = ..., parked_turn: _Optional[int] = ...) -> None: ...
 
 class SaveStep(_message.Message):
     __slots__ = ["offset", "request_id", "step", "task_id", "turn"]
