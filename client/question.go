@@ -43,7 +43,7 @@ func AskChoices(choices ...string) AskOption {
 	return func(a *asking) { a.choices = append([]string{}, choices...) }
 }
 
-// AskApprovers lets only the users with these ids reply. They can read the question and nothing
+// AskApprovers lets only these users, or end users such as "sv::web#maria", reply. They can read the question and nothing
 // else of the call. The agent must be allowed to send to them. An empty list is an error.
 func AskApprovers(users ...string) AskOption {
 	return func(a *asking) { a.approvers = append([]string{}, users...) }
@@ -190,6 +190,9 @@ type Question struct {
 	// Target is the address to which the call went. Lists set it and Workspace. They set ContextID
 	// only for the caller.
 	Target, Workspace, ContextID string
+	// Caller is who has made the call, or the root of its tree: a user's id, an end user such as
+	// "sv::web#ann", or an address. Only lists set it.
+	Caller string
 	// Token is a random text that only this question has, whereas another question can get its ID after the
 	// database has lost commits. Keep both to reply later; see [AtQuestion]. Older gateways leave it empty.
 	Token string
@@ -212,7 +215,7 @@ func (c *Client) listedQuestion(open *aetherv1.OpenQuestion, endUser string) *Qu
 		return nil
 	}
 	q := newQuestion(&Answer{ID: open.GetTaskId(), c: c, endUser: endUser}, open.GetEvent())
-	q.Target, q.Workspace, q.ContextID = open.GetTarget(), open.GetWorkspace(), open.GetContextId()
+	q.Target, q.Workspace, q.ContextID, q.Caller = open.GetTarget(), open.GetWorkspace(), open.GetContextId(), open.GetCaller()
 	return q
 }
 

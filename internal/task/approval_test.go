@@ -74,6 +74,9 @@ func TestBadQuestionIsRejected(t *testing.T) {
 			r.wait("?", &aetherv1.WaitSpec{Key: "k", Question: q}, wireerr.InvalidArgument)
 		}
 		r.wait("?", &aetherv1.WaitSpec{Key: "k", Question: &aetherv1.Question{Data: make([]byte, machine.MaxQuestionData+1)}}, wireerr.PayloadTooLarge)
+		for _, name := range []string{"", "sv::web", "sv::web#", "sv::#bob", "sv::*#bob", "us::web#bob", "sv::web#b\x00", "sv::web#" + strings.Repeat("b", 257)} {
+			r.wait("?", &aetherv1.WaitSpec{Key: "k", Question: &aetherv1.Question{Approvers: []string{name}}}, wireerr.InvalidArgument)
+		}
 		r.wait("?", &aetherv1.WaitSpec{}, wireerr.InvalidArgument)
 		r.wait("?", &aetherv1.WaitSpec{ChildId: s.call(person("bob"), "other", nil), ChildQuestion: 1}, wireerr.NotFound)
 		s.wantState(r.id, store.TaskRunning)

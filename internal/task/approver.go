@@ -36,6 +36,9 @@ func (s *Service) Approval(ctx context.Context, c *Caller, id string, question u
 	return x, nil
 }
 
+// Person returns the name by which a question can have the caller as an approver, or "".
+func (s *Service) Person(c *Caller) string { return s.actor(c).Person() }
+
 // FindInput returns the seq of the first input that the caller has given to a call and that matches,
 // or 0. Unlike the operation ids of a task, it covers the call's whole life. For a message, the seq is that of
 // the event before it.
@@ -45,12 +48,13 @@ func (s *Service) FindInput(ctx context.Context, c *Caller, id string, matches f
 		return 0, rejected
 	}
 	last, _, err := s.o.Store.LastTaskEvent(ctx, id, store.EventInput)
-	by, hasRole := s.actor(c).Author(), s.roles(c, t) != 0
+	a, hasRole := s.actor(c), s.roles(c, t) != 0
 	for after, page := int64(0), (store.TaskEventPage{More: true}); err == nil && page.More && after < last.Seq; {
 		page, err = s.events.Read(ctx, id, after)
 		for i := range page.Events {
 			e := &page.Events[i]
-			own := e.Detail.By == by || e.Detail.By == "" && hasRole // older formats name no author
+			by := e.Detail.By
+			own := by == a.Author() || by != "" && by == a.Person() || by == "" && hasRole // older formats name no author
 			if after = e.Seq; e.Kind == store.EventInput && own && matches(taskevent.Wire(e)) {
 				return uint64(e.Seq), nil
 			}

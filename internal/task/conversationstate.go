@@ -67,6 +67,12 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 				return err
 			})
 		}
+		if r.GetListOpenCalls() {
+			lookup.Go(func() (err error) {
+				response.OpenCalls, err = s.conversations.OpenCalls(ctx, &t)
+				return err
+			})
+		}
 		var entries []store.StateEntry
 		entries, response.More, err = s.o.Store.ReadState(ctx, &t, keys, statePage, maxPageBytes)
 		err = cmp.Or(lookup.Wait(), err)

@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 
 	"google.golang.org/protobuf/proto"
@@ -94,7 +95,7 @@ func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.
 			s.noteFirstOutput(t)
 		}
 	default:
-		w.By, w.Operation, w.Interjected = in.By.Author(), in.Digest(), in.Interjected
+		w.By, w.Operation, w.Interjected = cmp.Or(in.Approver, in.By.Author()), in.Digest(), in.Interjected
 	}
 	if err := s.attachFiles(ctx, in.By, t, store.FileOfCall, w.Events...); err != nil {
 		return nil, err

@@ -9,7 +9,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -94,7 +93,7 @@ func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.
 	switch r := in.Request; {
 	case r.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
 		err = s.continueShowing(ctx, t, in)
-	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Principal.Kind != acl.User && s.machine.Roles(in.By, t) == 0 && !machine.AsksRootCaller(t):
+	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Person() == "" && s.machine.Roles(in.By, t) == 0 && !machine.AsksRootCaller(t):
 	case r.GetQuestion() != 0:
 		e, err = s.openQuestion(ctx, t.ID)
 		in.Questions.Open = uint64(e.Seq)

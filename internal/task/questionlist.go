@@ -10,7 +10,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -34,8 +33,8 @@ func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.List
 	for _, owner := range a.Owners() {
 		filters = append(filters, store.TaskFilter{Owner: owner}, store.TaskFilter{Awaits: rootCallerKey(owner)})
 	}
-	if c.Principal.Kind == acl.User {
-		filters = append(filters, store.TaskFilter{Awaits: approverKey(c.Principal.Address.UserID())})
+	if a.Person() != "" {
+		filters = append(filters, store.TaskFilter{Awaits: approverKey(a.Person())})
 	}
 	var calls []store.Task
 	for _, f := range filters {
@@ -79,7 +78,7 @@ func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Tas
 	if (q.Restricted() || !own) && !s.machine.Approves(a, t, q) {
 		return nil, nil
 	}
-	open := &aetherv1.OpenQuestion{TaskId: t.ID, Event: taskevent.Wire(&event), Target: machine.QueueAddress(t), Workspace: t.Workspace}
+	open := &aetherv1.OpenQuestion{TaskId: t.ID, Event: taskevent.Wire(&event), Target: machine.QueueAddress(t), Workspace: t.Workspace, Caller: machine.CallerOf(t)}
 	if own {
 		open.ContextId = t.ContextID
 	} else if a.IsOwner(t.RootCaller) {

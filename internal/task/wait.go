@@ -62,6 +62,11 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 			return s.rejection(err)
 		}
 	}
+	if slices.ContainsFunc(q.GetApprovers(), machine.IsEndUser) { // release 0.4.0 would not accept the reply
+		if err := s.checkFinal(ctx, "an end user as an approver"); err != nil {
+			return s.rejection(err)
+		}
+	}
 	if err := s.checkDependencies(ctx, c, in); err != nil {
 		return err
 	}

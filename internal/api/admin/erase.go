@@ -250,6 +250,7 @@ func (s *Service) remaining(ctx context.Context, p person, keep store.Retention,
 		list = append(list, &adminv1.RemainingData{What: "freed pages and the write-ahead log of the database", Until: "the database reuses them"})
 	}
 	return append(list,
+		&adminv1.RemainingData{What: "the user's name and replies as an approver of other people's calls", Until: "those calls expire or are erased"},
 		&adminv1.RemainingData{What: "standard error that running launchers hold", Until: "you restart them and repeat the erasure"},
 		&adminv1.RemainingData{What: "backups, and copies that agents have made", Until: "you delete them"})
 }

@@ -82,6 +82,25 @@ func TestAReplyReachesOnlyItsQuestion(t *testing.T) {
 	boss.Get(path).Want(404)
 }
 
+func TestAnEndUsersInboxNamesWhoAsks(t *testing.T) {
+	t.Parallel()
+	s := httpapitest.Start(t, rest.New).Serve()
+	for specifiers, service := range map[string]string{"*": "sv::web", "eu": "sv::web::eu"} {
+		web := s.As(s.ServiceToken(specifiers))
+		ann, maria := web.With("Aether-End-User", "ann"), web.With("Aether-End-User", "maria")
+		request := say("refund " + service + "#maria")
+		s.User("bob").Post(callAndWait, request).Want(200)
+		asking := ann.Post(callAndWait, request).Want(200, "status=waiting_input")
+		maria.Get("questions").Want(200, "questions.#=2", "questions.0.caller="+service+"#ann", "questions.1.caller=bob")
+		ann.Post(replyPath(asking), `{"text":"approve"}`).Want(403)
+		maria.Get("calls/" + asking.At("id") + "/events").Want(404)
+		for range 2 {
+			maria.Post(replyPath(asking), `{"text":"approve"}`).Want(204)
+		}
+		ann.Get("calls/"+asking.At("id")+"?wait=3600").Want(200, "text=Checked. Done: approve.")
+	}
+}
+
 func TestListsHavePages(t *testing.T) {
 	t.Parallel()
 	s := httpapitest.Start(t, rest.New).Serve()

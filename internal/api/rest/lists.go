@@ -33,6 +33,8 @@ type openQuestion struct {
 	CallID    string    `json:"call_id"`
 	To        string    `json:"to"`
 	ContextID string    `json:"context_id,omitempty"`
+	Caller    string    `json:"caller" doc:"Who asks: a user's id, an end user such as sv::web#ann, or an address."`
+	AskedAt   time.Time `json:"asked_at"`
 	Question  *question `json:"question"`
 }
 
@@ -115,7 +117,10 @@ func openQuestionOf(q *aetherv1.OpenQuestion) *openQuestion {
 	if q == nil {
 		return nil
 	}
-	return &openQuestion{CallID: q.GetTaskId(), To: q.GetTarget(), ContextID: q.GetContextId(), Question: questionOf(q.GetEvent())}
+	return &openQuestion{
+		CallID: q.GetTaskId(), To: q.GetTarget(), ContextID: q.GetContextId(), Question: questionOf(q.GetEvent()),
+		Caller: q.GetCaller(), AskedAt: time.UnixMilli(q.GetEvent().GetAtMs()).UTC(),
+	}
 }
 
 func (r *request) listConversations() error {

@@ -99,6 +99,7 @@ func (s *Service) conversationInfo(ctx context.Context, a machine.Actor, stored 
 	if e.Seq != 0 {
 		info.Question = &aetherv1.OpenQuestion{
 			TaskId: asking.ID, Event: taskevent.Wire(&e), Target: machine.QueueAddress(asking), Workspace: asking.Workspace, ContextId: asking.ContextID,
+			Caller: machine.CallerOf(asking),
 		}
 	}
 	if errors.Is(err, store.ErrNotFound) {

@@ -1,10 +1,10 @@
 package machine
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // UnreadableStateReason says why [UnreadableState] has ended a turn.
@@ -39,9 +39,5 @@ func (calls thread) supersede(next *store.Task) {
 
 // senderMayAnswer reports whether the sender of a call may answer a question of the same conversation.
 func senderMayAnswer(call *store.Task, q *Question) bool {
-	if !q.Restricted() {
-		return true
-	}
-	sender, err := address.Parse(call.Creator)
-	return err == nil && slices.Contains(q.Approvers, sender.UserID())
+	return !q.Restricted() || slices.Contains(q.Approvers, nameOf(cmp.Or(call.Owner, call.Creator)))
 }

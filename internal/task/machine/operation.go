@@ -38,6 +38,8 @@ type Operation struct {
 	Selection *Selection
 	// Interjected is set by the machine when it accepts an input that is no reply.
 	Interjected bool
+	// Approver is set by the machine: the name under which the question has accepted the reply, or empty.
+	Approver string
 }
 
 func (o *Operation) apply(c *Change) error {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -127,8 +126,8 @@ func (w *Wait) addApplication(p *aetherv1.WaitSpec, now time.Time) *wireerr.Erro
 		return bad("the question has %d approvers; the limit is %d", len(q.GetApprovers()), maxApprovers)
 	}
 	for _, user := range q.GetApprovers() {
-		if _, ok := address.ParseUser("us::" + user); !ok {
-			return bad("approver %.64q is not a user id", user)
+		if _, ok := address.ParseUser("us::" + user); !ok && !IsEndUser(user) {
+			return bad("approver %.64q is not a user id, such as maria, or a service's end user, such as sv::web#maria", user)
 		}
 	}
 	if len(q.GetData())+len(q.GetMediaType())+len(q.GetChoices())+len(q.GetApprovers()) > 0 {
@@ -173,45 +172,6 @@ func (c *Change) mayAsk(o *Operation) error {
 	return nil
 }
 
-// mayReach checks that a worker may send to a user. The user need not have connected yet, because
-// the reply checks the membership.
-func (m *Machine) mayReach(p *acl.Principal, user, workspace string) error {
-	inWorkspace, err := address.UserWorkspace(user, workspace)
-	if err != nil {
-		return wireerr.New(wireerr.InvalidArgument, "approver %.64q: %v", user, err)
-	}
-	window, _ := address.User(user, "approver") // the id has passed the same grammar
-	d := m.Decide(p, inWorkspace)
-	if d.Allowed {
-		d = acl.Permit(p, acl.ActionSend, window, d, m.Rules)
-	}
-	if !d.Allowed {
-		return wireerr.New(wireerr.PermissionDenied, "approver %q: %s", user, d.Message(p, inWorkspace))
-	}
-	return nil
-}
-
-// Approves reports whether an actor is an approver of a task's question, and may still act in its
-// workspace. A rule that denies task:manage also denies this. If a question that [AsksRootCaller] has no
-// approvers, that caller counts as one.
-func (m *Machine) Approves(a Actor, t *store.Task, q *Question) bool {
-	p := a.Principal
-	asked := a.IsOwner(t.RootCaller) && AsksRootCaller(t)
-	if q.Restricted() {
-		asked = p.Kind == acl.User && slices.Contains(q.Approvers, p.Address.UserID())
-	}
-	if !asked || !acl.CoversWorkspace(p, t.Workspace) {
-		return false
-	}
-	if m.Creator != nil {
-		if _, removed := m.Creator(a.Identity, t.Workspace); removed != nil {
-			return false
-		}
-	}
-	at, ok := WorkerAddress(t)
-	return ok && acl.Permit(p, acl.ActionTaskManage, at, acl.Decision{Allowed: true}, m.Rules).Allowed
-}
-
 // isReply reports whether an operation carries a caller's input.
 func (o *Operation) isReply() bool {
 	return o.Request.GetOp() == aetherv1.TaskOperation_OP_TYPE_RESUME && len(o.Request.GetEvents()) > 0
@@ -233,7 +193,7 @@ func (c *Change) byApprover(o *Operation) bool {
 // resume handles RESUME. A reply reaches only the question that it names. Without a reply, a
 // question that follows an earlier reply stays open, because the handler could only start over.
 func (c *Change) resume(o *Operation, why string) error {
-	o.Selection, o.Interjected = nil, false // after a conflict, the operation may meet another question
+	o.Selection, o.Interjected, o.Approver = nil, false, "" // after a conflict, the operation may meet another question
 	t, r := &c.Task, o.Request
 	wait := cmp.Or(o.Questions.Standing, t.Wait)
 	hasInput, named, w := len(r.GetEvents()) > 0, r.GetQuestion(), DecodeWait(wait)
@@ -267,10 +227,13 @@ func (c *Change) resume(o *Operation, why string) error {
 	return c.move(Resume, why)
 }
 
-// accepts checks a reply against the approvers and the choices of the open question, and sets o.Selection.
+// accepts checks a reply against the approvers and the choices of the open question, and sets o.Selection and o.Approver.
 func (c *Change) accepts(o *Operation, q *Question) error {
 	if q.Restricted() && !c.m.Approves(o.By, c.Before, q) {
 		return wireerr.New(wireerr.PermissionDenied, "only an approver may reply: %s", strings.Join(q.Approvers, ", "))
+	}
+	if q.Restricted() {
+		o.Approver = o.By.Person()
 	}
 	var err error
 	o.Selection, err = q.Select(o.Request.GetEvents()[0])
