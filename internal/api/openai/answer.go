@@ -101,7 +101,7 @@ func (a *answer) finish(status *aetherv1.StoredEvent) *failure {
 	if asks {
 		paragraphs, ending = append(paragraphs, a.describe(status)...), markerFor(a.callID, status)
 	}
-	a.send(delta{Content: a.filter.pass(strings.Join(paragraphs, "\n\n")) + ending})
+	a.send(delta{Content: a.filter.pass(strings.Join(paragraphs, "\n\n")) + a.pending + ending})
 	return nil
 }
 
@@ -116,11 +116,15 @@ func (a *answer) describe(question *aetherv1.StoredEvent) (paragraphs []string) 
 		const codeBlock = "    "
 		paragraphs = append(paragraphs, codeBlock+strings.ReplaceAll(string(data), "\n", "\n"+codeBlock))
 	}
+	approvers := strings.Join(details.GetApprovers(), ", ")
+	if !a.caller.IsAsked(question) {
+		return append(paragraphs, "This request is pending. Only these users can reply: "+approvers+". You can go on chatting, and a later answer will have the result.")
+	}
 	if len(details.GetChoices()) > 0 {
 		paragraphs = append(paragraphs, "Reply with one of: "+strings.Join(details.GetChoices(), ", "))
 	}
-	if len(details.GetApprovers()) > 0 {
-		paragraphs = append(paragraphs, "Only these users can reply: "+strings.Join(details.GetApprovers(), ", ")+". Send any message to see the result.")
+	if approvers != "" {
+		paragraphs = append(paragraphs, "Only these users can reply: "+approvers+".")
 	}
 	return paragraphs
 }

@@ -32,6 +32,8 @@ type completion struct {
 	repeatable bool
 	// refusal says why the question has not taken the reply, or is empty.
 	refusal string
+	// pending has the markers of the earlier calls that wait for an approver, and results the output of those that have ended.
+	pending, results string
 }
 
 // begin replies to a question, finds the call that a request repeats, or starts one.
@@ -42,7 +44,7 @@ func begin(r *http.Request) (*completion, error) {
 		return nil, err
 	}
 	c := &completion{format: q.format, caller: caller}
-	asking, err := c.markedCall(ctx, q)
+	asking, err := c.followMarkers(ctx, q)
 	if err != nil {
 		return nil, err
 	}
@@ -62,11 +64,8 @@ func begin(r *http.Request) (*completion, error) {
 
 // markedCall returns the call of a request's marker, or nil. A marker means nothing to another owner or
 // model, or in a copy of its conversation.
-func (c *completion) markedCall(ctx context.Context, q *request) (*httpapi.Call, error) {
-	if q.marker == nil {
-		return nil, nil
-	}
-	call, err := c.caller.Read(ctx, q.marker.callID)
+func (c *completion) markedCall(ctx context.Context, q *request, m *marker) (*httpapi.Call, error) {
+	call, err := c.caller.Read(ctx, m.callID)
 	if httpapi.IsNotFound(err) {
 		return nil, nil
 	}
@@ -127,6 +126,10 @@ func (c *completion) start(ctx context.Context, q *request) (err error) {
 		if err != nil {
 			return err
 		}
+	}
+	if repeated != nil && c.results != "" && repeated.Metadata[digestKey] == q.digest && repeated.Task.ContextID == q.contextID {
+		c.callID, c.repeatable = repeated.Task.ID, true // its history may lack the results
+		return nil
 	}
 	if repeated == nil && c.caller.UnknownTarget(ctx, q.to) { // the client could not show why its call waits
 		return wireerr.New(wireerr.NotFound, "%s is not registered and has never connected; GET /models lists the agents", q.to).WithField("model")

@@ -29,22 +29,25 @@ func markerFor(callID string, question *aetherv1.StoredEvent) string {
 	return fmt.Sprintf("\n\n%s:%s/%s)", markerOpening, callID, httpapi.QuestionID(question))
 }
 
-// markerAtEnd returns the marker with which a text ends, or nil.
-func markerAtEnd(text string) *marker {
-	start := strings.LastIndex(text, markerOpening)
-	if start < 0 {
-		return nil
+// markersAtEnd returns the markers with which a text ends, last one first.
+func markersAtEnd(text string) (markers []*marker) {
+	for len(markers) < maxMarkers {
+		start := strings.LastIndex(text, markerOpening)
+		if start < 0 {
+			break
+		}
+		end := strings.TrimSpace(text[start:])
+		found := markerPattern.FindStringSubmatch(end)
+		if found == nil || found[0] != end {
+			break
+		}
+		reply, ok := httpapi.ParseQuestionID(found[2])
+		if !ok || reply.QuestionToken == "" {
+			break
+		}
+		markers, text = append(markers, &marker{callID: found[1], reply: reply}), text[:start]
 	}
-	end := strings.TrimSpace(text[start:])
-	found := markerPattern.FindStringSubmatch(end)
-	if found == nil || found[0] != end {
-		return nil
-	}
-	reply, ok := httpapi.ParseQuestionID(found[2])
-	if !ok || reply.QuestionToken == "" {
-		return nil
-	}
-	return &marker{callID: found[1], reply: reply}
+	return markers
 }
 
 func withoutMarkers(text string) string {

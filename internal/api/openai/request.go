@@ -59,6 +59,8 @@ type request struct {
 	history []conversation.Exchange
 	// marker ends the message before the last one. It may be nil.
 	marker *marker
+	// markers end the assistant's last message.
+	markers []*marker
 
 	contextID string
 	// key is the call's idempotency key, and label identifies its place in the chat. Both may be empty.
@@ -147,7 +149,8 @@ func (q *request) readMessages(body *requestBody) error {
 		text := earlierText(parts)
 		switch m.Role {
 		case "assistant":
-			q.marker = markerAtEnd(text)
+			q.markers = markersAtEnd(text)
+			q.marker = cmp.Or(q.markers...)
 			q.addAnswer(withoutMarkers(withoutWithdrawn(text)))
 		case "user", "system", "developer": // all are the caller's words
 			q.marker = nil

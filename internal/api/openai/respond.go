@@ -100,7 +100,7 @@ func (c *completion) respondWhole(ctx context.Context, w http.ResponseWriter, er
 		return
 	}
 	whole := c.emptyResponse("chat.completion")
-	whole.Choices = []choice{{Message: &message{Role: "assistant", Content: content.String(), Reasoning: reasoning.String()}, FinishReason: new("stop")}}
+	whole.Choices = []choice{{Message: &message{Role: "assistant", Content: c.results + content.String(), Reasoning: reasoning.String()}, FinishReason: new("stop")}}
 	whole.Usage = usageOf(a.usage)
 	httpapi.WriteJSON(w, http.StatusOK, whole)
 }
@@ -114,10 +114,15 @@ func (c *completion) awaitSettled(ctx context.Context) (*httpapi.Call, *aetherv1
 			return nil, nil, err
 		}
 		if call.Settled() {
-			return call, cmp.Or(call.Question(), &aetherv1.StoredEvent{Status: task.Status(call.Task.State), Data: []byte(call.Task.Reason)}), nil
+			return call, statusOf(call), nil
 		}
 		c.caller.Release() // another client has replied before the read
 	}
+}
+
+// statusOf returns the event with which a settled call has ended or asks.
+func statusOf(call *httpapi.Call) *aetherv1.StoredEvent {
+	return cmp.Or(call.Question(), &aetherv1.StoredEvent{Status: task.Status(call.Task.State), Data: []byte(call.Task.Reason)})
 }
 
 // respondInChunks never ends quietly, because clients would take half an answer for a whole one.
@@ -134,7 +139,7 @@ func (c *completion) respondInChunks(ctx context.Context, w http.ResponseWriter)
 			sendChunk([]choice{{Delta: &d}})
 		}
 	}}
-	a.send(delta{Role: "assistant"})
+	a.send(delta{Role: "assistant", Content: c.results})
 	status, err := c.follow(ctx, a)
 	if err != nil {
 		stream.Send("", "", failureOf(wireerr.From(err)))

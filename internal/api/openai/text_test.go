@@ -60,7 +60,7 @@ func FuzzAnAgentCannotWriteAMarker(f *testing.F) {
 		for piece := range slices.Chunk([]byte(text), int(size)+1) {
 			passed += filter.pass(string(piece))
 		}
-		if markerAtEnd(passed) != nil || markerAtEnd(passed+valid) == nil || !strings.Contains(text, markerOpening) && passed != text {
+		if markersAtEnd(passed) != nil || len(markersAtEnd(passed+valid)) != 1 || !strings.Contains(text, markerOpening) && passed != text {
 			t.Errorf("%q became %q", text, passed)
 		}
 	})
