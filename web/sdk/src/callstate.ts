@@ -79,6 +79,11 @@ export class CallState {
     }
   }
 
+  /** Returns the ids of the conversation's calls to this target that have not ended. @internal */
+  async openCalls(): Promise<string[]> {
+    return (await this.#send({ op: Op.GET, key: "/", after: "", listOpenCalls: true }, {})).openCalls;
+  }
+
   async #change(change: StateChange, options: CallOptions): Promise<void> {
     const { engine, step } = this.#run;
     checkLabel("the key", change.key);
@@ -154,7 +159,7 @@ export class CallState {
     return page;
   }
 
-  #send(query: Query & { offset?: bigint }, options: CallOptions): Promise<CallStateResponse> {
+  #send(query: Query & { offset?: bigint; listOpenCalls?: boolean }, options: CallOptions): Promise<CallStateResponse> {
     return this.#run.request({ case: "callStateOp", value: { ...this.#run.fence, ...query, sliced: true } }, "callState", options);
   }
 }

@@ -22,6 +22,8 @@ export interface ConversationOptions extends EndUserOptions {
 /** A question that waits for its reply. */
 export interface OpenQuestion extends Question {
   readonly callId: string;
+  /** Who has made the call, or the root of its tree: a user's id, an end user such as "sv::web#ann", or an address. */
+  readonly caller: string;
   /** The address to which the call went. */
   readonly target: string;
   readonly workspace: string;
@@ -52,11 +54,11 @@ function scopeOf(o: ConversationOptions): { workspace: string; endUser: string }
   return { workspace: o.workspace ?? "", endUser: endUserOf(o) };
 }
 
-function openQuestionOf(rpc: Rpc, { taskId, event, target, workspace, contextId }: WireQuestion, endUser: string): OpenQuestion {
+function openQuestionOf(rpc: Rpc, { taskId, caller, event, target, workspace, contextId }: WireQuestion, endUser: string): OpenQuestion {
   const asked = event as StoredEvent;
   const reply = (content: Content, options: CallOptions & FilesOptions = {}): Promise<void> =>
     new Files(rpc, endUser).reply({ taskId, question: asked.seq, questionToken: asked.questionToken, endUser }, content, { ...options, workspace });
-  return { ...questionOf(asked), callId: taskId, target, workspace, contextId, askedAt: new Date(Number(asked.atMs)), reply };
+  return { ...questionOf(asked), callId: taskId, caller, target, workspace, contextId, askedAt: new Date(Number(asked.atMs)), reply };
 }
 
 export async function* listQuestions(rpc: Rpc, o: ConversationOptions): AsyncGenerator<OpenQuestion, void> {

@@ -37,7 +37,7 @@ export interface QuestionOptions extends WaitOptions {
   data?: unknown;
   /** The gateway rejects any other reply. 1 to 64 texts, of 256 bytes each. */
   choices?: readonly string[];
-  /** Only these users may reply; 1 to 64 user ids. */
+  /** Only these users may reply; 1 to 64 user ids, or end users such as "sv::web#maria". */
   approvers?: readonly string[];
   /** After this time `ask` throws CLIENT_QUESTION_EXPIRED; default 7 days. */
   timeoutMs?: number;
@@ -71,7 +71,7 @@ export class Reply {
   readonly data: Uint8Array;
   /** "" for plain text. */
   readonly mediaType: string;
-  /** The id of the user who replied, or the identity of another principal. */
+  /** Who replied: a user's id, an approver's name, or the identity of another principal. */
   readonly by: string;
   /** The comment on a choice, from a reply such as `withNote("deny", "Later.")`; otherwise "". */
   readonly note: string;

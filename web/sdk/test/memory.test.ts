@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import { APICallError, isStepCount } from "ai";
 import type { AgentOptions } from "../src/agent/index.js";
-import { serveAgent } from "../src/agent/index.js";
+import { CALLER, serveAgent } from "../src/agent/index.js";
 import { deferred } from "../src/events.js";
 import type { AetherError, Answer, AskOptions, Session } from "../src/index.js";
 import { InputRequired, standardEventOf, toolApprovalOf, withNote } from "../src/index.js";
@@ -144,6 +144,39 @@ describe("the memory of an agent of the AI SDK", { concurrency: 6, timeout: 1_20
     await waiting.text();
     await say("manager", "bye");
     assert.deepEqual([bank.paid, bank.prompts.at(-1)], [[500], control.prompts.at(-1)]);
+  });
+
+  test("has a request as pending until its call ends", async () => {
+    const bank = new Bank([[500], "Wait.", "Sorry."]);
+    await serve("pending", bank, { approvers: ["absent"] });
+    const waiting: Answer = await askUntilQuestion("pending", "pay");
+    await say("pending", "hello?");
+    assert.match(linesOf(bank).join("\n"), /result 1.0 "The request is pending/);
+    await waiting.cancel();
+    await say("pending", "and now?");
+    assert.match(linesOf(bank).join("\n"), /result 1.0 "The tool was not run/);
+  });
+
+  test("keeps the approvers that a function has chosen", async () => {
+    const [bank, maria] = [new Bank([[500, 200], "Paid."]), await site.user("maria")];
+    let onDuty: string = "maria";
+    await serve("chosen", bank, { approvers: (_, toolCall) => (Object(toolCall.arguments).amount > 300 ? [onDuty] : CALLER) });
+    const answer: Answer = await askUntilQuestion("chosen", "pay");
+    await assert.rejects(answer.reply("approve"), { code: "ERR_PERMISSION_DENIED" });
+    onDuty = "gus";
+    for await (const question of maria.questions()) {
+      assert.equal(question.caller, "ann");
+      await question.reply("approve");
+    }
+    await readWithApprovals(answer, [true]);
+    assert.deepEqual(bank.paid.toSorted(), [200, 500]);
+  });
+
+  test("fails a call for which the function names no approver", async () => {
+    const bank = new Bank(() => [500]);
+    await serve("nobody", bank, { approvers: ({ text }) => (text === "undefined" ? undefined : JSON.parse(text)) });
+    for (const result of ["undefined", "null", "[]", '"maria"', "an exception"]) await assert.rejects(say("nobody", result), { code: "CLIENT_CALL_FAILED" });
+    assert.deepEqual(bank.paid, []);
   });
 
   test("continues after a deploy has removed the tool that waits", async () => {

@@ -19,6 +19,7 @@ from . import blocking, notices
 from ._base.checks import Payload
 from ._calls.activity import TOOL_CALL, TOOL_RESULT, USAGE
 from ._calls.answer import Answer, CallOptions, Priority, WhenBusy
+from ._calls.approvers import CALLER
 from ._calls.conversation import CallRecord, ChatMessage, Conversation
 from ._calls.event import Content, Event, EventKind
 from ._calls.files import File, StoredFile
@@ -73,6 +74,7 @@ from .errors import (
 )
 
 __all__ = [
+    "CALLER",
     "TOOL_CALL",
     "TOOL_RESULT",
     "USAGE",

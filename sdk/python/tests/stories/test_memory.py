@@ -17,7 +17,7 @@ from test_approvals import AGENT_DECISIONS, EDIT, GRAPH_DECISIONS
 
 import aether
 from aether._adapter import memory, records
-from aether._adapter.opentools import NOT_RUN, UNKNOWN
+from aether._adapter.opentools import NOT_RUN, PENDING, UNKNOWN
 from test_langgraph import chain
 from world import forever, read_until
 
@@ -110,7 +110,7 @@ async def test_managers_late_approval_erases_no_turn(stage: Stage, framework: st
     await chat.say("I am Ann.", "Hello.")
     await chat.say("Secret.", "Noted.")
     between = ["I am Ann.", "Hello.", "Secret.", "Noted."]
-    assert last_prompt(stage) == ["Wire.", NOT_RUN, *between[:-1]]
+    assert last_prompt(stage) == ["Wire.", PENDING, *between[:-1]]
     await chat.approve_as(manager, waiting, "Wired.")
     assert last_prompt(stage) == [*between, "Wire.", "paid 900"]
     assert await waiting.text() == "Wired."

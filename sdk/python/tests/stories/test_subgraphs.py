@@ -11,7 +11,7 @@ from stage import Decide, Stage
 from test_memory import PAY, WIRE, last_prompt, managed
 
 import aether
-from aether._adapter.opentools import NOT_RUN, UNKNOWN
+from aether._adapter.opentools import PENDING, UNKNOWN
 from test_langgraph import chain
 from world import forever
 
@@ -49,7 +49,7 @@ async def test_waiting_subgraph_sees_the_turns_between(stage: Stage, nesting: st
     await chat.say("Wire.", WIRE)
     waiting = chat.answer
     await chat.say("I am Ann.", "Hello.")
-    assert last_prompt(stage) == ["Wire.", NOT_RUN, "I am Ann."]
+    assert last_prompt(stage) == ["Wire.", PENDING, "I am Ann."]
     await chat.approve_as(manager, waiting, "Wired.")
     assert last_prompt(stage) == ["I am Ann.", "Hello.", "Wire.", "paid 900"]
     assert await waiting.text() == "Wired."

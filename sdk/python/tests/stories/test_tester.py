@@ -30,7 +30,7 @@ async def test_conversation_with_an_approval(
     await stage.play(agent, script, "Pay.", Decide("approve", native), "Thanks.")
     control, stage.paid = stage.model.prompts(), []
     stage.model.play(script)
-    options = {"context_id": stage.world.name, "end_user": "ann", "approvers": ["maria"]}
+    options = {"context_id": stage.world.name, "end_user": "ann", "approvers": ["sv::web#maria"]}
     outcome = await agent_tester.acall(agent, "Pay.", replies=["approve"], **options)
     assert (outcome.text, stage.paid, len(outcome.questions), outcome.runs) == (
         "Done.",

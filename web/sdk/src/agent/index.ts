@@ -3,5 +3,5 @@
  *
  * @packageDocumentation
  */
-export type { AgentOptions } from "./serve.js";
-export { serveAgent } from "./serve.js";
+export type { AgentOptions, Approvers } from "./serve.js";
+export { CALLER, serveAgent } from "./serve.js";

@@ -5,6 +5,7 @@ import type { Call } from "../call.js";
 import type { StateEntry } from "../callstate.js";
 import { digest } from "../journal/digests.js";
 import { decode, encode } from "./codec.js";
+import { whileOpen } from "./messages.js";
 
 const prefix: string = "ai/";
 /** About the memory of a cached entry beside its value. */
@@ -59,6 +60,13 @@ export class Memory {
     const others: StateEntry[] = entries.filter(({ key }) => callOf(key) !== call.id);
     cache.put(conversation, others, others.reduce((sum, { value }) => sum + entryCost + value.length, entryCost));
     return new Memory(call, chunkBytes, others, entries.map(({ key }) => key).filter((key) => callOf(key) === call.id), followsStopped);
+  }
+
+  /** Returns the messages of the other calls, as the model reads them now. */
+  async history(): Promise<ModelMessage[]> {
+    const anyUnfinished: boolean = this.exchanges.some(({ messages }) => messages.at(-1)?.role === "tool");
+    const open: string[] = anyUnfinished ? await this.call.state.openCalls() : [];
+    return this.exchanges.flatMap(({ callId, messages }) => (open.includes(callId) ? messages.map(whileOpen) : messages));
   }
 
   /** Makes these the messages of this call. No other step may be running. */

@@ -5,6 +5,23 @@ type Output = ToolResultPart["output"];
 
 export const notRun: Output = { type: "text", value: "The tool was not run." };
 export const outcomeUnknown: Output = { type: "text", value: "The tool was interrupted, with its outcome unknown. It may have taken effect." };
+const denied: Output = { type: "text", value: "The tool was not run: it was denied." };
+
+/** A call can end without its worker, so it stores the keys. Until it ends, they read as these. */
+const pendingTexts: ReadonlyMap<unknown, string> = new Map([
+  [notRun.value, "The request is pending: the tool will run once it is approved. Do not request it again."],
+  [outcomeUnknown.value, "The request is pending: the tool has not finished yet. Do not request it again."],
+]);
+
+/** Returns a stored message as it reads while its call has not ended. */
+export function whileOpen(message: ModelMessage): ModelMessage {
+  if (message.role !== "tool") return message;
+  const content = message.content.map((part) => {
+    const value = part.type === "tool-result" && part.output.type === "text" && pendingTexts.get(part.output.value);
+    return value ? { ...part, output: { type: "text" as const, value } } : part;
+  });
+  return { ...message, content };
+}
 
 /** Returns the parts of all messages. */
 export function partsOf(messages: readonly ModelMessage[]): Exclude<ModelMessage["content"], string>[number][] {
@@ -25,6 +42,7 @@ export function closeToolCalls(messages: readonly ModelMessage[], outputOf: (too
 
 /** What the model reads if the call ends after a decision. Approved tools start only when all are decided. */
 export function outputAfter(decision: ToolApprovalResponse | undefined, allDecided: boolean): Output {
-  if (decision?.approved) return allDecided ? outcomeUnknown : notRun;
-  return decision?.reason ? { type: "execution-denied", reason: decision.reason } : notRun;
+  if (!decision) return notRun;
+  if (decision.approved) return allDecided ? outcomeUnknown : notRun;
+  return decision.reason ? { type: "execution-denied", reason: decision.reason } : denied;
 }

@@ -5,10 +5,13 @@ import { BoundedCache } from "../boundedcache.js";
 import type { Call } from "../call.js";
 import { jsonType } from "../content.js";
 import type { ChatMessage } from "../history.js";
+import { digest } from "../journal/digests.js";
 import { invalid } from "../options.js";
 import { encodeQuestion } from "../question.js";
+import { drop } from "../retry.js";
 import type { CallServer, ServeOptions } from "../serve.js";
 import type { Session } from "../session.js";
+import type { ToolInvocation } from "../toolevents.js";
 import { decode, encode } from "./codec.js";
 import type { MemoryCache } from "./memory.js";
 import { Memory } from "./memory.js";
@@ -22,6 +25,11 @@ import { requireSupportedVersion } from "./version.js";
 
 const maxCacheBytes: number = 64 << 20;
 
+/** In place of a list of approvers, lets the caller approve. */
+export const CALLER: unique symbol = Symbol.for("aether.caller");
+/** User ids, or end users such as "sv::web#maria". */
+export type Approvers = readonly string[] | typeof CALLER;
+
 /** The options of {@link serveAgent}. A function may be async, and runs again on a replay. */
 export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState" | "strict" | "version"> {
   /** Returns the content of the user message. The default has the request's text and files. */
@@ -30,8 +38,8 @@ export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered"
   history?: (message: ChatMessage) => string | null | undefined | Promise<string | null | undefined>;
   /** Returns the agent's call options, as its `callOptionsSchema` describes them. */
   callOptions?: (call: Call) => unknown;
-  /** The ids of the only users who may approve tool calls. The default is the caller. */
-  approvers?: readonly string[];
+  /** Who may approve tool calls. The default is the caller. The result of a function is stored with the question. */
+  approvers?: Approvers | ((call: Call, toolCall: ToolInvocation) => Approvers | Promise<Approvers>);
 }
 
 type Agent = ai.ToolLoopAgent<unknown, ToolSet>;
@@ -51,7 +59,7 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   const hasHooks: boolean = Boolean(settings.prepareCall ?? settings.prepareStep);
   const { input = readRequest, history = uncheckedHistory(mapsInput || hasHooks), callOptions: _, approvers, ...serveOptions } = options;
   if (typeof history !== "function") throw invalid("history must be a function that takes a message");
-  if (approvers) encodeQuestion("", { approvers }); // checks them
+  if (approvers && approvers !== CALLER && typeof approvers !== "function") encodeQuestion("", { approvers }); // checks them
   const cache: MemoryCache = new BoundedCache(maxCacheBytes);
   const handler = async (call: Call): Promise<void> => {
     const memory: Memory = await Memory.load(call, cache, session.maxPayloadBytes);
@@ -84,7 +92,7 @@ class AgentRun {
 
   async answer(content: UserContent, intake: Intake): Promise<void> {
     const { call, memory } = this;
-    const history: ModelMessage[] = memory.exchanges.flatMap((exchange) => exchange.messages);
+    const history: ModelMessage[] = await memory.history();
     const request: ModelMessage = { role: "user", content };
     const unstored = await call.step("request", async (): Promise<Uint8Array> => {
       const messages: ModelMessage[] = await unstoredMessages(call, memory, intake);
@@ -111,7 +119,7 @@ class AgentRun {
     const remember = (): Promise<null> => this.call.step(`decisions ${this.#models.requests} ${decisions.length}`, () => this.memory.save(closeToolCalls(this.#messages, outputOf)));
     await remember();
     for (const request of requests) {
-      decisions.push(await this.#approve(request));
+      decisions.push(await this.#approve(request, decisions.length));
       await remember();
     }
     return decisions;
@@ -145,12 +153,26 @@ class AgentRun {
     return { ...prepared, prepareStep, tools: own.tools && this.#tools.wrap(own.tools), toolApproval: this.#tools.wrapRules(own.toolApproval) };
   }
 
-  async #approve({ approvalId, toolCall, reason }: ToolApprovalRequestOutput<ToolSet>): Promise<ToolApprovalResponse> {
+  /** Returns none for the caller. A replay must name the same approvers, or it would ask a new question. */
+  async #approversOf(toolCall: ToolInvocation, position: number): Promise<readonly string[]> {
+    const approvers = this.options.approvers ?? CALLER;
+    if (typeof approvers !== "function") return approvers === CALLER ? [] : approvers;
+    return this.call.step(`approvers ${this.#models.requests} ${digest(toolCall.id, String(position))}`, async (): Promise<string[]> => {
+      const result: Approvers = await approvers(this.call, toolCall);
+      try {
+        return result === CALLER ? [] : encodeQuestion("", { approvers: result ?? [] }).approvers;
+      } catch {
+        throw drop("the option approvers must return CALLER or 1 to 64 names");
+      }
+    });
+  }
+
+  async #approve({ approvalId, toolCall, reason }: ToolApprovalRequestOutput<ToolSet>, position: number): Promise<ToolApprovalResponse> {
     const { toolCallId: id, toolName: name, input, providerExecuted } = toolCall;
-    const { approvers } = this.options;
+    const approvers: readonly string[] = await this.#approversOf({ id, name, arguments: input }, position);
     // Some models repeat their ids, so the number of the request tells equal questions apart.
     const data = { tool_call: { id, name, arguments: input }, request: this.#models.requests, reads_note: true };
-    const reply = await this.call.ask(reason ?? `Run the tool ${name}?`, { data, choices: ["approve", "deny"], ...(approvers && { approvers }) });
+    const reply = await this.call.ask(reason ?? `Run the tool ${name}?`, { data, choices: ["approve", "deny"], ...(approvers.length > 0 && { approvers }) });
     const approved: boolean = reply.text === "approve";
     const denial = !approved && reply.note && { reason: `The tool call was denied. The user said: ${reply.note}` };
     return { type: "tool-approval-response", approvalId, approved, ...denial, ...(providerExecuted && { providerExecuted }) };

@@ -12,6 +12,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, TypedDict
 
 from .memo import Memo
+from .opentools import json_while_open
 
 _MESSAGE_MEMORY = 2000
 """About the bytes of a decoded message beside its content."""
@@ -35,6 +36,8 @@ class Format:
     encode: Callable[[Any], bytes]
     decode: Callable[[bytes], Any]
     id_of: Callable[[Any], object] = lambda _: None
+    while_open: Callable[[bytes], bytes] = json_while_open
+    """Returns a stored message as it reads while its call has not ended."""
 
 
 def apply(messages: dict[str, bytes], call_id: str, change: Change) -> None:

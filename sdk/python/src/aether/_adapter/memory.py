@@ -3,10 +3,11 @@
 import contextlib
 import functools
 from collections.abc import Iterator, Sequence
-from typing import Any
+from typing import Any, Self
 
 import ormsgpack
 
+from .. import proto as pb
 from .chat import Chat, Format, apply, author_of
 from .chunks import MissingChunk
 from .records import SHARED, STANDALONE, Records, digest
@@ -27,6 +28,16 @@ class Memory:
         self._run = f"{records.next_position():014}{digest(self._call_id)[:6]}"
         self._chats: dict[str, Chat] = {}
         self._messages = self._join_chats()
+        self._open_calls: set[str] = set()
+
+    async def load(self) -> Self:
+        """Asks the gateway which of the unfinished calls can still continue."""
+        if unfinished := self.unfinished_calls():
+            get = pb.CallStateOperation.OP_TYPE_GET
+            request = pb.CallStateOperation(op=get, key=SHARED, list_open_calls=True)
+            response = await self.records.call.state._fetch(request)
+            self._open_calls = set(response.open_calls).intersection(unfinished)
+        return self
 
     def chat_names(self) -> set[str]:
         return {*self._messages, *self._chats}
@@ -34,6 +45,9 @@ class Memory:
     def chat(self, name: str, form: Format) -> Chat:
         if name not in self._chats:
             earlier = _without_turn(self._messages.get(name, {}), self._call_id)
+            for key in earlier if self._open_calls else ():
+                if author_of(key) in self._open_calls:
+                    earlier[key] = form.while_open(earlier[key])
             store = functools.partial(self.records.put, f"{_CHANGE}{self._run}/{name}")
             self._chats[name] = Chat(name, earlier, form, self._run, store, self.records.memo)
         return self._chats[name]

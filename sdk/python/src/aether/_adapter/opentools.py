@@ -7,6 +7,12 @@ from .records import Records
 NOT_RUN = "The tool was not run: it has no approval."
 UNKNOWN = "The tool was interrupted, with its outcome unknown. It may have taken effect."
 FINISHED = "The tool has finished, but the turn ended before its result was stored."
+DENIED = "The tool was not run: it was denied."
+
+PENDING = "The request is pending: the tool will run once it is approved. Do not request it again."
+UNFINISHED = "The request is pending: the tool has not finished yet. Do not request it again."
+WHILE_OPEN = {NOT_RUN: PENDING, UNKNOWN: UNFINISHED}
+"""A call can end without its worker, so it stores the keys. Until it ends, they read as these."""
 
 ALL = "*"
 """Stands for the id of every open tool call."""
@@ -31,6 +37,9 @@ class OpenTools:
         """The caller must store this before the tool runs."""
         self._records.put(f"{_APPROVAL}{tool_id}", {"occasion": occasion, "given": True})
 
+    def deny(self, tool_id: str) -> None:
+        self._records.put(f"{_APPROVAL}{tool_id}", {"given": False, "denied": True})
+
     def finish(self, tool_id: str) -> None:
         self._records.put(f"{_APPROVAL}{tool_id}", {"given": True, "finished": True})
 
@@ -43,4 +52,13 @@ class OpenTools:
         approval = self._records.get(_APPROVAL + tool_id) or self._records.get(_APPROVAL + ALL)
         if approval and approval.get("finished"):
             return FINISHED
+        if approval and approval.get("denied"):
+            return DENIED
         return NOT_RUN if approval and not approval["given"] else UNKNOWN
+
+
+def json_while_open(message: bytes) -> bytes:
+    """Applies `WHILE_OPEN` to a message in JSON."""
+    for stored, shown in WHILE_OPEN.items():
+        message = message.replace(f'"{stored}"'.encode(), f'"{shown}"'.encode())
+    return message

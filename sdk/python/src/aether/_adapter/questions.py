@@ -8,11 +8,14 @@ from typing import Any
 from pydantic import ValidationError
 
 from .._base import checks as check
+from .._calls.approvers import CALLER
 from .._calls.event import decode_value
-from .._calls.question import Reply, build_question
+from .._calls.question import Reply, build_question, check_items
+from .._messages.message import Drop
+from ..errors import InvalidArgument
 from .opentools import OpenTools
 from .records import Records, digest
-from .serving import AdapterOptions, jsonable
+from .serving import AdapterOptions, jsonable, resolve
 
 APPROVE, DENY = "approve", "deny"
 
@@ -38,6 +41,7 @@ class Questions:
     ) -> None:
         self.open_tools = OpenTools(records)
         self.flush = flush
+        self._records = records
         self._call = records.call
         self._approvers = options.get("approvers")
         self._cleared: list[tuple[str, str]] = []
@@ -61,6 +65,7 @@ class Questions:
         decisions: Mapping[str, str] | None = None,
         *,
         caption: str = "",
+        tool_call: dict[str, Any] | None = None,
     ) -> Reply:
         """As `Call.ask`, but the reply is valid only for one occasion.
 
@@ -74,7 +79,9 @@ class Questions:
         if len(text.encode()) > check.MAX_REASON:
             data = {"question": text} if data is None else data
             text = check.diagnostic(text, check.MAX_REASON)
-        spec = build_question(text, data, choices, self._approvers, None)
+        subject = digest(occasion, build_question(text, data, choices, None, None).key)
+        approvers = await self._approvers_of(subject, tool_call)
+        spec = build_question(text, data, choices, approvers, None)
         spec.key = digest(occasion, spec.key)
         if decisions:
             spec.question.decisions.update(decisions)
@@ -89,10 +96,12 @@ class Questions:
         data = jsonable({**approval.details, "tool_call": approval.tool_call})
         if approval.decisions:
             data["reads_note"] = True  # A chat then sends a typed message as the note of a denial.
-        text, current, mistakes = question, occasion, 0
+        text, current, mistakes, choices = question, occasion, 0, [APPROVE, DENY]
         self.open_tools.withhold(occasion, [approval.tool_call["id"]])
         while True:
-            reply = await self.ask(current, text, data, [APPROVE, DENY], approval.decisions)
+            reply = await self.ask(
+                current, text, data, choices, approval.decisions, tool_call=approval.tool_call
+            )
             try:
                 decision = read(reply)
             except ValueError as error:
@@ -102,7 +111,25 @@ class Questions:
             else:
                 if reply.text == APPROVE:
                     self.clear_tool(occasion, approval.tool_call["id"])
+                else:
+                    self.open_tools.deny(approval.tool_call["id"])
                 return decision
+
+    async def _approvers_of(self, subject: str, tool_call: object) -> Sequence[str] | None:
+        """A replay must name the same approvers, or it would ask a new question."""
+        name = f"approvers of {subject}"
+        stored: list[str] | None = self._records.get(name)
+        if stored is not None:
+            return stored or None
+        if not callable(self._approvers):
+            return None if self._approvers is CALLER else self._approvers
+        result = await resolve(self._approvers, self._call, jsonable(tool_call))
+        try:
+            approvers = [] if result is CALLER else check_items("approvers", result or [])
+        except InvalidArgument as error:
+            raise Drop("`approvers` must return aether.CALLER or 1 to 64 names") from error
+        self._records.put(name, approvers)
+        return approvers or None
 
 
 def decision_of(reply: Reply) -> Any:

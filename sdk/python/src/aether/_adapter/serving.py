@@ -5,13 +5,14 @@ import contextlib
 import dataclasses
 import inspect
 import json
-from collections.abc import Callable, Sequence
+from collections.abc import Awaitable, Callable
 from typing import Any, TypedDict
 
 from pydantic_core import to_json
 
 from .._base import checks as check
 from .._calls.answer import WhenBusy
+from .._calls.approvers import CALLER, Approvers
 from .._calls.conversation import ChatMessage
 from .._calls.question import build_question
 from .._client import Client, connect
@@ -31,8 +32,11 @@ class AdapterOptions(TypedDict, total=False):
     """Returns the framework's input. The default is a user message with the text and the files."""
     history: Callable[[ChatMessage], Any]
     """Returns the text of an earlier message that the caller has supplied, or None to drop it."""
-    approvers: Sequence[str]
-    """The ids of the only users who may reply to questions. The default is the caller."""
+    approvers: Approvers | Callable[[Call, Any], Approvers | Awaitable[Approvers]]
+    """Who may reply to questions: user ids, end users such as "sv::web#maria", or `aether.CALLER`.
+
+    A function gets the call, and the tool call or None. Its result is stored with the question.
+    """
     stream: bool
     """False shows no text or reasoning before the agent has ended, so its guards see it first."""
     concurrency: int
@@ -59,7 +63,9 @@ class Service:
             raise InvalidArgument(f"unknown option {min(unknown)!r}")
         if "history" in options and not callable(options["history"]):
             raise InvalidArgument("history must be a function that takes a message")
-        build_question("?", None, None, options.get("approvers"), None)  # Checks the approvers.
+        approvers = options.get("approvers", CALLER)
+        if approvers is not CALLER and not callable(approvers):
+            build_question("?", None, None, approvers, None)  # Checks them.
         passed: Any = {
             k: v for k, v in options.items() if k in ("concurrency", "attempts", "when_busy")
         }
@@ -81,9 +87,9 @@ def run_until_stopped(
     asyncio.run(main())
 
 
-async def resolve(option: Any, argument: object) -> Any:
+async def resolve(option: Any, *arguments: object) -> Any:
     """Returns the value of an option that may be a plain or an async function."""
-    value = option(argument) if callable(option) else option
+    value = option(*arguments) if callable(option) else option
     return await value if inspect.isawaitable(value) else value
 
 

@@ -29,7 +29,7 @@ class Reply:
 
     Attributes:
         text: The content, if it is text.
-        by: The id of the user who replied, or the identity of another principal.
+        by: Who replied: a user's id, an approver's name, or the identity of another principal.
         note: The comment on a choice, from a reply such as `{"choice": "deny", "note": "Later."}`.
     """
 
@@ -67,6 +67,8 @@ class QuestionFields:
         data: What the agent passed as `data`, or None.
         choices: The only valid replies; empty if any is valid.
         approvers: The only users who may reply; empty if the caller replies.
+        caller: Who has made the call, or the root of its tree: a user's id, an end user such as
+            "sv::web#ann", or an address.
         target: The address to which the call went.
         context_id: The call's conversation; "" for an approver who is not the caller.
     """
@@ -81,6 +83,7 @@ class QuestionFields:
         self.data: Any = decode_value(event.question.media_type, event.question.data)
         self.choices: list[str] = list(event.question.choices)
         self.approvers: list[str] = list(event.question.approvers)
+        self.caller: str = question.caller
         self.target: str = question.target
         self.workspace: str = question.workspace
         self.context_id: str = question.context_id
@@ -133,7 +136,7 @@ def build_question(
     """Checks the arguments of `Call.ask`. The key covers all that the user sees."""
     check.text("the question", text, check.MAX_REASON, required=True)
     question = pb.Question(
-        choices=_items("choices", choices), approvers=_items("approvers", approvers)
+        choices=check_items("choices", choices), approvers=check_items("approvers", approvers)
     )
     if data is not None:
         question.media_type, question.data = encode_value("data", data, _MAX_DATA)
@@ -152,7 +155,7 @@ def build_question(
     )
 
 
-def _items(name: str, values: Iterable[str] | None) -> list[str]:
+def check_items(name: str, values: Iterable[str] | None) -> list[str]:
     if values is None:
         return []
     items = check.texts(name, values, check.MAX_NAME)

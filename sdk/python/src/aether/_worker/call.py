@@ -274,7 +274,7 @@ class Call(CallFields):
         Args:
             data: JSON or bytes to show with the question.
             choices: The only valid replies.
-            approvers: The ids of the only users who may reply. The default is the caller.
+            approvers: Who may reply in place of the caller, such as "maria" or "sv::web#maria".
             timeout: The seconds after which it raises `QuestionExpired`; 7 days by default.
             key: A name that lets the question keep its reply when the code before it changes.
         """

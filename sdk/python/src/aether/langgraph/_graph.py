@@ -49,7 +49,7 @@ async def answer(
     nodes = Nodes(call)
     running.set(nodes)
     records = await Records(call, cache).load()
-    memory, old_records = Memory(records), take_old_records(records, _THREAD)
+    memory, old_records = await Memory(records).load(), take_old_records(records, _THREAD)
     if nodes.finished and not records.names(""):
         raise Drop("the call cannot continue, because its conversation no longer has its state")
     thread = _thread(memory, old_records)

@@ -2,10 +2,12 @@
 
 from typing import Any
 
+from langchain_core.messages import ToolMessage
 from langgraph.checkpoint.serde.base import SerializerProtocol
 from langgraph.types import Send
 
 from .._adapter.chat import Format
+from .._adapter.opentools import WHILE_OPEN
 from ._compat import has_timeout
 
 _MAX_DEPTH = 3
@@ -17,7 +19,7 @@ class Values:
 
     def __init__(self, serde: SerializerProtocol) -> None:
         self.serde = serde
-        self.messages = Format(self.serialize, self.decode, id_of)
+        self.messages = Format(self.serialize, self.decode, id_of, self._while_open)
 
     def encode(self, value: Any, depth: int = _MAX_DEPTH) -> Any:
         if depth and type(value) is list and value and not isinstance(value[0], _SCALARS):
@@ -48,6 +50,15 @@ class Values:
     def serialize(self, value: Any) -> bytes:
         kind, data = self.serde.dumps_typed(value)
         return b"%s\0%s" % (kind.encode(), data)
+
+    def _while_open(self, data: bytes) -> bytes:
+        match message := self.decode(data):
+            case ToolMessage(content=str(text)) if text in WHILE_OPEN:
+                update = {"content": WHILE_OPEN[text], "status": "success"}
+                return self.serialize(message.model_copy(update=update))
+            case {"role": "tool", "content": str(text)} if text in WHILE_OPEN:
+                return self.serialize({**message, "content": WHILE_OPEN[text]})
+        return data
 
 
 def id_of(message: Any) -> str | None:

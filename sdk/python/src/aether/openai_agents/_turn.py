@@ -32,7 +32,7 @@ async def answer(agent: Agent[Any], options: Options, cache: Cache, call: Call) 
     records = await Records(call, cache).load()
     if has_concluded(records):
         return stored_answer(records)
-    memory = Memory(records)
+    memory = await Memory(records).load()
     if options.get("keep_agent"):
         agent = _kept_agent(agent, memory)
     config = durable_config(await resolve(options["run_config"], call))

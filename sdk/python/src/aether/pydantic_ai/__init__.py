@@ -125,7 +125,7 @@ async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: 
     intake = Intake(
         mapped="input" in options, guarded=_has_hooks(agent), history=options.get("history")
     )
-    history = await History.open(Memory(records), intake)
+    history = await History.open(await Memory(records).load(), intake)
     if intake.mapped:
         prompt = await resolve(options["input"], call)
     else:

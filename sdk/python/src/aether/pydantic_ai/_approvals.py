@@ -79,7 +79,7 @@ class Approvals(AbstractCapability[Any]):
             details = self._remember(_key("result", ctx, part), part, requests)
             text = f"What is the result of the tool {part.tool_name}?"
             data = {**details, "tool_call": _fields(part)}
-            reply = await self._questions.ask(occasion, text, data)
+            reply = await self._questions.ask(occasion, text, data, tool_call=_fields(part))
             results.calls[part.tool_call_id] = value_of(reply)
         self._questions.end_round()
         await self._questions.flush()

@@ -321,8 +321,9 @@ class _Play:
             await answer.cancel()
             return
         if question.approvers:
-            approver = await self._user(question.approvers[0])
-            answer = Answer(approver._connection, approver._feeds, answer.id)
+            who, _, end_user = question.approvers[0].partition("#")
+            approver = await (self._service(*who.split("::")[1:]) if end_user else self._user(who))
+            answer = Answer(approver._connection, approver._feeds, answer.id, end_user=end_user)
         try:
             await answer.reply(reply, question=question.id)
         except AetherError as error:
@@ -393,8 +394,11 @@ class _Play:
     async def _caller(self) -> Client:
         if "end_user" not in self._script:
             return await self._user(self._script.get("user", "tester"))
-        claims = {"kind": "service", "impl": "tester", "spec": "*"}
-        return await self._connect(claims, service="tester")
+        return await self._service("tester")
+
+    async def _service(self, name: str, *specifier: str) -> Client:
+        claims = {"kind": "service", "impl": name, "spec": "*"}
+        return await self._connect(claims, service="/".join([name, *specifier]))
 
     async def _user(self, name: str) -> Client:
         return await self._connect(
