@@ -75,6 +75,16 @@ scenario('chat: an approver answers the question of another user’s call', asyn
   const c = await Console.asUser(page, name, name);
   await c.ask(agent, `${name}-boss`);
   await c.says('call-status', 'Waiting for an approver.');
+  // Stop ends only the newest of three requests, and the second has its own button.
+  const withStatus = (status, index) => c.get('call').nth(index).and(page.locator(`[data-status=${status}]`)).waitFor();
+  for (const index of [1, 2]) {
+    await c.ask(agent, `${name}-absent`);
+    await withStatus('waiting_input', index);
+  }
+  await c.button('Stop').click();
+  await withStatus('cancelled', 2);
+  await c.button('Cancel this request').nth(1).click();
+  await withStatus('cancelled', 1);
   await boss.get('request').locator('summary').click();
   await boss.says('request', 'send_mail');
   await usableEverywhere(boss.page, 'approver');

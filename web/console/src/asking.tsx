@@ -1,11 +1,16 @@
-import { type OpenQuestion, type Question, toolApprovalOf } from "@aether-gateway/sdk";
+import { type OpenQuestion, type Question, toolApprovalOf, withNote } from "@aether-gateway/sdk";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { QuestionData } from "./content.tsx";
 import { type Agent, agentName } from "./directory.ts";
 import { line } from "./format.ts";
 import { Markdown } from "./markdown.tsx";
-import { Field, Name, Trouble } from "./ui.tsx";
+import { Field, Name, Time, Trouble } from "./ui.tsx";
+
+/** Returns a question's text without the tool call that LangChain appends to it, because {@link Subject} shows that. */
+export function wordingOf(asked: Question): string {
+  return toolApprovalOf(asked) ? asked.text.replace(/\n\nTool: \S+\nArgs: \{.*\}$/, "") : asked.text;
+}
 
 /** Shows the subject of a question: the tool call to approve, or its data. */
 export function Subject({ asked }: { asked: Question }): JSX.Element | null {
@@ -33,18 +38,23 @@ export function Choices({ asked, choose }: { asked: Question; choose: ((choice: 
 export function Request({ question, agents, done }: { question: OpenQuestion; agents: readonly Agent[] | undefined; done: () => void }): JSX.Element {
   const [sent, setSent] = useState(false);
   const [error, setError] = useState("");
+  const [note, setNote] = useState("");
   const reply = (text: string): void => {
     setSent(true);
-    question.reply(text).then(done, (e: Error) => {
+    question.reply(note.trim() === "" ? text : withNote(text, note.trim())).then(done, (e: Error) => {
       setError(`The reply failed: ${e.message}`);
       setSent(false);
     });
   };
   return (
     <details class="request" data-testid="request">
-      <summary><Name text={agentName(agents, question.target)} /> asks you: <Name class="excerpt" text={line(question.text)} /></summary>
-      <Markdown text={question.text} />
+      <summary>
+        <Name text={agentName(agents, question.target)} /> asks you{question.caller ? <> for <Name text={line(question.caller, 400)} /></> : null}
+        <span class="note"> · <Time ms={question.askedAt.getTime()} /> </span><Name class="excerpt" text={line(wordingOf(question))} />
+      </summary>
+      <Markdown text={wordingOf(question)} />
       <Subject asked={question} />
+      {question.choices.length > 0 ? <Field label="Note for the caller (optional)" value={note} maxLength={1000} onInput={(e) => setNote(e.currentTarget.value)} /> : null}
       <Choices asked={question} choose={sent ? undefined : reply} />
       {question.choices.length > 0 ? null : (
         <form class="bar-form" onSubmit={(e) => { e.preventDefault(); reply(String(new FormData(e.currentTarget).get("reply"))); }}>

@@ -1,7 +1,7 @@
 import type { Progress } from "@aether-gateway/sdk";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { Choices, Subject } from "./asking.tsx";
+import { Choices, Subject, wordingOf } from "./asking.tsx";
 import { Editor } from "./editor.tsx";
 import { DraftFiles, StoredFiles } from "./files.tsx";
 import { plain } from "./format.ts";
@@ -34,6 +34,7 @@ export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose, 
         <Call
           key={call.id} call={call} asksUser={thread.asksUser(call)} last={call === thread.calls.at(-1)} progress={progress.find((p) => p.taskId === call.id)}
           sendAsMessage={() => sendAsMessage(call)} choose={choose} replace={replace}
+          cancel={call.transcript.ended || thread.answering.includes(call) ? undefined : () => void thread.stop([call])}
         />
       ))}
       {thread.sending.map(({ key, text, files }) => (
@@ -54,9 +55,11 @@ interface CallProps extends Pick<Props, "choose" | "replace"> {
   last: boolean;
   progress: Progress | undefined;
   sendAsMessage: () => void;
+  /** It is absent if the call has ended, or if Stop cancels it. */
+  cancel: (() => void) | undefined;
 }
 
-function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace }: CallProps) {
+function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace, cancel }: CallProps) {
   const t = call.transcript;
   const [editing, setEditing] = useState(false);
   // Another application may have sent data, which the chat cannot send again.
@@ -77,6 +80,7 @@ function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace }
         <p class="call-status">This answer is long, and its end is not loaded. <button type="button" class="small" onClick={() => void call.follow()}>Show all</button></p>
       ) : null}
       <Status call={call} sendAsMessage={sendAsMessage} />
+      {cancel ? <button type="button" class="quiet" onClick={cancel}>Cancel this request</button> : null}
       {last && t.ended && request !== undefined ? <button type="button" class="quiet" disabled={!replace} onClick={() => replace?.(call, request)}>Regenerate</button> : null}
     </div>
   );
@@ -87,7 +91,8 @@ function Bubble({ passage: p, children }: { passage: Passage; children: Componen
   return (
     <div class={input ? "bubble out" : `bubble in ${p.kind}`} data-testid={p.kind}>
       {p.kind === "question" ? <p class="label">Question</p> : null}
-      {input ? <p class="bubble-text"><bdi>{plain(p.text)}</bdi></p> : <Markdown text={p.text} />}
+      {p.approver ? <p class="label">Reply of <Name text={p.approver} /></p> : null}
+      {input ? <p class="bubble-text"><bdi>{plain(p.text)}</bdi></p> : <Markdown text={p.asked ? wordingOf(p.asked) : p.text} />}
       {p.asked ? <Subject asked={p.asked} /> : null}
       {p.asked?.approvers.length ? <p class="note">Only these users may reply: <Name text={p.asked.approvers.join(", ")} /></p> : null}
       <StoredFiles files={p.files} />

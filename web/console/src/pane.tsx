@@ -46,7 +46,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   const ready = talk.session !== undefined && (!calls || thread !== undefined);
   /** The chat has not yet chosen its first recipient. */
   const choosing = !directory?.ready || (agents === undefined && talk.workspace !== "");
-  const canStop = !closed && (thread?.open.length ?? 0) > 0;
+  const canStop = !closed && (thread?.answering.length ?? 0) > 0;
   const question = thread?.question;
 
   const send = async () => {

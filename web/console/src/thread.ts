@@ -146,6 +146,12 @@ export class Thread {
     return this.calls.filter((c) => !c.transcript.ended);
   }
 
+  /** The calls that Stop cancels. It spares an earlier one that waits, such as for a payment, or that has asked an approver. */
+  get answering(): FollowedCall[] {
+    const isBusy = ({ status, passages }: Transcript): boolean => ["queued", "running"].includes(status) && !passages.some((p) => p.asked?.approvers.length);
+    return this.open.filter((c) => c === this.calls.at(-1) || isBusy(c.transcript));
+  }
+
   /** Reports whether a call waits at a question that this user may answer. */
   asksUser({ transcript: { question } }: FollowedCall): boolean {
     return question !== undefined && (!question.asked || mayReply(question.asked, this.session.address));
@@ -238,7 +244,7 @@ export class Thread {
   }
 
   /** Cancels calls, and returns whether the gateway has confirmed that. */
-  stop(calls: readonly FollowedCall[] = this.open): Promise<boolean> {
+  stop(calls: readonly FollowedCall[] = this.answering): Promise<boolean> {
     this.error = "";
     return this.#attempt("The call could not be stopped", async () => {
       await Promise.all(calls.map(async (call) => {

@@ -30,6 +30,8 @@ export interface Passage {
   seq: number;
   /** Of a question: its data, choices and approvers. */
   asked?: Question | undefined;
+  /** Of a reply to a question with approvers: who has given it. */
+  approver?: string;
   tool?: ToolUse;
 }
 
@@ -144,8 +146,9 @@ export class Transcript {
         const reply = passage("input", e.mediaType === "" || e.mediaType.startsWith("text/") ? decoder.decode(e.data) : "", e.seq);
         if (e.mediaType !== "") attach(reply, e);
         reply.files.push(...(e.files ?? []));
-        this.passages.push(reply);
-        if (e.note) this.passages.push(passage("input", e.note, e.seq));
+        const author = e.by && this.passages.at(-1)?.asked?.approvers.includes(e.by) ? { approver: e.by } : {};
+        this.passages.push({ ...reply, ...author });
+        if (e.note) this.passages.push({ ...passage("input", e.note, e.seq), ...author });
         break;
       }
       case "text":
