@@ -1,6 +1,7 @@
 """A stand-in for a model, with the streaming form of OpenAI's chat completions API.
 
 After each user message it calls every offered tool once, and then repeats the results.
+The model "mock-shop" calls only a tool that the message names, with the message's number.
 It prints its base URL, and then one line of JSON for each finished response.
 """
 
@@ -34,6 +35,21 @@ def describe_files(message: Json) -> Iterator[str]:
             yield f"I have read {file.get('filename')} ({size} bytes)."
 
 
+def serve_customer(prompt: str, tools: list[Json], messages: list[Json]) -> Json:
+    """Like a real model, it repeats a tool call unless it reads that the first is pending."""
+    tool = next((tool for tool in tools if tool["name"] in prompt.lower()), None)
+    order = re.search(r"\d+", prompt)
+    if not tool or not order:
+        return {"text": "I can refund an order, or help you pay for one. What is its number?"}
+    arguments = dict.fromkeys(tool["parameters"]["required"], order[0])
+    call = {"name": tool["name"], "arguments": json.dumps(arguments)}
+    earlier = {use["id"]: use["function"] for m in messages for use in m.get("tool_calls", ())}
+    results = [text_of(m) for m in messages if earlier.get(m.get("tool_call_id")) == call]
+    if any("pending" in result for result in results):
+        return {"text": f"Your request for order {order[0]} is still pending."}
+    return {"text": "", "call": call}
+
+
 def respond(request: Json) -> Json:
     """Returns the next text and tool call."""
     messages = request["messages"]
@@ -42,7 +58,9 @@ def respond(request: Json) -> Json:
     results = [text_of(message) for message in messages[last:] if message["role"] == "tool"]
     tools = [tool["function"] for tool in request.get("tools", ())]
     response = {"prompt": prompt, "tools": [tool["name"] for tool in tools], "step": len(results)}
-    if len(results) >= len(tools):
+    if request["model"] == "mock-shop" and not results:
+        return response | serve_customer(prompt, tools, messages)
+    if len(results) >= len(tools) or request["model"] == "mock-shop":
         return response | {"text": " ".join([*describe_files(messages[last]), *results]) or prompt}
     tool = tools[len(results)]
     arguments = dict.fromkeys(tool["parameters"].get("required", ()), [prompt, *results][-1])
