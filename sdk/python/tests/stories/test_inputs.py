@@ -1,14 +1,18 @@
 """A graph's nodes get what they get on LangGraph alone."""
 
+import copy
+import json
 import operator
 from typing import Annotated, Any, TypedDict
 
 import pytest
 from langchain.agents import create_agent
 from langchain.agents.middleware import PIIMiddleware
+from langchain_core.messages import HumanMessage
+from langchain_core.prompts import ChatPromptTemplate
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.graph import MessagesState
-from langgraph.types import interrupt
+from langgraph.types import Command, interrupt
 from stage import Decide, Stage
 from test_chat_completions import say, stock_client
 
@@ -130,6 +134,45 @@ async def test_messages_that_are_declared_as_dicts(stage: Stage, adds: bool) -> 
                 answer = await say(client, chat, text, model=address, extra_headers=headers)
                 assert answer == text.upper()
             assert seen == control
+
+
+@pytest.mark.parametrize("adds", [False, True])
+@pytest.mark.parametrize("reads", ["objects", "dicts"])
+async def test_nodes_choose_the_form_of_declared_dicts(
+    stage: Stage, adds: bool, reads: str
+) -> None:
+    class State(TypedDict):
+        messages: Annotated[list[dict], operator.add] if adds else list[dict]
+
+    async def with_objects(messages: list[Any]) -> Any:
+        messages[0].content += "!"
+        requests = [m for m in copy.deepcopy(messages) if isinstance(m, HumanMessage)]
+        prompt = ChatPromptTemplate([("system", requests[-1].text), ("placeholder", "{chat}")])
+        return await (prompt | stage.langchain_model()).ainvoke({"chat": messages})
+
+    async def with_dicts(messages: list[Any]) -> Any:
+        messages[0]["content"] += "!"
+        messages[0]["name"] = "ann"
+        chat = [{"role": "system", "content": json.dumps(messages, sort_keys=True)}, *messages]
+        response = await stage.langchain_model().async_client.create(model="main", messages=chat)
+        return {"role": "assistant", "content": response.choices[0].message.content}
+
+    async def answer(state: State) -> Any:
+        interrupt("Sure?")
+        message = await (with_dicts if reads == "dicts" else with_objects)(state["messages"])
+        return {"messages": [message] if adds else [*state["messages"], message]}
+
+    graph, thread = chain(State, answer=answer), {"configurable": {"thread_id": "chat"}}
+    direct = graph.compile(InMemorySaver())
+    stage.model.play("123")
+    for text in "aba":
+        message = {"role": "user", "content": text} if reads == "dicts" else HumanMessage(text)
+        await direct.ainvoke({"messages": [message]}, thread)
+        await direct.ainvoke(Command(resume="yes"), thread)
+    control = [request["messages"] for request in stage.model.requests]
+    story = [action for text in "aba" for action in (text, Decide("yes", "yes"))]
+    assert (await stage.serve_and_play(graph.compile(), "123", *story)).text == "3"
+    assert [request["messages"] for request in stage.model.requests] == control
 
 
 async def test_prompt_is_the_text_of_a_question(

@@ -60,7 +60,7 @@ def _snapshot(message: Any) -> bytes | None:
     """Unlike `==`, a pickle sees the order of a dict, and True for 1. It is never loaded."""
     fields = getattr(message, "__dict__", message), getattr(message, "__pydantic_extra__", None)
     try:
-        return pickle.dumps(fields)
+        return pickle.dumps(message if isinstance(message, dict) else fields)
     except Exception:  # Some values refuse it, each with an error of its own.
         return None
 

@@ -15,6 +15,7 @@ from .._adapter.request import read_files
 from .._adapter.unstored import Intake, read_prompt
 from .._messages.message import Drop
 from .._worker.call import Call
+from ._dictmessage import DictMessage
 from ._messages import human_message
 from ._options import Graph, Options, input_keys_of
 
@@ -55,14 +56,14 @@ async def read_input(graph: Graph, records: Records, opened: Collection[str] | N
 
 
 def as_declared(graph: Graph, message: BaseMessage) -> Any:
-    """Converts a message to a dict if the state declares `messages` as a list of dicts."""
+    """Makes a message usable as a dict too, if the state declares `messages` as a list of dicts."""
     channel: Any = graph.channels.get("messages")
     if channel is None or getattr(channel, "operator", None) is add_messages:
         return message
     items = get_args(_plain_type(channel.ValueType))
     kind = (get_origin(items[0]) or items[0]) if len(items) == 1 else None
     is_dict = isinstance(kind, type) and issubclass(kind, Mapping)
-    return convert_to_openai_messages(message) if is_dict else message
+    return DictMessage(convert_to_openai_messages(message), message) if is_dict else message
 
 
 def _plain_type(declared: Any) -> Any:

@@ -9,6 +9,7 @@ from langgraph.types import Send
 from .._adapter.chat import Format
 from .._adapter.opentools import WHILE_OPEN
 from ._compat import has_timeout
+from ._dictmessage import DictMessage, restored
 
 _MAX_DEPTH = 3
 _SCALARS = (int, float, bool, type(None))
@@ -38,7 +39,7 @@ class Values:
         match encoded:
             case bytes():
                 kind, _, data = encoded.partition(b"\0")
-                return self.serde.loads_typed((kind.decode(), data))
+                return restored(self.serde.loads_typed((kind.decode(), data)))
             case {"list": items}:
                 return [self.decode(item) for item in items]
             case {"dict": pairs}:
@@ -48,7 +49,7 @@ class Values:
         return self.serde.loads_typed(tuple(encoded))  # The form of release 0.3.0.
 
     def serialize(self, value: Any) -> bytes:
-        kind, data = self.serde.dumps_typed(value)
+        kind, data = self.serde.dumps_typed(value.stored() if type(value) is DictMessage else value)
         return b"%s\0%s" % (kind.encode(), data)
 
     def _while_open(self, data: bytes) -> bytes:
@@ -62,5 +63,5 @@ class Values:
 
 
 def id_of(message: Any) -> str | None:
-    found = message.get("id") if isinstance(message, dict) else getattr(message, "id", None)
+    found = getattr(message, "id", message.get("id") if isinstance(message, dict) else None)
     return found if isinstance(found, str) else None
