@@ -29,6 +29,8 @@ func (r *Run) hold(description string, missing []string, cause error) {
 	}
 	if r.isOutdated() {
 		description = fmt.Sprintf("the call has version %d, and the handler version %d; %s", r.order.version, r.version, description)
+	} else if r.fit != nil && r.fit.lastBegin.GetBuild() == build() {
+		description += "; if the code is unchanged and loops over a map, sort the keys"
 	}
 	backoffMS := min(1000*math.Pow(1.3, float64(r.heldTurns())), maxHoldMS) // only a gateway of 0.4.0 uses it
 	wait := hibernation("held", int64(backoffMS))
@@ -99,7 +101,7 @@ func describeOperations(ids []string) string {
 		names = append(names, name)
 	}
 	if len(ids) > maxNamed {
-		return fmt.Sprintf("%s and %d more", strings.Join(names, ", "), len(ids)-maxNamed)
+		return fmt.Sprintf("%s and %d more", strings.Join(names, " and "), len(ids)-maxNamed)
 	}
-	return strings.Join(names, ", ")
+	return strings.Join(names, " and ")
 }

@@ -55,6 +55,8 @@ type order struct {
 	showing *entry   // the SHOW of the question that takes a reply
 	// unanswered has the label of the SHOW of each question whose reply would count, even if it is abandoned.
 	unanswered map[string]string
+	// askedAgain has the questions that a CUT has voided while they had no equal, until their next BEGIN.
+	askedAgain map[string]bool
 	// included has the accesses to the state that stored values include, by interrupted step and key.
 	included map[string]map[string][]*access
 
@@ -76,7 +78,7 @@ func newOrder() *order {
 	return &order{
 		begins: map[string]*entry{}, results: map[string]*Result{}, reopened: map[string]bool{}, repeats: map[string]int{},
 		tries: map[string]*entry{}, unanswered: map[string]string{}, included: map[string]map[string][]*access{}, attempt: 1,
-		required: map[string]int{},
+		required: map[string]int{}, askedAgain: map[string]bool{},
 	}
 }
 
@@ -85,6 +87,7 @@ func (o *order) apply(e *entry) {
 	case kindBegin:
 		o.entries = append(o.entries, e)
 		o.begins[e.GetId()] = e
+		delete(o.askedAgain, e.GetId())
 		o.require(e.GetId())
 		clear(o.reopened)
 	case kindWrite:
@@ -221,6 +224,8 @@ func (o *order) cut(position int, atMS int64) (costReply bool) {
 			continue
 		}
 		costReply = costReply || o.results[id] != nil
+		isEqual := func(other string) bool { return other != id && prefixOf(other) == prefixOf(id) }
+		o.askedAgain[id] = o.askedAgain[id] || !slices.ContainsFunc(slices.Collect(maps.Keys(o.begins)), isEqual)
 		delete(o.results, id)
 		delete(o.unanswered, id)
 		o.dropLoose(id)

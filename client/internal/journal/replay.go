@@ -218,7 +218,9 @@ func (r *Run) checkPlace(question *Operation) {
 	contested := begin.GetCause() == strayCause && r.hasRival(question.ID)
 	identified := stored.GetCause() == begin.GetCause() && !contested
 	isAlone := question.branch == r.branches.root && stored.GetOutput().GetPieces() == 0 && begin.GetOutput().GetPieces() == 0
-	same := sameOutput(stored.GetOutput(), begin.GetOutput())
+	samePoint := stored.GetCause() == begin.GetCause() && stored.GetPosition() == begin.GetPosition()
+	// If the question was asked again, only its SHOW has the output that the user has seen.
+	same := sameOutput(stored.GetOutput(), begin.GetOutput()) || r.Strict() && samePoint && r.order.askedAgain[question.ID]
 	place, inOrder := r.replay.places[keyOf(begin)]
 	switch {
 	case isAlone && !same, !identified && (!same || stored.GetPosition() != begin.GetPosition()):

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -160,6 +161,49 @@ func TestARewordedQuestionIsAskedAgain(t *testing.T) {
 			return err
 		})
 		s.want(s.reply(answer, "no"), "charge no", "charge")
+	})
+}
+
+func TestACallFitsAfterAQuestionWasAskedAgain(t *testing.T) {
+	for _, place := range []string{"handler", "goroutine"} {
+		t.Run(place, func(t *testing.T) {
+			inScene(t, func(s *scene) {
+				asksTwice := func(text string) client.CallHandler {
+					return func(ctx context.Context, call *client.Call) error {
+						converse := func() {
+							fmt.Fprint(call, text)
+							for _, name := range []string{"reserve", "charge"} {
+								_ = s.step(ctx, call, name, 0)
+								reply, _ := call.Ask(ctx, "Go?")
+								fmt.Fprint(call, " ", reply.Text)
+							}
+						}
+						var own sync.WaitGroup
+						if place == "goroutine" {
+							own.Go(converse)
+						} else {
+							converse()
+						}
+						own.Wait()
+						return nil
+					}
+				}
+				answer, _ := s.replyAfterDeploy(s.deploy(nil, asksTwice("Hello")), asksTwice("Other"))
+				s.want(s.reply(answer, "again", "second"), "Other again second", "reserve charge")
+			})
+		})
+	}
+}
+
+func TestAHoldOfTheSameBuildSaysToSortAMap(t *testing.T) {
+	inScene(t, func(s *scene) {
+		// The second release stands for a large map, whose first key no rerun meets again.
+		answer, r := s.replyAfterDeploy(s.deploy(nil, s.script("a ? b")), s.script("b ? a"))
+		s.wantHeld(answer)
+		s.check(r.Close(s.ctx))
+		if !strings.Contains(r.log.String(), "sort the keys") {
+			s.t.Errorf("the log is %q", r.log.String())
+		}
 	})
 }
 
