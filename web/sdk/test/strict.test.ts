@@ -95,21 +95,36 @@ describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
     assert.deepEqual([await answer.text(), answer.files.map(({ name }) => name)], ["We have charged", ["terms"]]);
   });
 
-  test("fits its own journal when an equal question follows one that it has asked again", async () => {
-    const asksTwice = (text: string) => async (call: Call): Promise<void> => {
-      await call.write(text);
-      await delay(20);
-      await call.ask("Go?");
-      await call.step("go", () => null);
-      await call.ask("Go?");
-    };
-    const answer: Answer = await start("again", asksTwice("old"));
-    await deployAtQuestion(answer, "again", asksTwice("newer"));
-    for (const reply of ["again", "second"]) {
-      await assert.rejects(answer.text(), InputRequired);
-      await answer.reply(reply);
-    }
-    assert.equal(await answer.text({ onQueued: (reason) => assert.doesNotMatch(reason, /a fix/) }), "newer");
+  for (const old of ["delayed", "prompt"]) {
+    test(`fits its own journal when an equal question follows a ${old} one that it has asked again`, async () => {
+      const asksTwice = (text: string) => async (call: Call): Promise<void> => {
+        await call.write(text);
+        if (text !== "prompt") await delay(20);
+        await call.ask("Go?");
+        await call.step("go", () => null);
+        await delay(20);
+        await call.ask("Go?");
+      };
+      const answer: Answer = await start(old, asksTwice(old));
+      await deployAtQuestion(answer, old, asksTwice("a longer text"));
+      for (const reply of ["again", "second"]) {
+        await assert.rejects(answer.text(), InputRequired);
+        await answer.reply(reply);
+      }
+      assert.equal(await answer.text({ onQueued: (reason) => assert.doesNotMatch(reason, /a fix/) }), "a longer text");
+    });
+  }
+
+  test("asks an older gateway for a short first hold, also after many turns", async () => {
+    const answer: Answer = await start("turns", async (call) => {
+      for (const ms of [1, 2, 3]) await call.sleep(ms);
+      await approve(call);
+    });
+    const meter: Meter = await deployAtQuestion(answer, "turns", typo);
+    await held(answer);
+    const [backoffMs] = meter.frames.flatMap((frame) => (frame.case === "taskOp" && frame.value.waitSpec?.key === "held" ? [frame.value.waitSpec.timeoutMs] : []));
+    assert.ok(Number(backoffMs) < 2000, `${backoffMs} ms`);
+    await answer.cancel();
   });
 
   test("holds a call at an early return, and fails it at drop", async () => {

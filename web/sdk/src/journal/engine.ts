@@ -42,6 +42,7 @@ export class Engine {
   fit: Fit | undefined;
   readonly clock: Clock;
   readonly open = new Map<string, Operation>();
+  lastBeginTurn: bigint = 0n;
   readonly reaction: Reaction = { cause: 0, prompt: false };
   readonly numbers: Numbers = new Numbers(this.reaction);
   readonly waits: Waits = new Waits(this);
@@ -122,6 +123,7 @@ export class Engine {
     this.replay = new Replay(this.order, this.transcript, this.clock);
     if (!this.order.strict) return;
     this.fit = new Fit(this);
+    this.lastBeginTurn = this.order.entries.findLast(({ kind }) => kind === Kind.BEGIN)?.turn ?? 0n;
     this.work.block();
     this.run.output.withhold();
   }
@@ -327,7 +329,7 @@ export class Engine {
   }
 
   #begin(operation: Operation): void {
-    const entry: Entry = Object.assign(operation.begin, this.reaction, { waitMs: this.#waitMs() });
+    const entry: Entry = Object.assign(operation.begin, this.reaction, { waitMs: this.#waitMs(), turn: this.run.fence.turn });
     operation.isNew = !this.order.begins.has(operation.id);
     if (typeOf(operation.id) === "ask") {
       entry.position = this.#outcomes;

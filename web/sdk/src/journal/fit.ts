@@ -114,7 +114,7 @@ export class Fit {
 
 function names(ids: string[]): string {
   const more: string = ids.length > maxNamed ? ` and ${ids.length - maxNamed} more` : "";
-  return ids.slice(0, maxNamed).map(describeOperation).join(", ") + more;
+  return ids.slice(0, maxNamed).map(describeOperation).join(" and ") + more;
 }
 
 function describeOperation(id: string): string {

@@ -16,9 +16,9 @@ export interface Misfit {
   missing?: string[];
 }
 
-export function holdOperation({ description, traceback = "", missing = [] }: Misfit, version: number, turn: bigint): TaskOperation {
+export function holdOperation({ description, traceback = "", missing = [] }: Misfit, version: number, holds: bigint): TaskOperation {
   const hold = { description: diagnostic(description), traceback, missing: missing.slice(0, maxMissing), version };
   // Only a gateway of 0.4.0 uses this backoff.
-  const timeoutMs: bigint = BigInt(Math.round(Math.min(1000 * 1.3 ** Number(turn), maxBackoffMs)));
+  const timeoutMs: bigint = BigInt(Math.round(Math.min(1000 * 1.3 ** Number(holds), maxBackoffMs)));
   return { op: Op.WAIT_FOR, reason: notice, waitSpec: { reason: WaitReason.HIBERNATION, key: "held", ordered: true, timeoutMs, hold } };
 }

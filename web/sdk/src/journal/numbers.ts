@@ -21,7 +21,8 @@ export class Numbers {
     for (const entry of [...order.entries, ...order.begins.values()]) {
       if (entry.kind !== Kind.BEGIN) continue;
       const prefix: string = prefixOf(entry.id);
-      this.#free.set(prefix, (this.#free.get(prefix) ?? new Map<string, Entry>()).set(entry.id, entry));
+      const stored: Entry = order.askedAgain.has(entry.id) ? { ...entry, prompt: false } : entry; // its cause may be that of other code
+      this.#free.set(prefix, (this.#free.get(prefix) ?? new Map<string, Entry>()).set(entry.id, stored));
     }
   }
 

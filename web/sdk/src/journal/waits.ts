@@ -248,8 +248,8 @@ export class Waits {
   }
 
   #leave(): TaskOperation {
-    const { handlerVersion, run } = this.engine;
-    return this.misfit ? holdOperation(this.misfit, handlerVersion, run.fence.turn) : { op: Op.REJECT };
+    const { handlerVersion, lastBeginTurn, run } = this.engine;
+    return this.misfit ? holdOperation(this.misfit, handlerVersion, run.fence.turn - lastBeginTurn) : { op: Op.REJECT };
   }
 
   #show({ id, text }: Wait): void {
