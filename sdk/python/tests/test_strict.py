@@ -11,6 +11,7 @@ import pytest
 
 import aether
 from aether import proto as pb
+from aether._calls.transfer import Transfers
 from aether._connection.session import JOURNAL
 from aether._journal import replay
 from aether._journal.fit import Fit
@@ -26,6 +27,7 @@ class Shop:
         self.world = world
         self.effects: list[str] = []
         self.holds = asyncio.Queue[pb.HoldReport]()
+        self.backoffs_ms: list[int] = []
         self.agent: aether.Client | None = None
 
     async def deploy(self, handler: Callable[..., Any], **options: Any) -> None:
@@ -83,6 +85,7 @@ def shop(world: World, monkeypatch: pytest.MonkeyPatch) -> Shop:
             await release(log, operation)
         finally:
             if operation.wait_spec.key == "held":
+                shop.backoffs_ms.append(operation.wait_spec.timeout_ms)
                 shop.holds.put_nowait(operation.wait_spec.hold)
 
     monkeypatch.setattr(Log, "release", noting)
@@ -433,3 +436,53 @@ async def test_serve_checks_its_options(world, monkeypatch):
     monkeypatch.setattr(agent._connection, "session", older)
     with pytest.raises(aether.Unsupported, match=r"0\.4\.0"):
         agent.serve(print, resumable=True, strict=True)
+
+
+async def test_the_backoff_for_an_older_gateway_counts_only_holds(shop):
+    answer = await shop.start(shop.script("?a ?b ?c"))
+    for _ in "ab":
+        await asked(answer)
+        await answer.reply("yes")
+    await asked(answer)
+    await shop.deploy(shop.script("pay"))
+    await answer.reply("yes")
+    await shop.holds.get()
+    await shop.deploy(shop.script("pay"))
+    await shop.holds.get()
+    assert shop.backoffs_ms[0] < min(2000, shop.backoffs_ms[1])
+
+
+async def test_a_hold_deletes_the_uploads_of_its_run(shop, monkeypatch):
+    uploads, send = [], Transfers._send
+
+    async def noting(*arguments):
+        uploads.append(await send(*arguments))
+        return uploads[-1]
+
+    async def changed(call):
+        await call.write_file(b"new", "terms.txt")
+        assert await (await shop.agent.file(uploads[-1].id)).read() == b"new"
+
+    monkeypatch.setattr(Transfers, "_send", noting)
+    await shop.approve_on(shop.script(ORDER), changed)
+    assert (await shop.holds.get()).description.endswith("returns")
+    with pytest.raises(aether.NotFound):
+        await shop.agent.file(uploads[0].id)
+
+
+async def test_two_handlers_finish_the_calls_of_an_accidental_rename(shop):
+    async def copy(call):
+        await shop.script("pay ?Ship" if call.version >= 2 else "charge ?Ship")(call)
+
+    renamed, user, answers = shop.script("pay ?Ship"), await shop.world.user(), []
+    for handler, version in (shop.script("charge ?Ship"), 1), (renamed, 1), (renamed, 2), (copy, 2):
+        replica = await shop.world.replica()
+        replica.serve(handler, resumable=True, strict=True, version=version)
+        answers.append(await user.call(shop.world.pool, ""))
+        await asked(answers[-1])
+        if version == 1:
+            await replica.close(60)
+    for answer in answers:
+        await answer.reply("yes")
+        await answer.text()
+    assert shop.effects == ["charge", "pay", "pay", "pay"]

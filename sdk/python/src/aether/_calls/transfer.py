@@ -1,6 +1,7 @@
 """Moves the bytes of files beside the session, with tickets that the session obtains."""
 
 import asyncio
+import collections
 import contextlib
 import contextvars
 from collections.abc import AsyncGenerator, Awaitable, Callable
@@ -38,6 +39,8 @@ class Transfers:
     def __init__(self, connection: Connection, end_user: str = "") -> None:
         self.connection = connection
         self._end_user = end_user
+        self.uploads = collections.deque[pb.FileRef](maxlen=100)
+        """The last ones, which a held run deletes. Earlier ones expire."""
 
     async def ticket(self, file: pb.FileRef) -> pb.FileResponse:
         return await self._request(pb.FileRequest(op=pb.FileRequest.OP_TYPE_DOWNLOAD, file=file))
@@ -48,6 +51,7 @@ class Transfers:
         start, retries = source.tell(), _Retries()
         while True:
             granted = await self._request(request)
+            self.uploads.append(granted.file)
             source.seek(start)
             try:
                 return await self._send(source, granted)

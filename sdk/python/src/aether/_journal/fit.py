@@ -92,4 +92,4 @@ class Fit:
 def _names(op_ids: Iterable[str]) -> str:
     names = [describe(op_id) for op_id in op_ids]
     more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
-    return ", ".join(names[:_MAX_NAMED]) + more
+    return " and ".join(names[:_MAX_NAMED]) + more

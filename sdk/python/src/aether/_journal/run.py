@@ -60,6 +60,7 @@ class Run:
         """The exceptions that the handler has got for its steps and children."""
         self.fit: Fit | None = None
         """Set while a strict run has not repeated its journal."""
+        self.last_begin_turn = 0
         self.restarts: list[Callable[[], Awaitable[None]]] = []
         """They restart the failed children of an earlier attempt, once the run fits."""
         weak = weakref.proxy(self)
@@ -118,6 +119,7 @@ class Run:
         self.replay = Replay(self.order, self.transcript, self.hold)
         if self.strict:
             self.fit = Fit(self.order, self.hold, self.open)
+            self.last_begin_turn = max((e.turn for e in self.order.begins.values()), default=0)
             self.log.withheld = self.work.blocked = True
             self.hold.output.withhold()
 
@@ -189,7 +191,7 @@ class Run:
         entry, branch = operation.begin, identity.branch()
         entry.cause, entry.wait_ms = branch.cause, self._elapsed_ms(branch.since)
         kind = type_of(operation.id)
-        entry.prompt, entry.at_ms = self.is_prompt(), self.now_ms()
+        entry.prompt, entry.at_ms, entry.turn = self.is_prompt(), self.now_ms(), self.hold.turn
         if not entry.prompt and kind in TIMERS:
             entry.label = identity.task_label(asyncio.current_task())
         if self.fit:

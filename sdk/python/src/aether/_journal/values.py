@@ -36,7 +36,7 @@ class Codec:
                 reason = error.message
             else:
                 return media_type, check.payload("the result", data, limit), b""
-        name = class_name(type(value))
+        name = class_name(_unfilled(type(value)))
         kind, media_type = self._type(name), _TYPED
         if kind is None:
             kind, media_type = self._find(name), f'{_TYPED}; class="{name}"'
@@ -201,7 +201,14 @@ def _annotation(function: Any) -> Any:
     if typing.get_origin(kind) in (Awaitable, Coroutine):
         kind = typing.get_args(kind)[-1]
     vague = kind in (Any, object, typing.Self) or isinstance(kind, typing.TypeVar)
-    return None if vague else kind
+    return None if vague else _unfilled(kind)
+
+
+def _unfilled(kind: Any) -> Any:
+    """Returns `Model` for `Model[T]` if T defaults to None, as with OpenAI's `parse`."""
+    generic = getattr(kind, "__pydantic_generic_metadata__", {})
+    defaults = [getattr(argument, "__default__", ...) for argument in generic.get("args", ())]
+    return generic["origin"] if defaults == [None] else kind
 
 
 def _annotations(function: Callable[..., object]) -> dict[str, Any]:

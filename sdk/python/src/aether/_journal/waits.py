@@ -367,9 +367,12 @@ class Waits:
     async def _leave(self) -> pb.TaskOperation:
         if self.report is not None:
             await self._run.hold.output.flush()
+            files = self._run.hold.files
+            await asyncio.gather(*map(files.discard, files.uploads if self._run.fit else ()))
             spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key="held", ordered=True)
             # Only a gateway of 0.4.0 uses this backoff.
-            spec.timeout_ms = min(round(1000 * 1.3 ** min(self._run.hold.turn, 30)), _MAX_HOLD_MS)
+            holds = self._run.hold.turn - self._run.last_begin_turn
+            spec.timeout_ms = min(round(1000 * 1.3 ** min(holds, 30)), _MAX_HOLD_MS)
             spec.hold.CopyFrom(self.report)
             return wait_for(spec, _HELD)
         return await self.settle(self.failure) if self.settle and self.failure else rejection()
