@@ -45,6 +45,7 @@ class ScriptedModel(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.url = f"http://127.0.0.1:{self.server_port}/v1"
         self.on_stall: Callable[[], object] = lambda: None
+        self.admits_request: Callable[[], bool] = lambda: True
         self.streams_usage = True
         """False makes a stream report its usage only on request, as at OpenAI."""
         self.play([])
@@ -65,6 +66,8 @@ class _Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if not self.server.admits_request():
+            return
         if self.path.endswith("/responses"):
             request["messages"] = list(_messages(request))
         self.server.requests.append(request)
