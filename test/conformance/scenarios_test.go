@@ -144,6 +144,7 @@ var scenarios = []scenario{
 	{run: workBesideAQuestion, shows: "Other branches go on beside a question that gets no reply", inOwnSuite: inPython("journal_state", "work_goes_on_beside_a_question_without_a_reply")},
 	{run: rewordedChild, shows: "A child with a key survives a new wording", inOwnSuite: inPython("journal_deploys", "child_with_a_key_survives_a_new_wording")},
 	{run: oneCallInThreeSDKs, shows: "A call moves through all three SDKs, with the same step keys and no repeated question"},
+	{run: oneStrictCallInThreeSDKs, shows: "A strict call moves through all three SDKs in the same way"},
 	{run: rejectedQuestion, shows: "A handler can catch the rejection of its question", inOwnSuite: inPython("questions", "rejected_and_expired_questions_raise_in_the_handler")},
 	{run: failureType, shows: "A step's failure has the same type and text in each run", inOwnSuite: inPython("step_options", "failure_has_its_type_and_a_cause_in_each_run")},
 	{run: largeState, shows: "The state takes values beyond the payload limit", own: true, settings: []string{"AETHER_FILES_MAX_SIZE=16MB"}, inOwnSuite: inPython("journal_storage", "state_takes_values_beyond_a_frame")},
