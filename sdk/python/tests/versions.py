@@ -4,7 +4,7 @@ import importlib.metadata
 from typing import Any
 
 import pytest
-from langchain.agents.middleware import HumanInTheLoopMiddleware
+from langchain.agents.middleware import HumanInTheLoopMiddleware, SummarizationMiddleware
 
 LOWEST = importlib.metadata.version("langgraph").startswith("1.0.")
 
@@ -28,3 +28,12 @@ def resuming(native: Any) -> Any:
     """Puts a single decision into a batch, if `reviewing` needs that."""
     is_decision = isinstance(native, dict) and "type" in native
     return {"decisions": [native]} if LOWEST and is_decision else native
+
+
+def summarising(model: Any, *, at: int, keep: int) -> SummarizationMiddleware:
+    """Both numbers count messages."""
+    if LOWEST:
+        # The default prompt has the random ids of the messages, so no two runs would agree.
+        prompt = "Summarise from {messages[0].content} on."
+        return SummarizationMiddleware(model, at, keep, token_counter=len, summary_prompt=prompt)
+    return SummarizationMiddleware(model, trigger=("messages", at), keep=("messages", keep))

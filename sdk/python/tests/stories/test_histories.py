@@ -6,7 +6,7 @@ from typing import Annotated, Any
 import pytest
 from chats import Served, bank
 from langchain.agents import create_agent
-from langchain.agents.middleware import HumanInTheLoopMiddleware, SummarizationMiddleware
+from langchain.agents.middleware import HumanInTheLoopMiddleware
 from langchain_core.messages import AIMessage, RemoveMessage
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.func import entrypoint
@@ -21,6 +21,7 @@ from test_results import REFUSAL, SECRET, refuse, talking
 
 from aether._adapter.opentools import NOT_RUN, UNKNOWN
 from test_langgraph import chain
+from versions import summarising
 
 
 @pytest.mark.parametrize("kept", [3, 100])
@@ -87,7 +88,7 @@ async def test_guard_may_delete_an_answer(stage: Stage, removed: int, stream: bo
 @pytest.mark.parametrize("nested", [False, True])
 async def test_summary_in_mid_turn_leaves_the_answer_whole(stage: Stage, nested: bool) -> None:
     model = stage.langchain_model()
-    summary = SummarizationMiddleware(model, trigger=("messages", 5), keep=("messages", 2))
+    summary = summarising(model, at=5, keep=2)
     agent = create_agent(model, [stage.pay], middleware=[summary])
     graph = chain(inner=agent).compile() if nested else agent
     script = [
@@ -167,7 +168,9 @@ async def test_review_holds_back_all_tools_of_a_response(stage: Stage, approved:
     if approved:
         await chat.reply(Decide("approve", None))
     await chat.say("No.", "Fine.")
-    results = [text for role, text in stage.model.prompts()[-1] if role == "tool"]
+    # The middleware of LangChain 1.0 reorders the tool calls.
+    by_id = {m.get("tool_call_id"): m["content"] for m in stage.model.requests[-1]["messages"]}
+    results = [by_id[tool_id] for tool_id in sorted(filter(None, by_id))]
     assert results == (["paid 500", UNKNOWN] if approved else [NOT_RUN, NOT_RUN])
 
 

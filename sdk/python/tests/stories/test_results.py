@@ -9,7 +9,6 @@ from langchain.agents import create_agent
 from langchain.agents.middleware import (
     ModelFallbackMiddleware,
     PIIMiddleware,
-    SummarizationMiddleware,
 )
 from langchain_core.messages import AIMessage, RemoveMessage
 from langchain_core.tools import tool
@@ -26,7 +25,7 @@ from stage import Decide, Stage
 
 import aether
 from test_langgraph import chain
-from versions import LOWEST, create_deep_agent
+from versions import LOWEST, create_deep_agent, summarising
 
 SECRET, REFUSAL = "Our cost is 3.", "I cannot say."
 
@@ -105,9 +104,7 @@ async def test_guard_removes_the_request_and_its_answer(stage: Stage) -> None:
 async def test_stock_middleware_redacts_and_summarises_unseen(stage: Stage) -> None:
     middleware = [
         PIIMiddleware("email", apply_to_output=True),
-        SummarizationMiddleware(
-            stage.langchain_model(), trigger=("messages", 3), keep=("messages", 1)
-        ),
+        summarising(stage.langchain_model(), at=3, keep=1),
     ]
     agent = create_agent(stage.langchain_model(), middleware=middleware)
     played = await stage.play(

@@ -11,8 +11,8 @@ import aether
 @pytest.mark.parametrize(
     ("adapter", "version", "remedy"),
     [
-        ("langgraph", "1.0.9", "langgraph>=1.0.10,<2"),
-        ("langgraph", "2.0.0a1", "langgraph>=1.0.10,<2"),
+        ("langgraph", "1.0.2", "langgraph>=1.0.3,<2"),
+        ("langgraph", "2.0.0a1", "langgraph>=1.0.3,<2"),
         ("openai_agents", "0.0.9", "openai-agents>=0.0.12,<1"),
         ("pydantic_ai", "2.9.0", "pydantic-ai-slim>=2.81,<3"),
     ],

@@ -11,7 +11,7 @@ from typing import Unpack
 from .._adapter.versions import require_version
 
 try:
-    require_version("langgraph", "1.0.10", "2")
+    require_version("langgraph", "1.0.3", "2")
     from langchain_core.tools import BaseTool, StructuredTool, ToolException
 
     from ._options import GraphSource, Options, check_source

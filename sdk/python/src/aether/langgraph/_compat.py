@@ -66,8 +66,9 @@ def has_timeout(send: types.Send) -> bool:
 
 
 def is_middleware_request(metadata: dict[str, Any]) -> bool:
-    """Older versions of LangChain mark only the request for a summary."""
-    return bool(metadata.get("lc_internal_call")) or metadata.get("lc_source") == "summarization"
+    """Older versions of LangChain mark only the request for a summary, and 1.0 only its node."""
+    marked = bool(metadata.get("lc_internal_call")) or metadata.get("lc_source") == "summarization"
+    return marked or metadata.get("langgraph_node") == "SummarizationMiddleware.before_model"
 
 
 def detached(piece: BaseMessage) -> BaseMessage:
