@@ -75,3 +75,12 @@ async def test_model_gets_text_images_and_the_names_of_other_files(stage: Stage,
         "The file 'a.zip' (application/zip, 64 bytes) is attached, but you cannot read its format.",
     ]
     assert parts[-1]["image_url"]["url"].startswith("data:image/png;base64,iVBOR")
+
+
+async def test_input_must_pass_the_files_on(stage: Stage, caplog: pytest.LogCaptureFixture) -> None:
+    stage.model.play(["Hi.", "Read."])
+    address = await stage.serve(stage.openai_agent(), input=lambda call: call.text)
+    user = await stage.world.user()
+    for files in ([], [aether.File(b"12 EUR", "bill.txt")]):
+        await (await user.call(address, "Read.", files=files)).text()
+        assert ("only if `input` passes them on" in caplog.text) == bool(files)

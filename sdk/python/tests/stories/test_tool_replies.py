@@ -10,7 +10,7 @@ import pytest
 from langchain_core.messages import AIMessage
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.prebuilt import ToolNode
-from langgraph.types import Command, interrupt
+from langgraph.types import Command, Send, interrupt
 from stage import Decide, Stage
 
 import aether
@@ -181,3 +181,21 @@ def test_langgraph_without_the_hook_is_refused(monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.delattr(ToolNode, "_arun_one")
     with pytest.raises(aether.InvalidArgument, match="approval of another; upgrade"):
         aether.langgraph.serve(None, build(Console(), "subclass"))
+
+
+@pytest.mark.parametrize("sends", [False, True])
+async def test_repeat_of_a_finished_tool_names_its_remedy(
+    stage: Stage, caplog, sends: bool
+) -> None:
+    async def act(action: str) -> str:
+        """Pays or asks."""
+        return stage.pay(5) if action == "pay" else interrupt("Close?")
+
+    def route(state: Any) -> Any:
+        return [Send("tools", [use]) for use in state["messages"][-1].tool_calls]
+
+    graph = chain(model=lambda _: response(actions=("pay", "close"))).add_node(ToolNode([act]))
+    graph.add_conditional_edges("model", route if sends else lambda _: "tools")
+    await stage.play(graph.compile(), [], "Go.", Decide("yes", "yes"))
+    assert stage.paid == ([5] if sends else [5, 5])
+    assert ("with its own Send" in caplog.text) != sends

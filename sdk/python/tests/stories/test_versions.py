@@ -2,6 +2,7 @@
 
 import importlib.metadata
 import runpy
+import sys
 
 import pytest
 
@@ -23,4 +24,12 @@ def test_unsupported_version_is_named(
     module = getattr(aether, adapter)
     monkeypatch.setattr(importlib.metadata, "version", lambda _: version)
     with pytest.raises(ImportError, match=f"{version}; install '{remedy}'"):
+        runpy.run_module(f"{module.__name__}.__init__")
+
+
+@pytest.mark.parametrize("adapter", ["langgraph", "openai_agents", "pydantic_ai"])
+def test_missing_package_names_the_extra(monkeypatch: pytest.MonkeyPatch, adapter: str) -> None:
+    module = getattr(aether, adapter)
+    monkeypatch.setitem(sys.modules, "filetype", None)
+    with pytest.raises(ModuleNotFoundError, match="with its extra"):
         runpy.run_module(f"{module.__name__}.__init__")

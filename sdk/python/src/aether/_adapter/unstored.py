@@ -59,6 +59,8 @@ async def unstored_messages(
         said: Returns the text of an assistant's message, and "" for any other.
     """
     records, call = memory.records, memory.records.call
+    if intake.mapped and call.files:
+        hint(call, "a request has files, which the model gets only if `input` passes them on")
     if any(segment.call_id == call.id for segment in records.segments):
         return []
     if _GIVEN_HISTORY in call.metadata and not call.context_id:

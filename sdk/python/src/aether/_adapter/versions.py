@@ -6,6 +6,8 @@ import re
 
 def require_version(package: str, lowest: str, below: str) -> None:
     """Precedes the framework's imports. pip checks the range only if the extra is installed."""
+    for module in ("charset_normalizer", "filetype", "ormsgpack"):
+        importlib.import_module(module)  # The caller names the extra that has a missing one.
     try:
         installed = importlib.metadata.version(package)
     except importlib.metadata.PackageNotFoundError:

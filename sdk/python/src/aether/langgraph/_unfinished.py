@@ -14,6 +14,7 @@ from langchain_core.messages import BaseMessage
 from langgraph.channels import BinaryOperatorAggregate, LastValue
 from langgraph.checkpoint.base import WRITES_IDX_MAP
 
+from .._adapter.hints import hint
 from .._adapter.opentools import OpenTools
 from .._adapter.records import Records, digest
 from ._compat import MISSING, DeltaChannel
@@ -86,6 +87,9 @@ class Progress:
             return
         encoded = [[channel, self._values.encode(value)] for channel, value in writes]
         name = _TOOL + digest(task, tool_id)
+        if name in self._tools:
+            remedy = "ask in an earlier node, or start each tool call with its own Send"
+            hint(self._records.call, f"a finished tool has run again with its ToolNode; {remedy}")
         self._tools[name] = {"task": task, "writes": encoded}
         self._records.put(name, self._tools[name])
 
