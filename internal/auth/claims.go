@@ -23,11 +23,12 @@ const (
 	KindService        = "service"
 	KindBridge         = "bridge"
 	KindOperator       = "operator" // for operator commands; connects as no principal
+	KindViewer         = "viewer"   // reads the calls of its workspaces; connects as no principal
 )
 
 // Kinds returns the values of the kind claim.
 func Kinds() []string {
-	return []string{KindAgent, KindTask, KindUser, KindWorkflowEngine, KindMetricsBridge, KindOrchestrator, KindService, KindBridge, KindOperator}
+	return []string{KindAgent, KindTask, KindUser, KindWorkflowEngine, KindMetricsBridge, KindOrchestrator, KindService, KindBridge, KindOperator, KindViewer}
 }
 
 // CheckKinds rejects a list with a value that is not one of the [Kinds].
@@ -109,6 +110,8 @@ func (c *Claims) check() error {
 		n = needs{spec: true}
 	case KindOrchestrator, KindService, KindBridge:
 		n = needs{impl: true, spec: true}
+	case KindViewer:
+		n = needs{workspace: true}
 	case KindOperator:
 	case "":
 		return fmt.Errorf("%w: kind is missing", ErrClaims)
@@ -128,6 +131,8 @@ func (c *Claims) check() error {
 	case c.Kind == KindOperator && len(c.Workspaces) > 0 && !c.coversAll():
 		// A list would suggest a limit that the gateway does not enforce.
 		return fmt.Errorf("%w: workspaces: an operator has access to all workspaces; omit the claim, or write '*'", ErrClaims)
+	case c.Kind == KindViewer && c.coversAll():
+		return fmt.Errorf("%w: workspaces: a viewer needs the names of its workspaces, not '*'", ErrClaims)
 	case n.workspace && len(c.Workspaces) == 0:
 		return fmt.Errorf("%w: workspaces is missing", ErrClaims)
 	case n.impl && c.Impl == "":

@@ -67,6 +67,9 @@ func (c *Credential) Scope() acl.WorkspaceSet { return c.scope }
 // IsOperator reports whether the credential is an operator's.
 func (c *Credential) IsOperator() bool { return c.Kind == KindOperator }
 
+// IsStaff reports whether the credential is an operator's or a viewer's.
+func (c *Credential) IsStaff() bool { return c.IsOperator() || c.Kind == KindViewer }
+
 // String returns the credential's kind, type, subject and id for logs, without the secret.
 func (c *Credential) String() string {
 	return fmt.Sprintf("%s %s of %.64q, id %.64q", c.Kind, c.Type, c.Subject, c.ID)

@@ -42,7 +42,7 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	if c.Kind == "" {
 		// Another product's claim of the same name does not make a token invalid.
 		c.Kind = set.value(p.o.Claims.Kind)
-		if !slices.Contains(Kinds(), c.Kind) {
+		if !slices.Contains(Kinds(), c.Kind) || c.Kind == KindViewer && !slices.Contains(p.o.Kinds, KindViewer) {
 			c.Kind = KindUser
 		}
 	}
@@ -60,7 +60,7 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 		if err = cmp.Or(err, p.checkScopes(set)); err != nil {
 			return m, err
 		}
-	case KindOperator:
+	case KindOperator, KindViewer:
 	default:
 		c.Impl, c.Spec = cmp.Or(c.Impl, set.value(p.o.Claims.Impl)), cmp.Or(c.Spec, set.value(p.o.Claims.Spec))
 	}

@@ -137,6 +137,8 @@ func TestMapping(t *testing.T) {
 		"groups that are no names":  {o: groups, payload: `"groups": ["Domain Users", "*", "", "a::b", "receiver0", null, {}, "b", 7, "b"]`, want: "user jo 7,b "},
 		"claims that are not named": {o: ProviderOptions{Workspaces: []string{"demo"}}, payload: `"workspaces": ["secret"], "roles": "r", "": "secret"`, want: "user jo demo "},
 		"only a star":               {o: groups, payload: `"groups": "*"`, want: "user jo  "},
+		"a foreign viewer":          {payload: `"kind": "viewer"`, want: "user jo  "},
+		"an allowed viewer":         {o: ProviderOptions{Kinds: []string{KindViewer}, Claims: groups.Claims}, payload: `"kind": "viewer", "groups": "w"`, want: "viewer  w "},
 		"a foreign kind claim":      {payload: `"kind": "account#v2", "user": {"a": 1}, "impl": "a b", "roles": null`, want: "user jo  "},
 		"a numeric name":            {payload: `"sub": 12345678901234567890123`, want: "user 12345678901234567890123  "},
 		"client_id without aud":     {payload: `"aud": null, "client_id": "api"`, want: "user jo  "},

@@ -69,6 +69,7 @@ func findCall(ctx context.Context, o *operator, id string) (*adminv1.Call, error
 
 type callsListCmd struct {
 	callFilterFlags
+	Search  *string `placeholder:"WORDS" help:"Only root calls with all these words in their request, final answer or metadata. It needs search.enabled."`
 	Held    bool    `help:"Only calls that wait for code that fits their journal, with the cause."`
 	Version *uint32 `placeholder:"N" help:"Only open calls that a strict handler of this version has begun; 0 means any other resumable handler."`
 	Limit   int     `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
@@ -83,8 +84,13 @@ func (c *callsListCmd) Run(p *program) error {
 		return err
 	}
 	f.Held = c.Held
+	request := &adminv1.ListCallsRequest{Filter: f, Version: c.Version, Details: c.Held || c.Output == "json"}
+	if c.Search != nil {
+		if request.Search = *c.Search; request.Search == "" {
+			return usagef("--search is empty")
+		}
+	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		request := &adminv1.ListCallsRequest{Filter: f, Version: c.Version, Details: c.Held}
 		calls, err := gather(ctx, o, o.ListCalls, request, c.Limit, (*adminv1.ListCallsResponse).GetCalls)
 		if err != nil {
 			return err

@@ -185,8 +185,8 @@ func (f *clientFlags) fromAddress(near, token string) (principal, error) {
 
 // fromFlags returns the principal of --kind and the related flags.
 func (f *clientFlags) fromFlags() (principal, error) {
-	if f.Kind == auth.KindOperator {
-		return principal{}, usagef("an operator cannot connect as a principal; use --as with another identity")
+	if f.Kind == auth.KindOperator || f.Kind == auth.KindViewer {
+		return principal{}, usagef("a viewer or an operator cannot connect as a principal; use --as with another identity")
 	}
 	if err := f.check(); err != nil {
 		return principal{}, err

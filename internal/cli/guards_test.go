@@ -27,6 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/server"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -61,7 +62,7 @@ var publicRoutes = map[string]string{
 // guardedGateway has the smallest memory budget, and tokens for it.
 type guardedGateway struct {
 	*process
-	user, stranger, operator string
+	user, stranger, operator, viewer string
 }
 
 func launchGuarded(t *testing.T) guardedGateway {
@@ -73,6 +74,7 @@ func launchGuarded(t *testing.T) guardedGateway {
 		return strings.TrimSpace(succeed(t, nil, append([]string{"token", "create", "--data-dir", dir, "--kind"}, args...)...))
 	}
 	g.user, g.stranger, g.operator = token("user", "--user", "ann", "--workspace", "shop"), token("user", "--user", "eve", "--workspace", "lab"), token("operator")
+	g.viewer = token("viewer", "--workspace", "shop")
 	return g
 }
 
@@ -114,6 +116,7 @@ func TestEveryRouteIsGuarded(t *testing.T) {
 			cases := map[string][3]string{
 				"no credential":     {"", "{}", "401 "},
 				"another workspace": {g.stranger, "{}", "403 "},
+				"a viewer":          {g.viewer, "{}", "403 "},
 				"a long batch":      {g.user, "[" + strings.Repeat("{},", 100) + "{}]", "101 operations"},
 				"a dense body":      {g.user, `{"params":[` + strings.Repeat(`{"a":1},`, 120_000) + "1]}", "bytes of memory"},
 			}
@@ -223,6 +226,13 @@ func TestEveryRPCIsGuarded(t *testing.T) {
 		if got := call(method, g.stranger, request); got.Code() != codes.PermissionDenied {
 			t.Errorf("%s with another's credential: %v", method, got)
 		}
+		forViewers := slices.Contains([]protoreflect.Name{"ServerInfo", "ListCalls", "ListCallSteps", "GetTask", "GetTranscript", "ListUsage"}, m.Name())
+		if got := call(method, g.viewer, request); (got.Code() == codes.PermissionDenied) == forViewers {
+			t.Errorf("%s with a viewer's credential: %v", method, got)
+		}
+		if got := g.post(t, method, g.viewer, "application/grpc-web", web); !m.IsStreamingClient() && strings.Contains(got, "grpc-status: 7") == forViewers {
+			t.Errorf("%s over gRPC-Web with a viewer's credential: %q", method, got)
+		}
 		if request = dense(m.Input(), 0); request == nil {
 			continue
 		}
@@ -233,5 +243,13 @@ func TestEveryRPCIsGuarded(t *testing.T) {
 		if got := call(method, "", request); ofAnn[method] == nil && got.Code() != codes.Unauthenticated {
 			t.Errorf("%s decodes a request before it authenticates: %v", method, got)
 		}
+	}
+}
+
+func TestTheRoleViewerOfAnOperatorGetsAWarning(t *testing.T) {
+	t.Parallel()
+	key := testkey.File(t, testkey.New())
+	if code, _, stderr := command(nil, "", "token", "create", "--key-file", key, "--kind", "operator", "--role", "viewer"); code != 0 || !strings.Contains(stderr, "--kind viewer") {
+		t.Errorf("exit code %d: %s", code, stderr)
 	}
 }

@@ -48,6 +48,9 @@ tasks:
 conversations:
   # How long an idle conversation stays, such as 400d.
   retention: forever
+search:
+  # Users and support staff find chats by their words.
+  enabled: true
 limits:
   # At this size a workspace gets no new calls. Keep it well below the size of the disk.
   stored_bytes_per_workspace: 32GiB

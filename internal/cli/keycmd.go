@@ -31,6 +31,7 @@ func (c *keyCreateCmd) Run(p *program) error {
 	if err := c.check(); err != nil {
 		return err
 	}
+	c.warnOfRoles(p, c.Role)
 	claims := c.claims()
 	key := &adminv1.Key{
 		Name: c.Name, Kind: claims.Kind, Workspaces: claims.Workspaces, Implementation: claims.Impl, Specifier: claims.Spec, User: claims.User,

@@ -24,7 +24,7 @@ type tokenCmd struct {
 
 // identityFlags name a principal part by part.
 type identityFlags struct {
-	Kind      string   `keyword:"" placeholder:"KIND" help:"agent, task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge or operator."`
+	Kind      string   `keyword:"" placeholder:"KIND" help:"agent, task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge, operator or viewer."`
 	Workspace []string `sep:"none" placeholder:"W" help:"The workspace; repeatable if the kind allows several."`
 	Impl      string   `placeholder:"I" help:"The implementation."`
 	Spec      string   `placeholder:"S" help:"The specifier, or the instance of a workflow engine or metrics bridge; '*' is a wildcard."`
@@ -41,6 +41,7 @@ var needs = map[string]map[string]byte{
 	auth.KindOrchestrator:   {"workspace": 'o', "impl": 'r', "spec": 'r'},
 	auth.KindService:        {"workspace": 'o', "impl": 'r', "spec": 'r'},
 	auth.KindBridge:         {"workspace": 'o', "impl": 'r', "spec": 'r'},
+	auth.KindViewer:         {"workspace": 'r'},
 	auth.KindOperator:       {},
 }
 
@@ -67,6 +68,13 @@ func (f *identityFlags) check() error {
 		return usagef("for --kind %s %s", f.Kind, strings.Join(wrong, ", "))
 	}
 	return nil
+}
+
+// warnOfRoles warns of roles that look like a limit, and are none.
+func (f *identityFlags) warnOfRoles(p *program, roles []string) {
+	if f.Kind == auth.KindOperator && slices.ContainsFunc(roles, func(role string) bool { return strings.EqualFold(role, auth.KindViewer) }) {
+		fmt.Fprintln(p.stderr, "warning: a role does not limit an operator, who may also erase users; for read-only access, use --kind viewer --workspace W")
+	}
 }
 
 // claims returns the token claims for the principal.
@@ -105,6 +113,7 @@ func (c *tokenCreateCmd) Run(p *program) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.source(p), err)
 	}
+	c.warnOfRoles(p, c.Role)
 	claims := c.claims()
 	claims.Subject, claims.Roles = c.Subject, c.Role
 	claims.Issuer, claims.Audience = c.issuer(p), []string{c.audience(p)}

@@ -185,6 +185,9 @@ type Config struct {
 		// Retention is negative for that of tasks; see [Config.ConversationRetention].
 		Retention time.Duration
 	}
+	Search struct {
+		Enabled bool
+	}
 	Files struct {
 		// URL has the scheme file or s3, or is empty.
 		URL     string

@@ -80,4 +80,9 @@ var taskKeys = []Key{
 			"After an upgrade from 0.4.0, any other value needs `gateway migrate finalize`.",
 		field: func(c *Config) any { return &c.Conversations.Retention },
 	},
+	{
+		Name: "search.enabled", Type: TypeBool, Default: "false",
+		Doc:   "Keep a full-text index of the requests, final answers and metadata of root calls, also of those that are already stored. Set it on every gateway.",
+		field: func(c *Config) any { return &c.Search.Enabled },
+	},
 }

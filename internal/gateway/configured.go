@@ -28,6 +28,7 @@ func Configured(cfg *config.Config) Options {
 		StartDeadline: cfg.Tasks.StartDeadline, TaskRetention: cfg.Tasks.Retention, Keep: retentionOf(cfg),
 		MaxOpenTasks: int(cfg.Tasks.MaxOpen), MaxTreeDepth: int(cfg.Tasks.MaxTreeDepth), MaxTreeCalls: int(cfg.Tasks.MaxTreeCalls),
 		MaxSteps:      int(cfg.Tasks.MaxSteps),
+		Search:        cfg.Search.Enabled,
 		HideErrors:    cfg.Tasks.HideErrors,
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),

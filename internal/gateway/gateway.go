@@ -91,6 +91,8 @@ type Options struct {
 	MaxSteps int
 	// HideErrors is [task.Options.HideErrors].
 	HideErrors bool
+	// Search keeps the full-text index of calls.
+	Search bool
 	// FileStore has the bytes of files; nil means no files. MaxFileSize limits one, in bytes.
 	FileStore   blob.Store
 	MaxFileSize int64

@@ -135,8 +135,8 @@ type Conversations interface {
 	SetCallDefault(ctx context.Context, pool Pool, identity string, d CallDefault) error
 
 	// ListConversations returns up to limit conversations of an owner, last used first. after has the
-	// UsedAt and the LastID of the last one read.
-	ListConversations(ctx context.Context, workspace, owner string, after TaskPage, limit int) ([]Conversation, error)
+	// UsedAt and the LastID of the last one read. With terms, one call of each must match them as [TaskFilter.Terms].
+	ListConversations(ctx context.Context, workspace, owner string, after TaskPage, limit int, terms ...string) ([]Conversation, error)
 	// RenameConversation returns [ErrNotFound] if the conversation does not exist.
 	RenameConversation(ctx context.Context, key ConversationKey, title string) error
 	// RemoveTraces deletes the state that a call has written, and clears the title of its conversation unless

@@ -248,6 +248,8 @@ type TaskFilter struct {
 	RootIDs []string `json:",omitempty"`
 	// Held matches the calls that are [Task.Held].
 	Held bool `json:",omitempty"`
+	// Terms matches the calls whose [CallWords] have all of them. A search with terms counts only its page.
+	Terms []string `json:",omitempty"`
 	// NotReplaced omits the calls that have left their conversation.
 	NotReplaced bool `json:",omitempty"`
 	// ChildrenOf matches the children of these calls. Attached limits it to those that are open and
@@ -304,6 +306,7 @@ type Tasks interface {
 	CallSteps
 	CallFailures
 	HeldCalls
+	SearchIndex
 	AgentControls
 	CallJournals
 	CallHistories

@@ -154,6 +154,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	}
 	if effects.Has(machine.Ended) {
 		s.recordEnd(before, after)
+		s.index.Observe(after)
 		s.emitCompletion(after)
 		s.open.drop(after.Workspace)
 		s.noteEnded(after)

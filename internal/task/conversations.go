@@ -35,11 +35,20 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 
 // ListConversations returns a page of the caller's conversations, last used first.
 func (s *Service) ListConversations(ctx context.Context, c *Caller, r *aetherv1.ListConversations) (*aetherv1.ConversationList, *wireerr.Error) {
+	return s.SearchConversations(ctx, c, r, "")
+}
+
+// SearchConversations is [Service.ListConversations] for those with a call that has all words of a query.
+func (s *Service) SearchConversations(ctx context.Context, c *Caller, r *aetherv1.ListConversations, query string) (*aetherv1.ConversationList, *wireerr.Error) {
+	terms, rejected := s.index.Query(query)
+	if rejected != nil {
+		return nil, rejected
+	}
 	own, rejected := s.ownConversation(ctx, c, r.GetWorkspace(), "")
 	if rejected != nil {
 		return nil, rejected
 	}
-	page, err := s.conversations.List(ctx, s.actor(c), own, r)
+	page, err := s.conversations.List(ctx, s.actor(c), own, r, terms)
 	return page, s.rejection(err)
 }
 

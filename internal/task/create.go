@@ -113,6 +113,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	}
 	if created || stored.ID == firstID { // the response to a delegation may be lost
 		s.recordStart(c, &stored, to)
+		s.index.Observe(&stored)
 	}
 	switch {
 	case !created || assigned || stored.Blocked():

@@ -10,16 +10,22 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Find returns any task, for an operator.
-func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error) {
+// Stored returns the row of any task.
+func (s *Service) Stored(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
 	if id == "" || len(id) > maxID {
 		return nil, machine.NoTask()
 	}
 	t, err := s.read(ctx, id)
-	if err != nil {
-		return nil, s.rejection(err)
+	return &t, s.rejection(err)
+}
+
+// Find returns any task, for an operator.
+func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error) {
+	t, rejected := s.Stored(ctx, id)
+	if rejected != nil {
+		return nil, rejected
 	}
-	found := []store.Task{t}
+	found := []store.Task{*t}
 	if err := s.revealCauses(ctx, found); err != nil {
 		return nil, s.rejection(err)
 	}
@@ -41,9 +47,6 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 // Steps returns up to limit steps of any call, for an operator. They are ordered by name, and begin
 // at first. next is the first name of the next page; empty on the last one.
 func (s *Service) Steps(ctx context.Context, id, first string, limit int, withData bool) (steps []store.CallStep, next string, rejected *wireerr.Error) {
-	if _, rejected := s.Find(ctx, id); rejected != nil {
-		return nil, "", rejected
-	}
 	q := store.StepQuery{TaskID: id, First: first}
 	steps, err := s.o.Store.CallSteps(ctx, q)
 	if err != nil || len(steps) == 0 {
@@ -78,6 +81,15 @@ func (s *Service) CountSteps(ctx context.Context, calls []store.Task) *wireerr.E
 	}
 	return s.rejection(err)
 }
+
+// ConversationOf returns a page of the conversation of any call.
+func (s *Service) ConversationOf(ctx context.Context, call *store.Task, token string) (*aetherv1.ConversationResponse, *wireerr.Error) {
+	page, err := s.conversations.Around(ctx, call, token)
+	return page, s.rejection(err)
+}
+
+// SearchTerms returns the [store.TaskFilter.Terms] of a query.
+func (s *Service) SearchTerms(query string) ([]string, *wireerr.Error) { return s.index.Query(query) }
 
 // Controls returns the pauses and limits of agents.
 func (s *Service) Controls() *control.Controls { return s.controls }

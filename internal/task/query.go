@@ -99,6 +99,11 @@ func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, of
 	return s.page(ctx, s.dispatcher.Explainer(true), f, token, offset, limit)
 }
 
+// PublicPage is [Service.Page] with the reasons that the callers see.
+func (s *Service) PublicPage(ctx context.Context, f store.TaskFilter, token string, limit int) (*Page, *wireerr.Error) {
+	return s.page(ctx, s.dispatcher.Explainer(false), f, token, 0, limit)
+}
+
 func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
 	switch {
 	case limit < 0 || offset < 0:

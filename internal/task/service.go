@@ -23,6 +23,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -65,6 +66,8 @@ type Options struct {
 	Tracer *tracing.Tracer
 	// HideErrors is [machine.Machine.HideErrors].
 	HideErrors bool
+	// Search keeps the full-text index of calls.
+	Search bool
 	// Shares bounds the background work that uses the store at once.
 	Shares store.Shares
 	// Exists reports whether a workspace exists; nil: every workspace exists.
@@ -173,6 +176,7 @@ type Service struct {
 	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
 
 	conversations *conversation.Service
+	index         *search.Index // nil if search is off
 	journals      *journal.Service
 	inputs        input.Lists
 	callbacks     input.Tokens
@@ -215,6 +219,9 @@ func New(o Options) *Service {
 	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
 		Store: o.Store, Machine: &s.machine, Events: s.events, Inputs: s.inputs, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,
 	})
+	if o.Search {
+		s.index = search.New(o.Store, s.conversations.EachEntry)
+	}
 	s.journals = journal.New(s.ctx, journal.Options{
 		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, MaxSteps: s.maxSteps, Logger: s.o.Logger, OnStep: s.traces.Step,
 	})

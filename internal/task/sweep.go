@@ -34,6 +34,7 @@ func (s *Service) jobs() []maintenance.Job {
 		jobs[i].Timeout = storeTimeout
 	}
 	jobs = append(jobs, s.dispatcher.Jobs()...)
+	jobs = append(jobs, s.index.Jobs()...)
 	// These work in short transactions until they are done. A limit on a run would let them fall behind the writers.
 	return append(jobs,
 		maintenance.Job{Name: "pack output", Every: packEvery, Run: s.packOutput},

@@ -72,7 +72,8 @@ func startTurnMeter(t *testing.T) *turnMeter {
 	m.must(gatewaytest.MigrateUp(url))
 	s := a2atest.Must(postgres.Open(t.Context(), m.log.url, postgres.Options{Timeout: testtier.HangGuard}))(t)
 	t.Cleanup(func() { _ = s.Close() })
-	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Store, o.ClaimWait = s, testtier.HangGuard })
+	// Search is on, because it must not add to these costs.
+	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Store, o.ClaimWait, o.Search = s, testtier.HangGuard, true })
 
 	testservices.DependOn(t, "scripts/python.sh", "tools/python.txt", "sdk/python/src", "bench/python", "internal/task/testdata")
 	python := a2atest.Must(exec.CommandContext(t.Context(), "../../scripts/python.sh", "install").Output())(t)

@@ -3,6 +3,7 @@ package work
 import (
 	"context"
 	"errors"
+	"regexp"
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
@@ -18,9 +19,12 @@ func TestCompletedRootNamesItsFailedChild(t *testing.T) {
 			if err == nil {
 				_, _ = child.Text(ctx) // the parent tolerates the failure
 			}
-			return err
+			return errors.Join(err, call.Usage("m", 731, 1))
 		})
 		d.cliAs(d.token(d.agent("c")), "call", "--to", parent.Address(), "--text", "x")
+		if out := d.cli("calls", "list", "-o", "json"); !regexp.MustCompile(`"input_tokens": ?"?731`).MatchString(out) {
+			t.Errorf("the list lacks the tokens: %s", out)
+		}
 		r, err := d.admin().ListCalls(bounded(t), &adminv1.ListCallsRequest{Filter: &adminv1.CallFilter{Roots: true}, Details: true})
 		must(t, err)
 		if calls := r.GetCalls(); len(calls) != 1 || calls[0].GetStatus() != "completed" || calls[0].GetFailedDescendant().GetReason() != "no archive" {

@@ -74,7 +74,7 @@ func (s *Service) addDetails(ctx context.Context, calls []*adminv1.Call, rows []
 		if t.RootID == t.ID {
 			roots[t.ID], below.RootIDs = c, append(below.RootIDs, t.ID)
 		}
-		if t.StartedAt.IsZero() {
+		if t.StartedAt.IsZero() && !isViewer(ctx) {
 			if _, known := launches[c.GetTarget()]; !known && len(launches) < maxLaunchLookups {
 				launches[c.GetTarget()], err = s.lastLaunch(ctx, c.GetTarget())
 			}
@@ -87,11 +87,8 @@ func (s *Service) addDetails(ctx context.Context, calls []*adminv1.Call, rows []
 	if len(roots) == 0 {
 		return nil
 	}
-	found, rejected := s.o.Tasks.Page(ctx, below, "", 0, maxPage)
-	if rejected == nil {
-		rejected = s.o.Tasks.CountSteps(ctx, found.Rows)
-	}
-	for i := 0; rejected == nil && i < len(found.Rows); i++ {
+	found, err := s.pageOfCalls(ctx, below, "", maxPage)
+	for i := 0; err == nil && i < len(found.Rows); i++ {
 		switch t := &found.Rows[i]; {
 		case t.Link == "":
 		case t.State == store.TaskFailed:
@@ -100,7 +97,7 @@ func (s *Service) addDetails(ctx context.Context, calls []*adminv1.Call, rows []
 			roots[t.RootID].QueuedDescendant = callMessage(t, found.Tasks[i])
 		}
 	}
-	return taskStatus(rejected)
+	return err
 }
 
 // lastLaunch returns nil if the store has no launch of an address.
@@ -128,6 +125,23 @@ func callFiles(encoded string) (files []*adminv1.CallFile) {
 		files = append(files, &adminv1.CallFile{Id: f.GetId(), Name: f.GetName(), MediaType: f.GetMediaType(), Size: f.GetSize()})
 	}
 	return files
+}
+
+// GetTranscript implements the service.
+func (s *Service) GetTranscript(ctx context.Context, r *adminv1.GetTranscriptRequest) (*adminv1.GetTranscriptResponse, error) {
+	call, err := s.visible(ctx, r.GetCallId())
+	if err != nil {
+		return nil, err
+	}
+	if !call.IsCall() {
+		return nil, status.Error(codes.InvalidArgument, "the task is not a call, so it has no transcript")
+	}
+	page, rejected := s.o.Tasks.ConversationOf(ctx, call, r.GetPageToken())
+	if rejected != nil {
+		return nil, taskStatus(rejected)
+	}
+	s.recordRead(ctx, "calls read transcript", call.ID, callerName(call.RootCaller))
+	return masked(ctx, &adminv1.GetTranscriptResponse{Entries: page.GetEntries(), NextPageToken: page.GetNextPageToken()}), nil
 }
 
 // LinkCallFile implements the service.

@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // callFilter validates and converts a filter.
@@ -103,12 +104,14 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 		return nil, err
 	}
 	f.Active = f.Active || r.Version != nil
-	page, rejected := t.Page(ctx, f, r.GetPageToken(), 0, pageSize(r.GetPageSize()))
+	terms, rejected := t.SearchTerms(r.GetSearch())
 	if rejected != nil {
 		return nil, taskStatus(rejected)
 	}
-	if rejected := t.CountSteps(ctx, page.Rows); rejected != nil {
-		return nil, taskStatus(rejected)
+	f.Terms, f.NotReplaced = terms, len(terms) > 0
+	page, err := s.pageOfCalls(ctx, f, r.GetPageToken(), pageSize(r.GetPageSize()))
+	if err != nil {
+		return nil, err
 	}
 	versions, err := s.versionsOf(ctx, page.Rows)
 	if err != nil {
@@ -118,6 +121,9 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 	var rows []store.Task
 	for i, info := range page.Tasks {
 		call := callMessage(&page.Rows[i], info)
+		if len(terms) > 0 || isViewer(ctx) { // a match and a reason say something about the content
+			s.recordRead(ctx, "calls read list", call.GetCaller(), "")
+		}
 		version, known := versions[call.GetCallId()]
 		if known {
 			call.Version = &version
@@ -126,13 +132,30 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 			response.Calls, rows = append(response.Calls, call), append(rows, page.Rows[i])
 		}
 	}
-	if r.Version != nil {
+	if r.Version != nil || len(terms) > 0 {
 		response.Total, response.TotalExact = int64(len(rows)), r.GetPageToken() == "" && page.Next == ""
 	}
 	if r.GetDetails() {
 		err = cmp.Or(s.addDetails(ctx, response.GetCalls(), rows), s.addHolds(ctx, response.GetCalls(), len(f.IDs) > 0))
 	}
-	return response, err
+	return masked(ctx, response), err
+}
+
+// pageOfCalls reads the calls of a filter that the caller may see, with the numbers of their steps.
+func (s *Service) pageOfCalls(ctx context.Context, f store.TaskFilter, token string, limit int) (page *task.Page, err error) {
+	if f.Workspaces, err = visibleWorkspaces(ctx, f.Workspaces...); err != nil {
+		return nil, err
+	}
+	var rejected *wireerr.Error
+	if isViewer(ctx) {
+		page, rejected = s.o.Tasks.PublicPage(ctx, f, token, limit)
+	} else {
+		page, rejected = s.o.Tasks.Page(ctx, f, token, 0, limit)
+	}
+	if rejected == nil {
+		rejected = s.o.Tasks.CountSteps(ctx, page.Rows)
+	}
+	return page, taskStatus(rejected)
 }
 
 // CancelCalls implements the service.
@@ -156,11 +179,14 @@ func (s *Service) CancelCalls(ctx context.Context, r *adminv1.CancelCallsRequest
 
 // ListCallSteps implements the service.
 func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsRequest) (*adminv1.ListCallStepsResponse, error) {
-	t, err := s.tasks()
+	if isViewer(ctx) && r.GetIncludeData() {
+		return nil, errOperatorsOnly
+	}
+	_, err := s.visible(ctx, r.GetCallId())
 	if err != nil {
 		return nil, err
 	}
-	steps, next, rejected := t.Steps(ctx, r.GetCallId(), r.GetPageToken(), pageSize(r.GetPageSize()), r.GetIncludeData())
+	steps, next, rejected := s.o.Tasks.Steps(ctx, r.GetCallId(), r.GetPageToken(), pageSize(r.GetPageSize()), r.GetIncludeData())
 	if rejected != nil {
 		return nil, taskStatus(rejected)
 	}
@@ -176,8 +202,8 @@ func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsReq
 		}
 		response.Steps = append(response.Steps, step)
 	}
-	if r.GetPageToken() == "" {
+	if r.GetPageToken() == "" && !isViewer(ctx) {
 		response.Divergences, err = s.divergences(ctx, r.GetCallId())
 	}
-	return response, err
+	return masked(ctx, response), err
 }

@@ -38,7 +38,7 @@ func operatorOf(ctx context.Context) Operator {
 	return o
 }
 
-// Gate admits only calls with an operator's credential.
+// Gate admits only calls with an operator's credential, and those of a viewer to the methods [forViewers].
 type Gate struct {
 	Verifier Verifier
 	// Failures throttles IP addresses whose credentials fail; nil throttles none.
@@ -49,21 +49,24 @@ type Gate struct {
 
 // Open returns the context for a call with this credential, or the status that denies it. The
 // context ends when the credential expires, with [auth.ErrExpired] as its cause. Anything but a
-// valid operator credential is denied, and counts against the caller's IP address.
+// valid credential of these kinds is denied, and counts against the caller's IP address.
 func (g *Gate) Open(ctx context.Context, request auth.Request) (context.Context, context.CancelFunc, error) {
 	if g == nil || g.Verifier == nil {
 		return nil, nil, status.Error(codes.PermissionDenied, "this gateway has no admin API")
 	}
-	from := request.Transport.Peer
+	from, actor := request.Transport.Peer, host(ctx)
 	wait, err := g.Failures.Admit(from), error(nil)
 	if wait == 0 {
 		var admitted context.Context
 		var cancel context.CancelFunc
 		if admitted, cancel, err = g.open(ctx, request); err == nil {
 			g.Failures.Succeeded(from)
-			return admitted, cancel, nil
-		}
-		if code := status.Code(err); code == codes.Unauthenticated || code == codes.PermissionDenied {
+			if mayCall(admitted) {
+				return admitted, cancel, nil
+			}
+			cancel()
+			actor, err = operatorOf(admitted).Name, errOperatorsOnly
+		} else if code := status.Code(err); code == codes.Unauthenticated || code == codes.PermissionDenied {
 			wait, _ = g.Failures.Failed(from)
 		}
 	}
@@ -72,7 +75,7 @@ func (g *Gate) Open(ctx context.Context, request auth.Request) (context.Context,
 	}
 	st := status.Convert(err)
 	g.Refused.Record(audit.Event{
-		Kind: audit.Refusal, Actor: host(ctx), Action: "operate", Outcome: audit.Refused, Reason: st.Code().String(), Detail: st.Message(),
+		Kind: audit.Refusal, Actor: actor, Action: "operate", Outcome: audit.Refused, Reason: st.Code().String(), Detail: st.Message(),
 	})
 	return nil, nil, err
 }
@@ -94,7 +97,7 @@ func (g *Gate) open(ctx context.Context, request auth.Request) (context.Context,
 	if err != nil {
 		return nil, nil, status.Error(auth.Code(err), err.Error())
 	}
-	if !credential.IsOperator() {
+	if !credential.IsStaff() {
 		return nil, nil, status.Errorf(codes.PermissionDenied, "the credential is of kind %s; operator commands need one of kind operator", credential.Kind)
 	}
 	// The leeway applies only to connecting. A call must end with its credential, so an expired one

@@ -41,7 +41,7 @@ func (s *Service) versionsOf(ctx context.Context, calls []store.Task) (map[strin
 // addHolds adds the reports on the held calls of a page. It shortens them unless whole is set.
 func (s *Service) addHolds(ctx context.Context, calls []*adminv1.Call, whole bool) error {
 	for _, call := range calls {
-		if !call.GetHeld() {
+		if !call.GetHeld() || isViewer(ctx) {
 			continue
 		}
 		stored, err := s.o.Store.LastHold(ctx, call.GetCallId())

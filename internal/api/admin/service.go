@@ -160,9 +160,9 @@ func New(o Options) *Service {
 func (s *Service) Close() { s.close() }
 
 // ServerInfo implements the service.
-func (s *Service) ServerInfo(context.Context, *adminv1.ServerInfoRequest) (*adminv1.ServerInfoResponse, error) {
+func (s *Service) ServerInfo(ctx context.Context, _ *adminv1.ServerInfoRequest) (*adminv1.ServerInfoResponse, error) {
 	return &adminv1.ServerInfoResponse{
-		Version: s.o.Version, Instance: s.o.Name, UptimeMs: s.o.Now().Sub(s.began).Milliseconds(),
+		Version: s.o.Version, Instance: s.o.Name, UptimeMs: s.o.Now().Sub(s.began).Milliseconds(), Viewer: isViewer(ctx),
 	}, nil
 }
 

@@ -39,6 +39,11 @@ type Tasks interface {
 	Dispatcher() *dispatch.Dispatcher
 	Stats() *task.Stats
 	Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*task.Page, *wireerr.Error)
+	PublicPage(ctx context.Context, f store.TaskFilter, token string, limit int) (*task.Page, *wireerr.Error)
+	SearchTerms(query string) ([]string, *wireerr.Error)
+	ConversationOf(ctx context.Context, call *store.Task, token string) (*aetherv1.ConversationResponse, *wireerr.Error)
+	Stored(ctx context.Context, id string) (*store.Task, *wireerr.Error)
+	Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo
 	Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error)
 	Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error)
 	Command(ctx context.Context, id string, command machine.Command) (*aetherv1.TaskInfo, *wireerr.Error)
@@ -128,16 +133,12 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 
 // GetTask implements the service.
 func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*adminv1.GetTaskResponse, error) {
-	t, err := s.tasks()
+	info, err := s.taskInfo(ctx, r.GetTaskId())
 	if err != nil {
 		return nil, err
 	}
-	info, refusal := t.Find(ctx, r.GetTaskId())
-	if refusal != nil {
-		return nil, taskStatus(refusal)
-	}
 	answer := &adminv1.GetTaskResponse{Task: taskMessage(info)}
-	if r.GetIncludeEvents() || r.GetIncludeRequest() {
+	if r.GetIncludeEvents() || r.GetIncludeRequest() || isViewer(ctx) {
 		s.recordRead(ctx, "task read", r.GetTaskId(), cmp.Or(info.GetUser(), info.GetEndUser()))
 	}
 	if r.GetIncludeRequest() {
@@ -146,11 +147,11 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 		}
 	}
 	if !r.GetIncludeEvents() {
-		return answer, nil
+		return masked(ctx, answer), nil
 	}
-	page, refusal := t.Events(ctx, r.GetTaskId(), r.GetAfterSeq())
-	if refusal != nil {
-		return nil, taskStatus(refusal)
+	page, err := s.eventsAfter(ctx, r.GetTaskId(), r.GetAfterSeq())
+	if err != nil {
+		return nil, err
 	}
 	answer.MoreEvents = page.More
 	for _, e := range page.Events {
@@ -161,7 +162,20 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 			Choices: question.GetChoices(), Approvers: question.GetApprovers(), ChildId: e.Detail.Child, Files: callFiles(e.Detail.Files),
 		})
 	}
-	return answer, nil
+	return masked(ctx, answer), nil
+}
+
+// taskInfo describes a task. Only an operator gets the causes that its caller does not see.
+func (s *Service) taskInfo(ctx context.Context, id string) (*aetherv1.TaskInfo, error) {
+	t, err := s.visible(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if isViewer(ctx) {
+		return s.o.Tasks.Explain(ctx, t), nil
+	}
+	info, rejected := s.o.Tasks.Find(ctx, id)
+	return info, taskStatus(rejected)
 }
 
 // MoveTask implements the service.

@@ -31,6 +31,26 @@ func (s *Service) Jobs() []maintenance.Job {
 
 // ListUsage implements the service. A page covers at most one day.
 func (s *Service) ListUsage(ctx context.Context, r *adminv1.ListUsageRequest) (*adminv1.ListUsageResponse, error) {
+	if !isViewer(ctx) {
+		return s.usageOfDay(ctx, r)
+	}
+	workspaces, err := visibleWorkspaces(ctx, r.GetWorkspace())
+	if err != nil {
+		return nil, err
+	}
+	if len(workspaces) != 1 {
+		return nil, status.Errorf(codes.InvalidArgument, "name one of the viewer's workspaces %q", workspaces)
+	}
+	r.Workspace = workspaces[0]
+	for { // an empty page would reveal a day on which another workspace had calls
+		page, err := s.usageOfDay(ctx, r)
+		if r.PageToken = page.GetNextPageToken(); r.PageToken == "" || len(page.GetUsage()) > 0 {
+			return page, err
+		}
+	}
+}
+
+func (s *Service) usageOfDay(ctx context.Context, r *adminv1.ListUsageRequest) (*adminv1.ListUsageResponse, error) {
 	q := store.TotalsQuery{Day: store.DayOf(max(r.GetSinceMs(), 0)), By: r.GetBy(), Workspace: r.GetWorkspace(), Limit: maxUsagePage}
 	if !slices.Contains([]string{"workspace", "user", "agent"}, q.By) {
 		return nil, status.Errorf(codes.InvalidArgument, "unknown grouping %.32q; expected workspace, user or agent", q.By)

@@ -174,8 +174,8 @@ func accept(ctx context.Context, v Verifier, tokens *oauth2.Token) (map[string]a
 		}
 		token = id
 	}
-	if c.Kind != auth.KindUser && !c.IsOperator() {
-		return nil, fmt.Errorf("%w: the token is of kind %s, and the console needs a user or an operator", errDenied, c.Kind)
+	if c.Kind != auth.KindUser && !c.IsStaff() {
+		return nil, fmt.Errorf("%w: the token is of kind %s, and the console needs a viewer, a user or an operator", errDenied, c.Kind)
 	}
 	return map[string]any{"token": token, "idToken": id, "refresh": tokens.RefreshToken, "role": c.Kind, "user": c.User, "workspaces": c.Workspaces}, nil
 }

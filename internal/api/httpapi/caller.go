@@ -209,8 +209,8 @@ func (c *Caller) bind(ctx context.Context, request auth.Request) (err error) {
 
 // bindIdentity sets the identity and the principal of a verified credential.
 func (c *Caller) bindIdentity() (err error) {
-	if c.credential.IsOperator() {
-		return fmt.Errorf("%w: an operator's credential cannot make calls", auth.ErrNotCovered)
+	if c.credential.IsStaff() {
+		return fmt.Errorf("%w: a viewer's or an operator's credential cannot make calls", auth.ErrNotCovered)
 	}
 	id := c.credential.Identity(c.workspace)
 	// An operator may have added the user to a workspace that the credential does not name.

@@ -32,10 +32,10 @@ func (c *Caller) Questions(ctx context.Context, p Page) (*aetherv1.QuestionList,
 	})
 }
 
-// Conversations lists the caller's conversations, last used first.
-func (c *Caller) Conversations(ctx context.Context, p Page) (*aetherv1.ConversationList, error) {
+// Conversations lists the caller's conversations, last used first. A query limits it to those with its words.
+func (c *Caller) Conversations(ctx context.Context, query string, p Page) (*aetherv1.ConversationList, error) {
 	return readPage(ctx, c, func(ctx context.Context) (*aetherv1.ConversationList, *wireerr.Error) {
-		return c.s.Tasks.ListConversations(ctx, c.task, &aetherv1.ListConversations{Workspace: c.workspace, Limit: p.Limit, PageToken: p.Token})
+		return c.s.Tasks.SearchConversations(ctx, c.task, &aetherv1.ListConversations{Workspace: c.workspace, Limit: p.Limit, PageToken: p.Token}, query)
 	})
 }
 

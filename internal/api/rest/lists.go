@@ -124,7 +124,10 @@ func openQuestionOf(q *aetherv1.OpenQuestion) *openQuestion {
 }
 
 func (r *request) listConversations() error {
-	page, err := r.caller.Conversations(r.Context(), r.page())
+	page, err := r.caller.Conversations(r.Context(), r.text(queryParam), r.page())
+	if err != nil && r.text(tokenParam) == "" {
+		return httpapi.InField(err, queryParam.name, wireerr.InvalidArgument)
+	}
 	if err != nil {
 		return listError(err)
 	}

@@ -20,9 +20,9 @@ type heldLists struct {
 	arrivals *sync.WaitGroup
 }
 
-func (s heldLists) ListConversations(ctx context.Context, workspace, owner string, after store.TaskPage, limit int) ([]store.Conversation, error) {
+func (s heldLists) ListConversations(ctx context.Context, workspace, owner string, after store.TaskPage, limit int, terms ...string) ([]store.Conversation, error) {
 	s.arrivals.Wait()
-	return s.Store.ListConversations(ctx, workspace, owner, after, limit)
+	return s.Store.ListConversations(ctx, workspace, owner, after, limit, terms...)
 }
 
 func (s heldLists) Schedules(ctx context.Context, f store.ScheduleFilter, limit int) ([]store.Schedule, error) {

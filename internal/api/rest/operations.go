@@ -39,6 +39,7 @@ var (
 
 	waitParam  = parameter{name: "wait", in: "query", maximum: 3600, doc: "How many seconds to wait until the call ends or asks; default 0."}
 	limitParam = parameter{name: "limit", in: "query", minimum: 1, maximum: conversation.MaxPage, doc: "The most entries in the page; default 20."}
+	queryParam = parameter{name: "q", in: "query", doc: "Only the conversations with a call that has all these words. It needs search.enabled."}
 	tokenParam = parameter{name: "page_token", in: "query", doc: "The next_page_token of the previous page."}
 
 	endUserParam    = parameter{name: httpapi.EndUserHeader, in: "header", doc: "The person for whom a service acts. Other callers must omit it."}
@@ -100,7 +101,7 @@ func operations() []operation {
 		{
 			method: http.MethodGet, path: "/conversations", id: "list_conversations", serve: (*request).listConversations,
 			summary:    "List the caller's conversations, last used first.",
-			parameters: []parameter{limitParam, tokenParam},
+			parameters: []parameter{limitParam, tokenParam, queryParam},
 			results:    map[int]any{http.StatusOK: conversationList{}},
 		},
 		{

@@ -82,6 +82,14 @@ func (s *Store) Follow(subjects ...store.Subject) (changed <-chan struct{}, stop
 
 // Scrub implements [store.Reports].
 func (s *Store) Scrub(ctx context.Context) (bool, error) {
+	// The search index keeps deleted terms until it merges its segments.
+	err := s.file.Exclusive(ctx, func(db *sql.DB) error {
+		_, err := db.ExecContext(ctx, `insert into call_words_by_term (call_words_by_term) values ('optimize')`)
+		return err
+	})
+	if err != nil {
+		return false, wrap("scrub", err)
+	}
 	done, err := s.file.Scrub(ctx, maxScrubBytes)
 	return done, wrap("scrub", err)
 }

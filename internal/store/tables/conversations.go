@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	listConversations = `select context_id, title, used_at, last_id from conversations
-		where workspace = $1 and owner = $2 and (used_at, last_id) < ($3, $4) order by used_at desc, last_id desc limit $5`
+	ownConversations   = `select context_id, title, used_at, last_id from conversations where workspace = $1 and owner = $2 and `
+	nextConversations  = `(used_at, last_id) < ($3, $4) order by used_at desc, last_id desc limit $5`
+	listConversations  = ownConversations + nextConversations
 	renameConversation = `update conversations set title = $4, renamed = 1 where ` + isConversation
 	touchConversation  = `update conversations set used_at = $4 where ` + isConversation + ` and used_at < $4`
 
@@ -25,7 +26,7 @@ const (
 )
 
 // ListConversations implements [store.Conversations].
-func (t *Tables) ListConversations(ctx context.Context, workspace, owner string, after store.TaskPage, limit int) (all []store.Conversation, err error) {
+func (t *Tables) ListConversations(ctx context.Context, workspace, owner string, after store.TaskPage, limit int, terms ...string) (all []store.Conversation, err error) {
 	if err := checkTexts(workspace, owner, after.ID); err != nil {
 		return nil, err
 	}
@@ -33,9 +34,15 @@ func (t *Tables) ListConversations(ctx context.Context, workspace, owner string,
 	if after.ID == "" {
 		before = math.MaxInt64
 	}
+	query, q := listConversations, &taskQuery{args: []any{workspace, owner, before, after.ID, max(limit, 1)}}
+	if len(terms) > 0 {
+		if query, err = t.searchConversations(ctx, q, terms); err != nil {
+			return nil, err
+		}
+	}
 	err = t.db.Read(ctx, "list conversations", func(r Reader) error {
 		all = nil
-		return r.Query(listConversations, []any{workspace, owner, before, after.ID, max(limit, 1)}, func(scan Scan) error {
+		return r.Query(query, q.args, func(scan Scan) error {
 			c := store.Conversation{ConversationKey: store.ConversationKey{Workspace: workspace, Owner: owner}}
 			var used int64
 			err := scan(&c.ContextID, &c.Title, &used, &c.LastID)

@@ -30,6 +30,8 @@ type job struct {
 	run  func(*engine, *tables.Tables) int
 	// grows marks a job whose total grows with the store.
 	grows bool
+	// single marks a job that reads one call, so that any scan would double its cost.
+	single bool
 }
 
 func (e *engine) succeeds(_ any, err error) {
@@ -78,6 +80,17 @@ func console(f filter, after store.TaskPage) func(*engine, *tables.Tables) int {
 			e.must(err)
 		}
 		return total
+	}
+}
+
+// conversationsWith is the search of an owner who has one conversation.
+func conversationsWith(owner, term string) func(*engine, *tables.Tables) int {
+	return func(e *engine, s *tables.Tables) int {
+		found, err := s.ListConversations(e.t.Context(), "demo", owner, store.TaskPage{}, 20, term)
+		if err != nil || len(found) != 1 {
+			e.t.Fatalf("%s finds %v, %v", owner, found, err)
+		}
+		return len(found)
 	}
 }
 
@@ -178,6 +191,12 @@ func growthJobs() []job {
 		list("common end user, long period", filter{Person: "busy", CreatedAfter: timeOfCall(10 * *storedCalls), CreatedBefore: timeOfCall(1)}),
 		list("long conversation, open", filter{ContextID: "long", Active: true}),
 		list("four common values", filter{Person: "busy", ContextID: "long", Implementation: "bot", Workspaces: demo}),
+		{name: "console: an order number", single: true, run: console(filter{Terms: []string{"order471x"}}, store.TaskPage{})},
+		list("rare word", filter{Terms: []string{"rare"}, Workspaces: demo}),
+		list("rare and common word", filter{Terms: []string{"common", "rare"}}),
+		list("common word", filter{Terms: []string{"common"}, Workspaces: demo}),
+		{name: "own conversations with a rare word", run: conversationsWith("sv::web#busy", "rare")},
+		{name: "own conversations with a common word", run: conversationsWith(ann, "common")},
 		growing(list("agent with 5% of the calls", filter{Implementation: "minor"})),
 		growing(list("the same, in a workspace", filter{Implementation: "minor", Workspaces: demo})),
 		growing(list("all failures", filter{States: failed})),
@@ -224,7 +243,7 @@ func TestCostOfGrowth(t *testing.T) {
 				t.Errorf("%s: the result has changed", j.name)
 			}
 			allowed := 2 * cost[0]
-			if !e.postgres && !j.grows && *storedCalls == fewCalls {
+			if !e.postgres && !j.grows && !j.single && *storedCalls == fewCalls {
 				allowed = cost[0] * 6 / 5 // this file has so few pages that even a scan of them would not double the cost
 			}
 			if cost[1] == 0 || cost[1] > allowed {

@@ -207,7 +207,7 @@ func TestSchemaPage(t *testing.T) {
 		page = fmt.Appendf(page, "| `%s` | `%s` | %s | `%s` |\n", index.name, index.method, index.finds, strings.Join(strings.Fields(definition), " "))
 	}
 	page = append(page, "\n## Tables\n\n| table | primary key | other columns |\n| --- | --- | --- |\n"...)
-	for _, table := range p.column(`select name from sqlite_schema where type = 'table' and name not like 'sqlite%' order by name`) {
+	for _, table := range p.column(`select name from pragma_table_list where type = 'table' and name not like 'sqlite%' order by name`) {
 		key := p.column(`select name from pragma_table_info($1) where pk > 0 order by pk`, table)
 		others := p.column(`select name from pragma_table_info($1) where pk = 0 order by cid`, table)
 		page = fmt.Appendf(page, "| `%s` | %s | %s |\n", table, strings.Join(key, ", "), strings.Join(others, ", "))

@@ -208,6 +208,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.Held {
 		q.where = append(q.where, isOnHold)
 	}
+	if len(f.Terms) > 0 {
+		q.where = append(q.where, q.hasTerms(f.Terms))
+	}
 	if f.NotReplaced {
 		q.where = append(q.where, "gate <> 'replaced'")
 	}

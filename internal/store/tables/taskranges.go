@@ -71,12 +71,16 @@ func (t *Tables) listNewest(ctx context.Context, q *taskQuery, column, limit str
 	if t.o.Lateral { // the indexes lack the id, and PostgreSQL could sort a whole range to order by it
 		ofRange = " order by " + column + " desc fetch first (" + limit + ") rows with ties"
 	}
-	ids := "(select id from (" + q.union("id, "+column, ofRange) + ") as found" + rest + ")"
-	condition := "id in " + ids
+	ids := "select id from (" + q.union("id, "+column, ofRange) + ") as found" + rest
+	return t.listTasks(ctx, q.with+selectTasks+"where "+t.inResult("id", ids)+order, q.args)
+}
+
+// inResult returns the condition that a key is in the result of a query.
+func (t *Tables) inResult(key, query string) string {
 	if t.o.Lateral {
-		condition = "id = any(array" + ids + ")" // a join could scan the table
+		return key + " = any(array(" + query + "))" // a join could scan the table
 	}
-	return t.listTasks(ctx, q.with+selectTasks+"where "+condition+order, q.args)
+	return key + " in (" + query + ")"
 }
 
 // counting returns a query that counts the matching tasks, up to most.

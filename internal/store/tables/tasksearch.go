@@ -178,6 +178,11 @@ func (t *Tables) countAlong(ctx context.Context, path accessPath, f store.TaskFi
 
 // narrowest returns the path with the fewest tasks. It counts up to most of each, and takes the first among equals.
 func (t *Tables) narrowest(ctx context.Context, paths []accessPath, f *store.TaskFilter, most int) (accessPath, error) {
+	if len(f.Terms) > 0 {
+		if rare, err := t.areRare(ctx, f.Terms); rare || err != nil {
+			return t.termPath(f.Terms), err
+		}
+	}
 	best := paths[0]
 	if len(paths) == 1 {
 		return best, nil
@@ -222,7 +227,7 @@ func (t *Tables) SearchTasks(ctx context.Context, f store.TaskFilter, after stor
 	}
 	q.follow(path, f.CreatedAfter, before)
 	tasks, err = t.listNewest(ctx, q, "created_at", q.unplannedLimit(limit))
-	if err != nil || isFirst && len(tasks) < limit {
+	if err != nil || isFirst && len(tasks) < limit || len(f.Terms) > 0 {
 		return tasks, min(len(tasks), most), err
 	}
 	total, err = t.countAlong(ctx, path, f, most)

@@ -21,8 +21,8 @@ import (
 )
 
 // ofStore selects the rows of sqlite_schema that belong to the store. The others belong to SQLite, to the
-// embedded log, or to the migrations, of which each engine has its own record.
-const ofStore = `name not glob 'sqlite_*' and name not glob 'gateway_schema_*'
+// full-text index, to the embedded log, or to the migrations, of which each engine has its own record.
+const ofStore = `name not glob 'sqlite_*' and name not glob 'gateway_schema_*' and name not glob 'call_words_by_term_*'
 	and name not glob 'log_entry_[0-9]*' and name not in ('log_meta', 'log_partition', 'log_producer')`
 
 const openTasks = `(select id from tasks where ended_at = 0)`
@@ -31,6 +31,7 @@ const openTasks = `(select id from tasks where ended_at = 0)`
 var reshaped = map[string]string{
 	"task_events":     `select * from task_events where task_id in ` + openTasks,
 	"packed_events":   `select * from task_events where task_id not in ` + openTasks,
+	"call_words":      `select task_id, ended_at, terms from call_words`,
 	"workspace_bytes": `select *, '' as shard from workspace_bytes`,
 }
 
@@ -48,7 +49,7 @@ func quote(name string) string { return pgx.Identifier{name}.Sanitize() }
 // plan lists the tables to fill. It fails if a table or a column of the source has no place in PostgreSQL,
 // or if a column there has no source.
 func plan(ctx context.Context, from *sql.DB, to *sql.Conn) ([]table, error) {
-	names, err := texts(ctx, from, `select name from sqlite_schema where type = 'table' and `+ofStore)
+	names, err := texts(ctx, from, `select name from sqlite_schema where type = 'table' and rootpage > 0 and `+ofStore) // a virtual table has no page
 	if err != nil {
 		return nil, err
 	}

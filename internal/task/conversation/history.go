@@ -23,6 +23,8 @@ type Reader struct {
 	machine.Actor
 	// Files reports that its client can fetch files.
 	Files bool
+	// staff marks an operator or a viewer, who has no Actor, and from whom no rule hides a call.
+	staff bool
 }
 
 // Calls returns a page of one of the reader's own conversations, newest call first.
@@ -43,6 +45,15 @@ func (s *Service) History(ctx context.Context, r Reader, call *store.Task, q *ae
 		return page, s.addSupplied(ctx, page, call, q.GetLimit())
 	}
 	return s.page(ctx, r, CallsOf(call.Thread().ConversationKey), call, q)
+}
+
+// Around returns a page of the whole conversation of any call, newest first. A call outside a conversation is alone.
+func (s *Service) Around(ctx context.Context, call *store.Task, token string) (*aetherv1.ConversationResponse, error) {
+	f := CallsOf(call.Thread().ConversationKey)
+	if !call.InConversation() || call.Gate == store.GateReplaced {
+		f = store.TaskFilter{IDs: []string{call.ID}}
+	}
+	return s.page(ctx, Reader{staff: true}, f, nil, &aetherv1.ConversationQuery{PageToken: token})
 }
 
 // page returns a page of the calls of a filter. newest is the last one that the reader may see, or nil.
@@ -74,7 +85,7 @@ func (s *Service) page(ctx context.Context, r Reader, f store.TaskFilter, newest
 		t := &calls[i]
 		var entry *aetherv1.ConversationEntry
 		if i < limit {
-			if s.Hidden(r.Actor, t) {
+			if !r.staff && s.Hidden(r.Actor, t) {
 				continue
 			}
 			entry, err = s.entry(ctx, reader, calls[i:min(limit, len(calls))], pin, room)
@@ -110,6 +121,20 @@ func (s *Service) Hidden(a machine.Actor, t *store.Task) bool {
 // Entry returns any task with its request and all its folded events, whose size is bounded.
 func (s *Service) Entry(ctx context.Context, t *store.Task) (*aetherv1.ConversationEntry, error) {
 	return s.entry(ctx, &contents{s: s}, []store.Task{*t}, nil, math.MaxInt)
+}
+
+// EachEntry passes the first 2 MiB of each of some calls to visit. It omits a call that has been deleted.
+func (s *Service) EachEntry(ctx context.Context, calls []store.Task, visit func(*store.Task, *aetherv1.ConversationEntry)) error {
+	reader := &contents{s: s}
+	for i := range calls {
+		entry, err := s.entry(ctx, reader, calls[i:], nil, maxPageBytes)
+		if err == nil {
+			visit(&calls[i], entry)
+		} else if !errors.Is(err, store.ErrNotFound) {
+			return err
+		}
+	}
+	return nil
 }
 
 // entry folds the first of some calls into about room bytes. The request is never cut.

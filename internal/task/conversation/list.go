@@ -24,14 +24,15 @@ func CallsOf(key store.ConversationKey) store.TaskFilter {
 }
 
 // List returns a page of the actor's conversations, last used first. own is their key without a context id.
-func (s *Service) List(ctx context.Context, a machine.Actor, own store.ConversationKey, r *aetherv1.ListConversations) (*aetherv1.ConversationList, error) {
+// With terms of the search index, it returns those that have a matching call.
+func (s *Service) List(ctx context.Context, a machine.Actor, own store.ConversationKey, r *aetherv1.ListConversations, terms []string) (*aetherv1.ConversationList, error) {
 	key := pagetoken.KeyOf(new(CallsOf(own)))
 	after, rejected := pagetoken.Decode(r.GetPageToken(), key)
 	if rejected != nil {
 		return nil, rejected
 	}
 	limit := int(min(cmp.Or(r.GetLimit(), DefaultPage), MaxPage))
-	all, err := s.listWithFormer(ctx, a, own, after, limit+1)
+	all, err := s.listWithFormer(ctx, a, own, after, limit+1, terms)
 	if err != nil {
 		return nil, err
 	}
@@ -53,12 +54,12 @@ func (s *Service) List(ctx context.Context, a machine.Actor, own store.Conversat
 }
 
 // listWithFormer returns the next limit conversations of an owner and those of the actor's former owner, last used first.
-func (s *Service) listWithFormer(ctx context.Context, a machine.Actor, own store.ConversationKey, after store.TaskPage, limit int) ([]store.Conversation, error) {
-	all, err := s.o.Store.ListConversations(ctx, own.Workspace, own.Owner, after, limit)
+func (s *Service) listWithFormer(ctx context.Context, a machine.Actor, own store.ConversationKey, after store.TaskPage, limit int, terms []string) ([]store.Conversation, error) {
+	all, err := s.o.Store.ListConversations(ctx, own.Workspace, own.Owner, after, limit, terms...)
 	if err != nil || a.FormerOwner() == "" {
 		return all, err
 	}
-	former, err := s.o.Store.ListConversations(ctx, own.Workspace, a.FormerOwner(), after, limit)
+	former, err := s.o.Store.ListConversations(ctx, own.Workspace, a.FormerOwner(), after, limit, terms...)
 	all = append(all, former...)
 	slices.SortFunc(all, func(a, b store.Conversation) int {
 		return cmp.Or(b.UsedAt.Compare(a.UsedAt), cmp.Compare(b.LastID, a.LastID))

@@ -27,7 +27,8 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
   const [error, setError] = useState(link?.error ?? "");
   const route = useRoute();
   const view = shownView(route.path[0], ops !== undefined);
-  const section = sections.find((s) => s.name === view);
+  const offered = ops?.viewer ? sections.filter((s) => s.forViewers || (s.name === "chat" && user)) : sections;
+  const section = offered.find((s) => s.name === view);
   const View = section?.views[Math.max(0, route.path.length - 1)];
   const place = href(route.path);
   const main = useRef<HTMLElement>(null);
@@ -88,8 +89,8 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
           <span>Aether<span class="brand-more"> Gateway</span></span>
         </p>
         <div class="who">
-          <span class="who-name" title={[ops && `operator ${ops.subject}`, user && `user ${user.user}`].filter(Boolean).map((s) => plain(String(s))).join(", ")}>
-            {ops ? <span><i class="dot tone-accent" /><bdi>{plain(ops.subject || "operator")}</bdi></span> : null}
+          <span class="who-name" title={[ops && `${ops.viewer ? "viewer" : "operator"} ${ops.subject}`, user && `user ${user.user}`].filter(Boolean).map((s) => plain(String(s))).join(", ")}>
+            {ops ? <span><i class="dot tone-accent" /><bdi>{plain(ops.subject || (ops.viewer ? "viewer" : "operator"))}</bdi></span> : null}
             {user ? <span><i class="dot tone-blue" /><bdi>{plain(user.provider?.name ?? user.user)}</bdi></span> : null}
           </span>
           {!ops && view !== "chat" ? <a href={href(["chat"])}>Chat</a> : null}
@@ -98,7 +99,7 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
         </div>
       </header>
       {ops ? <nav aria-label="Views" class="views">
-        {sections.map((v) => (
+        {offered.map((v) => (
           <a key={v.name} href={href([v.name])} class={v.first ? "first" : undefined} aria-current={view === v.name ? "page" : undefined}>
             <svg viewBox="0 0 24 24" aria-hidden="true"><path d={v.icon} /></svg>{v.title}
             {v.name === "chat" && view !== "chat" && talk ? <Unread talk={talk} /> : null}
@@ -108,7 +109,7 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
       <main ref={main} tabIndex={-1}>
         {error ? <p class="trouble" role="alert">{plain(error)}</p> : null}
         {needed ? <Need role={view === "chat" ? "user" : "operator"} admin={parts.operator} /> : null}
-        {admin && View ? <View key={`${place} ${ops?.token}`} admin={admin} route={route} /> : null}
+        {admin && View ? <View key={`${place} ${ops?.token}`} admin={admin} route={route} viewer={ops?.viewer} /> : null}
         {admin && !View && view !== "chat" ? <Page id="unknown" title="Not found" about="The console has no view at this URL.">{null}</Page> : null}
         {!needed && view === "chat" && talk ? <Chat key={talk.credential.user} talk={talk} /> : null}
       </main>

@@ -86,7 +86,7 @@ function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace, 
   );
 }
 
-function Bubble({ passage: p, children }: { passage: Passage; children: ComponentChildren }) {
+export function Bubble({ passage: p, children }: { passage: Passage; children: ComponentChildren }) {
   const input = p.kind === "input";
   return (
     <div class={input ? "bubble out" : `bubble in ${p.kind}`} data-testid={p.kind}>

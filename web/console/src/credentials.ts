@@ -11,6 +11,8 @@ export interface Credential {
   /** Milliseconds; 0 if the token does not say. */
   expiresAt: number;
   provider?: ProviderSignIn;
+  /** It is a viewer's, which takes the place of an operator's. */
+  viewer?: boolean;
 }
 
 /** The result of a sign-in at an identity provider, whose token has none of the gateway's claims. */
@@ -106,8 +108,8 @@ const changed = new EventTarget();
 export function credential(role: Role): Credential | undefined {
   const stored = kept.get(names[role]);
   if (stored === "") return undefined;
-  const [token = "", user = "", details = ""] = stored.split("\n");
-  const c = credentialOf(token);
+  const [token = "", user = "", details = "", kind = kindOf(token)] = stored.split("\n");
+  const c = { ...credentialOf(token), ...(kind === "viewer" && { viewer: true }) };
   if (details !== "") {
     const provider = JSON.parse(details) as ProviderSignIn;
     return { ...c, user, workspaces: provider.workspaces, provider };
@@ -116,8 +118,9 @@ export function credential(role: Role): Credential | undefined {
 }
 
 /** Signs in; user names whose token it is, if it does not say so itself. */
-export function signIn(role: Role, token: string, user = "", provider?: ProviderSignIn): void {
-  kept.set(names[role], [token, user, provider ? JSON.stringify(provider) : ""].join("\n").trimEnd());
+export function signIn(role: Role | "viewer", token: string, user = "", provider?: ProviderSignIn): void {
+  const viewer = role === "viewer";
+  kept.set(names[viewer ? "operator" : role], [token, user, provider ? JSON.stringify(provider) : "", viewer ? role : ""].join("\n").trimEnd());
   changed.dispatchEvent(new Event("change"));
 }
 

@@ -16,7 +16,7 @@ interface Pending {
 }
 
 interface SignedIn {
-  role: Role;
+  role: Role | "viewer";
   token: string;
   idToken: string;
   refresh: string;

@@ -10,6 +10,8 @@ import { Address, Name, Time, Trouble } from "./ui.tsx";
 export interface ViewProps {
   admin: Operator;
   route: Route;
+  /** The credential may only read calls. */
+  viewer?: boolean;
 }
 
 /** A link's label and target. */

@@ -8,6 +8,7 @@ import { AgentPage, Agents } from "./views/agents.tsx";
 import { Audit, AuditPage } from "./views/audit.tsx";
 import { CallPage } from "./views/call.tsx";
 import { Calls } from "./views/calls.tsx";
+import { CallTranscript } from "./views/calltranscript.tsx";
 import { DeadLetterPage, DeadLetters } from "./views/deadletters.tsx";
 import { KeyPage, Keys } from "./views/keys.tsx";
 import { Messages } from "./views/messages.tsx";
@@ -25,6 +26,8 @@ export interface Section {
   title: string;
   /** It begins a group in the navigation. */
   first?: boolean;
+  /** A viewer may open it. */
+  forViewers?: boolean;
   /** An SVG path in a box of 24 by 24. */
   icon: string;
   /** The operator's views for a URL without an id, with one, and with two. */
@@ -33,7 +36,7 @@ export interface Section {
 
 /** The sections, in the order of the navigation. Chat is a user's view, which the app shows itself. */
 export const sections: readonly Section[] = [
-  { name: "calls", title: "Calls", icon: "M4 5h16M7 5v14h4M7 12h4M14 12h6M14 19h4", views: [Calls, CallPage] },
+  { name: "calls", title: "Calls", icon: "M4 5h16M7 5v14h4M7 12h4M14 12h6M14 19h4", views: [Calls, CallPage, CallTranscript], forViewers: true },
   { name: "live", title: "Live", icon: "M3 13h4l3-8 4 14 3-6h4", views: [Live] },
   { name: "tasks", title: "Tasks", icon: "M4 6h10M4 12h16M4 18h7M17 17l2 2 3-4", views: [Tasks, TaskPage] },
   { name: "schedules", title: "Schedules", icon: "M20 12a8 8 0 1 1-16 0 8 8 0 0 1 16 0zM12 8v4l3 2", views: [Schedules, SchedulePage] },

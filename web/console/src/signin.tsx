@@ -16,7 +16,7 @@ export async function enter(token: string, user: string, role: Role | "any", adm
   if (role === "user" && kind === "operator") {
     throw new Error("This is an operator token, but this view needs a user token. Nothing was changed.");
   }
-  if (kind !== "" && kind !== "operator" && kind !== "user") {
+  if (kind !== "" && kind !== "operator" && kind !== "viewer" && kind !== "user") {
     throw new Error(`This token is of kind ${kind}. The console needs an operator token, or a user token to chat.`);
   }
   if (kind === "user") {
@@ -33,11 +33,11 @@ export async function enter(token: string, user: string, role: Role | "any", adm
     throw new Error(claimsOf(token) === undefined ? "Also enter the user that this key belongs to." : "This is not a user token.");
   }
   try {
-    await admin(token).serverInfo({}, { timeoutMs: 10_000 });
+    const { viewer } = await admin(token).serverInfo({}, { timeoutMs: 10_000 });
+    signIn(viewer ? "viewer" : "operator", token);
   } catch (e) {
     throw new Error(reasonOf(e));
   }
-  signIn("operator", token);
 }
 
 /** The form that takes a token. */
@@ -101,7 +101,7 @@ export function Welcome({ error, busy, admin }: { error: string; busy: boolean; 
   const providers = useProviders();
   const byToken = (
     <>
-      <p>Sign in with an operator token to monitor and manage the deployment, or with a user token to chat with agents.</p>
+      <p>Sign in with an operator token to monitor and manage the deployment, with a viewer token to read calls, or with a user token to chat with agents.</p>
       <SignIn role="any" error={providers?.length ? "" : error} admin={admin} />
       <p class="note">On the gateway’s host, <code>gateway console</code> prints a link that signs you in.</p>
     </>

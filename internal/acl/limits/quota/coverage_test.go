@@ -28,6 +28,7 @@ const (
 	byDefaults   = "at most store.MaxCallDefaults small rows per workspace"
 	byFileRefs   = "a small row per reference to a file, which counts in its call"
 	bySchedules  = "at most 10,000 rows of about 24 KiB per workspace"
+	byWords      = "a term for each distinct word in at most 192 KiB of a call, whose text counts"
 	noGrowth     = "it adds no bytes that a client chooses"
 )
 
@@ -42,6 +43,7 @@ var exemptTables = map[string]string{
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
 	"call_tokens": byTasks, "daily_usage": "a small row per day, root caller and implementation, for 400 days",
 	"webhook_deliveries": "at most 100,000 small rows for each endpoint that an operator names",
+	"call_words":         byWords,
 	"schedules":          bySchedules,
 	"witnesses":          "a small row per commit, which the indexer removes within seconds",
 	"stored":             byCounts, "stored_upto": byDeployment,
@@ -66,6 +68,7 @@ var unguardedWrites = map[string]string{
 	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
 	"PinHistory":   "at most store.MaxPinned ids once per call, which count",
 	"SaveSchedule": bySchedules,
+	"IndexCalls":   byWords,
 	"WaitTask":     byWaits,
 	"LinkFile":     byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
@@ -79,7 +82,7 @@ var removal = regexp.MustCompile(`^(Expire|Purge|Remove|Delete|Forget|Trim)`)
 
 func TestEveryTableIsCountedOrBounded(t *testing.T) {
 	t.Parallel()
-	rows, err := newFile(t).Read().QueryContext(t.Context(), `select name from sqlite_schema where type = 'table' and name not like 'sqlite%'`)
+	rows, err := newFile(t).Read().QueryContext(t.Context(), `select name from pragma_table_list where type = 'table' and name not like 'sqlite%'`)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ async function loadTree(admin: Operator, callId: string, signal: AbortSignal): P
 }
 
 /** A call within its tree. */
-export function CallPage({ admin, route }: ViewProps): JSX.Element {
+export function CallPage({ admin, route, viewer = false }: ViewProps): JSX.Element {
   const id = route.path[1] ?? "";
   const loaded = useLoad((signal) => loadTree(admin, id, signal), live);
   const nodes = loaded.value?.nodes ?? [];
@@ -37,7 +37,7 @@ export function CallPage({ admin, route }: ViewProps): JSX.Element {
     <Page
       id="call" parent={["Calls", href(["calls"])]} about={<Name text={id} class="id" />}
       title={node ? <><Name text={titleOf(node.call)} /> {statusBadge(stateOf(node.call))}</> : "Call"}
-      actions={node && <Actions admin={admin} call={node.call} nodes={nodes} done={loaded.again} />}
+      actions={node && !viewer && <Actions admin={admin} call={node.call} nodes={nodes} done={loaded.again} />}
     >
       <Status of={loaded} />
       {node ? (
@@ -47,10 +47,10 @@ export function CallPage({ admin, route }: ViewProps): JSX.Element {
             <Tree nodes={nodes} selected={id} />
           </Panel>
           <CallHold call={node.call} />
-          <CallFailures admin={admin} calls={[...new Set([...(node.depth === 0 ? causesOf(nodes) : []), node])].map((n) => n.call)} />
+          {viewer ? null : <CallFailures admin={admin} calls={[...new Set([...(node.depth === 0 ? causesOf(nodes) : []), node])].map((n) => n.call)} />}
           <div class="split">
-            <CallTimeline admin={admin} node={node} />
-            <Summary call={node.call} />
+            <CallTimeline admin={admin} node={node} viewer={viewer} />
+            <Summary call={node.call} viewer={viewer} />
           </div>
         </>
       ) : null}
@@ -149,13 +149,14 @@ function Tree({ nodes, selected }: { nodes: readonly Node[]; selected: string })
   );
 }
 
-function Summary({ call: c }: { call: Call }): JSX.Element {
-  const links: Link[] = [["Calls of the user", href(["calls"], { user: c.caller })], ["Attempts and metadata", href(["tasks", c.callId])]];
+function Summary({ call: c, viewer }: { call: Call; viewer: boolean }): JSX.Element {
+  const links: Link[] = [["Calls of the user", href(["calls"], { user: c.caller })], ["Transcript", href(["calls", c.callId, "transcript"])]];
+  if (!viewer) links.push(["Attempts and metadata", href(["tasks", c.callId])]);
   if (c.contextId) links.unshift(["Conversation", href(["calls"], { user: c.caller, workspace: c.workspace, context: c.contextId })]);
   return (
     <Panel title="Summary">
       <Facts facts={[
-        ["User", userOf(c)], ["Agent", addressLink(c.target)], ["Worker", addressLink(c.worker)], ["Attempt", `${c.attempt} of ${Math.max(c.attempt, c.maxAttempts)}`],
+        ["User", userOf(c)], ["Agent", viewer ? c.target : addressLink(c.target)], ["Worker", viewer ? c.worker : addressLink(c.worker)], ["Attempt", `${c.attempt} of ${Math.max(c.attempt, c.maxAttempts)}`],
         ["Version", c.version ? String(c.version) : ""], ["Created", when(c.createdAt)], ["Ended", when(c.endedAtMs / 1000n)], ["Deadline", when(c.deadlineAtMs / 1000n)], ["Tokens", tokens([c])],
       ]} />
       <Related links={links} />

@@ -36,9 +36,12 @@ const layout: Layout<Call> = {
   ],
 };
 
+/** A match of a search for words opens its conversation. */
+const matches: Layout<Call> = { ...layout, linkOf: (c) => href(["calls", c.callId, "transcript"]) };
+
 /** The calls of all users. A search by agent or by state also finds sub-calls. */
 export function Calls({ admin, route }: ViewProps): JSX.Element {
-  const { user, agent = "", state = "", workspace, context: contextId } = route.query;
+  const { user, agent = "", state = "", workspace, context: contextId, search } = route.query;
   const page = useRows(route, live, async (paging, signal) => {
     const filter = {
       user, endUsers: true, workspace, contextId, roots: !agent && !state && !contextId,
@@ -46,13 +49,14 @@ export function Calls({ admin, route }: ViewProps): JSX.Element {
       statuses: state === "waiting" ? waiting : [state].filter((s) => s && s !== "open" && s !== "held"), held: state === "held",
       ...(agent.includes("::") ? { target: agent } : { implementation: agent }),
     };
-    const r = await admin.listCalls({ ...paging, pageToken: paging.pageToken.replace(/^\d+~/, ""), filter, details: true }, { signal });
+    const r = await admin.listCalls({ ...paging, pageToken: paging.pageToken.replace(/^\d+~/, ""), filter, search, details: true }, { signal });
     return { rows: r.calls, next: r.nextPageToken && `${filter.sinceMs}~${r.nextPageToken}`, total: r.total, atLeast: !r.totalExact };
   });
   return (
     <Page id="calls" title="Calls" about="The audit log records your reads of requests and answers.">
       <div class="call-list">
-        <List route={route} page={page} layout={layout} empty={Object.keys(route.query).length > 0 ? "No call matches. Names are exact and case-sensitive." : "There are no calls yet."}>
+        <List route={route} page={page} layout={search ? matches : layout} empty={Object.keys(route.query).length > 0 ? "No call matches. Names are exact and case-sensitive." : "There are no calls yet."}>
+          <Search route={route} name="search" label="Words" placeholder="such as an order number" />
           <Search route={route} name="user" label="User" placeholder="id or end user" />
           <Search route={route} name="agent" label="Agent" placeholder="name or address" />
           <Search route={route} name="workspace" label="Workspace" placeholder="all" />

@@ -13,7 +13,7 @@ import { Badge, Name, Panel, Trouble } from "../ui.tsx";
 import { toneOf } from "./tasks.tsx";
 
 /** The request, the events, the steps and the children of one call, in the order of their times. */
-export function CallTimeline({ admin, node: { call, children } }: { admin: Operator; node: Node }): JSX.Element {
+export function CallTimeline({ admin, node: { call, children }, viewer }: { admin: Operator; node: Node; viewer: boolean }): JSX.Element {
   const [timeline] = useState(() => new Timeline());
   const [withdrawn, showWithdrawn] = useState(false);
   const events = useLoad(async (signal) => {
@@ -25,7 +25,7 @@ export function CallTimeline({ admin, node: { call, children } }: { admin: Opera
   useEffect(() => {
     if (events.value?.moreEvents) events.again();
   });
-  const steps = useLoad((signal) => admin.listCallSteps({ callId: call.callId, includeData: true }, { signal }), once, `${call.stepCount} ${call.status}`);
+  const steps = useLoad((signal) => admin.listCallSteps({ callId: call.callId, includeData: !viewer }, { signal }), once, `${call.stepCount} ${call.status}`);
   const stored = steps.value ?? steps.previous;
   const entries: Entry[] = [
     ...timeline.entries.filter((e) => withdrawn || e.output !== "withdrawn"),
@@ -41,7 +41,7 @@ export function CallTimeline({ admin, node: { call, children } }: { admin: Opera
       <Trouble text={steps.error} />
       {timeline.omitted > 0 ? <p class="note">The first {counted(timeline.omitted, "event is", "events are")} not shown.</p> : null}
       {stored?.nextPageToken ? <p class="note">Some steps are not shown. <code>gateway calls steps</code> prints all.</p> : null}
-      <ol class="call-events" data-testid="timeline">{entries.map((e) => <EntryView key={e.key} entry={e} call={call} linkOf={linkOf} />)}</ol>
+      <ol class="call-events" data-testid="timeline">{entries.map((e) => <EntryView key={e.key} entry={e} call={call} linkOf={viewer ? undefined : linkOf} />)}</ol>
     </Panel>
   );
 }
@@ -67,7 +67,7 @@ function StepTiming({ entry: { atMs, timing, tone }, call }: { entry: Entry; cal
   );
 }
 
-function EntryView({ entry: e, call, linkOf }: { entry: Entry; call: Call; linkOf: (fileId: string) => Promise<string> }): JSX.Element {
+function EntryView({ entry: e, call, linkOf }: { entry: Entry; call: Call; linkOf?: (fileId: string) => Promise<string> }): JSX.Element {
   const tone = e.tone || toneOf(e.label);
   const title = <Name text={line(e.title)} />;
   const label = `${e.label} ${e.key}`;
@@ -83,7 +83,9 @@ function EntryView({ entry: e, call, linkOf }: { entry: Entry; call: Call; linkO
           </details>
         ) : head}
         {e.notes?.map((note) => <p key={note} class="note"><Name text={note} /></p>)}
-        <StoredFiles files={(e.files ?? []).map(({ id, name, size }) => ({ id, name, size: Number(size), link: () => linkOf(id) }))} />
+        {linkOf
+          ? <StoredFiles files={(e.files ?? []).map(({ id, name, size }) => ({ id, name, size: Number(size), link: () => linkOf(id) }))} />
+          : e.files?.map((file) => <p key={file.id} class="note"><Name text={line(file.name)} /></p>)}
       </div>
     </li>
   );

@@ -1,0 +1,22 @@
+package store
+
+import "context"
+
+// CallWords is the entry of a root call in the search index. The store deletes it with its call.
+type CallWords struct {
+	// Call is the state of the call in which the words were read.
+	Call *Task
+	// Terms stand for the words. They have one length, and consist of lower-case ASCII letters and digits.
+	Terms []string
+}
+
+// SearchIndex keeps the index that [TaskFilter.Terms] searches. Its methods are safe to retry.
+type SearchIndex interface {
+	// TaskIDsBefore returns the ids of up to limit tasks, in descending order. An empty id begins at the highest.
+	TaskIDsBefore(ctx context.Context, id string, limit int) ([]string, error)
+	// UnindexedCalls returns the root calls among some tasks that have no entry, or one from before their end.
+	UnindexedCalls(ctx context.Context, ids []string) ([]Task, error)
+	// IndexCalls stores entries and returns their number. It skips a call that another writer has locked, and
+	// one that has ended or was deleted since it was read.
+	IndexCalls(ctx context.Context, entries []CallWords) (int64, error)
+}
