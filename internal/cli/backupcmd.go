@@ -37,13 +37,17 @@ func (c *backupCmd) Run(p *program) error {
 		return err
 	}
 	advice := "the file holds the signing key, so keep it secret"
-	switch record := servedRecord(ctx, dir.Path); {
+	record := servedRecord(ctx, dir.Path)
+	switch {
 	case record.Store != "":
 		advice = "keep it secret; the calls and conversations are in PostgreSQL, and need pg_dump"
 	case record.Log != "":
 		advice = "keep it secret, and save the configuration and its signing key separately"
 	}
 	_, err = fmt.Fprintf(p.stdout, "saved %s in %s (%d bytes); %s\n", dir.Path, c.File, size, advice)
+	if c.DataDir == "" && record.Log == "" {
+		fmt.Fprintln(p.stdout, "this is the data of gateway dev; for that of gateway serve, add --data-dir")
+	}
 	return err
 }
 

@@ -127,6 +127,9 @@ func (c *doctorCmd) Run(p *program) error {
 	}
 	if len(problems) == 0 {
 		examineFeatures(&features, cfg, p.getenv)
+		if public := cfg.HTTP.PublicURL; public != "" && strings.TrimSuffix(public, "/") != strings.TrimSuffix(c.HTTPURL, "/") {
+			features.add(levelOff, "doctor has not checked that callbacks and photos arrive; while the gateway runs, add --http-url "+public, "")
+		}
 	}
 	return c.print(p, slices.Concat(findings, directory.findings, deployment.findings, features.findings))
 }

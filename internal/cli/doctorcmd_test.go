@@ -4,6 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -103,4 +106,18 @@ func TestDoctorNamesAnOldTransaction(t *testing.T) {
 	if !strings.Contains(out, fmt.Sprint("a transaction of process ", backup.PgConn().PID())) || !strings.Contains(out, "pg_dump") {
 		t.Errorf("with an open snapshot:\n%s", out)
 	}
+}
+
+func TestDoctorNamesAProxyThatRejectsPhotos(t *testing.T) {
+	t.Parallel()
+	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/grpc-web")
+		if size, _ := io.Copy(io.Discard, r.Body); size > 1<<20 {
+			w.WriteHeader(http.StatusRequestEntityTooLarge)
+		}
+	}))
+	defer proxy.Close()
+	s := initSite(t)
+	s.expect(0, "add --http-url", "doctor")
+	s.expect(1, "rejects most photos", "doctor", "--http-url", proxy.URL)
 }

@@ -96,16 +96,19 @@ func examineGRPCProxy(ctx context.Context, r *report, text, caFile string) {
 		return
 	}
 	defer p.transport.CloseIdleConnections()
-	if !p.reaches(ctx, r, path, contentType) {
-		return
+	if p.reaches(ctx, r, path, contentType) && p.takesLargeBody(ctx, r, path, contentType, "cuts every session that has sent that much") {
+		r.ok("gRPC reaches a gateway, and the proxy accepts a request of %d MiB", probeBytes>>20)
 	}
+}
+
+// takesLargeBody reports a proxy's limit on the size of a request, with its effect.
+func (p *prober) takesLargeBody(ctx context.Context, r *report, path, contentType, effect string) bool {
 	response, err := p.post(ctx, path, make([]byte, probeBytes), "Content-Type", contentType) //nolint:bodyclose // post closes it
 	if err == nil && response.StatusCode == http.StatusRequestEntityTooLarge {
-		r.add(levelProblem, "the proxy limits the size of a request, and so cuts every session that has sent that much",
-			"in nginx, set client_max_body_size 0"+proxyAdvice)
-		return
+		r.add(levelProblem, "the proxy limits the size of a request, and so "+effect, "in nginx, set client_max_body_size 0"+proxyAdvice)
+		return false
 	}
-	r.ok("gRPC reaches a gateway, and the proxy accepts a request of %d MiB", probeBytes>>20)
+	return true
 }
 
 func examineHTTPProxy(ctx context.Context, r *report, text, caFile string) {
@@ -119,6 +122,7 @@ func examineHTTPProxy(ctx context.Context, r *report, text, caFile string) {
 	if !p.reaches(ctx, r, path, contentType) {
 		return
 	}
+	p.takesLargeBody(ctx, r, "files/ws/doctor/probe", "application/octet-stream", "rejects most photos")
 	response, err := p.post(ctx, path, emptyMessage, "Content-Type", contentType, "Origin", p.base.Scheme+"://"+p.base.Host) //nolint:bodyclose // post closes it
 	if r.failed(err) {
 		return

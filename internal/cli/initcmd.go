@@ -26,7 +26,7 @@ type initCmd struct {
 
 const initialConfig = `# "gateway doctor --config FILE" checks this file, and "gateway config print FILE" lists all keys.
 
-# The calls, conversations, messages and files. Save them with "gateway backup".
+# The calls, conversations, messages and files. Save them with "gateway backup FILE --data-dir DIR".
 data_dir: %s
 jwt:
   # Anyone who reads this key can create any token. Keep a copy: a backup does not hold it.
@@ -70,6 +70,8 @@ Check and start the gateway:
   %[1]s serve --config %[2]s
 Create a token for operator commands, which read it from AETHER_TOKEN:
   %[1]s token create --key-file %[3]s --kind operator
+Back up the data, also while the gateway runs:
+  %[1]s backup aether.tar.gz --data-dir %[4]s
 `
 
 // Run checks its arguments before it writes anything, and removes its two files after a failure.

@@ -8,7 +8,10 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
+	"path/filepath"
 
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/binding"
@@ -38,6 +41,9 @@ func (c *moveCmd) Run(p *program) error {
 	if cfg.EmbeddedStore() {
 		return errors.New("the configuration names no destination: set postgres.url to an empty database")
 	}
+	if err := c.checkSource(cfg.DataDir); err != nil {
+		return err
+	}
 	ctx, cancel := p.untilSignal()
 	defer cancel()
 	m := &move{p: p, cfg: cfg, log: newLogger(p.stderr, "warn", "text"), discard: c.DiscardMessages}
@@ -58,6 +64,17 @@ func (c *moveCmd) Run(p *program) error {
 	}
 	_, err = fmt.Fprintf(p.stdout, "the store is in PostgreSQL, and the log in %s; start `%s serve` with this configuration, and make a new backup\n", log, p.name())
 	return err
+}
+
+// checkSource rejects the configuration in a copy of the directory of `gateway init`, which still names the original's data.
+func (c *moveCmd) checkSource(configured string) error {
+	beside := filepath.Join(filepath.Dir(input.Path(c.Config)), "data")
+	other, _ := os.Stat(filepath.Join(beside, devStateFile))
+	source, _ := os.Stat(filepath.Join(configured, devStateFile))
+	if c.DataDir == "" && other != nil && !os.SameFile(source, other) {
+		return usagef("data_dir is %s, but %s has a database too; name the one to move with --data-dir", configured, beside)
+	}
+	return nil
 }
 
 // move is one run of gateway move. It derives its steps from the two records, so a further run continues it.

@@ -86,6 +86,8 @@ func TestMoveContinuesAndNeverReplacesNewerData(t *testing.T) {
 	s.expect(1, "run `gateway move`", "doctor")
 	s.expect(0, "   1  not applied", "migrate", "status")
 
+	s.with("AETHER_DATA_DIR="+s.snapshot()).expect(2, "name the one to move", "move")
+
 	// After a kill between the commit of the copy and the hand-over, the source goes on.
 	before := s.snapshot()
 	s.copyOnly()
