@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -32,8 +33,16 @@ func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, re
 	if len(calls) == MaxPage {
 		next = pagetoken.Encode(pageAfter(calls), key)
 	}
+	calls = slices.DeleteFunc(calls, func(t store.Task) bool { return machine.IsCleanup(&t) && !namesCleanup(&f, &t) })
 	cancelled, err = s.cancelAll(ctx, calls, f.States, reason)
 	return cancelled, next, s.rejection(err)
+}
+
+// namesCleanup reports whether a filter means a clean-up that it matches: by its id, or by an agent that is not also
+// its parent's. Any other cancellation must leave it to undo the parent's steps.
+func namesCleanup(f *store.TaskFilter, cleanup *store.Task) bool {
+	parent, _ := address.Parse(cleanup.Creator) // a worker has an address
+	return len(f.IDs) > 0 || f.Target+f.Implementation != "" && parent.Implementation() != cleanup.Implementation
 }
 
 // pageAfter returns the position after the last of some tasks.

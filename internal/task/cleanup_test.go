@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -74,5 +75,29 @@ func TestErasureStartsNoCleanup(t *testing.T) {
 		}
 		synctest.Wait()
 		s.wantState(cleanup, store.TaskCancelled)
+	})
+}
+
+func TestBulkCommandsLetACleanupDoItsWork(t *testing.T) {
+	onStage(t, func(s *stage) {
+		worker, janitor := s.replica(s.a, "bot", true), s.replica(s.b, "janitor", true)
+		s.call(person("alice"), "bot", nil)
+		r := s.begin(worker)
+		cleanup := r.cleanup()
+		r.ask("Go?", nil)
+		cancelOne := func(f store.TaskFilter) {
+			if n, _, err := s.a.Tasks.CancelCalls(s.t.Context(), f, "", "typo"); n != 1 || err != nil {
+				s.t.Fatalf("cancelled %d calls: %v", n, err)
+			}
+		}
+		cancelOne(store.TaskFilter{RootCaller: "us::alice::"})
+		time.Sleep(time.Second)
+		r = s.begin(janitor)
+		s.operate(s.b, &r.x.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: cleanup, Turn: r.turn}, "")
+		s.wantState(cleanup, store.TaskFailed)
+		if results, _, err := s.a.Tasks.RetryCalls(s.t.Context(), task.BulkRetry{}, ""); err != nil || len(results) != 1 || results[0].Skipped != "" {
+			s.t.Fatalf("the retry: %v, %v", results, err)
+		}
+		cancelOne(store.TaskFilter{Implementation: "janitor"})
 	})
 }

@@ -21,7 +21,7 @@ const (
 	retriesAtOnce = 4
 )
 
-// BulkRetry selects failed root calls for a new attempt. It lists failed detached children as skipped.
+// BulkRetry selects failed root calls and clean-ups for a new attempt. It lists other failed detached children as skipped.
 type BulkRetry struct {
 	Filter store.TaskFilter
 	// Until omits the calls that failed later, unless it is zero. Cause omits those whose cause lacks this text.
@@ -86,7 +86,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 
 // retryCall retries the attempt that a list has shown. A dry run makes the same decision, and stores nothing.
 func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetry) error {
-	if listed.Link == store.LinkDetached {
+	if listed.Link == store.LinkDetached && !machine.IsCleanup(listed) {
 		return notRetried("it is a detached child, and its parent may have acted on the failure; see `tasks retry`")
 	}
 	u := update{input: func(t *store.Task) (machine.Input, error) {

@@ -48,7 +48,7 @@ export function ChatHead({ talk, selection, name, announce, showLists }: Props):
         <>
           <button type="button" class="small wide-only" onClick={() => selection.open(address)}>New conversation</button>
           <Action small label="Rename" question="Rename the conversation" inputs={[{ name: "title", label: "Title", required: true }]} run={rename} done={announce} />
-          <Action small destructive label="Delete" question="Delete the conversation?" run={remove}>It is deleted on all your devices, and cannot be restored.</Action>
+          <Action small destructive label="Delete" question="Delete the conversation?" run={remove}>It is deleted on all your devices, and cannot be restored. Open requests end at once, and the agent undoes nothing that it has done for them, so stop those first.</Action>
         </>
       ) : null}
       {!calls && talk.history.others().includes(address) ? <button type="button" class="small" onClick={() => talk.forget(address)}>Clear conversation</button> : null}

@@ -64,11 +64,14 @@ function tokens(calls: readonly Call[], prefix = ""): string {
   return input + output > 0n ? `${prefix}${exact(input)} in, ${exact(output)} out` : "";
 }
 
+/** Reports whether a call is a clean-up whose parent is still open. No other call waits for one before it has begun. */
+const awaitsParent = (c: Call): boolean => c.link === "detached" && c.status === "waiting_dependency" && c.startedAtMs === 0n;
+
 function Actions({ admin, call, nodes, done }: { admin: Operator; call: Call; nodes: readonly Node[]; done: () => void }): JSX.Element {
-  const open = nodes.filter((n) => !ended.has(n.call.status)).length;
+  const open = nodes.filter((n) => !ended.has(n.call.status) && !awaitsParent(n.call)).length;
   const cancel = async (reason: string): Promise<undefined> => {
     // The root does not end its detached and plain descendants.
-    const independent = nodes.filter((n) => n.call.link !== "child" && !ended.has(n.call.status));
+    const independent = nodes.filter((n) => n.call.link !== "child" && !ended.has(n.call.status) && !awaitsParent(n.call));
     for (const n of independent) await admin.cancelCalls({ filter: { callId: n.call.callId }, reason });
     return undefined;
   };
@@ -84,7 +87,7 @@ function Actions({ admin, call, nodes, done }: { admin: Operator; call: Call; no
           label="Cancel" confirm="Cancel the tree" question={`Cancel the tree with its ${counted(open, "open call")}?`} destructive done={done}
           inputs={[{ name: "reason", label: "Reason" }]} run={(value) => cancel(value("reason") || "cancelled by an operator")}
         >
-          The gateway stops the handlers, also those of detached calls. The caller receives the reason.
+          The gateway stops the handlers, also those of detached calls. The caller receives the reason, and waiting clean-ups start.
         </Action>
       ) : null}
     </>
@@ -94,7 +97,7 @@ function Actions({ admin, call, nodes, done }: { admin: Operator; call: Call; no
 /** The deepest calls that hold up the tree, or that have made it fail. */
 function causesOf(nodes: readonly Node[]): Node[] {
   const failed = nodes[0]?.call.status === "failed";
-  const counts = (c: Call): boolean => (failed ? c.status === "failed" : !ended.has(c.status));
+  const counts = (c: Call): boolean => (failed ? c.status === "failed" : !ended.has(c.status) && !awaitsParent(c));
   return nodes.filter((n) => counts(n.call) && (n.call.status === "queued" || n.call.held || !n.children.some(counts)) && explain(n.call)).slice(0, maxCauses);
 }
 
