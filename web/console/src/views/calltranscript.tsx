@@ -57,13 +57,12 @@ function StoredCall({ entry, task, selected }: { entry: ConversationEntry; task:
   const t = Transcript.of({ task, events, messages: [], truncated: entry.truncated });
   const usage = events.map(standardEventOf).filter((e) => e?.type === "usage");
   const sum = (key: "inputTokens" | "outputTokens"): string => exact(usage.reduce((n, u) => n + u[key], 0));
-  const senders = new Map(events.map((e) => [e.seq, e.by]));
   const notes = [usage.length > 0 && `tokens: ${sum("inputTokens")} in, ${sum("outputTokens")} out`, t.ended && t.reason, t.truncated && "its end is not shown"];
   return (
     <div class="call" data-testid="call" aria-current={selected ? "true" : undefined}>
       {t.passages.map((p, i) => p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : (
         <Bubble key={`${i}${p.kind}`} passage={p}>
-          {p.kind === "input" ? <p class="bubble-foot">{i === 0 ? <Time ms={t.at} /> : <Name text={senders.get(p.seq) ?? ""} />}</p> : null}
+          {i === 0 ? <p class="bubble-foot"><Time ms={t.at} /></p> : null}
         </Bubble>
       ))}
       <p class="note">{statusBadge(t.held ? "held" : t.status)} <Name text={notes.filter(Boolean).join(" · ")} /> <a href={href(["calls", t.id])}>Open the call</a></p>
