@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -85,7 +86,9 @@ func (x *sender) tryAll(ctx context.Context, deliveries []store.WebhookDelivery)
 	return failures
 }
 
+// try sends a delivery, and sets its DueMS to the time of the response's Retry-After, or to 0.
 func (x *sender) try(ctx context.Context, d *store.WebhookDelivery) error {
+	d.DueMS = 0
 	request, err := x.request(ctx, d, x.s.o.Now())
 	if err != nil {
 		return err
@@ -96,6 +99,12 @@ func (x *sender) try(ctx context.Context, d *store.WebhookDelivery) error {
 	}
 	defer response.Body.Close()
 	_, _ = io.CopyN(io.Discard, response.Body, maxResponse) // so that the connection can be used again
+	after := response.Header.Get("Retry-After")
+	if delay, err := time.ParseDuration(after + "s"); err == nil {
+		d.DueMS = x.s.o.Now().Add(delay).UnixMilli()
+	} else if at, err := http.ParseTime(after); err == nil {
+		d.DueMS = at.UnixMilli()
+	}
 	if response.StatusCode/100 != 2 {
 		return fmt.Errorf("the endpoint responded with the status %d", response.StatusCode)
 	}
@@ -104,6 +113,7 @@ func (x *sender) try(ctx context.Context, d *store.WebhookDelivery) error {
 
 // settle counts the result of a try, and sets when the delivery is due again, if ever.
 func (x *sender) settle(d *store.WebhookDelivery, failure error) {
+	asked := time.UnixMilli(d.DueMS)
 	d.DueMS = 0
 	if failure == nil {
 		x.s.Delivered.Add(1)
@@ -116,7 +126,7 @@ func (x *sender) settle(d *store.WebhookDelivery, failure error) {
 		return
 	}
 	now := x.s.o.Now()
-	d.DueMS = now.Add(backoff[d.Tries-1]).UnixMilli()
+	d.DueMS = now.Add(min(max(backoff[d.Tries-1], asked.Sub(now)), slices.Max(backoff))).UnixMilli()
 	if now.Sub(x.warnedAt) >= warnEvery {
 		x.warnedAt = now
 		x.s.o.Logger.Warn("a webhook failed; retrying", "endpoint", x.Name, "error", failure)

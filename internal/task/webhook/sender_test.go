@@ -54,3 +54,25 @@ func TestARedirectFailsAndADeliveryIsDroppedAfterThreeDays(t *testing.T) {
 		t.Errorf("%d tries failed in %s, and %d deliveries were dropped", s.Failed.Load(), took, s.Dropped.Load())
 	}
 }
+
+func TestRetryAfterDelaysTheNextTryUpToADay(t *testing.T) {
+	t.Parallel()
+	now := time.Unix(1000, 0).UTC()
+	inAnHour := now.Add(time.Hour).Format(http.TimeFormat)
+	for header, want := range map[string]time.Duration{
+		"120": 2 * time.Minute, inAnHour: time.Hour, "9999999": 24 * time.Hour, "1": backoff[0], "-9": backoff[0], "soon": backoff[0],
+	} {
+		receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Retry-After", header)
+			w.WriteHeader(http.StatusTooManyRequests)
+		}))
+		t.Cleanup(receiver.Close)
+		outbox := &oneDelivery{WebhookDelivery: store.WebhookDelivery{ID: "a", DueMS: 1}}
+		s := New(Options{Store: outbox, Now: func() time.Time { return now }, Endpoints: []Endpoint{{URL: receiver.URL, Secret: "AAAA"}}})
+		err := s.senders[0].sendDue(t.Context())
+		s.Close()
+		if got := time.UnixMilli(outbox.DueMS).Sub(now); got != want || err != nil {
+			t.Errorf("%q: the next try is in %s, want %s: %v", header, got, want, err)
+		}
+	}
+}
