@@ -49,7 +49,14 @@ func (b *backend) openFiles(location string) (err error) {
 // result does not affect readiness: messages and most calls need no file, and all gateways would fail at once.
 func (g *running) filesJob() maintenance.Job {
 	g.files.Store(&ops.Result{Name: filesCheck})
+	var written time.Time
 	return maintenance.Job{Name: "check the file store", Every: 30 * time.Second, Timeout: filesTimeout, Run: func(ctx context.Context) error {
+		if bucket, ok := g.backend.files.(blob.Versioned); ok && time.Since(written) < time.Hour && g.files.Load().Err == nil {
+			if keeps, err := bucket.KeepsVersions(ctx); keeps && err == nil {
+				return nil // the bucket responds, and would keep each test file
+			}
+		}
+		written = time.Now()
 		err := g.health.Redact(probeFiles(ctx, g.backend.files))
 		g.files.Store(&ops.Result{Name: filesCheck, Err: err})
 		return err
