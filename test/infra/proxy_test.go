@@ -3,6 +3,8 @@ package infra
 import (
 	"net"
 	"net/http"
+	"os"
+	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -129,7 +131,12 @@ func TestNginx(t *testing.T) {
 	begin(t)
 	d := deploy(t, "AETHER_REDIS_URL="+testservices.Redis(t).URL())
 	a, b := d.pair()
-	p := nginx(t, shipped(t, "deploy/nginx.conf"), a, b)
+	accessLog := filepath.Join(t.TempDir(), "access.log")
+	p := nginx(t, strings.ReplaceAll(shipped(t, "deploy/nginx.conf"), "server {", "server { access_log "+accessLog+";"), a, b)
+	if status, _ := get("http://" + p.http + "/v1/callbacks/secret"); status != http.StatusMethodNotAllowed {
+		t.Errorf("a GET of a callback has the status %d", status)
+	}
+	get("http://" + p.http + "/files/secret")
 	var breaks atomic.Int32
 	o := d.agentOptions("sender", p.grpc)
 	o.OnNotice = func(n client.Notice) {
@@ -148,6 +155,11 @@ func TestNginx(t *testing.T) {
 	report := d.run(0, p.doctor()...)
 	if t.Log(report); strings.Count(report, " proxy: ") != 2 {
 		t.Errorf("doctor finds fault with the shipped configuration:\n%s", report)
+	}
+
+	logged, err := os.ReadFile(accessLog)
+	if err != nil || len(logged) == 0 || strings.Contains(string(logged), "secret") {
+		t.Errorf("the access log must have all but the credentials: %v\n%s", err, logged)
 	}
 
 	const defaults = `server { listen 127.0.0.1:50050 http2; location / { grpc_pass 127.0.0.1:50051; } }
