@@ -2,6 +2,7 @@ package cli
 
 import (
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
 )
 
 // examineFeatures lists what a valid configuration leaves off, so that no user has to discover it.
@@ -11,6 +12,7 @@ func examineFeatures(r *report, cfg *config.Config, getenv func(string) string) 
 			r.add(levelOff, effect+"; set "+key, "")
 		}
 	}
+	r.ok("schedules use the time zones of IANA's release %s", schedule.Zones.Comment)
 	traces, _ := traceDestination(cfg, getenv) // examineTracing reports an error
 	off(cfg.HTTP.PublicURL == "", "handlers cannot create callback URLs", "http.public_url")
 	off(filesURL(cfg) == "", "calls cannot carry files, such as photos", "files.url")

@@ -153,6 +153,7 @@ func TestInitChangesNothingAfterBadInput(t *testing.T) {
 	failing(t, 1, "overwrites nothing", "init", s.dir, "--public-url", "https://b.example.com")
 	s.expect(0, "https://agents.example.com", "config", "print")
 	s.expect(0, "off      features: web pages of other origins", "doctor")
+	s.expect(0, "time zones of IANA's release 20", "doctor")
 	s.expect(1, "has no aether.db", "serve", "--data-dir", dir)
 	s.expect(1, "postgres.url is not set", "migrate", "up")
 	s.with("AETHER_REDIS_URL=redis://"+closedAddr(t)).expect(1, "needs rabbitmq.stream_url", "serve")

@@ -35,7 +35,7 @@ func NewEventStream(w http.ResponseWriter) *EventStream {
 			case <-s.closed:
 				return
 			case <-tick.C:
-				s.SendLine(": keep-alive")
+				s.SendText(": keep-alive\n") // after a blank line, httpx-sse would yield an empty event
 			}
 		}
 	})
@@ -58,11 +58,11 @@ func (s *EventStream) Send(name, id string, data any) {
 	s.flush()
 }
 
-// SendLine writes an event that consists of one line.
-func (s *EventStream) SendLine(line string) {
+// SendText writes whole lines. A blank one ends an event.
+func (s *EventStream) SendText(lines string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	fmt.Fprintf(s.w, "%s\n\n", line)
+	fmt.Fprint(s.w, lines)
 	s.flush()
 }
 

@@ -64,6 +64,14 @@ func (c *Caller) Schedules(ctx context.Context, name string, p Page) (found []*s
 	return found, err
 }
 
+// RunSchedule is [schedule.Service.Run].
+func (c *Caller) RunSchedule(ctx context.Context, name, key string) (*schedule.Schedule, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	stored, err := c.s.Schedules.Run(ctx, c.task, c.workspace, name, key)
+	return stored, scheduleError(err)
+}
+
 // DeleteSchedule removes the caller's schedule with a name, if it exists. The name must not be empty.
 func (c *Caller) DeleteSchedule(ctx context.Context, name string) error {
 	ctx, cancel := forStore(ctx)

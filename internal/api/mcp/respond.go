@@ -77,7 +77,7 @@ func copyEvents(ctx context.Context, w http.ResponseWriter, request []byte, even
 			case <-done:
 				return
 			case <-tick.C:
-				out.insert([]byte(": keep-alive\n\n"))
+				out.insert([]byte(": keep-alive\n"))
 			}
 		}
 	})

@@ -63,6 +63,13 @@ func joined(events []httpapitest.Event, path string) (text string) {
 
 func callPath(r *httpapitest.Response) string { return "calls/" + r.Header.Get("Aether-Call-Id") }
 
+func TestOneModelCanBeRetrieved(t *testing.T) {
+	t.Parallel()
+	ann := start(t).Serve().User("ann")
+	ann.Get("openai/models/"+httpapitest.Agent).Want(200, "id="+httpapitest.Agent, "object=model")
+	ann.Get("openai/models/unknown").Want(404, "error.param=model")
+}
+
 func TestAStreamHasTheSameMessageAsAWholeResponse(t *testing.T) {
 	t.Parallel()
 	ann := start(t, gatewaytest.WithFiles(t)).Serve().User("ann")

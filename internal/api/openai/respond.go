@@ -156,7 +156,7 @@ func (c *completion) respondInChunks(ctx context.Context, w http.ResponseWriter)
 		chunk.Usage = usageOf(a.usage)
 		sendChunk([]choice{})
 	}
-	stream.SendLine("data: [DONE]")
+	stream.SendText("data: [DONE]\n\n")
 }
 
 // keptCopies is how often an answer holds the output that it has passed on, with its room for growth.

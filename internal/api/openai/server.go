@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -29,10 +30,11 @@ func New(f *httpapi.Frontend) http.Handler {
 }
 
 func dispatch(w http.ResponseWriter, r *http.Request) error {
-	switch r.Method + " " + r.PathValue("route") {
-	case "GET models":
-		return listModels(w, r)
-	case "POST chat/completions":
+	switch route := r.Method + " " + r.PathValue("route"); {
+	case route == "GET models", strings.HasPrefix(route, "GET models/"):
+		_, id, _ := strings.Cut(route, "/")
+		return serveModels(w, r, id)
+	case route == "POST chat/completions":
 		return complete(w, r)
 	}
 	return wireerr.New(wireerr.NotFound, "the gateway serves only GET /models and POST /chat/completions; set the client to use Chat Completions")
@@ -45,7 +47,8 @@ type model struct {
 	OwnedBy string `json:"owned_by"`
 }
 
-func listModels(w http.ResponseWriter, r *http.Request) error {
+// serveModels responds with one model, or without an id with the list.
+func serveModels(w http.ResponseWriter, r *http.Request, id string) error {
 	caller := httpapi.CallerOf(r.Context())
 	agents, err := caller.Agents(r.Context())
 	if err != nil {
@@ -57,7 +60,14 @@ func listModels(w http.ResponseWriter, r *http.Request) error {
 		if to, err := address.Parse(agent.Address); err == nil && to.Prefix() == address.PrefixTaskBroadcast {
 			m.ID = to.Implementation()
 		}
+		if id == m.ID || id == agent.Address {
+			httpapi.WriteJSON(w, http.StatusOK, m)
+			return nil
+		}
 		models = append(models, m)
+	}
+	if id != "" {
+		return wireerr.New(wireerr.NotFound, "there is no such agent; GET /models lists them").WithField("model")
 	}
 	slices.SortFunc(models, func(a, b model) int { return cmp.Compare(a.ID, b.ID) })
 	httpapi.WriteJSON(w, http.StatusOK, map[string]any{"object": "list", "data": models})

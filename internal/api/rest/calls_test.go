@@ -177,5 +177,6 @@ func TestBadInputNamesItsFieldAndStartsNoCall(t *testing.T) {
 func TestTheDocumentIsPublic(t *testing.T) {
 	t.Parallel()
 	httpapitest.Start(t, rest.New).As("invalid").Get("/v1/openapi.json").Want(200, "paths./v1/ws/{workspace}/calls.post.operationId=create_call",
+		"paths./files/ws/{workspace}/{name}.put.operationId=upload_file", "components.schemas.ScheduleInfo.properties.every.type=integer",
 		"components.schemas.CallRequest.required=[to]", "components.schemas.Call.properties.status.type=string")
 }

@@ -86,7 +86,7 @@ func (r *request) streamAfterChange(id string, from *aetherv1.LivePosition) {
 // sendError ends a stream whose call may continue.
 func sendError(stream *httpapi.EventStream, err *wireerr.Error) {
 	if err.RetryAfter > 0 {
-		stream.SendLine(fmt.Sprint("retry: ", err.RetryAfterMillis()))
+		stream.SendText(fmt.Sprintf("retry: %d\n", err.RetryAfterMillis()))
 	}
 	stream.Send("error", "", errorOf(err))
 }

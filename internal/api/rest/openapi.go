@@ -68,7 +68,11 @@ func document() *huma.OpenAPI {
 	for _, op := range operations() {
 		d.AddOperation(op.describe(registry))
 	}
+	d.AddOperation(describeUpload(registry))
 	for name, object := range registry.Map() {
+		if at, every := object.Properties["at"], object.Properties["every"]; every != nil { // a schedule takes more spellings than these
+			at.Format, every.Type, every.Format = "date-time", huma.TypeInteger, "int64"
+		}
 		if ofRequests[name] != nil {
 			continue
 		}
@@ -78,6 +82,20 @@ func document() *huma.OpenAPI {
 		}
 	}
 	return d
+}
+
+// describeUpload describes [httpapi.Frontend.ServeUpload], whose errors are plain text.
+func describeUpload(registry huma.Registry) *huma.Operation {
+	type uploaded struct {
+		URI  string `json:"uri" doc:"Attaches the file to a call."`
+		Link string `json:"link" doc:"Downloads it without a credential."`
+	}
+	return &huma.Operation{
+		Method: http.MethodPut, Path: httpapi.UploadPath + "{workspace}/{name}", OperationID: "upload_file", Summary: "Upload a file. It needs Content-Length.",
+		Parameters:  []*huma.Param{workspaceParam.describe(), parameter{name: "name", in: "path"}.describe(), endUserParam.describe()},
+		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{"application/octet-stream": {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}}}},
+		Responses:   map[string]*huma.Response{"200": {Description: "OK", Content: map[string]*huma.MediaType{jsonType: {Schema: schemaOf(registry, uploaded{})}}}},
+	}
 }
 
 // errorStatuses are those that any operation may return.

@@ -141,6 +141,12 @@ func operations() []operation {
 			results:    map[int]any{http.StatusOK: scheduleInfo{}},
 		},
 		{
+			method: http.MethodPost, path: "/schedules/{name}/run", id: "run_schedule", serve: (*request).runSchedule,
+			summary:    "Make a schedule's call now. It becomes last_call_id, and the next times stay.",
+			parameters: []parameter{scheduleParam, keyParam},
+			results:    map[int]any{http.StatusOK: scheduleInfo{}},
+		},
+		{
 			method: http.MethodDelete, path: "/schedules/{name}", id: "delete_schedule", serve: (*request).deleteSchedule,
 			summary:    "Delete a schedule, if it exists. Its calls continue.",
 			parameters: []parameter{scheduleParam},

@@ -17,9 +17,9 @@ const shownTimes = 3
 // ScheduleDefinition is what a caller says about a schedule.
 type ScheduleDefinition struct {
 	Cron     string      `json:"cron,omitempty" maxLength:"256" doc:"Minute, hour, day, month and weekday. Set one of cron, every and at."`
-	Timezone string      `json:"timezone,omitempty" maxLength:"64" doc:"The zone of cron, such as Europe/Berlin; default UTC."`
-	Every    int64       `json:"every,omitempty" minimum:"60" maximum:"31536000" doc:"An interval in seconds."`
-	At       string      `json:"at,omitempty" format:"date-time" doc:"The time of a single call."`
+	Timezone string      `json:"timezone,omitempty" maxLength:"64" doc:"The zone of cron (default UTC), or of an at without an offset, such as Europe/Berlin."`
+	Every    float64     `json:"every,omitempty" multipleOf:"1" minimum:"60" maximum:"31536000" doc:"An interval in seconds."`
+	At       string      `json:"at,omitempty" doc:"The time of a single call."`
 	Call     callRequest `json:"call" doc:"It cannot have replaces."`
 	Paused   bool        `json:"paused" required:"false"`
 }
@@ -44,13 +44,9 @@ func (r *request) putSchedule() error {
 	if err != nil {
 		return err
 	}
-	timing := schedule.Timing{Cron: body.Cron, Timezone: body.Timezone, Every: body.Every}
-	if body.At != "" {
-		at, err := time.Parse(time.RFC3339, body.At)
-		if err != nil || at.UTC().Year() > 9999 {
-			return wireerr.InvalidField("at", "it must be a time such as 2030-01-31T09:00:00Z")
-		}
-		timing.AtMS = max(at.UnixMilli(), 1)
+	timing, err := schedule.ParseTiming(body.Cron, body.At, body.Timezone, int64(body.Every))
+	if err != nil {
+		return err
 	}
 	if body.Call.Replaces != "" {
 		return wireerr.InvalidField("call.replaces", "a schedule cannot replace a call")
@@ -63,10 +59,7 @@ func (r *request) putSchedule() error {
 		return err
 	}
 	stored, err := r.caller.PutSchedule(r.Context(), schedule.Definition{Name: r.text(scheduleParam), Timing: timing, Paused: body.Paused}, each)
-	if err != nil {
-		return httpapi.InField(err, "call", wireerr.InvalidArgument, wireerr.NotImplemented)
-	}
-	return r.respondWithSchedule(stored)
+	return r.respondWithSchedule(stored, httpapi.InField(err, "call", wireerr.InvalidArgument, wireerr.NotImplemented))
 }
 
 func (r *request) getSchedule() error {
@@ -77,10 +70,17 @@ func (r *request) getSchedule() error {
 	if len(found) == 0 {
 		return wireerr.New(wireerr.NotFound, "there is no such schedule")
 	}
-	return r.respondWithSchedule(found[0])
+	return r.respondWithSchedule(found[0], nil)
 }
 
-func (r *request) respondWithSchedule(x *schedule.Schedule) error {
+func (r *request) runSchedule() error {
+	return r.respondWithSchedule(r.caller.RunSchedule(r.Context(), r.text(scheduleParam), r.text(keyParam)))
+}
+
+func (r *request) respondWithSchedule(x *schedule.Schedule, err error) error {
+	if err != nil {
+		return err
+	}
 	info, err := scheduleInfoOf(x)
 	if err == nil {
 		httpapi.WriteJSON(r.w, http.StatusOK, info)
@@ -123,7 +123,7 @@ func (r *request) deleteSchedule() error {
 
 func scheduleInfoOf(x *schedule.Schedule) (scheduleInfo, error) {
 	stored, err := x.Call()
-	defined := ScheduleDefinition{Cron: x.Timing.Cron, Timezone: x.Timing.Timezone, Every: x.Timing.Every, Call: callRequestOf(x.To, stored), Paused: x.Paused != ""}
+	defined := ScheduleDefinition{Cron: x.Timing.Cron, Timezone: x.Timing.Timezone, Every: float64(x.Timing.Every), Call: callRequestOf(x.To, stored), Paused: x.Paused != ""}
 	if x.Timing.AtMS != 0 {
 		defined.At = time.UnixMilli(x.Timing.AtMS).UTC().Format(time.RFC3339Nano)
 	}

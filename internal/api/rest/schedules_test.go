@@ -46,6 +46,7 @@ func TestABadScheduleNamesItsField(t *testing.T) {
 		`"cron":"* * * * *","timezone":"Local"`: "timezone",
 		`"cron":"* * * * *","timezone":"Mars"`:  "timezone",
 		`"every":60,"timezone":"UTC"`:           "timezone",
+		`"every":60.5`:                          "every",
 		`"every":59`:                            "every",
 		`"every":9000000`:                       "every",
 		`"at":"tomorrow"`:                       "at",
@@ -63,4 +64,36 @@ func TestABadScheduleNamesItsField(t *testing.T) {
 		ann.Do("PUT", "schedules/a", `{"every":60,"call":`+call+"}").Want(400, "error.field="+field)
 	}
 	ann.Get("schedules").Want(200, "schedules.#=0")
+}
+
+func TestAScheduleStoresOrdinarySpellingsInThePlainForm(t *testing.T) {
+	t.Parallel()
+	s := httpapitest.Start(t, rest.New)
+	service := s.As(s.ServiceToken("*"))
+	put := func(timing string) *httpapitest.Response {
+		return service.Do("PUT", "schedules/a", "{"+timing+`,"call":`+say("hi")+"}")
+	}
+	put(`"cron":"@daily","timezone":"utc"`).Want(200, "cron=0 0 * * *", "timezone=UTC")
+	put(`"cron":"0 9 * March monday-FRIDAY","timezone":"europe/berlin"`).Want(200, "cron=0 9 * Mar mon-FRI", "timezone=Europe/Berlin")
+	put(`"every":3600.0`).Want(200, "every=3600")
+	put(`"at":"2999-01-31 09:00:00.250000+02:00"`).Want(200, "at=2999-01-31T07:00:00.25Z")
+	put(`"at":"2999-01-31 09:00:00","timezone":"Asia/Tokyo"`).Want(200, "at=2999-01-31T00:00:00Z", "timezone=")
+	put(`"at":"2999-01-31 09:00:00"`).Want(400, "error.field=at")
+}
+
+func TestAScheduleRunsNowWithoutOverlapOrRepeat(t *testing.T) {
+	t.Parallel()
+	s := httpapitest.Start(t, rest.New, gatewaytest.WithFiles(t))
+	const run = "schedules/a/run"
+	ann := s.User("ann")
+	next := ann.Do("PUT", "schedules/a", `{"every":3600,"call":`+say("hi", `"files":[{"base64":"AP8="}]`)+"}").Want(200).At("next.0")
+	s.User("bob").Post(run, "").Want(404)
+	keyed := ann.With("Idempotency-Key", "k")
+	id := keyed.Post(run, "").Want(200, "next.0="+next).At("last_call_id")
+	ann.Post(run, "").Want(409, "error.code=ERR_CONVERSATION_BUSY")
+	ann.Post("calls/"+id+"/cancel", "").Want(200)
+	keyed.Post(run, "").Want(200, "last_call_id="+id)
+	s.WantCalls(1)
+	ann.Post(run, "").Want(200)
+	s.WantCalls(2)
 }

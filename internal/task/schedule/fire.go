@@ -3,8 +3,10 @@ package schedule
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"strconv"
 	"sync"
 	"time"
 
@@ -91,7 +93,7 @@ func (s *Service) visit(ctx context.Context, seen *Schedule, now time.Time) erro
 	var callID string
 	caller, rejected := s.o.Admit(seen)
 	if rejected == nil && !seen.Next.After(now) {
-		callID, rejected = s.fire(ctx, seen, caller)
+		callID, rejected = s.fire(ctx, seen, caller, strconv.FormatInt(seen.Next.UnixMilli(), 10))
 	}
 	if rejected != nil {
 		s.o.Refusals.Add(rejected.Code)
@@ -118,9 +120,25 @@ func (s *Service) visit(ctx context.Context, seen *Schedule, now time.Time) erro
 	return err
 }
 
-// fire returns the call for a schedule's next time. It makes that call unless an earlier try has.
-func (s *Service) fire(ctx context.Context, x *Schedule, caller *task.Caller) (callID string, rejected *wireerr.Error) {
-	key := fmt.Sprintf("schedule:%s:%d", x.ID, x.Next.UnixMilli())
+// Run makes the call of a caller's schedule now. Requests with the same key, and concurrent ones without, make one call.
+func (s *Service) Run(ctx context.Context, c *task.Caller, workspace, name, key string) (*Schedule, error) {
+	return s.change(ctx, s.Own(c, workspace, name), func(x *Schedule) error {
+		if x.ID == "" {
+			return wireerr.New(wireerr.NotFound, "there is no such schedule")
+		}
+		key = cmp.Or(key, "after "+x.LastCall)
+		callID, rejected := s.fire(ctx, x, c, fmt.Sprintf("%x", sha256.Sum256([]byte(key))))
+		if rejected != nil {
+			return rejected
+		}
+		x.LastCall = max(x.LastCall, callID)
+		return nil
+	})
+}
+
+// fire returns a schedule's call for an occasion. It makes that call unless an earlier try has.
+func (s *Service) fire(ctx context.Context, x *Schedule, caller *task.Caller, occasion string) (callID string, rejected *wireerr.Error) {
+	key := fmt.Sprintf("schedule:%s:%s", x.ID, occasion)
 	earlier, rejected := s.o.Tasks.FindCall(ctx, caller, x.Workspace, task.CallQuery{Key: key})
 	if rejected != nil {
 		return "", rejected

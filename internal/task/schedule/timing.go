@@ -3,9 +3,9 @@ package schedule
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
-	_ "time/tzdata" // the image has no zones
 
 	cron "github.com/netresearch/go-cron"
 
@@ -26,6 +26,40 @@ type Timing struct {
 	// Every is in seconds.
 	Every int64 `json:"every,omitempty"`
 	AtMS  int64 `json:"at_ms,omitempty"`
+}
+
+var (
+	macros = map[string]string{
+		"@hourly": "0 * * * *", "@daily": "0 0 * * *", "@midnight": "0 0 * * *", "@weekly": "0 0 * * 0",
+		"@monthly": "0 0 1 * *", "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *",
+	}
+	fullNames = regexp.MustCompile(`(?i)(mon|tues|wednes|thurs|fri|satur|sun)day|january|february|march|april|june|july|august|(septem|octo|novem|decem)ber`)
+)
+
+// ParseTiming converts a caller's spellings to the stored ones, which release 0.4.0 also reads.
+func ParseTiming(expression, at, timezone string, every int64) (Timing, error) {
+	short := fullNames.ReplaceAllStringFunc(expression, func(name string) string { return name[:3] })
+	t := Timing{Cron: cmp.Or(macros[strings.ToLower(expression)], short), Every: every}
+	zone, err := loadZone(timezone)
+	if err != nil || zone == time.Local { // each gateway could have another local zone
+		return t, wireerr.InvalidField("timezone", "%.64q is not a name such as Europe/Berlin", timezone)
+	}
+	if at == "" {
+		if timezone != "" {
+			t.Timezone = zone.String()
+		}
+		return t, nil
+	}
+	at = strings.Replace(at, " ", "T", 1)
+	moment, err := time.Parse(time.RFC3339, at)
+	if err != nil && timezone != "" {
+		moment, err = time.ParseInLocation("2006-01-02T15:04:05", at, zone)
+	}
+	if err != nil || moment.UTC().Year() > 9999 {
+		return t, wireerr.InvalidField("at", "it must be a time such as 2030-01-31T09:00:00Z; one without an offset needs timezone")
+	}
+	t.AtMS = max(moment.UnixMilli(), 1)
+	return t, nil
 }
 
 // String describes the timing to an operator.
@@ -59,7 +93,7 @@ func (t Timing) first(now time.Time) (time.Time, error) {
 	case t.Cron != "" || (t.Every == 0) == (t.AtMS == 0):
 		err = wireerr.InvalidField("cron", "set exactly one of cron, every and at")
 	case t.Timezone != "":
-		err = wireerr.InvalidField("timezone", "only cron takes it")
+		err = wireerr.InvalidField("timezone", "every does not take it")
 	case t.Every != 0 && (t.Every < minEvery || t.Every > maxEvery):
 		err = wireerr.InvalidField("every", "it must be %d to %d seconds", minEvery, maxEvery)
 	case t.AtMS != 0 && t.AtMS <= now.UnixMilli():
@@ -76,9 +110,9 @@ func (t Timing) first(now time.Time) (time.Time, error) {
 }
 
 func (t Timing) parseCron() (*cron.SpecSchedule, error) {
-	zone, err := time.LoadLocation(t.Timezone)
-	if err != nil || zone == time.Local { // each gateway could have another local zone
-		return nil, wireerr.InvalidField("timezone", "%.64q is not a name such as Europe/Berlin", t.Timezone)
+	zone, err := loadZone(t.Timezone)
+	if err != nil {
+		return nil, err
 	}
 	if len(strings.Fields(t.Cron)) != 5 || strings.ContainsAny(t.Cron, "=@") {
 		return nil, wireerr.InvalidField("cron", "it must have five fields: minute, hour, day, month and weekday")
