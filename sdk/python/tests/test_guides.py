@@ -62,3 +62,12 @@ async def test_example(guide: str, program: str, tmp_path: Path) -> None:
     async with reader_in(tmp_path) as reader:
         await reader.follow(INDEX)
         await reader.follow(page + IN_BROWSER.get(guide, ""))
+
+
+async def test_tracing(program: str, tmp_path: Path) -> None:
+    install(program, tmp_path)
+    pip = ".venv/bin/python -m pip install --quiet --no-deps --no-compile --target packages"
+    async with reader_in(tmp_path) as reader:
+        await reader.run(f"{pip} -r '{ROOT}/tools/python-tracing.txt' || exit\n")
+        await reader.run('export PYTHONPATH="$PYTHONPATH:$PWD/packages"\n')
+        await reader.follow((ROOT / "docs/operate/tracing.md").read_text())
