@@ -38,6 +38,15 @@ func (b CallbackBody) JSON(into any) error { return json.Unmarshal(b.Data, into)
 // Callback returns a URL to which another system can POST. The same name gives the same callback, in each run and
 // attempt of the call. It needs [ServeResumable], and is CodeNotImplemented if the gateway lacks http.public_url.
 func (call *Call) Callback(ctx context.Context, name string) (*Callback, error) {
+	return call.callback(ctx, name, false)
+}
+
+// RepeatingCallback is [Call.Callback] with a URL that also stores a body that equals an earlier one.
+func (call *Call) RepeatingCallback(ctx context.Context, name string) (*Callback, error) {
+	return call.callback(ctx, name, true)
+}
+
+func (call *Call) callback(ctx context.Context, name string, repeats bool) (*Callback, error) {
 	r, misuse := call.resumable(ctx, "Callback")
 	if misuse != nil {
 		return nil, misuse
@@ -50,9 +59,12 @@ func (call *Call) Callback(ctx context.Context, name string) (*Callback, error) 
 	}
 	url, err := r.request(ctx, &journal.Operation{Type: journal.Callback, Name: name}, func(ctx context.Context) ([]byte, error) {
 		frame, err := call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
-			request := &aetherv1.OpenCallback{RequestId: id, TaskId: call.ID, Turn: call.Turn(), Name: name}
+			request := &aetherv1.OpenCallback{RequestId: id, TaskId: call.ID, Turn: call.Turn(), Name: name, Repeats: repeats}
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_OpenCallback{OpenCallback: request}}
 		})
+		if err == nil && repeats && !frame.GetCallbackAddress().GetRepeats() {
+			return nil, refused(CodeNotImplemented, "RepeatingCallback needs a gateway of release 0.5.0 or later")
+		}
 		return []byte(frame.GetCallbackAddress().GetUrl()), err
 	})
 	if err != nil {

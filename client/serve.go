@@ -373,7 +373,7 @@ func (sv *serving) releaseCall(r *aetherv1.ReleaseCall) {
 	sv.mu.Lock()
 	t := sv.latest[r.GetTaskId()]
 	sv.mu.Unlock()
-	if t != nil && t.resumption != nil && t.call.out.turn == cmp.Or(r.GetTurn(), r.GetOptionalTurn()) {
+	if t != nil && t.resumption != nil && t.call.out.turn == cmp.Or(r.GetTurn(), r.GetOptionalTurn(), r.GetParkedTurn()) {
 		deadlock := r.GetTurn() != 0
 		t.resumption.YieldSlot(deadlock)
 	}

@@ -2,9 +2,11 @@ package task
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -17,14 +19,17 @@ func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenC
 		return nil, invalid
 	}
 	t, err := heldTurn{s, c, r}.current(ctx)
+	if err == nil && r.GetRepeats() {
+		err = s.checkFinal(ctx, "a callback with repeats") // release 0.4.0 answers its URL with 404
+	}
 	if err != nil {
 		return nil, s.rejection(err)
 	}
 	if s.o.CallbackBase == "" {
 		return nil, wireerr.New(wireerr.NotImplemented, "a callback needs the URL at which other systems reach the gateway; an operator sets it with the key http.public_url")
 	}
-	token, err := s.callbacks.Sign(ctx, input.Callback{CallID: t.ID, List: input.ListOf(r.GetName())})
-	return &aetherv1.CallbackAddress{RequestId: r.GetRequestId(), Url: s.o.CallbackBase + input.Path + token}, s.rejection(err)
+	token, err := s.callbacks.Sign(ctx, input.Callback{CallID: t.ID, List: input.ListOf(r.GetName()), Repeats: r.GetRepeats()})
+	return &aetherv1.CallbackAddress{RequestId: r.GetRequestId(), Url: s.o.CallbackBase + input.Path + token, Repeats: r.GetRepeats()}, s.rejection(err)
 }
 
 // ReadInput returns the next body of a callback, or the next messages, of a call that the caller holds.
@@ -66,8 +71,14 @@ func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aet
 	if !s.o.Exists(t.Workspace) {
 		return store.ErrCallEnded
 	}
-	const noKey = "" // equal bodies are one
-	if err := s.inputs.Add(ctx, &t, to.List, noKey, body); err != nil {
+	key := "" // equal bodies are one
+	if to.Repeats {
+		key = rand.Text()
+	}
+	if err := s.inputs.Add(ctx, &t, to.List, key, body); err != nil {
+		if full := wireerr.From(err); full.Code == wireerr.CallLimit {
+			s.o.Audit.Record(audit.Event{Kind: audit.Refusal, Action: "post callback", Target: t.ID, Outcome: audit.Refused, Reason: string(full.Code), Detail: full.Message})
+		}
 		return err
 	}
 	// This also follows a repeated body, because the gateway of the first request may have died here. A wait

@@ -232,6 +232,7 @@ func TestLongCallsAndWaitsForMessagesNeedAFinalSchema(t *testing.T) {
 		var final atomic.Bool
 		c := tasktest.NewCluster(t)
 		c.Configure = func(o *task.Options) {
+			o.CallbackBase = "http://localhost"
 			o.RequireFinal = func(_ context.Context, _ int64, feature string) error {
 				if final.Load() {
 					return nil
@@ -247,6 +248,9 @@ func TestLongCallsAndWaitsForMessagesNeedAFinalSchema(t *testing.T) {
 		forMessages.Callbacks = map[string]uint32{"": 0}
 		r.writeJournal(r.frameOf(2, many), wireerr.CallLimit)
 		r.wait("", forMessages, wireerr.NotImplemented)
+		repeating := &aetherv1.OpenCallback{TaskId: r.id, Turn: r.turn, Name: "payment", Repeats: true}
+		_, early := s.a.Tasks.OpenCallback(t.Context(), &r.x.Caller, repeating)
+		s.wantCode(early, wireerr.NotImplemented)
 
 		final.Store(true)
 		time.Sleep(2 * time.Second)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/task/input"
 )
 
 func (c claimed) sleepForADay() {
@@ -71,5 +72,63 @@ func TestParentWithARunningChildKeepsItsSlot(t *testing.T) {
 		if len(w.released) > 0 {
 			t.Error("the parent was asked for its slot")
 		}
+	})
+}
+
+func (c claimed) waitForCallback() {
+	spec := orderedSleep("callback")
+	spec.TimeoutMs, spec.Callbacks = time.Hour.Milliseconds(), map[string]uint32{"payment": 0}
+	c.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, WaitSpec: spec})
+}
+
+// park ends the turn as a worker does when its children wait for callbacks.
+func (c claimed) park(children ...string) {
+	c.by.t.Helper()
+	time.Sleep(3 * time.Second)
+	if len(c.by.released) == 0 {
+		c.by.t.Fatal("the parent was not asked to leave")
+	}
+	if r := <-c.by.released; r.GetTurn()+r.GetOptionalTurn() != 0 || r.GetParkedTurn() != c.GetTurn() {
+		c.by.t.Errorf("a worker of release 0.4.0 would obey %v", r)
+	}
+	c.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, WaitSpec: &aetherv1.WaitSpec{
+		Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: children, WakeOnAny: true,
+	}})
+}
+
+func TestParentFreesItsConversationOnceAllDescendantsWaitForCallbacks(t *testing.T) {
+	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+		serve := &aetherv1.ServeCalls{Concurrency: 8, Resumable: true, Journal: true, WhenBusy: aetherv1.WhenBusy_WHEN_BUSY_QUEUE}
+		chat, shop, bank := d.server(d.a, echo, serve), d.server(d.b, "ag::w::shop::1", serve), d.server(d.a, "ag::w::bank::1", serve)
+		alice := d.caller(d.b, "alice")
+		for _, text := range []string{"buy", "hello"} {
+			r := callTo(echo, text)
+			r.ContextId = "chat"
+			create(t, alice.Session, r)
+		}
+		root := chat.start()
+		deposit := root.waitFor(bank.Identity, "deposit")
+		bank.start().waitForCallback()
+		order := root.waitFor(shop.Identity, "order")
+		ordering := shop.start()
+		chat.WantNone(sweeps)
+		if len(chat.released) > 0 {
+			t.Fatal("the parent of a running child was asked to leave")
+		}
+
+		payment := ordering.waitFor(bank.Identity, "pay")
+		bank.start().waitForCallback()
+		ordering.park(payment)
+		root.park(deposit, order)
+		hello := chat.start()
+
+		paid := input.Callback{CallID: deposit, List: input.ListOf("payment")}
+		if err := d.b.Tasks.PostCallback(t.Context(), paid, "", nil); err != nil {
+			t.Fatal(err)
+		}
+		bank.wantRun("deposit")
+		chat.WantNone(sweeps) // the parent now waits for its turn
+		hello.complete()
+		chat.wantRun("buy")
 	})
 }

@@ -191,26 +191,31 @@ func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
 			if len(on) == 0 {
 				return nil, machine.ErrUnchanged
 			}
-			open, err := s.countOpen(ctx, t, on)
-			if err == nil && open == 0 && t.Turn == 0 && machine.IsCleanup(t) {
+			read, err := s.readDependencies(ctx, t, on)
+			if err == nil && read.Open == 0 && t.Turn == 0 && machine.IsCleanup(t) {
 				return s.afterParent(ctx, t)
 			}
-			return machine.DependenciesRead{Open: open}, err
+			return read, err
 		},
 		events: func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
 	})
 }
 
-// countOpen returns [machine.DependenciesRead.Open]. A dependency that no longer exists has ended and expired.
-func (s *Service) countOpen(ctx context.Context, t *store.Task, on []string) (n int, err error) {
+// readDependencies reads the tasks for which t waits. One that no longer exists has ended and expired.
+func (s *Service) readDependencies(ctx context.Context, t *store.Task, on []string) (read machine.DependenciesRead, err error) {
 	for page := range slices.Chunk(on, readPage) {
 		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: page, Active: true}, store.TaskPage{}, len(page))
 		if err != nil {
-			return 0, err
+			return read, err
 		}
-		n += len(slices.DeleteFunc(open, func(other store.Task) bool { return t.Replay.Required && other.Phase() == store.PhaseAsking }))
+		for i := range open {
+			if machine.Parked(&open[i]) {
+				read.ParkedAt = append(read.ParkedAt, open[i].ChangedAt)
+			}
+		}
+		read.Open += len(slices.DeleteFunc(open, func(other store.Task) bool { return t.Replay.Required && other.Phase() == store.PhaseAsking }))
 	}
-	return n, nil
+	return read, nil
 }
 
 // readPage is the number of ids in one query.

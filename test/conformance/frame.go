@@ -105,7 +105,7 @@ type Frame struct {
 	//	          It first sends each of Texts to the child.
 	//	remember  appends Text to the value of Key in the call's state, and writes the new value.
 	//	receive   emits "callback" (the URL of the callback Name as Text), and writes its next body. If DelayMs
-	//	          is set, it writes "expired" after that time instead.
+	//	          is set, it writes "expired" after that time instead. Kind "repeats" keeps equal bodies.
 	//	messages  writes the new messages in brackets, with commas between them. Kind "wait" waits for one.
 	//
 	// The scenarios of deploys add:

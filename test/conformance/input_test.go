@@ -50,6 +50,14 @@ func callbacks(w *world) {
 	}
 	caller.want("read", call, Frame{Text: "expired ready a b c d"})
 	w.post(url, " e", http.StatusGone)
+
+	repeating, other := Frame{Op: "receive", Name: "status", Kind: "repeats"}, w.scripted(w.agent("b"))
+	call = caller.start(other.address, repeating, repeating)
+	url = other.next("callback").Text
+	w.post(strings.Replace(url, ".repeats", "", 1), "p1", http.StatusNotFound)
+	w.post(url, "p1", http.StatusOK)
+	w.post(url, "p1", http.StatusOK)
+	caller.want("read", call, Frame{Text: "p1p1"})
 }
 
 func callbackBesideOtherBranches(w *world) {

@@ -95,13 +95,14 @@ type Dispatcher struct {
 	readers Readers
 	stops   []func()
 
-	workers workers
-	routes  routes
-	later   later
-	uptime  uptime
-	timers  timers
-	reading chan struct{}           // a semaphore of maxConcurrentReads
-	unknown map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
+	workers  workers
+	routes   routes
+	later    later
+	uptime   uptime
+	timers   timers
+	reading  chan struct{}           // a semaphore of maxConcurrentReads
+	unknown  map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
+	blocking map[string][]string     // of the last round of releaseIdleParents; only that uses it
 
 	currentLauncher atomic.Pointer[Launcher]
 	// launchQueued is set from when this gateway queues a launch until it serves that queue.

@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // A parent keeps its slot while it waits for its children, because leaving costs it a replay. But children
@@ -28,10 +29,12 @@ type waitingParent struct {
 	blocksSuspects bool
 }
 
-// releaseIdleParents asks the parents for their slots that keep queued calls from this gateway's workers.
+// releaseIdleParents asks the parents for their slots that keep queued calls from this gateway's workers,
+// and those that keep a conversation busy although all their children are [machine.Parked].
 func (d *Dispatcher) releaseIdleParents(ctx context.Context) error {
 	search := idleSearch{d: d, queued: map[store.CallQueue]bool{}}
-	for w, parents := range d.workers.waitingParents() {
+	crowded, blocking := d.workers.waitingParents()
+	for w, parents := range crowded {
 		pool := store.Pool{Workspace: w.Principal.Workspace, Implementation: w.Implementation}
 		wanted := search.hasCalls(ctx, store.CallQueue{Pool: pool}) || search.hasCalls(ctx, store.CallQueue{Target: w.Identity})
 		if !wanted {
@@ -44,40 +47,51 @@ func (d *Dispatcher) releaseIdleParents(ctx context.Context) error {
 			}
 		}
 	}
+	search.reads, search.onlyParked = 0, true
+	for parent, children := range blocking {
+		// In its first round, a parent may still relay its children's earlier output.
+		if slices.Equal(children, d.blocking[parent]) && search.allIdle(ctx, sampleOf(children)) {
+			d.askForSlot(parent, children[0], mayPark)
+		}
+	}
+	d.blocking = blocking
 	return search.err
 }
 
 // waitingParents returns the waiting parents of the workers that are full or limited. It omits a
-// parent that has lent its slot, because its borrower would keep that.
-func (ws *workers) waitingParents() map[*Worker][]waitingParent {
+// parent that has lent its slot, because its borrower would keep that. blocking has the awaited children
+// of each parent on any worker that keeps a conversation busy, or whose own parent may do so.
+func (ws *workers) waitingParents() (parents map[*Worker][]waitingParent, blocking map[string][]string) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	parents, seen := map[*Worker][]waitingParent{}, map[*Worker]bool{}
+	parents, blocking = map[*Worker][]waitingParent{}, map[string][]string{}
+	seen := map[*Worker]bool{}
 	for _, w := range ws.holders {
 		if seen[w] || !w.resumable.Load() {
 			continue
 		}
 		seen[w] = true
 		full := w.lanes[laneCalls].used >= w.lanes[laneCalls].limit || w.d.o.Controls.Restricts(store.CallQueue{Target: w.Identity})
-		if !full && !w.declinedSuspect {
-			continue
-		}
 		for id, children := range w.d.readers.Awaited(w.Session) {
 			x := w.slots[id]
-			if x != nil && x.borrower == nil && (full || x.suspect) {
+			if x != nil && x.row != nil && (x.row.Gate != "" || x.row.IsChild()) {
+				blocking[id] = children
+			}
+			if x != nil && x.borrower == nil && (full || x.suspect && w.declinedSuspect) {
 				parents[w] = append(parents[w], waitingParent{id, sampleOf(children), x.suspect && w.declinedSuspect})
 			}
 		}
 	}
-	return parents
+	return parents, blocking
 }
 
 // idleSearch holds the reads of one round. After a failure of the store, it reads and finds nothing more.
 type idleSearch struct {
-	d      *Dispatcher
-	queued map[store.CallQueue]bool
-	reads  int
-	err    error
+	d          *Dispatcher
+	queued     map[store.CallQueue]bool
+	reads      int
+	err        error
+	onlyParked bool // no other child counts as idle
 }
 
 // hasCalls reports whether a queue has a call that waits only for a worker.
@@ -103,7 +117,7 @@ func (s *idleSearch) allIdle(ctx context.Context, ids []string) bool {
 		switch child := &children[i]; {
 		case child.Phase() == store.PhaseAsking: // it would wake its parent at once
 			return false
-		case s.d.o.Now().Sub(child.ChangedAt) < idleAfter:
+		case s.d.o.Now().Sub(child.ChangedAt) < idleAfter, s.onlyParked && !machine.Parked(child):
 			return false
 		case child.State == store.TaskRunning:
 			grandchildren := s.d.awaitedBy(ctx, child)
@@ -121,6 +135,7 @@ type urgency uint8
 const (
 	mayDecline urgency = iota
 	mustLeave          // the release ends a deadlock
+	mayPark            // the release frees a conversation
 )
 
 // askForSlot sends a ReleaseCall to the local worker of a resumable parent, if that still waits for a child.
@@ -130,9 +145,12 @@ func (d *Dispatcher) askForSlot(parent, child string, u urgency) {
 		return
 	}
 	request := &aetherv1.ReleaseCall{TaskId: t.ID}
-	if u == mustLeave {
+	switch u {
+	case mustLeave:
 		request.Turn = uint64(t.Turn)
-	} else {
+	case mayPark:
+		request.ParkedTurn = uint64(t.Turn)
+	case mayDecline:
 		request.OptionalTurn = uint64(t.Turn)
 	}
 	w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ReleaseCall{ReleaseCall: request}})

@@ -46,7 +46,7 @@ func (l Lists) Add(ctx context.Context, call *store.Task, list, key string, e *a
 	case list == store.MessageList:
 		return wireerr.New(wireerr.CallLimit, "a call takes at most %d messages, of %d bytes together", store.MaxInputs, store.MaxInputBytes)
 	}
-	return wireerr.New(wireerr.CallLimit, "a callback takes at most %d different bodies, of %d bytes together", store.MaxInputs, store.MaxInputBytes)
+	return wireerr.New(wireerr.CallLimit, "a callback takes at most %d bodies, of %d bytes together", store.MaxInputs, store.MaxInputBytes)
 }
 
 // digestOf returns the [store.CallInput.Digest] of an input. A file that is uploaded again does not change it.

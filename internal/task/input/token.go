@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// The token of a callback is CALL.LIST.SIGNATURE. Nothing is stored for it, so each run and each gateway makes
+// The token of a callback is CALL.LIST[.repeats].SIGNATURE. Nothing is stored for it, so each run and each gateway makes
 // the same one, also after the database has lost commits. A wrong token costs no statement.
 
 const (
@@ -25,8 +25,11 @@ const (
 	signatureBytes = 20
 )
 
-// Callback names the list of one callback.
-type Callback struct{ CallID, List string }
+// Callback names the list of one callback. With Repeats, its URL also stores equal bodies.
+type Callback struct {
+	CallID, List string
+	Repeats      bool
+}
 
 // ListOf returns the list of a callback. It does not show the name, which may be a user's text.
 func ListOf(name string) string {
@@ -50,6 +53,9 @@ func (t *Tokens) Sign(ctx context.Context, c Callback) (string, error) {
 		t.key.Store(&key)
 	}
 	signed := c.CallID + "." + c.List
+	if c.Repeats {
+		signed += ".repeats"
+	}
 	mac := hmac.New(sha256.New, []byte(*t.key.Load()))
 	mac.Write([]byte(signed))
 	return signed + "." + hex.EncodeToString(mac.Sum(nil)[:signatureBytes]), nil
@@ -58,8 +64,8 @@ func (t *Tokens) Sign(ctx context.Context, c Callback) (string, error) {
 // Verify returns the callback of a token from [Tokens.Sign]. Any other text is ERR_NOT_FOUND.
 func (t *Tokens) Verify(ctx context.Context, token string) (Callback, error) {
 	id, rest, _ := strings.Cut(token, ".")
-	list, _, _ := strings.Cut(rest, ".")
-	c := Callback{CallID: id, List: list}
+	list, rest, _ := strings.Cut(rest, ".")
+	c := Callback{CallID: id, List: list, Repeats: strings.HasPrefix(rest, "repeats.")}
 	valid, err := t.Sign(ctx, c)
 	if err != nil {
 		return Callback{}, err

@@ -29,7 +29,7 @@ const (
 	ArrangeThread
 	// ServeTarget dispatches the tasks that are queued for the task's target.
 	ServeTarget
-	// WakeDependents checks the tasks that wait for a call which has opened or closed a question.
+	// WakeDependents checks the tasks that wait for a call which has opened or closed a question, or is now [Parked].
 	WakeDependents
 	// AcquitSuspects lets the other suspects of a queue share workers, after a call has failed for its lost workers.
 	AcquitSuspects
@@ -53,6 +53,7 @@ func (c *Change) Effects() Effects {
 	add(StopWorker, c.hadWorker() && before.AssignedTo != after.Creator &&
 		(after.State == store.TaskCancelled || before.PausedAt.IsZero() && !after.PausedAt.IsZero()))
 	add(WakeDependents, after.IsCall() && !after.State.Over() && moved && (before.Phase() == store.PhaseAsking || after.Phase() == store.PhaseAsking))
+	add(WakeDependents, Parked(after) && !Parked(before))
 	if moved && after.State.Over() {
 		failed, onlyLaunch := after.State == store.TaskFailed, after.Mode == store.TaskStart
 		e |= Ended

@@ -55,6 +55,24 @@ func AwaitedCallbacks(t *store.Task) map[string]uint32 {
 	return nil
 }
 
+// AwaitedInput returns "callback" or "message" if a call hibernates until it gets one, and otherwise "".
+func AwaitedInput(t *store.Task) string {
+	awaited := AwaitedCallbacks(t)
+	switch _, messages := awaited[""]; {
+	case t.State != store.TaskHibernated || len(awaited) == 0:
+		return ""
+	case messages && len(awaited) == 1:
+		return "message"
+	}
+	return "callback"
+}
+
+// Parked reports whether a call waits for another system: for a callback, or only for parked children.
+func Parked(t *store.Task) bool {
+	w := DecodeWait(t.Wait)
+	return w != nil && w.Parked || AwaitedInput(t) == "callback"
+}
+
 // CallbackArrived wakes a call because one of its [AwaitedCallbacks] has a new body. A question stays open.
 type CallbackArrived struct{}
 

@@ -43,7 +43,8 @@ func anyInput(r *rand.Rand, t *store.Task, now time.Time) Input {
 		AssignWorker{To: holder(worker)}, AssignOrchestrator{To: holder(orchestrator), TokenHash: "hash", Profile: "p"},
 		Arrived{Worker: holder(worker), TokenAttempt: oneOf(r, 0, t.Attempt)}, Reconnected{holder(oneOf(r, worker, orchestrator))},
 		SessionEnded{Session: t.HolderSession, Clean: r.IntN(2) == 0, Holder: presence}, Undelivered{Session: t.HolderSession},
-		Deadline{Rev: t.Rev, Worker: presence}, Progress{Identity: worker}, DependenciesRead{}, Command{Event: Retry})
+		Deadline{Rev: t.Rev, Worker: presence}, Progress{Identity: worker}, DependenciesRead{}, Command{Event: Retry},
+		DependenciesRead{Open: 1, ParkedAt: []time.Time{oneOf(r, now, time.Time{})}})
 }
 
 // Whatever happens in whatever order, an open task can move on, and its effects announce that.

@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"math"
+	"slices"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -46,6 +47,8 @@ type Wait struct {
 	Showing string `json:"showing,omitempty"`
 	// Callbacks has the number of bodies that the handler has got, for each callback that wakes the call.
 	Callbacks map[string]uint32 `json:"callbacks,omitempty"`
+	// Parked reports that all of DependsOn were found [Parked].
+	Parked bool `json:"parked,omitempty"`
 }
 
 func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
@@ -255,17 +258,31 @@ func Dependencies(t *store.Task) []string {
 }
 
 // DependenciesRead resumes a task if its [Dependencies] have ended: all of them, or one with
-// [Wait.Any].
+// [Wait.Any]. A resumable call whose dependencies are all [Parked] frees its conversation.
 type DependenciesRead struct {
 	// Open counts those that have not ended. For a resumable call it omits those that ask. It must have been read after the task.
 	Open int
+	// ParkedAt has the time at which each parked one began to wait.
+	ParkedAt []time.Time
 }
 
 func (in DependenciesRead) apply(c *Change) error {
 	t := &c.Task
-	all := len(Dependencies(t))
-	if in.Open >= all || in.Open > 0 && !DecodeWait(t.Wait).Any {
+	all, w := len(Dependencies(t)), DecodeWait(t.Wait)
+	switch {
+	case in.Open < all && (in.Open == 0 || w.Any):
+		return c.move(Resume, reasonDependencies)
+	case all == 0 || t.State != store.TaskWaitingDependency || !t.Replay.Required:
+		return ErrUnchanged
+	case slices.ContainsFunc(in.ParkedAt, t.ChangedAt.Before):
+		return c.move(Resume, "a child may have new output") // such as another payment link
+	case w.Parked || len(in.ParkedAt) < in.Open:
 		return ErrUnchanged
 	}
-	return c.move(Resume, reasonDependencies)
+	w.Parked = true
+	t.Wait = w.encode()
+	if t.Gate == store.GateAdmitted {
+		t.Gate = store.GateReleased
+	}
+	return nil
 }

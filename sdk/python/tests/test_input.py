@@ -328,3 +328,17 @@ async def test_unsupported_wait_for_a_message_fails_alike_after_the_upgrade(worl
     final = True
     await answer.reply("tea")
     assert await answer.text() == "tea"
+
+
+async def test_repeats_is_refused_if_the_gateway_ignores_it(world, monkeypatch):
+    request = aether.proto.OpenCallback
+    monkeypatch.setattr(aether.proto, "OpenCallback", lambda name, repeats: request(name=name))
+
+    async def handle(call):
+        try:
+            return (await call.callback("payment", repeats=True)).name
+        except aether.Unsupported as error:
+            return error.message
+
+    agent = await world.serving(handle)
+    assert "release 0.5.0" in await (await (await world.user()).call(agent.address, "")).text()

@@ -234,6 +234,11 @@ func TestInputIsBoundedExportedAndErased(t *testing.T) {
 		}
 		o.wantStatus("one more", http.StatusConflict)
 		o.wantStatus("body 0", http.StatusOK)
+		time.Sleep(time.Minute)
+		audited, err := operator.ListAudit(ctx, &adminv1.ListAuditRequest{})
+		if err != nil || !strings.Contains(audited.String(), "a callback takes at most") {
+			s.t.Errorf("the audit log lacks the refusal: %v, %v", audited, err)
+		}
 		httpapitest.Check(s.t, o.Send(ctx, "gift wrap"))
 
 		var exported strings.Builder
@@ -253,6 +258,17 @@ func TestInputIsBoundedExportedAndErased(t *testing.T) {
 		o.wantStatus("late", http.StatusGone)
 		if left, err := s.Database.Store().CountCallInputs(ctx, o.ID); len(left) > 0 || err != nil {
 			s.t.Errorf("the erasure has left %v: %v", left, err)
+		}
+	})
+}
+
+func TestOperatorSeesThatACallWaitsForACallback(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.order(time.Hour)
+		listed, err := s.Operator(s.Gateways[0]).ListCalls(s.t.Context(), &adminv1.ListCallsRequest{})
+		httpapitest.Check(s.t, err)
+		if got := listed.GetCalls()[0].GetAwaitedInput(); got != "callback" {
+			s.t.Errorf("the call waits for %q", got)
 		}
 	})
 }

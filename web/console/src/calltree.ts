@@ -38,6 +38,7 @@ export function explain(c: Call, children: readonly Call[] = []): string {
   if (c.status === "waiting_input") return `waits for a reply: ${c.reason}`;
   if (ended.has(c.status) || c.status === "queued") return c.reason;
   if (c.disconnectedAtMs > 0n) return `its worker disconnected at ${time(Number(c.disconnectedAtMs))}`;
+  if (c.awaitedInput) return `waits for a ${c.awaitedInput}`;
   if (c.status === "hibernated" && c.dueAtMs > 0n) return `sleeps until ${time(Number(c.dueAtMs))}`;
   const open = children.filter((child) => !ended.has(child.status) && child.link !== "detached");
   if (open.length > 0) return `waits for ${[...new Set(open.map(agentOf))].join(", ")}`;

@@ -3,6 +3,8 @@ import { test } from "node:test";
 import { create } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { StoredMessageSchema } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import { CallSchema } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
+import { explain } from "../src/calltree.ts";
 import { maxPoints, points } from "../src/chart.tsx";
 import { follow } from "../src/poll.ts";
 import { maxBytes, maxMessages, preview, Shown, startable, watchedOf } from "../src/tail.tsx";
@@ -91,4 +93,10 @@ test("a stream that can never flow is given up, and another one begun again", as
   });
   assert.deepEqual(await states(Code.InvalidArgument), [["no", true]]);
   assert.deepEqual((await states(Code.Unavailable)).map(([, over]) => over), [false, false]);
+});
+
+test("a call that waits for a callback does not sleep", () => {
+  const hibernated = { status: "hibernated", dueAtMs: 1n };
+  assert.match(explain(create(CallSchema, hibernated)), /^sleeps until/);
+  assert.equal(explain(create(CallSchema, { ...hibernated, awaitedInput: "callback" })), "waits for a callback");
 });

@@ -188,11 +188,11 @@ export class Call extends ActivityWriter {
 
   /**
    * Returns a URL to which another system can POST, and a way to wait for that. The same name gives the same callback, in each
-   * run and attempt of this call. It throws ERR_NOT_IMPLEMENTED if the gateway lacks `http.public_url`.
+   * run and attempt of this call. It throws ERR_NOT_IMPLEMENTED if the gateway lacks `http.public_url`. `repeats` keeps equal bodies.
    */
-  callback(name: string): Promise<Callback> {
+  callback(name: string, options: { repeats?: boolean } = {}): Promise<Callback> {
     this.#inputs ??= new Inputs(this.#run);
-    return this.#inputs.callback(name);
+    return this.#inputs.callback(name, options.repeats ?? false);
   }
 
   /** Returns what the caller has added with `answer.send` since the last time, oldest first. It waits for a message only with `wait`, and needs the option `messages` of `serve`. */

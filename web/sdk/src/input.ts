@@ -66,14 +66,15 @@ export class Inputs {
 
   constructor(private readonly run: Run) {}
 
-  async callback(name: string): Promise<Callback> {
+  async callback(name: string, repeats: boolean): Promise<Callback> {
     const { run } = this;
     const { engine } = run.durable("callback");
     checkLabel("the callback's name", name);
     if (!name) throw invalid("the callback has no name");
     if (!engine.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "callback does not work in a framework adapter or a browser, nor in a call that an SDK or a gateway before 0.4.0 has begun");
     const perform = async (signal: AbortSignal): Promise<Result> => {
-      const { url } = await run.request({ case: "openCallback", value: { ...run.fence, name } }, "callbackAddress", { extension: journalExtension, signal });
+      const { url, repeats: confirmed } = await run.request({ case: "openCallback", value: { ...run.fence, name, repeats } }, "callbackAddress", { extension: journalExtension, signal });
+      if (repeats && !confirmed) throw new AetherError("ERR_NOT_IMPLEMENTED", "repeats needs a gateway of release 0.5.0 or later");
       return newResult({ data: new TextEncoder().encode(url) });
     };
     const operation: Operation = new Operation(engine.numbers.take(`callback:${name}`), { perform });

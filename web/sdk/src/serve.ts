@@ -200,10 +200,10 @@ export class Serving {
     this.#latest.get(taskId)?.run.output.readerJoined();
   }
 
-  releaseCall({ taskId, turn, optionalTurn }: ReleaseCall): void {
+  releaseCall({ taskId, turn, optionalTurn, parkedTurn }: ReleaseCall): void {
     const held: Turn | undefined = this.#latest.get(taskId);
     const deadlock: boolean = turn !== 0n;
-    if (held?.assignment.turn === (turn || optionalTurn)) held.run.engine?.waits.yieldSlot(deadlock);
+    if (held?.assignment.turn === (turn || optionalTurn || parkedTurn)) held.run.engine?.waits.yieldSlot(deadlock);
   }
 
   /** Runs a turn, or returns it to the queue if it gets no slot. */

@@ -263,9 +263,10 @@ class Call(_call.CallFields, View[_call.Call]):
         )
         return with_blocking_files(self._bridge.wait(asking), self._bridge)
 
-    def callback(self, name: str) -> Callback:
+    def callback(self, name: str, *, repeats: bool = False) -> Callback:
         """As `aether.Call.callback`."""
-        return Callback(self._bridge.wait(self._target.callback(name)), self._bridge)
+        callback = self._bridge.wait(self._target.callback(name, repeats=repeats))
+        return Callback(callback, self._bridge)
 
     def messages(self, *, wait: bool = False) -> list[Reply]:
         """As `aether.Call.messages`."""

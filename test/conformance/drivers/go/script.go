@@ -154,7 +154,11 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 }
 
 func (p *performer) receiveBody(ctx context.Context, call *client.Call, f frame) (string, error) {
-	callback, err := call.Callback(ctx, f.Name)
+	open := call.Callback
+	if f.Kind == "repeats" {
+		open = call.RepeatingCallback
+	}
+	callback, err := open(ctx, f.Name)
 	if err != nil {
 		return "", err
 	}

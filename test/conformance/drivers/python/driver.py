@@ -202,7 +202,7 @@ class Peer:
         return WiderRecord(await self.step(call, f), "EUR")
 
     async def receive_body(self, call, f):
-        callback = await call.callback(f.name)
+        callback = await call.callback(f.name, repeats=f.kind == "repeats")
         self.emit("callback", text=callback.url)
         try:
             return (await callback.wait(f.delayMs / 1000 if f.delayMs else None)).text

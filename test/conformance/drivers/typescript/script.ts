@@ -107,7 +107,7 @@ function parseWiderRecord(stored: { text: string; currency: string }): { text: s
 }
 
 async function receive(call: Call, c: Command, stage: Stage): Promise<string> {
-  const callback: Callback = await call.callback(c.name);
+  const callback: Callback = await call.callback(c.name, { repeats: c.kind === "repeats" });
   stage.emit("callback", { text: callback.url });
   try {
     return (await callback.wait(given({ timeoutMs: c.delayMs }))).text;

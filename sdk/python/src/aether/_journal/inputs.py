@@ -90,13 +90,15 @@ class Inputs:
         self._bodies = collections.Counter[str]()
         self._messages = 0
 
-    async def callback(self, name: str) -> Callback:
+    async def callback(self, name: str, *, repeats: bool) -> Callback:
         check.text("the callback's name", name, check.MAX_NAME, required=True)
         self._require_order("call.callback")
 
         async def send() -> bytes:
-            frame = pb.UpstreamMessage(open_callback=pb.OpenCallback(name=name))
+            frame = pb.UpstreamMessage(open_callback=pb.OpenCallback(name=name, repeats=repeats))
             address: pb.CallbackAddress = await self.run.hold.request(frame, JOURNAL)
+            if repeats and not address.repeats:
+                raise Unsupported("repeats needs a gateway of release 0.5.0 or later")
             return address.url.encode()
 
         request = Request(self.run.numbers.take(f"callback:{name}"), send, has_effect=False)

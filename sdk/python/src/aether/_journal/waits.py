@@ -78,6 +78,8 @@ class Waits:
         self.report: pb.HoldReport | None = None
         """Why the turn ends with a hold."""
         self.settle: Settle | None = None
+        self.may_park: Callable[[], bool] = lambda: True
+        """Whether a release would now repeat no work. Only a graph works outside steps."""
         self.releasing: asyncio.Task[None] | None = None
         self._run = run
         self._pending: dict[str, _Wait] = {}

@@ -299,15 +299,16 @@ class Call(CallFields):
         """
         return pauses.timeout(self._require_replay("call.timeout"), seconds, key)
 
-    async def callback(self, name: str) -> Callback:
+    async def callback(self, name: str, *, repeats: bool = False) -> Callback:
         """Returns a URL to which another system can POST, and a way to wait for that.
 
         The same name gives the same callback, in each run and attempt of this call.
+        The gateway drops a body that equals an earlier one, unless you set `repeats`.
 
         Raises:
             Unsupported: The gateway lacks `http.public_url`, or a framework adapter runs the call.
         """
-        return await self._require_inputs("call.callback").callback(name)
+        return await self._require_inputs("call.callback").callback(name, repeats=repeats)
 
     async def messages(self, *, wait: bool = False) -> list[Reply]:
         """Returns what the caller has added with `Answer.send` since the last time, oldest first.

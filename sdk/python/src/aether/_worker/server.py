@@ -141,8 +141,9 @@ class Server(Part):
 
     def _on_release_call(self, link: Link, frame: pb.ReleaseCall) -> None:
         turn = self._latest.get(frame.task_id)
-        if turn is not None and turn.number == (frame.turn or frame.optional_turn):
-            turn.yield_slot(deadlock=frame.turn != 0)
+        number = frame.turn or frame.optional_turn or frame.parked_turn
+        if turn is not None and turn.number == number:
+            turn.yield_slot(deadlock=frame.turn != 0, parks=frame.parked_turn != 0)
 
     def _on_linger(self, turn: Turn) -> None:
         if turn in self._busy:

@@ -98,9 +98,9 @@ class Turn:
         if self._run is not None and self._handling is not None:
             self._run.waits.drain()
 
-    def yield_slot(self, *, deadlock: bool) -> None:
+    def yield_slot(self, *, deadlock: bool, parks: bool = False) -> None:
         """Releases a resumable call that waits for its children."""
-        if self._run is not None:
+        if self._run is not None and (not parks or self._run.waits.may_park()):
             self._run.waits.yield_slot(deadlock=deadlock)
 
     async def claim(self) -> bool:

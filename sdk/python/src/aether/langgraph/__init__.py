@@ -15,6 +15,8 @@ try:
     from langchain_core.tools import BaseTool, StructuredTool, ToolException
 
     from ._options import GraphSource, Options, check_source
+    from ._speech import TEXT
+    from ._toolnodes import tool_children
 except ModuleNotFoundError as error:
     error.add_note("Install the SDK with its extra: aether-gateway[langgraph]")
     raise
@@ -50,14 +52,17 @@ def _prepare(client: Client, graph: GraphSource, options: Options) -> Service:
     return Service(client, handler, cache, options, Options)
 
 
-def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> BaseTool:
+def tool(
+    address: str, *, name: str = "", description: str = "", files: bool = False, relay: bool = False
+) -> BaseTool:
     """Returns a tool that makes a child call. The model sees the child's answer or its failure.
 
     Args:
         name: The default is the implementation in the address.
         files: Pass the files of the call on to the child.
+        relay: Also show the child's output to the caller at once, such as a payment link.
     """
-    delegate = Delegate(address, name, description, files)
+    delegate = Delegate(address, name, description, files, relay)
 
     async def call_agent(request: str) -> str:
         nodes = _running()
@@ -65,9 +70,11 @@ def tool(address: str, *, name: str = "", description: str = "", files: bool = F
         node.requests[same] += 1
         # A replay skips the finished nodes, so the order of the children cannot identify them.
         key = digest(nodes.call.id, node.task_id, same, node.requests[same])
+        tool_children.get([]).append(key)
+        spoken = nodes.has_reported(TEXT)
         try:
-            async with nodes.awaiting_child(node):
-                return await delegate.answer(nodes.call, request, key=key)
+            async with nodes.awaiting_child(node, relay=relay):
+                return await delegate.answer(nodes.call, request, follows_text=spoken, key=key)
         except CallFailed as failure:
             raise ToolException(failure.message) from failure
 

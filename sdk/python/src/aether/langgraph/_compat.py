@@ -45,12 +45,10 @@ else:
 REPEATS_INTERRUPT_IDS = not hasattr(types, "_interrupt_id")
 """Older versions give all interrupts of a task the same id."""
 
-ToolHook: TypeAlias = Callable[
-    [Any, str, Any], contextlib.AbstractContextManager[Callable[[Any], Any]]
-]
+ToolHook: TypeAlias = Callable[[Any, str, Any], contextlib.AbstractContextManager[Any]]
 """Takes a tool call, the type of its node's input and its `ToolRuntime`, and surrounds the tool.
 
-The tool's output passes through the function that the context manager yields.
+The output passes through a function that it yields. Any other value replaces the tool's run.
 """
 
 _HOOKED = "_aether_hooked"
@@ -121,7 +119,7 @@ def _wrap_parser(parse: Any, begin: Callable[[Any], None]) -> Any:
 def _wrap_blocking(run: Any, hook: ToolHook) -> Any:
     def run_one(self: Any, call: Any, input_type: str, tool_runtime: Any) -> Any:
         with hook(call, input_type, tool_runtime) as finish:
-            return finish(run(self, call, input_type, tool_runtime))
+            return finish(run(self, call, input_type, tool_runtime)) if callable(finish) else finish
 
     return run_one
 
@@ -129,6 +127,8 @@ def _wrap_blocking(run: Any, hook: ToolHook) -> Any:
 def _wrap_async(run: Any, hook: ToolHook) -> Any:
     async def run_one(self: Any, call: Any, input_type: str, tool_runtime: Any) -> Any:
         with hook(call, input_type, tool_runtime) as finish:
+            if not callable(finish):
+                return finish
             return finish(await run(self, call, input_type, tool_runtime))
 
     return run_one

@@ -3,9 +3,10 @@
 import asyncio
 import collections
 import contextlib
+import functools
 import json
 import time
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Iterator
 from typing import Any, NoReturn, TypeVar
 
 from langgraph.checkpoint.base import WRITES_IDX_MAP
@@ -65,6 +66,8 @@ class Node:
         """The fingerprints of its texts, tool calls and tool results."""
         self.parallel_tools: list[str] = []
         """The ids of the tool calls in its input, if one may finish long before the node."""
+        self.unstored_tools: set[str] = set()
+        """The ids of its tool calls that would run again with it."""
         self.requests = collections.Counter[str]()
         self.awaited_children = 0
         self.last_write: asyncio.Task[None] | None = None
@@ -86,6 +89,8 @@ class Nodes:
         self.finished = {step.name for step in stored}
         self._reported = {step.name: set[str](json.loads(step.data)) for step in stored}
         self._tasks: set[asyncio.Future[Any]] = set()
+        self._relays = collections.Counter[Node]()
+        self.run.waits.may_park = functools.partial(_only_relay, self.open.values(), self._relays)
 
     def find(self, metadata: dict[str, Any] | None) -> Node | None:
         return self.open.get(task_id_of(metadata))
@@ -160,16 +165,18 @@ class Nodes:
         self._forget(family)
 
     @contextlib.asynccontextmanager
-    async def awaiting_child(self, node: Node) -> AsyncIterator[None]:
+    async def awaiting_child(self, node: Node, *, relay: bool) -> AsyncIterator[None]:
         """Lets the worker be released, because the child may ask a question."""
         root = node.lineage[0]
         root.awaited_children += 1
+        self._relays.update(node.lineage if relay else ())
         _vacate(root)
         try:
             yield
             await self.admitted()
         finally:
             root.awaited_children -= 1
+            self._relays.subtract(node.lineage if relay else ())
             if not root.awaited_children and not self.call.cancelled:
                 self._occupy(root)
 
@@ -236,6 +243,15 @@ class Nodes:
 
 def task_id_of(metadata: dict[str, Any] | None) -> str:
     return str((metadata or {}).get("langgraph_checkpoint_ns", "")).rpartition(":")[2]
+
+
+def _only_relay(nodes: Iterable[Node], relays: collections.Counter[Node]) -> bool:
+    """Whether the nodes have stored all their work, and wait only in tools with `relay`."""
+    return all(
+        (node.failed or relays[node] >= max(len(node.unstored_tools), 1))
+        and (node.last_write is None or node.last_write.done())
+        for node in nodes
+    )
 
 
 def _vacate(node: Node) -> None:

@@ -16,7 +16,8 @@ from ._nodes import Node, Nodes
 from ._options import Graph
 from ._saver import namespace_of
 from ._thread import ThreadSaver
-from ._toolnodes import FinishedTool, ToolWatch
+from ._toolnodes import ToolWatch
+from ._unfinished import FinishedTool
 
 _CHECKPOINT_WAIT = 0.05
 """The seconds for which the last running node waits for the checkpoint that usually follows it."""
@@ -60,7 +61,7 @@ class NodeSaver(ThreadSaver):
 
     def keep_finished_tool(self, tool: FinishedTool) -> None:
         """The next write stores it."""
-        self._progress.add_tool(tool.metadata["langgraph_checkpoint_ns"], tool.id, tool.writes)
+        self.progress.add_tool(tool.metadata["langgraph_checkpoint_ns"], tool)
         self._has_new_tool = True
 
     async def stop(self, tools: ToolWatch) -> None:

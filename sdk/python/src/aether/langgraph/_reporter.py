@@ -26,7 +26,8 @@ from ._nodes import Node, Nodes, task_id_of
 from ._nodesaver import NodeSaver
 from ._options import Graph
 from ._speech import Speaker, Speech, reasoning_of
-from ._toolnodes import FinishedTool, ToolWatch
+from ._toolnodes import ToolWatch
+from ._unfinished import FinishedTool
 
 _ABANDONED = AIMessage("")
 """Stands for the message of a model that neither ended nor failed."""
@@ -80,7 +81,7 @@ class Reporter(BaseCallbackHandler):
         self._runs: dict[UUID | None, _Run] = {}
         self._speaker = speaker
         self._saver = saver
-        self.tools = ToolWatch(graph, self._finish_tool)
+        self.tools = ToolWatch(graph, self._finish_tool, saver.progress.take_output)
         self._stored = _by_identity(state)
         self._internal: set[str] = set()
         """The digests of the texts that got no preview. They appear only if the result has them."""
@@ -108,6 +109,7 @@ class Reporter(BaseCallbackHandler):
             own.given = _by_identity(inputs)
             tool_ids = last_tool_ids(inputs)
             own.node.parallel_tools = tool_ids if len(tool_ids) > 1 else []
+            own.node.unstored_tools = set(tool_ids)
 
     @_in_loop
     def on_chain_end(self, outputs: Any, **run: Any) -> None:
@@ -124,8 +126,8 @@ class Reporter(BaseCallbackHandler):
     def on_tool_start(self, serialized: Any, input_str: str, **run: Any) -> None:
         if own := self._enter(run):
             own.in_tool = True
-            if self.tools.observes(run["metadata"]):
-                own.node.parallel_tools = []
+            if (unfinished := self.tools.unfinished(run["metadata"])) is not None:
+                own.node.parallel_tools, own.node.unstored_tools = [], unfinished
 
     @_in_loop
     def on_tool_end(self, output: Any, **run: Any) -> None:

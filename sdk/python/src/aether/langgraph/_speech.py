@@ -12,7 +12,7 @@ from .._adapter.answer import SEPARATOR, Preview, withdraw_text
 from .._adapter.records import digest
 from ._nodes import Node, Nodes
 
-_TEXT = "text"
+TEXT = "text"
 """The fingerprint of a node that has written to the main output."""
 _SAID = "said "
 """Begins the fingerprint that holds a `Said`."""
@@ -65,7 +65,7 @@ class Speaker:
         for step, fingerprints in self._nodes.reported_by_step():
             notes = [f.removeprefix(_SAID) for f in fingerprints if f.startswith(_SAID)]
             found += (Said(*json.loads(note)) for note in notes)
-            if not notes and _TEXT in fingerprints:  # Release 0.3.0 noted nothing else.
+            if not notes and TEXT in fingerprints:  # Release 0.3.0 noted nothing else.
                 found.append(Said(0, step, shown=True))
         return sorted(found)
 
@@ -109,7 +109,7 @@ class Speaker:
         withdrawn = await withdraw_text(self._nodes.call, [node.step.name])
         if not withdrawn:
             return False
-        node.reported.discard(_TEXT)
+        node.reported.discard(TEXT)
         for said, text in self._written.pop(node, []):
             node.reported.discard(_fingerprint(said))
             separator = self._separator()
@@ -120,12 +120,12 @@ class Speaker:
         return True
 
     def _separator(self) -> str:
-        return SEPARATOR if self._nodes.has_reported(_TEXT) else ""
+        return SEPARATOR if self._nodes.has_reported(TEXT) else ""
 
     def _note(self, node: Node, said: Said, text: str) -> None:
         node.reported.add(_fingerprint(said))
         if said.shown:
-            node.reported.add(_TEXT)
+            node.reported.add(TEXT)
             self._written.setdefault(node, []).append((said, text))
 
 

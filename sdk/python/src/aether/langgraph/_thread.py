@@ -60,8 +60,8 @@ class ThreadSaver(Saver):
         self._graph = graph
         self._channels = graph.channels
         self.thread = thread
-        self._progress = Progress(graph, memory.records, self._values)
-        self._subgraphs = Subgraphs(memory, self._values, self._progress)
+        self.progress = Progress(graph, memory.records, self._values)
+        self._subgraphs = Subgraphs(memory, self._values, self.progress)
         self._state: dict[str, Any] = {}
         self._turns: dict[str, list[Any]] = {}
         self._remembered: dict[str, Any] = {}
@@ -89,9 +89,9 @@ class ThreadSaver(Saver):
                 if saved.metadata.get("parents", {}).get("") != own.checkpoint["id"]:
                     continue  # It has run in an earlier step or call.
                 self._subgraphs.encode(namespace, state, self._state, self._turns)
-            self._progress.add_checkpoint(namespace, state)
+            self.progress.add_checkpoint(namespace, state)
             for task, channel, value in saved.pending_writes or ():
-                self._progress.add_writes(namespace, [(channel, value)], task, paths[task])
+                self.progress.add_writes(namespace, [(channel, value)], task, paths[task])
         if not old_records:
             self._subgraphs.resume()
 
@@ -111,13 +111,13 @@ class ThreadSaver(Saver):
     def remember_progress(self) -> None:
         # A graph that takes JSON may get its first messages from a subgraph.
         turns: dict[str, list[Any]] = {"messages": []} if self._is_chat("messages", []) else {}
-        for name, turn in self._progress.close("", turns | self._turns).items():
+        for name, turn in self.progress.close("", turns | self._turns).items():
             self._chat(name).set_turn(turn)
-        changed = self._progress.changed_values("").items()
+        changed = self.progress.changed_values("").items()
         encoded = {n: self._values.encode(v) for n, v in changed if not self._is_chat(n, v)}
         self._remember(self._saved | self._plain_values(encoded))
         self._subgraphs.remember()
-        self._progress.forget_answered_tools()
+        self.progress.forget_answered_tools()
 
     async def finish(self) -> None:
         for name, turn in self._turns.items():
@@ -132,10 +132,10 @@ class ThreadSaver(Saver):
         self._remembered = values
 
     def _advance(self, namespace: str, state: Mapping[str, Any], earlier: list[Any]) -> None:
-        before = self._progress.public_messages(namespace)
-        self._progress.add_checkpoint(namespace, state)
-        self._progress.forget_tools(namespace)
-        after = self._progress.public_messages(namespace)
+        before = self.progress.public_messages(namespace)
+        self.progress.add_checkpoint(namespace, state)
+        self.progress.forget_tools(namespace)
+        after = self.progress.public_messages(namespace)
         if self._is_chat("messages", []):
             note_forgotten(self._records, before, after, earlier)
 
@@ -189,7 +189,7 @@ class ThreadSaver(Saver):
         self, config: RunnableConfig, writes: Sequence[tuple[str, Any]], task_id: str, path: str
     ) -> None:
         super()._put_writes(config, writes, task_id, path)
-        self._progress.add_writes(namespace_of(config), writes, task_id, path)
+        self.progress.add_writes(namespace_of(config), writes, task_id, path)
 
     def _encode_state(self, values: Mapping[str, Any]) -> dict[str, Any]:
         state = dict(values)

@@ -9,7 +9,6 @@ nodes to see the results. The wrappers do nothing outside a call.
 import asyncio
 import contextlib
 import contextvars
-import dataclasses
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -19,10 +18,11 @@ from langgraph.prebuilt import ToolNode
 from langgraph.pregel import Pregel
 from langgraph.types import Command
 
-from ._compat import hook_tool_classes, hook_tool_node, messages_key
+from ._compat import Scratchpad, hook_tool_classes, hook_tool_node, messages_key
 from ._messages import last_tool_ids
 from ._options import Graph
 from ._replies import own_replies
+from ._unfinished import FinishedTool
 
 _GRACE = 2.0
 """The seconds for which a graph that has failed or asked waits for the tools that still run."""
@@ -33,21 +33,15 @@ _NAMES = "_aether_nodes"
 """The attribute of an observed ToolNode with the names of the nodes that it is."""
 
 
-@dataclasses.dataclass(frozen=True, slots=True)
-class FinishedTool:
-    metadata: dict[str, Any]
-    id: str
-    is_last: bool
-    """All tools of its node have finished, so the node writes their results at once."""
-    writes: list[tuple[str, Any]]
-
-
 class ToolWatch:
     """Passes on each result of a ToolNode with several tool calls, in the current context."""
 
-    def __init__(self, graph: Graph, finished: Callable[[FinishedTool], None]) -> None:
+    def __init__(
+        self, graph: Graph, finished: Callable[[FinishedTool], None], earlier: Callable[..., object]
+    ) -> None:
         self._loop = asyncio.get_running_loop()
         self._finished = finished
+        self._earlier = earlier
         self._running: set[asyncio.Task[Any]] = set()
         self._open: dict[str, set[str]] = {}
         """The ids of the unfinished tool calls, by the namespace of their node."""
@@ -58,8 +52,9 @@ class ToolWatch:
                 setattr(tools, _NAMES, _observe(tools))
             getattr(tools, _NAMES).add(name)
 
-    def observes(self, metadata: dict[str, Any]) -> bool:
-        return metadata.get(_NAMESPACE) in self._open
+    def unfinished(self, metadata: dict[str, Any]) -> set[str] | None:
+        """Returns the live set of an observed node's unfinished tool calls."""
+        return self._open.get(metadata.get(_NAMESPACE, ""))
 
     def running(self, use: Any, config: Any) -> contextlib.AbstractContextManager[None]:
         """Surrounds a tool, perhaps in a thread."""
@@ -68,20 +63,23 @@ class ToolWatch:
             task.add_done_callback(self._running.discard)
         return own_replies(self._loop, use, _batch.get(), config)
 
-    def expect(
-        self, config: Any, tool_id: str, tool_ids: list[str], key: str
-    ) -> Callable[[Any], Any]:
-        """Returns the function that takes a tool's output, perhaps in a thread."""
-        metadata = config["metadata"]
+    def expect(self, config: Any, tool_id: str, tool_ids: list[str], key: str) -> object:
+        """Returns the function that takes a tool's output, perhaps in a thread, or a stored one."""
+        metadata, scratchpad = config["metadata"], Scratchpad.of(config)
+        replies = len(scratchpad.replies) if scratchpad else 0
         others = self._open.setdefault(metadata[_NAMESPACE], set(tool_ids))
+        tool_children.set([])
 
         def finish(output: object) -> object:
             others.discard(tool_id)
             writes = list(_writes_of(output, key))
-            self._finished(FinishedTool(metadata, tool_id, not others, writes))
+            # A tool with a child must run again, because equal requests are told apart by number.
+            kept = None if tool_children.get() else output
+            self._finished(FinishedTool(metadata, tool_id, not others, writes, kept, replies))
             return output
 
-        return finish
+        stored = self._earlier(metadata[_NAMESPACE], tool_id, replies)
+        return finish if stored is None or tool_ids.count(tool_id) != 1 else finish(stored)
 
     async def settle(self) -> None:
         """Follows a run. A ToolNode leaves its other tools running if one fails or interrupts."""
@@ -91,6 +89,7 @@ class ToolWatch:
 
 
 _watch = contextvars.ContextVar[ToolWatch | None]("tool watch", default=None)
+tool_children = contextvars.ContextVar[list[str]]("keys of the children of a tool call")
 _batch = contextvars.ContextVar[tuple[str, ...]]("tool call ids", default=())
 
 

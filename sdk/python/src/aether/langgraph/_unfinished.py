@@ -47,6 +47,18 @@ class _Run:
     """The ids of the tasks that have written, and the names of their nodes."""
 
 
+@dataclasses.dataclass(frozen=True, slots=True)
+class FinishedTool:
+    metadata: dict[str, Any]
+    id: str
+    is_last: bool
+    """All tools of its node have finished, so the node writes their results at once."""
+    writes: list[tuple[str, Any]]
+    output: object
+    replies: int
+    """The replies that its node had. LangGraph runs all tools again after each."""
+
+
 class Progress:
     """What the running subgraphs and the finished tasks add to the graph's last checkpoint."""
 
@@ -58,6 +70,7 @@ class Progress:
         self._runs: dict[str, _Run] = {}
         """By namespace."""
         self._tools = {name: records.get(name) for name in records.names(_TOOL)}
+        self._earlier_tools = dict(self._tools)
         self._open_ids: set[str] = set()
         self._finished_tasks: set[str] = set()
 
@@ -81,17 +94,23 @@ class Progress:
             self._finished_tasks.add(task_id)
             run.finished |= {task_id, path.rpartition(", ")[2]}
 
-    def add_tool(self, task: str, tool_id: str, writes: Writes) -> None:
+    def add_tool(self, task: str, tool: FinishedTool) -> None:
         """`task` is the namespace of the tool's node, which may have ended without the tool."""
         if task.rpartition(":")[2] in self._finished_tasks:
             return
-        encoded = [[channel, self._values.encode(value)] for channel, value in writes]
-        name = _TOOL + digest(task, tool_id)
-        if name in self._tools:
+        encoded = [[channel, self._values.encode(value)] for channel, value in tool.writes]
+        name = _TOOL + digest(task, tool.id)
+        if name in self._tools and self._tools[name].get("replies") != tool.replies:
             remedy = "ask in an earlier node, or start each tool call with its own Send"
             hint(self._records.call, f"a finished tool has run again with its ToolNode; {remedy}")
-        self._tools[name] = {"task": task, "writes": encoded}
+        self._tools[name] = {"task": task, "writes": encoded, "replies": tool.replies}
+        self._tools[name]["output"] = self._values.encode(tool.output)
         self._records.put(name, self._tools[name])
+
+    def take_output(self, task: str, tool_id: str, replies: int) -> Any:
+        """Returns a tool's output of an earlier turn, unless its node has got a reply since."""
+        tool = self._earlier_tools.pop(_TOOL + digest(task, tool_id), {})
+        return self._values.decode(tool["output"]) if tool.get("replies") == replies else None
 
     def forget_tools(self, namespace: str) -> None:
         """Follows a new checkpoint, which has the results of their nodes."""

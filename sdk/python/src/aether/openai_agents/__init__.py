@@ -48,15 +48,16 @@ def serve(client: Client, agent: Agent[Any], **options: Unpack[Options]) -> None
 
 
 def tool(
-    address: str, *, name: str = "", description: str = "", files: bool = False
+    address: str, *, name: str = "", description: str = "", files: bool = False, relay: bool = False
 ) -> FunctionTool:
     """Returns a tool that makes a child call. The model sees the child's answer or its failure.
 
     Args:
         name: The default is the implementation in the address.
         files: Pass the files of the call on to the child.
+        relay: Also show the child's output to the caller at once, such as a payment link.
     """
-    return child_tool(Delegate(address, name, description, files))
+    return child_tool(Delegate(address, name, description, files, relay))
 
 
 def _prepare(client: Client, agent: Agent[Any], options: Options) -> Service:

@@ -39,9 +39,10 @@ def child_tool(delegate: Delegate) -> FunctionTool:
             return "The tool needs a JSON object with the member `request`."
         call = run.journal.call
         key = digest(call.id, run.key("child"))
+        spoken = any(r.reporter and r.reporter.previews.shown for r in run.journal.runs.values())
         with run.journal.failing_turn():
             try:
-                return await delegate.answer(call, request, key=key)
+                return await delegate.answer(call, request, follows_text=spoken, key=key)
             except CallFailed as failure:
                 return f"The agent has failed: {failure.message}"
 

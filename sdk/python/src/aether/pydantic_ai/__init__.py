@@ -87,20 +87,24 @@ def _prepare(client: Client, agent: Agent[Any, Any], options: Options) -> Servic
     )
 
 
-def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> Tool[Any]:
+def tool(
+    address: str, *, name: str = "", description: str = "", files: bool = False, relay: bool = False
+) -> Tool[Any]:
     """Returns a tool that makes a child call. The model sees the child's answer or its failure.
 
     Args:
         name: The default is the implementation in the address.
         files: Pass the files of the call on to the child.
+        relay: Also show the child's output to the caller at once, such as a payment link.
     """
-    delegate = Delegate(address, name, description, files)
+    delegate = Delegate(address, name, description, files, relay)
 
     async def call_agent(request: str) -> str:
         if (journal := running.get()) is None:
             raise InvalidArgument("this tool works only in an agent that aether.pydantic_ai serves")
+        spoken = bool(journal.previews.shown)
         try:
-            return await delegate.answer(journal.call, request)
+            return await delegate.answer(journal.call, request, follows_text=spoken)
         except CallFailed as failure:
             raise ToolFailed(failure.message) from failure
 

@@ -53,7 +53,7 @@ class Journal:
         """The number of steps with each prefix, by tool call id."""
         self.old_round = False
         """Release 0.3.0 has stored the last response, so its questions and steps keep that form."""
-        self._previews = previews
+        self.previews = previews
         self._deps = deps
         self._delegates = Delegates(call)
 
@@ -65,16 +65,16 @@ class Journal:
             await self.history.add_request(self.run.all_messages())
 
         async def request() -> object:
-            self._previews.begin(step)
+            self.previews.begin(step)
             result = await body()
-            return result | {_NOTE: {"preview": self._previews.written()}}
+            return result | {_NOTE: {"preview": self.previews.written()}}
 
         result = await self._run(step, request)
         self.old_round = _NOTE not in result
         if self.old_round:
-            self._previews.add_old(step, result.get("response", result))
+            self.previews.add_old(step, result.get("response", result))
         else:
-            self._previews.add(step, result[_NOTE]["preview"])
+            self.previews.add(step, result[_NOTE]["preview"])
         return result
 
     async def tool_step(
