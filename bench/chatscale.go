@@ -30,14 +30,14 @@ func chatScaleCells(o options) []cell {
 		}
 		return turns.measure(ctx, d)
 	})
-	around := func(name string, turn int) cell {
+	around := func(name string, turn int, peers ...string) cell {
 		work := pythonWork{name: "long-chat", size: shrunk(turn, o.shrink)}
 		return isolated(cell{
 			Name: name, Title: fmt.Sprintf("the turns around turn %d of a conversation", work.size),
-			Systems: []string{nameRabbitMQ, nameGraph}, Shrunk: o.shrink > 1, rounds: 1, takes: deployTime + 6*time.Second,
+			Systems: append([]string{nameRabbitMQ, nameGraph}, peers...), Shrunk: o.shrink > 1, rounds: 1, takes: deployTime + 6*time.Second,
 		}, work.measure)
 	}
-	return []cell{far, around(cellEarlyTurn, 20), around(cellLateTurn, 200)}
+	return []cell{far, around(cellEarlyTurn, 20), around(cellLateTurn, 200, nameCheckpointer)}
 }
 
 // delayDatabase restarts the gateway with a proxy that adds databaseDelay on its way to PostgreSQL.

@@ -24,10 +24,10 @@ var durableWorks = []pythonWork{
 
 var manyTurns = pythonWork{"turns", "%d LangGraph chat turns, 16 at a time", 160, "turn", []string{nameCheckpointer, nameGraph}, []float64{1}}
 
-var durableNames = append(namesOf(durableWorks), cellFarTurns, cellEarlyTurn, cellLateTurn, cellRest)
+var durableNames = append(namesOf(durableWorks), cellFarTurns, cellEarlyTurn, cellLateTurn, cellPacedTurns, cellArgumentSteps, cellSleep, cellRest)
 
 func durableCells(o options) []cell {
-	return slices.Concat(pythonCells(o, durableWorks, nameRabbitMQ), chatScaleCells(o), []cell{restCell(o)})
+	return slices.Concat(pythonCells(o, durableWorks, nameRabbitMQ), chatScaleCells(o), realisticCells(o), []cell{restCell(o)})
 }
 
 const aboutDurable = "Resumable calls from Python to a pool on `serve`, five in each conversation. Every system syncs before it answers. " +

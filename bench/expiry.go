@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
 
@@ -82,7 +81,7 @@ func deleteAnswers(ctx context.Context, url string, answers int) (rate float64, 
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
 	began := time.Now()
-	calls, err := s.ExpireTasks(ctx, began, store.Retention{})
+	calls, err := s.ExpireTasks(ctx, began, noRetention)
 	if err != nil {
 		return 0, err
 	}

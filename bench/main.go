@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	ossignal "os/signal"
+	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -40,7 +41,7 @@ func (o *options) wants(chosen []string, name string) bool {
 func parseFlags(args []string) (options, error) {
 	var o options
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
-	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 30 minutes")
+	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 32 minutes")
 	set.BoolVar(&o.quick, "quick", false, "run all cells, with few samples: about 6 minutes")
 	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file")
 	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 2, with -full 3, with -quick 1; at least 3 against JetStream at full size)")
@@ -50,7 +51,7 @@ func parseFlags(args []string) (options, error) {
 	set.IntVar(&o.rate, "rate", 200, "messages per second in fixed-rate runs")
 	set.IntVar(&o.window, "window", 1000, "maximum sends in flight per pair")
 	set.IntVar(&o.payload, "payload", 256, "payload size in bytes")
-	systems := set.String("systems", "", "a comma-separated subset of "+strings.Join(systemNames, ","))
+	systems := set.String("systems", "", "a comma-separated subset of "+strings.Join(systemNames, ",")+" (default all; "+nameRelease+", the previous release, only with -full)")
 	set.IntVar(&o.waiting, "waiting", 0, "backlog of the agent that reconnects, in messages (default 100000, with -quick 20000)")
 	set.IntVar(&o.foreign, "foreign", 0, "unrelated messages in the log when first-time clients connect (default 200000, with -full 1000000)")
 	set.IntVar(&o.strangers, "strangers", 200, "first-time clients that connect simultaneously")
@@ -156,11 +157,14 @@ func main() {
 }
 
 func dispatch(o options) error {
-	if o.role != "" {
+	if o.role != "" && o.role != nameRelease {
 		return takeRole(o.role)
 	}
 	ctx, cancel := ossignal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer cancel()
+	if o.role == nameRelease {
+		return serveRounds(ctx, o)
+	}
 	if o.soak > 0 {
 		return soak(ctx, o)
 	}
@@ -190,6 +194,15 @@ func bench(ctx context.Context, o options) (err error) {
 		if err != nil {
 			return err
 		}
+	}
+	if slices.ContainsFunc(cells, cell.hasRelease) {
+		s.release, err = buildRelease(ctx, filepath.Dir(s.dir))
+		if err != nil {
+			return err
+		}
+	}
+	if len(o.cells) == 0 && o.rounds == fullSizes.rounds {
+		setDeadlines(cells, o.rounds, r.Facts.Time.Add(runBudget))
 	}
 	save := func() error {
 		r.Facts.Took = time.Since(r.Facts.Time)

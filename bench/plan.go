@@ -28,6 +28,18 @@ type cell struct {
 	rounds int
 	// leastRounds is the cell's minimum number of rounds.
 	leastRounds int
+	// once lists the systems that run only in the first round.
+	once []string
+	// releaseUntil is the latest start of the cell with the previous release; zero means any time.
+	releaseUntil time.Time
+}
+
+// turnsOf is a system's number of rounds in a run with the given default.
+func (c *cell) turnsOf(system string, rounds int) int {
+	if slices.Contains(c.once, system) {
+		return 1
+	}
+	return c.turns(rounds)
 }
 
 // turns is the cell's number of rounds in a run with the given default.
@@ -156,6 +168,13 @@ func plan(o options) []cell {
 			}
 		}
 		c.Systems = systems
+		if all {
+			c.shorten()
+		}
+		withRelease := slices.Contains(o.systems, nameRelease) || o.full && len(o.systems) == 0
+		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease {
+			c.Systems = slices.Insert(systems, i+1, nameRelease)
+		}
 		if len(systems) > 0 {
 			chosen = append(chosen, c)
 		}
@@ -170,12 +189,16 @@ const betweenRuns = 200 * time.Millisecond
 func duration(cells []cell, rounds int) time.Duration {
 	var d time.Duration
 	for _, c := range cells {
-		rounds := c.turns(rounds)
-		if c.open != nil {
-			d += c.setup + time.Duration(len(c.Systems)*rounds)*c.takes
-			continue
+		if c.open == nil {
+			c.takes = c.Load.Warmup + c.Load.Duration + betweenRuns
 		}
-		d += time.Duration(len(c.Systems)*rounds) * (c.Load.Warmup + c.Load.Duration + betweenRuns)
+		d += c.setup
+		if c.hasRelease() {
+			d += c.setup
+		}
+		for _, system := range c.Systems {
+			d += time.Duration(c.turnsOf(system, rounds)) * c.takes
+		}
 	}
 	return d
 }

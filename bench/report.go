@@ -17,6 +17,8 @@ type report struct {
 	Results    []result
 	// Failed lists the cells that could not be measured, with the reasons.
 	Failed []string
+	// Omitted lists the cells that had no time left for the previous release.
+	Omitted []string
 	// Profiles are the CPU profiles of the missed targets.
 	Profiles []profile
 }
@@ -45,6 +47,8 @@ func (r *report) sections() []section {
 	all := []section{
 		{"Default calls and chat turns", aboutDurable, r.python(durableWorks)},
 		{"Chat turns at scale", aboutChatScale, r.chatScale()},
+		{"Long chats, paced tokens, arguments and sleeps", aboutRealistic, r.realistic()},
+		{"Against the previous release", aboutRelease, r.againstRelease()},
 		{"Calls by HTTP", aboutRest, r.restCalls()},
 		{"Calls from Python", aboutPython, r.python(pythonWorks)},
 		{"Against NATS JetStream", aboutVersus, r.againstJetStream()},
@@ -178,6 +182,9 @@ func (r *report) notes() string {
 	}
 	if b.Len() == 0 {
 		fmt.Fprintf(&b, "%d messages checked: none lost, duplicated, reordered or rejected\n", messages)
+	}
+	if len(r.Omitted) > 0 {
+		fmt.Fprintf(&b, "NOT MEASURED, for lack of time: release %s in %s\n", releaseVersion, strings.Join(r.Omitted, ", "))
 	}
 	if overslept > 0 {
 		fmt.Fprintf(&b, "%d of %d timed sends were more than 5 ms late: other work is loading the machine\n", overslept, sends)

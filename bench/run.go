@@ -30,7 +30,7 @@ func (s *site) attempt(ctx context.Context, c cell, rounds int, log io.Writer) (
 			r, err = result{Cell: c}, fmt.Errorf("panic: %v", x)
 		}
 		if err != nil {
-			err = errors.Join(fmt.Errorf("%s: %w", c.Title, err), s.stopServers())
+			err = errors.Join(fmt.Errorf("%s: %w", c.Title, err), s.stopServers(), s.release.close())
 			s.broker.close()
 		}
 	}()
@@ -49,6 +49,10 @@ func (s *site) attempt(ctx context.Context, c cell, rounds int, log io.Writer) (
 func (s *site) measureAll(ctx context.Context, cells []cell, r *report, log io.Writer, save func() error) error {
 	for _, c := range cells {
 		began := time.Now()
+		if c.hasRelease() && !c.releaseUntil.IsZero() && began.After(c.releaseUntil) {
+			c = c.withoutRelease()
+			r.Omitted = append(r.Omitted, c.Name)
+		}
 		result, err := s.attempt(ctx, c, s.options.rounds, log)
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
@@ -59,6 +63,7 @@ func (s *site) measureAll(ctx context.Context, cells []cell, r *report, log io.W
 			r.Failed = append(r.Failed, err.Error())
 		}
 		r.Results = append(r.Results, result)
+		logVerdicts(log, result)
 		if err := save(); err != nil {
 			return err
 		}
@@ -69,24 +74,51 @@ func (s *site) measureAll(ctx context.Context, cells []cell, r *report, log io.W
 	return nil
 }
 
+// logVerdicts prints the figures of one cell that have a target.
+func logVerdicts(log io.Writer, measured result) {
+	alone := report{Results: []result{measured}}
+	for _, w := range alone.rows() {
+		if w.verdict() == "" {
+			continue
+		}
+		figure := amount(w.Value, w.Unit)
+		if w.Base > 0 {
+			figure += fmt.Sprintf("; %s %s; ratio %s", w.Against, amount(w.Base, w.Unit), quotient(w.Ratio))
+		}
+		fmt.Fprintf(log, "  %s: %s; target %s %s\n", w.name(), figure, w.Target, w.verdict())
+	}
+}
+
+// openStage prepares the measurement of a cell.
+func (s *site) openStage(ctx context.Context, c cell, rounds int) (stage, error) {
+	if c.open != nil {
+		return c.open(ctx, s, c, rounds)
+	}
+	return stageFunc(func(ctx context.Context, system string) (outcome, error) {
+		return s.systems[system].run(ctx, c.Load)
+	}), nil
+}
+
 // measure runs the rounds of a cell, the systems taking turns. A system that fails takes no
 // further turn.
 func (s *site) measure(ctx context.Context, c cell, rounds int, log io.Writer) (r result, err error) {
 	r = result{Cell: c, Rounds: map[string][]outcome{}}
 	rounds = c.turns(rounds)
-	once := func(name string, _ int) (outcome, error) { return s.systems[name].run(ctx, c.Load) }
-	if c.open != nil {
-		st, openErr := c.open(ctx, s, c, rounds)
-		if openErr != nil {
-			return r, openErr
+	st, err := s.openStage(ctx, c.withoutRelease(), rounds)
+	if err != nil {
+		return r, err
+	}
+	defer func() { err = errors.Join(err, st.close()) }()
+	once := func(name string, round int) (outcome, error) {
+		if name == nameRelease {
+			return s.release.run(ctx, roundRequest{c.Name, c.subject(), round, c.turnsOf(name, rounds)})
 		}
-		defer func() { err = errors.Join(err, st.close()) }()
-		once = func(name string, round int) (outcome, error) { return st.run(ctx, name, round) }
+		return st.run(ctx, name, round)
 	}
 	var failed []string
 	for round := range rounds {
 		for _, name := range c.Systems {
-			if slices.Contains(failed, name) {
+			if slices.Contains(failed, name) || round >= c.turnsOf(name, rounds) {
 				continue
 			}
 			o, turnErr := s.profiling(ctx, name, c, func() (outcome, error) { return once(name, round) })

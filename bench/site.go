@@ -28,7 +28,7 @@ const (
 var systemNames = []string{
 	nameRelay, nameRaw, nameRabbitMQ, nameEmbedded, nameRelayStream, nameRelaySQLite,
 	namePrepared, nameJetStream, nameJetStreamSync, nameRiver, nameLimit, nameClaim, nameDBOS, nameRestate, nameCheckpointer, nameGraph,
-	nameReverseProxy, nameHTTPJoin, nameHTTPTwo, nameHTTPTwoJoin,
+	nameReverseProxy, nameHTTPJoin, nameHTTPTwo, nameHTTPTwoJoin, nameRelease,
 }
 
 // site is all that a run of this program has started.
@@ -40,6 +40,7 @@ type site struct {
 	key      string // the file with the key of tokens
 	options  options
 	broker   *broker // shared with the deployments
+	release  *release
 	services *services
 	children []*child
 	systems  map[string]system
@@ -269,5 +270,5 @@ func (s *site) stopServers() error {
 func (s *site) close() error {
 	err := s.stopServers()
 	s.broker.close()
-	return errors.Join(err, os.RemoveAll(s.dir))
+	return errors.Join(err, s.release.close(), os.RemoveAll(s.dir))
 }

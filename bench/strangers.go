@@ -12,7 +12,7 @@ import (
 // for others, with a few of their own in between. The baseline is the relay opening as many streams
 // at once.
 func strangersCell(o options, l load) cell {
-	const storing = 40_000 // messages per second, at least
+	const storing = 100_000 // messages per second, about
 	return cell{
 		Name: cellStrangers, Title: fmt.Sprintf("%d first-time clients, %d unrelated messages", o.strangers, o.foreign), Load: l,
 		Systems: []string{nameRelay, nameRabbitMQ}, rounds: 2, takes: 3 * time.Second,

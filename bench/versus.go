@@ -41,19 +41,19 @@ func comparisons(shrink int) []versus {
 	return []versus{
 		{
 			name: cellSmall, title: fmt.Sprintf("one pair, %d × 256 B, %d in flight", small, inFlight),
-			payload: 256, workload: onePair(small), target: 2, takes: 3 * time.Second,
+			payload: 256, workload: onePair(small), target: 2, takes: 2 * time.Second,
 		},
 		{
 			name: cellLarge, title: fmt.Sprintf("one pair, %d × 32 KiB", large),
-			payload: 32 << 10, workload: onePair(large), target: 0.8, takes: 3 * time.Second,
+			payload: 32 << 10, workload: onePair(large), target: 0.8, takes: 1500 * time.Millisecond,
 		},
 		{
 			name: cellDialogue, title: fmt.Sprintf("dialogue, %d turns of 1 KiB", turns),
-			payload: 1 << 10, workload: dialogues(1, turns), ofLimit: 0.9, synced: true, takes: 2 * time.Second,
+			payload: 1 << 10, workload: dialogues(1, turns), ofLimit: 0.9, synced: true, takes: 500 * time.Millisecond,
 		},
 		{
 			name: cellFleet, title: fmt.Sprintf("fleet, %d pairs, %d turns of 1 KiB each", pairs, fleetTurns),
-			payload: 1 << 10, workload: dialogues(pairs, fleetTurns), target: 3, takes: 6 * time.Second,
+			payload: 1 << 10, workload: dialogues(pairs, fleetTurns), target: 3, takes: 3 * time.Second,
 		},
 		back(cellReturn, foreign, 3*time.Second),
 		back(cellReturn10x, 10*foreign, 25*time.Second),
@@ -64,7 +64,7 @@ func comparisons(shrink int) []versus {
 func shrunk(size, by int) int { return max(size/by, 1) }
 
 // deployTime is the mean time that a system needs to start and stop, about.
-const deployTime = 2 * time.Second
+const deployTime = time.Second
 
 // versusCells returns a cell for each comparison.
 func versusCells(o options) []cell {
@@ -85,7 +85,7 @@ func versusCells(o options) []cell {
 		}
 		c = isolated(c, v.measure)
 		if v.returning != nil {
-			c.setup, c.takes = time.Duration(len(c.Systems))*c.takes, 0
+			c.takes /= versusRounds // a system stores its traffic once
 			c.open = func(_ context.Context, s *site, _ cell, rounds int) (stage, error) {
 				return &returnStage{site: s, versus: v, rounds: rounds, stored: map[string]*traffic{}}, nil
 			}

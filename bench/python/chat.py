@@ -1,10 +1,12 @@
 """The LangGraph agent of the chat cells: one tool call, and then a streamed answer."""
 
+import asyncio
 import uuid
 from collections.abc import AsyncIterator
 from typing import Any
 
 import conversations
+import workloads
 from langchain_core.language_models import BaseChatModel
 from langchain_core.messages import AIMessageChunk, BaseMessage
 from langchain_core.outputs import ChatGenerationChunk, ChatResult
@@ -13,10 +15,12 @@ from langgraph.graph import MessagesState, StateGraph
 from langgraph.prebuilt import ToolNode, tools_condition
 
 
-class InstantModel(BaseChatModel):
+class ScriptedModel(BaseChatModel):
+    paced: bool
+
     @property
     def _llm_type(self) -> str:
-        return "instant"
+        return "scripted"
 
     def _generate(self, messages: list[BaseMessage], *_: Any, **__: Any) -> ChatResult:
         raise RuntimeError("every system must stream the model's answer")
@@ -29,7 +33,9 @@ class InstantModel(BaseChatModel):
             yield ChatGenerationChunk(message=AIMessageChunk("", tool_call_chunks=[request]))
             return
         turn = sum(message.type == "tool" for message in messages)
-        for token in conversations.chat_tokens(turn):
+        for token in conversations.chat_tokens(turn, paced=self.paced):
+            if self.paced:
+                await asyncio.sleep(workloads.TOKEN_EVERY)
             yield ChatGenerationChunk(message=AIMessageChunk(token))
 
 
@@ -39,11 +45,11 @@ async def look_up() -> str:
     return "".join(uuid.uuid4().hex for _ in range(32))
 
 
-def graph() -> StateGraph[MessagesState]:
-    instant = InstantModel()
+def graph(cell: str) -> StateGraph[MessagesState]:
+    scripted = ScriptedModel(paced=cell == "paced-turns")
 
     async def model(state: MessagesState) -> dict[str, list[BaseMessage]]:
-        return {"messages": [await instant.ainvoke(state["messages"])]}
+        return {"messages": [await scripted.ainvoke(state["messages"])]}
 
     builder = StateGraph(MessagesState).add_node(model).add_node("tools", ToolNode([look_up]))
     builder.set_entry_point("model").add_conditional_edges("model", tools_condition)

@@ -13,7 +13,8 @@ CHILDREN = 100
 TURNS = 5
 TURNS_AT_ONCE = 16
 TURNS_AROUND = 20
-CHAT_CELLS = ("turn", "turns", "long-chat")
+CHAT_CELLS = ("turn", "turns", "long-chat", "paced-turns")
+SLEEP = 0.2
 
 
 class Caller(Protocol):
@@ -21,13 +22,19 @@ class Caller(Protocol):
         """Returns the whole answer of a call in a conversation."""
 
 
-def chat_tokens(turn: int) -> list[str]:
+def chat_tokens(turn: int, *, paced: bool = False) -> list[str]:
     """Returns the answer of a turn, counted from 1. Only an agent with its history can give it."""
-    return [f"{turn}.{index} " for index in range(20)]
+    return [f"{turn}.{index} " for index in range(100 if paced else 20)]
 
 
 async def _measure(
-    caller: Caller, count: int, *, at_once: int, expected: Callable[[int], str] = str
+    caller: Caller,
+    count: int,
+    *,
+    at_once: int,
+    expected: Callable[[int], str] = str,
+    length: int = TURNS,
+    warm_up: int = TURNS,
 ) -> workloads.Result:
     """Returns the median time of a call if they run one at a time, and otherwise the total time."""
     latencies: list[int] = []
@@ -41,11 +48,11 @@ async def _measure(
             if answer != expected(turn):
                 raise ValueError(f"the answer of turn {turn} is {answer!r}")
 
-    await workloads.each(at_once, at_once, lambda _: converse(TURNS))
+    await workloads.each(at_once, at_once, lambda _: converse(warm_up))
     latencies.clear()
     print("begin", flush=True)
     began = time.monotonic_ns()
-    lengths = [min(TURNS, count - first) for first in range(0, count, TURNS)]
+    lengths = [min(length, count - first) for first in range(0, count, length)]
     await workloads.each(len(lengths), at_once, lambda index: converse(lengths[index]))
     took = statistics.median_low(latencies) if at_once == 1 else time.monotonic_ns() - began
     return {"nanoseconds": took, "count": len(latencies)}
@@ -74,7 +81,30 @@ async def _long_chat(caller: Caller, middle: int) -> workloads.Result:
     return {"nanoseconds": time.monotonic_ns() - began, "count": len(measured)}
 
 
+async def _paced_turns(caller: Caller, count: int) -> workloads.Result:
+    """A turn takes two seconds, so the conversations are short."""
+
+    def answer(turn: int) -> str:
+        return "".join(chat_tokens(turn, paced=True))
+
+    return await _measure(
+        caller, count, at_once=TURNS_AT_ONCE, expected=answer, length=2, warm_up=1
+    )
+
+
+async def _sleep(caller: Caller, count: int) -> workloads.Result:
+    """Returns how much longer than its sleep the median call takes."""
+    result = await _measure(caller, count, at_once=1, warm_up=1)
+    result["nanoseconds"] -= int(SLEEP * 1e9)
+    if result["nanoseconds"] < 0:
+        raise ValueError("the sleeps have ended early")
+    return result
+
+
 CELLS = {
+    "paced-turns": _paced_turns,
+    "sleep": _sleep,
+    "argument-steps": functools.partial(_measure, at_once=workloads.CALLS_AT_ONCE),
     "long-chat": _long_chat,
     "default-calls": functools.partial(_measure, at_once=workloads.CALLS_AT_ONCE),
     "default-latency": functools.partial(_measure, at_once=1),

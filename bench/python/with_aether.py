@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import inspect
 import os
 from collections.abc import AsyncIterator
 
@@ -13,6 +14,9 @@ import aether
 _NAME = os.environ["BENCH_AGENT"]
 _TARGET = f"ag::{_NAME.replace('/', '::')}::agent"
 _POOL = f"tb::{_NAME.replace('/', '::')}"
+_RESUMABLE = {"resumable": True}
+if "strict" in inspect.signature(aether.Client.serve).parameters:  # The previous release lacks it.
+    _RESUMABLE["strict"] = True
 
 
 class Caller:
@@ -41,12 +45,15 @@ async def caller(addr: str, cell: str) -> AsyncIterator[Caller]:
 def _serve_workloads(client: aether.Client, cell: str) -> None:
     behaviour = workloads.Agent()
     steps = workloads.steps_of(cell)
-    resumable = steps > 0 or cell in conversations.CELLS
+    options = _RESUMABLE if steps or cell in conversations.CELLS else {}
 
-    @client.serve(concurrency=256, resumable=resumable, strict=resumable)
+    @client.serve(concurrency=256, **options)
     async def answer(call: aether.Call) -> None:
+        arguments = workloads.arguments_of(cell).values()
         for index in range(steps):
-            await call.step(str(index), workloads.empty)
+            await call.step(str(index), workloads.empty, *arguments)
+        if cell == "sleep":
+            await call.sleep(conversations.SLEEP)
         await behaviour.answer(call.text, call.write)
 
     @client.on_message
@@ -55,7 +62,7 @@ def _serve_workloads(client: aether.Client, cell: str) -> None:
 
 
 def _serve_children(client: aether.Client) -> None:
-    @client.serve(concurrency=256, resumable=True, strict=True)
+    @client.serve(concurrency=256, **_RESUMABLE)
     async def answer(call: aether.Call) -> str:
         async def child() -> str:
             return await (await call.call(_POOL, call.text)).text()
@@ -65,20 +72,20 @@ def _serve_children(client: aether.Client) -> None:
         return "".join(await asyncio.gather(*(child() for _ in range(conversations.CHILDREN))))
 
 
-def _serve_chat(client: aether.Client) -> None:
+def _serve_chat(client: aether.Client, cell: str) -> None:
     # The other cells do without LangGraph's objects, which would slow their garbage collection.
     import chat
 
     from aether import langgraph
 
-    langgraph.serve(client, chat.graph().compile(), concurrency=conversations.TURNS_AT_ONCE)
+    langgraph.serve(client, chat.graph(cell).compile(), concurrency=conversations.TURNS_AT_ONCE)
 
 
 @contextlib.asynccontextmanager
 async def agent(addr: str, cell: str) -> AsyncIterator[None]:
     async with aether.connect(addr=addr, agent=f"{_NAME}/agent") as client:
         if cell in conversations.CHAT_CELLS:
-            _serve_chat(client)
+            _serve_chat(client, cell)
         elif cell == "children":
             _serve_children(client)
         else:

@@ -11,8 +11,8 @@ from psycopg_pool import AsyncConnectionPool
 
 
 class Caller:
-    def __init__(self, saver: AsyncPostgresSaver) -> None:
-        self._graph = chat.graph().compile(checkpointer=saver)
+    def __init__(self, saver: AsyncPostgresSaver, cell: str) -> None:
+        self._graph = chat.graph(cell).compile(checkpointer=saver)
 
     async def converse(self, conversation: str, request: str) -> str:
         pieces = self._graph.astream(
@@ -33,4 +33,4 @@ async def caller(addr: str, cell: str) -> AsyncIterator[Caller]:
     async with pool:
         saver = AsyncPostgresSaver(pool)
         await saver.setup()
-        yield Caller(saver)
+        yield Caller(saver, cell)

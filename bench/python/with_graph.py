@@ -8,8 +8,8 @@ from langchain_core.messages import BaseMessage
 
 
 class Caller:
-    def __init__(self) -> None:
-        self._graph = chat.graph().compile()
+    def __init__(self, cell: str) -> None:
+        self._graph = chat.graph(cell).compile()
         self._chats: dict[str, list[BaseMessage]] = {}
 
     async def converse(self, conversation: str, request: str) -> str:
@@ -26,4 +26,4 @@ class Caller:
 
 @contextlib.asynccontextmanager
 async def caller(addr: str, cell: str) -> AsyncIterator[Caller]:
-    yield Caller()
+    yield Caller(cell)

@@ -55,8 +55,9 @@ async def agent(addr: str, cell: str) -> AsyncIterator[None]:
 
     @conversation.handler()
     async def answer(context: restate.ObjectContext, request: str) -> str:
+        arguments = workloads.arguments_of(cell)
         for index in range(workloads.steps_of(cell)):
-            await context.run_typed(str(index), workloads.empty)
+            await context.run_typed(str(index), workloads.empty, **arguments)
         if cell != "children":
             return request
         children = [context.service_call(echo, request) for _ in range(conversations.CHILDREN)]

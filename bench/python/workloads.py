@@ -49,10 +49,17 @@ class Agent:
 
 
 def steps_of(cell: str) -> int:
-    return STEPS if cell in ("steps", "default-steps") else 0
+    return STEPS if cell in ("steps", "default-steps", "argument-steps") else 0
 
 
-async def empty() -> None:
+def arguments_of(cell: str) -> dict[str, object]:
+    """Returns what one call gives each of its steps."""
+    if cell != "argument-steps":
+        return {}
+    return {"messages": [{"role": "user", "content": f"{index:200}"} for index in range(50)]}
+
+
+async def empty(messages: object = None) -> None:
     """Is the function of each step."""
 
 

@@ -1,0 +1,89 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+const aboutRelease = "The previous release runs the same workloads with its own gateway and SDKs, directly after the working tree in a round. " +
+	"Above 1 the working tree is better: it is faster, or needs less CPU time or memory. Only the rounds that both have run count."
+
+// floorRelease is the target of every figure against the previous release.
+const floorRelease = 0.95
+
+// headline is a figure by which two releases are compared. More is better if the unit is a rate.
+type headline struct {
+	name, unit string
+	of         func(*outcome) float64
+}
+
+func p50Micros(samples []time.Duration) float64 { return float64(percentile(samples, 0.5)) / 1e3 }
+
+func headlines(cell string) []headline {
+	roundTrip := headline{"HTTP call, p50", "µs", func(o *outcome) float64 { return p50Micros(o.RoundTrips) }}
+	switch cell {
+	case cellOne, cellMany, cellFanout, cellReconnect, cellConnects, cellOffline, cellOffline10x:
+		return []headline{{"rate", "/s", throughput}}
+	case cellPaced, cellFast, cellTwo:
+		return []headline{{"one way, p50", "µs", oneWay(0.5)}}
+	case cellEarlyTurn, cellLateTurn, cellPacedTurns:
+		return []headline{{"CPU of the agent", "µs", perMessage("agent")}}
+	case cellForeign:
+		return []headline{{"CPU of the second gateway", "µs", perMessage(roleSecond)}}
+	case cellRest:
+		return []headline{roundTrip, {"Go SDK, p50", "µs", func(o *outcome) float64 { return p50Micros(o.BySDK) }}}
+	case cellHTTP:
+		return []headline{roundTrip, {"download", "MB/s", func(o *outcome) float64 { return o.Streamed / 1e6 }}}
+	case cellStrangers:
+		return []headline{{"first message, p50", "ms", firstAfter(0.5)}}
+	case cellTasks, cellCalls:
+		return []headline{{"rate", "/s", func(o *outcome) float64 { return o.Tasks }}}
+	case cellExpiry:
+		return []headline{{"deleted", "/s", func(o *outcome) float64 { return o.Deleted }}}
+	case cellGrants:
+		return []headline{{"rate", "/s", func(o *outcome) float64 { return o.Granted }}}
+	case cellStarts:
+		return []headline{{"rate", "/s", func(o *outcome) float64 { return o.Starts }}}
+	case cellAnswers:
+		return []headline{{"token, p50", "µs", func(o *outcome) float64 { return p50Micros(o.Tokens) }}}
+	case cellKeys:
+		return []headline{{"snapshot, p50", "µs", func(o *outcome) float64 { return p50Micros(o.Keyed) }}}
+	case cellStalled, cellStalled10x:
+		return []headline{{"memory growth", "MiB", grownMiB}}
+	case cellMute:
+		return []headline{{"idle session", "KiB", func(o *outcome) float64 { return o.Idle / (1 << 10) }}}
+	case cellChurn:
+		return []headline{{"memory", "MiB", func(o *outcome) float64 { return float64(o.After.Memory) / (1 << 20) }}}
+	}
+	return []headline{{"time", "ms", tookMillis}}
+}
+
+// againstRelease returns the headlines of the cells in which the previous release has run.
+func (r *report) againstRelease() (rows []row) {
+	for _, result := range r.Results {
+		c := result.Cell
+		for _, h := range headlines(c.Name) {
+			ours, theirs := r.rounds(c.Name, c.subject(), h.of), r.rounds(c.Name, nameRelease, h.of)
+			rounds := min(len(ours), len(theirs))
+			w := compare(fmt.Sprintf("`%s`: %s (rounds: %d)", c.Name, h.name, rounds), h.unit, ours[:rounds], releaseVersion, theirs)
+			if !strings.HasSuffix(h.unit, "/s") {
+				w.Ratio = compare("", "", theirs, "", ours).Ratio
+			}
+			w.Target = c.judged(atLeast(floorRelease))
+			rows = append(rows, w)
+		}
+	}
+	return shown(rows)
+}
+
+// subject returns the system of a cell that the previous release also runs, or "".
+func (c *cell) subject() string {
+	for _, name := range []string{nameRabbitMQ, nameEmbedded, nameHTTPJoin} {
+		if slices.Contains(c.Systems, name) {
+			return name
+		}
+	}
+	return ""
+}

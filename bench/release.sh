@@ -1,0 +1,24 @@
+#!/bin/sh
+# Builds a release for the benchmark in .cache/release, and prints its directory. There, bin/gateway is the
+# release's gateway, and bin/bench has the working tree's workloads on the release's SDKs.
+#
+#   bench/release.sh COMMIT
+set -eu
+cd "$(dirname "$0")/.."
+root=$PWD
+tree=$root/.cache/release/$1
+if [ ! -e "$tree/bin/gateway" ]; then
+	mkdir -p "$tree/.cache"
+	git archive "$1" | tar -x -C "$tree"
+	scripts/go.sh build -C "$tree" -buildvcs=false -o bin/gateway ./cmd/gateway
+fi
+
+# Both versions use the same Python packages.
+cp tools/python-bench.txt "$tree/tools"
+scripts/python.sh install-bench >/dev/null
+ln -sfn "$root/.cache/python-bench" "$tree/.cache/python-bench"
+
+rm -rf "$tree"/bench/*.go "$tree/bench/python"
+cp -R bench/*.go bench/python "$tree/bench"
+scripts/go.sh build -C "$tree/bench" -buildvcs=false -tags previous -o ../bin/bench .
+echo "$tree"
