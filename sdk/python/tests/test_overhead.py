@@ -9,6 +9,7 @@ import pytest
 
 import aether
 from aether import proto as pb
+from aether._calls import confirmation
 from aether._connection import link
 from world import forever
 
@@ -94,3 +95,21 @@ async def test_only_a_busy_link_gathers_requests(monkeypatch, in_flight, pieces,
     assert [await stream.sizes.get() for _ in sizes] == sizes
     connected.fail(aether.Closed("the test has ended"))
     await asyncio.wait(tasks)
+
+
+async def test_steps_go_on_together_after_a_confirmation(monkeypatch):
+    requests = []
+    monkeypatch.setattr(confirmation.Stopwatch, "elapsed", lambda _: 0 if requests else 2)
+    stale = confirmation.Confirmation()
+
+    async def ask():
+        await asyncio.sleep(0)
+        requests.append("confirm")
+
+    cancelled = asyncio.create_task(stale.renew_if_stale(forever))
+    steps = [asyncio.create_task(stale.renew_if_stale(ask)) for _ in range(50)]
+    await asyncio.sleep(0)
+    cancelled.cancel()
+    await steps[1]
+    assert all(step.done() for step in steps)
+    assert requests == ["confirm"]

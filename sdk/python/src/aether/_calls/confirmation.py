@@ -20,15 +20,17 @@ class Confirmation:
 
     def __init__(self) -> None:
         self._age = Stopwatch()
-        self._asking = asyncio.Lock()
+        self._asked: asyncio.Event | None = None
+        """Wakes all waiters at once, so that concurrent steps still share their writes."""
 
     async def renew_if_stale(self, ask: Callable[[], Awaitable[None]]) -> None:
         """Calls `ask`, which raises if the turn has ended. Concurrent callers share a request."""
+        while self._asked is not None:
+            await self._asked.wait()
         if self._age.elapsed() < _TRUST_FOR:
             return
-        async with self._asking:
-            if self._age.elapsed() < _TRUST_FOR:
-                return
+        asked = self._asked = asyncio.Event()
+        try:
             patience = _TRUST_FOR
             while True:
                 round_trip = Stopwatch()
@@ -38,3 +40,6 @@ class Confirmation:
                     break
                 patience *= _PATIENCE_GROWTH
             self._age = Stopwatch()
+        finally:
+            self._asked = None
+            asked.set()
