@@ -21,6 +21,7 @@ Content: TypeAlias = check.Payload | dict[str, Any] | list[Any]
 """Text, bytes, or a dict or list that the SDK encodes as JSON."""
 
 JSON = "application/json"
+_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))
 _BYTES = "application/octet-stream"
 _ASKING = (pb.TASK_STATUS_WAITING_INPUT, pb.TASK_STATUS_WAITING_AUTHORITY)
 _KINDS: dict[int, EventKind] = {
@@ -152,7 +153,7 @@ def encode_value(name: str, value: object, limit: int) -> tuple[str, bytes]:
     if isinstance(value, bytes | bytearray | memoryview):
         return _BYTES, check.payload(name, value, limit)
     try:
-        encoded = json.dumps(value, ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+        encoded = _ENCODER.encode(value)
     except (TypeError, ValueError, RecursionError) as error:
         raise InvalidArgument(f"{name} cannot be encoded as JSON: {error}") from None
     return JSON, check.payload(name, encoded, limit)

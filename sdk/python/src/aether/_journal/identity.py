@@ -5,7 +5,6 @@ import collections
 import contextvars
 import dataclasses
 import hashlib
-import itertools
 import time
 import uuid
 import zlib
@@ -107,10 +106,10 @@ class Numbers:
 
     def __init__(self, order: Order) -> None:
         self._taken: set[str] = set()
-        self._lowest = collections.Counter[str]()
-        self._stored = collections.defaultdict[tuple[str, int], dict[str, Entry]](dict)
+        self._lowest: dict[str, int] = {}
+        self._stored: dict[tuple[str, int], dict[str, Entry]] = collections.defaultdict(dict)
         self._owners: dict[str, str] = {}
-        self._owned = collections.defaultdict[tuple[str, int, str], dict[str, None]](dict)
+        self._owned: dict[tuple[str, int, str], dict[str, None]] = collections.defaultdict(dict)
         for entry in (*order.entries, *order.begins.values()):
             if entry.kind == BEGIN:
                 prefix = entry.id.rpartition("#")[0]
@@ -147,10 +146,12 @@ class Numbers:
         self._taken.update(taken)
 
     def take_next(self, prefix: str, reserved: Container[str] = ()) -> str:
-        while f"{prefix}#{self._lowest[prefix]}" in self._taken:
-            self._lowest[prefix] += 1
-        ids = (f"{prefix}#{number}" for number in itertools.count(self._lowest[prefix]))
-        return self._claim(next(i for i in ids if i not in self._taken and i not in reserved))
+        number = self._lowest.get(prefix, 0)
+        while f"{prefix}#{number}" in self._taken:
+            number = self._lowest[prefix] = number + 1
+        while (op_id := f"{prefix}#{number}") in self._taken or op_id in reserved:
+            number += 1
+        return self._claim(op_id)
 
     def _claim(self, op_id: str) -> str:
         self._taken.add(op_id)

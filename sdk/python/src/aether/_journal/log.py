@@ -49,7 +49,7 @@ class Log:
 
     def __init__(self, hold: Hold, cache: Cache, on_detached: Callable[[], None]) -> None:
         self.order = Order()
-        self.unstored = collections.deque[Unstored]()
+        self.unstored: collections.deque[Unstored] = collections.deque()
         self.steps: dict[str, pb.CallStep] = {}
         """The steps that were read, and that the handler has not reached."""
         self.withheld = False

@@ -88,7 +88,7 @@ class Order:
         self.attempt = 1
         self.strikes = 0
         """The divergences in a row that have cost a question its reply."""
-        self.repeats = collections.Counter[str]()
+        self.repeats: collections.Counter[str] = collections.Counter()
         self.reopened: set[str] = set()
         """The failures before the tail that the next RETRY voids."""
         self.tries: dict[str, Entry] = {}

@@ -79,7 +79,7 @@ class Run:
         self._marked = 0
         """The size of the output at the last WRITE."""
         self._write_wait_ms = 0
-        self._owed = weakref.WeakKeyDictionary[asyncio.Task[Any], int]()
+        self._owed: weakref.WeakKeyDictionary[asyncio.Task[Any], int] | None = None
         self._loading: asyncio.Task[None] | None = None
         self._alarm: asyncio.TimerHandle | None = None
 
@@ -182,6 +182,7 @@ class Run:
         if operation.abandoned or (operation.cancelled and (self.closed or not self.ordered)):
             raise TimeoutError if thread and thread.expired else cancellation
         if operation.cancelled:
+            self._owed = self._owed or weakref.WeakKeyDictionary()
             self._owed[task] = operation.cancelled
 
     def begin(self, operation: Operation) -> None:

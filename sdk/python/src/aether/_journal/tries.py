@@ -1,6 +1,7 @@
 """One step: the tries of its function, and the storing and loading of its result."""
 
 import asyncio
+import contextlib
 import dataclasses
 import inspect
 import math
@@ -224,7 +225,8 @@ class StepOperation(Operation):
                 if self.cancelled:
                     threads.discard(value)
                     raise asyncio.CancelledError
-                async with asyncio.timeout(self._options.timeout):
+                limit = self._options.timeout
+                async with contextlib.nullcontext() if limit is None else asyncio.timeout(limit):
                     value = await self.observer.watch(value)
             step.source.require_whole_characters()
             return value

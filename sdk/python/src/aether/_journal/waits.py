@@ -68,7 +68,7 @@ class Waits:
         self.receives: dict[str, Receive] = {}
         self.catching_up: set[Operation] = set()
         """The reads of children that may have ended while the call had no worker."""
-        self.ended = collections.defaultdict[str, collections.deque[pb.EndedWait]](
+        self.ended: dict[str, collections.deque[pb.EndedWait]] = collections.defaultdict(
             collections.deque
         )
         """The waits of a call without an order, by key."""
