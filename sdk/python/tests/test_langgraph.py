@@ -18,6 +18,7 @@ from langgraph.types import Command, RetryPolicy, interrupt
 
 import aether
 import aether.langgraph
+from aether.langgraph import _speech
 from aether.langgraph._nodes import Nodes
 from versions import LOWEST, require_newest
 from world import asked, crash, forever, kinds, outline, read_until
@@ -409,3 +410,17 @@ async def test_mistakes_are_named(world):
             aether.langgraph.serve(agent, graph, **options)
     with pytest.raises(aether.InvalidArgument, match="not an address"):
         aether.langgraph.tool("researcher")
+
+
+async def test_burst_of_tokens_shares_a_write(monkeypatch):
+    speech = _speech.Speech(shown=True)
+    thought = AIMessage([{"type": "reasoning", "reasoning": "hm"}])
+    loop = asyncio.get_running_loop()
+    now = loop.time()
+    with monkeypatch.context() as frozen:
+        frozen.setattr(loop, "time", lambda: now)
+        for piece in (AIMessage("a"), AIMessage("b"), AIMessage("c"), thought, AIMessage("d")):
+            speech.add(piece)
+    assert _speech._join(speech.batches.get_nowait()) == [("", "a")]
+    # The rest follows although the model pauses.
+    assert _speech._join(await speech.batches.get()) == [("", "bc"), ("reasoning", "hm"), ("", "d")]

@@ -7,14 +7,16 @@ stores the whole list, so it cannot erase a turn that it has not seen.
 import collections
 import dataclasses
 import functools
+import itertools
 import pickle
 from collections.abc import Callable, Sequence
 from typing import Any, TypedDict
 
+from .contents import Contents, contents_of
 from .memo import Memo
 from .opentools import json_while_open
 
-_MESSAGE_MEMORY = 2000
+_MESSAGE_MEMORY = 2500
 """About the bytes of a decoded message beside its content."""
 
 
@@ -68,7 +70,7 @@ def _snapshot(message: Any) -> bytes | None:
 class _Decoded:
     """An earlier message. Comparing it with a snapshot costs far less than encoding it."""
 
-    __slots__ = ("_snapshot", "data", "identity", "message")
+    __slots__ = ("_snapshot", "contents", "data", "identity", "message")
 
     def __init__(self, stored: bytes, form: Format) -> None:
         message = form.decode(stored)
@@ -81,6 +83,7 @@ class _Decoded:
     def hold(self, message: Any) -> None:
         """Takes a new decoding of `data`."""
         self.message, self._snapshot = message, _snapshot(message)
+        self.contents = contents_of(message)
 
     def is_unchanged(self) -> bool:
         """The agent may have changed `message` in place."""
@@ -112,10 +115,22 @@ class Chat:
         self._stored = {key: decoded.data for key, decoded in self._decoded.items()}
         self._earlier = dict(self._stored)
         self._own: dict[int, tuple[object, bytes]] = {}
+        self._watched: tuple[Contents, list[str]] | None = None
+        """The contents of all decoded messages, and the keys of those that have none."""
 
     def earlier(self) -> list[Any]:
         """Returns the messages before this call's turn."""
-        return [self._message(key, data) for key, data in self._earlier.items()]
+        known, decode = self._decoded, self._form.decode
+        for key in self._changed():
+            if known[key].data == self._earlier.get(key):
+                known[key].hold(decode(known[key].data))
+                self._watched = None
+        return [
+            decoded.message
+            if (decoded := known.get(key)) and decoded.data == data
+            else decode(data)
+            for key, data in self._earlier.items()
+        ]
 
     def turn_of(self, call_id: str) -> list[Any]:
         stored = self._stored.items()
@@ -126,18 +141,19 @@ class Chat:
         key = f"{request_of}:0" if request_of else f"{self._run}:extra {len(self._earlier)}"
         self._decoded[key] = _Decoded(self._form.encode(message), self._form)
         self._earlier[key] = self._decoded[key].data
+        self._watched = None
 
     def revise(self, messages: Sequence[Any]) -> list[Any]:
         """Takes the framework's whole list. Returns the messages after the last earlier one."""
-        keys, encoded, known = [], [], list(self._decoded.items())
+        keys, encoded, known, changed = [], [], self._decoded.items(), self._changed()
         for message, (key, decoded) in zip(messages, known, strict=False):
-            if message is not decoded.message or not decoded.is_unchanged():
+            if message is not decoded.message or key in changed:
                 break
             keys.append(key)
             encoded.append(decoded.data)
         start = end = len(keys)
         unmatched = collections.defaultdict[object, list[str]](list)
-        for key, decoded in reversed(known[start:]):
+        for key, decoded in itertools.islice(reversed(known), len(known) - start):
             unmatched[decoded.identity].append(key)
         for index, message in enumerate(messages[start:], start):
             encoded.append(self._form.encode(message))
@@ -169,10 +185,15 @@ class Chat:
         )
         self._store(change)
 
-    def _message(self, key: str, data: bytes) -> Any:
-        decoded = self._decoded.get(key)
-        if decoded is None or decoded.data != data:
-            return self._form.decode(data)
-        if not decoded.is_unchanged():
-            decoded.hold(self._form.decode(data))
-        return decoded.message
+    def _changed(self) -> set[str]:
+        """Returns the keys of the decoded messages that the agent has changed in place."""
+        if self._watched is None:
+            self._watched = contents, others = Contents(), list[str]()
+            for key, decoded in self._decoded.items():
+                if decoded.contents:
+                    contents.extend(decoded.contents)
+                else:
+                    others.append(key)
+        contents, others = self._watched
+        suspects = others if contents.is_intact() else self._decoded
+        return {key for key in suspects if not self._decoded[key].is_unchanged()}

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import dataclasses
+import gc
 import inspect
 import json
 from collections.abc import Awaitable, Callable
@@ -23,6 +24,8 @@ from ..errors import InvalidArgument
 from .segments import Cache
 
 _MAX_REPORT = 64 << 10
+_GC_DEFAULTS, _GC_THRESHOLD = (700, 2000), 10_000
+"""The new objects that start a garbage collection: in the versions of Python, and in `run`."""
 
 
 class AdapterOptions(TypedDict, total=False):
@@ -84,7 +87,18 @@ def run_until_stopped(
             serve(client)
             await client.run()
 
-    asyncio.run(main())
+    # The process only serves from here on, so collections can skip the frameworks' modules.
+    thresholds = gc.get_threshold()
+    if thresholds[0] in _GC_DEFAULTS:
+        gc.collect()
+        gc.freeze()
+        gc.set_threshold(_GC_THRESHOLD)
+    try:
+        asyncio.run(main())
+    finally:
+        if thresholds[0] in _GC_DEFAULTS:
+            gc.unfreeze()
+            gc.set_threshold(*thresholds)
 
 
 async def resolve(option: Any, *arguments: object) -> Any:

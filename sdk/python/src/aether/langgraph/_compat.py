@@ -17,6 +17,7 @@ from langgraph._internal._constants import (
 )
 from langgraph._internal._typing import MISSING
 from langgraph.prebuilt import ToolNode
+from langgraph.pregel._messages import StreamMessagesHandler
 
 from ..errors import InvalidArgument
 
@@ -74,6 +75,14 @@ def detached(piece: BaseMessage) -> BaseMessage:
     if isinstance(piece.content, str):
         return piece
     return piece.model_copy(update={"content": list(piece.content)})
+
+
+def streaming_handler() -> StreamMessagesHandler:
+    """Makes models stream and gives messages their ids, as the mode "messages" does.
+
+    That mode would also queue each token for the reader of the graph's stream.
+    """
+    return StreamMessagesHandler(lambda _: None, subgraphs=True)
 
 
 def require_tool_hooks() -> None:

@@ -19,6 +19,7 @@ from .._adapter.serving import resolve
 from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
+from ._compat import streaming_handler
 from ._forgotten import forgotten
 from ._input import intake_of, read_input
 from ._interrupts import Interrupts
@@ -100,12 +101,11 @@ async def _run(
     config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
     async def advance(value: Any) -> StateSnapshot:
-        # "messages" makes the models stream to the reporter. "values" is the mode of `ainvoke`.
         stream: Any = graph.astream(
             value,
-            config,
+            merge_configs(config, {"callbacks": [streaming_handler()]}) if streams else config,
             context=context,
-            stream_mode="messages" if streams else "values",
+            stream_mode="values",  # As in `ainvoke`.
             subgraphs=True,
             durability="sync",
         )

@@ -40,6 +40,8 @@ def as_message(item: Any) -> BaseMessage | None:
 
 def is_spoken(message: BaseMessage) -> bool:
     """Whether it is an assistant's text, and not langgraph-supervisor's notice of a hand-over."""
+    if message.type in ("human", "tool"):  # Asking a model for a field that it lacks is slow.
+        return False
     by_assistant = (
         message.type in ("ai", "AIMessageChunk") or getattr(message, "role", "") == "assistant"
     )

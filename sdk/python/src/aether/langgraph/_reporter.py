@@ -263,7 +263,7 @@ class Reporter(BaseCallbackHandler):
         if run.speech is None and self._answers(run) and (piece.text or reasoning_of(piece)):
             run.speech = self._speaker.begin(run.node)
         if run.speech is not None:
-            run.speech.pieces.put_nowait(piece)
+            run.speech.add(piece)
 
 
 def _is_internal(run: dict[str, Any]) -> bool:

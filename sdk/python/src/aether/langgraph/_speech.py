@@ -16,6 +16,8 @@ TEXT = "text"
 """The fingerprint of a node that has written to the main output."""
 _SAID = "said "
 """Begins the fingerprint that holds a `Said`."""
+_JOIN = 0.002
+"""The least seconds between two writes of a message. The pieces in between share a write."""
 
 
 @dataclasses.dataclass(frozen=True, order=True, slots=True)
@@ -41,12 +43,28 @@ class Speech:
     def __init__(self, *, shown: bool) -> None:
         self.shown = shown
         self.message: BaseMessage | None = None
-        self.pieces = asyncio.Queue[BaseMessage | None]()
+        self.batches = asyncio.Queue[list[BaseMessage] | None]()
+        self._loop = asyncio.get_running_loop()
+        self._pieces: list[BaseMessage] = []
+        self._due = self._loop.time()
+
+    def add(self, piece: BaseMessage) -> None:
+        self._pieces.append(piece)
+        if self._loop.time() >= self._due:
+            self._release()
+        elif len(self._pieces) == 1:
+            self._loop.call_at(self._due, self._release)
 
     def end(self, message: BaseMessage | None) -> None:
         """Takes the whole message, or None if its model has failed."""
         self.message = message
-        self.pieces.put_nowait(None)
+        self._release()
+        self.batches.put_nowait(None)
+
+    def _release(self) -> None:
+        if self._pieces:
+            self.batches.put_nowait(self._pieces)
+            self._pieces, self._due = [], self._loop.time() + _JOIN
 
 
 class Speaker:
@@ -76,17 +94,21 @@ class Speaker:
 
     def say(self, node: Node, message: BaseMessage, *, shown: bool) -> None:
         speech = self.begin(node, shown=shown)
-        speech.pieces.put_nowait(message)
+        speech.add(message)
         speech.end(message)
 
     async def _speak(self, node: Node, speech: Speech) -> None:
         async with self._speaking:
             separator = self._separator()
             text = ""
-            while piece := await speech.pieces.get():
-                if speech.shown:
-                    await _write_piece(node, piece, "" if text else separator)
-                text += piece.text
+            while batch := await speech.batches.get():
+                for name, part in _join(batch):
+                    if speech.shown:
+                        await node.writer.write(
+                            part if name or text else separator + part, name=name
+                        )
+                    if not name:
+                        text += part
             if not text:
                 return
             if speech.message is None:
@@ -136,11 +158,15 @@ def reasoning_of(message: BaseMessage) -> str:
     return "".join(block.get("reasoning", "") for block in blocks if block["type"] == "reasoning")
 
 
-async def _write_piece(node: Node, piece: BaseMessage, separator: str) -> None:
-    if reasoning := reasoning_of(piece):
-        await node.writer.write(reasoning, name="reasoning")
-    if piece.text:
-        await node.writer.write(separator + piece.text)
+def _join(pieces: list[BaseMessage]) -> list[tuple[str, str]]:
+    """Returns the runs of reasoning and of text, each with the name of its output."""
+    runs: list[tuple[str, str]] = []
+    for piece in pieces:
+        for name, part in (("reasoning", reasoning_of(piece)), ("", str(piece.text))):
+            if part:
+                before = runs.pop()[1] if runs and runs[-1][0] == name else ""
+                runs.append((name, before + part))
+    return runs
 
 
 def _fingerprint(said: Said) -> str:
