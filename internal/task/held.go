@@ -21,7 +21,7 @@ const (
 // prepareHold completes the operation with which a worker holds a call.
 func (s *Service) prepareHold(ctx context.Context, c *Caller, t *store.Task, in *machine.Operation) (err error) {
 	in.Handler = c.Worker.HandlerMark()
-	in.OthersHeld, err = s.o.Store.CountHeldCalls(ctx, t.Pool(), machine.MaxHeldCount)
+	in.OthersHeld, err = s.dispatcher.CountHeld(ctx, t.Pool())
 	return err
 }
 

@@ -43,6 +43,7 @@ type holds struct {
 	workers    map[*Worker]struct{} // those with a handler, until a sweep finds that they have left
 	cursors    map[store.Pool]heldCursor
 	generation uint64
+	counts     map[store.Pool]int // the large results of [Dispatcher.CountHeld] since the last sweep
 }
 
 // setHandler precedes a change of the worker's concurrency. The caller holds workers.mu.
@@ -88,6 +89,7 @@ func (d *Dispatcher) sweepHeld(ctx context.Context) (err error) {
 	ws := &d.workers
 	ws.mu.Lock()
 	maps.DeleteFunc(ws.holds.workers, func(w *Worker, _ struct{}) bool { return w.left })
+	clear(ws.holds.counts)
 	idle := len(ws.holds.workers) == 0
 	ws.mu.Unlock()
 
@@ -190,13 +192,30 @@ func (d *Dispatcher) nextHeld(ctx context.Context, p *poolHandlers, room int, no
 	return wanted[:min(len(wanted), max(room, 0))], nil
 }
 
+// CountHeld estimates the held calls of a pool. If each hold counted them all, a deploy would cost the square of their number.
+func (d *Dispatcher) CountHeld(ctx context.Context, pool store.Pool) (int, error) {
+	d.workers.mu.Lock()
+	held, known := d.workers.holds.counts[pool]
+	d.workers.mu.Unlock()
+	if known {
+		return held, nil
+	}
+	held, err := d.o.Store.CountHeldCalls(ctx, pool, machine.MaxHeldCount)
+	if held >= sweepPage {
+		d.workers.mu.Lock()
+		defer d.workers.mu.Unlock()
+		d.workers.holds.counts[pool] = held
+	}
+	return held, err
+}
+
 // endOfBackoff returns the input for a held call whose backoff has ended. Such calls take only one slot of their pool.
 func (d *Dispatcher) endOfBackoff(ctx context.Context, t *store.Task) machine.Input {
 	offered, err := d.o.Store.CountOfferedCalls(ctx, t.Pool(), d.o.Now().Add(-offerPatience))
 	if err == nil && offered == 0 {
 		return machine.Offer{Missed: t.Missed}
 	}
-	held, err := d.o.Store.CountHeldCalls(ctx, t.Pool(), machine.MaxHeldCount)
+	held, err := d.CountHeld(ctx, t.Pool())
 	d.o.LogFailure("counting held calls failed", err)
 	return machine.PostponeOffer{Rev: t.Rev, Held: held}
 }

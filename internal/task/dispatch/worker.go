@@ -160,7 +160,7 @@ func (ws *workers) init() {
 	ws.failedReleases = fifo.New[string, sessionEnd](maxFailedReleases)
 	ws.asked = map[*Worker]struct{}{}
 	ws.busyThreads.calls = fifo.New[store.Thread, string](maxBusyThreads)
-	ws.holds = holds{workers: map[*Worker]struct{}{}, cursors: map[store.Pool]heldCursor{}}
+	ws.holds = holds{workers: map[*Worker]struct{}{}, cursors: map[store.Pool]heldCursor{}, counts: map[store.Pool]int{}}
 	ws.rotation.init()
 }
 
