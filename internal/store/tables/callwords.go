@@ -46,13 +46,19 @@ func (t *Tables) IndexCalls(ctx context.Context, entries []store.CallWords) (int
 	return t.bulk(ctx, "index calls", indexCalls, len(entries), ids, ends, terms)
 }
 
-// withTerms returns a query for the ids of the calls that have all terms. It reads the full-text index.
-func (t *Tables) withTerms(q *taskQuery, terms []string) string {
+// termMatches returns the source of a query for the entries that have all terms. It reads the full-text index.
+func (t *Tables) termMatches(q *taskQuery, terms []string) string {
 	all := q.arg(strings.Join(terms, " "))
 	if t.o.Lateral {
-		return `select task_id from call_words where string_to_array(terms, ' ') @> (select string_to_array(` + all + `, ' '))`
+		return `call_words where string_to_array(terms, ' ') @> (select string_to_array(` + all + `, ' '))`
 	}
-	return `select task_id from call_words_by_term(` + all + `) as found cross join call_words on number = found.rowid`
+	// SQLite omits a left join whose columns the query does not use.
+	return `call_words_by_term(` + all + `) as found left join call_words on number = found.rowid`
+}
+
+// withTerms returns the condition that a task is among the matches of some terms.
+func (t *Tables) withTerms(q *taskQuery, terms []string) string {
+	return t.inResult("id", "select task_id from "+t.termMatches(q, terms))
 }
 
 // hasTerms returns the condition that a task has all terms. It reads only the task's own entry.
@@ -67,14 +73,14 @@ func (q *taskQuery) hasTerms(terms []string) string {
 // areRare reports whether few enough calls have some terms to sort them all.
 func (t *Tables) areRare(ctx context.Context, terms []string) (bool, error) {
 	q := &taskQuery{}
-	query := "select count(*) from (" + t.withTerms(q, terms) + " limit " + q.unplannedLimit(maxRareMatches) + ") as counted"
+	query := "select count(*) from (select 1 from " + t.termMatches(q, terms) + " limit " + q.unplannedLimit(maxRareMatches) + ") as counted"
 	n, err := t.countTasks(ctx, query, q.args)
 	return n < maxRareMatches, err
 }
 
 // termPath returns the path to the calls with rare terms.
 func (t *Tables) termPath(terms []string) accessPath {
-	return accessPath{ranges: func(q *taskQuery) []string { return []string{t.inResult("id", t.withTerms(q, terms))} }}
+	return accessPath{ranges: func(q *taskQuery) []string { return []string{t.withTerms(q, terms)} }}
 }
 
 // searchConversations returns [listConversations] for the conversations that have a call with all terms.
@@ -85,7 +91,7 @@ func (t *Tables) searchConversations(ctx context.Context, q *taskQuery, terms []
 		match := "select 1 from tasks where " + own + " and context_id = conversations.context_id and " + q.hasTerms(terms) + " limit 1"
 		return ownConversations + "(" + match + ") is not null and " + nextConversations, err
 	}
-	matches := "select context_id from tasks where " + t.inResult("id", t.withTerms(q, terms)) + " and " + unplanned(own)
+	matches := "select context_id from tasks where " + t.withTerms(q, terms) + " and " + unplanned(own)
 	// The sum hides the order, whose index would lead through all conversations of the owner.
 	return ownConversations + t.inResult("context_id", matches) + " and " + strings.ReplaceAll(nextConversations, "used_at", "used_at + 0"), err
 }

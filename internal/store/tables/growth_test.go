@@ -83,13 +83,17 @@ func console(f filter, after store.TaskPage) func(*engine, *tables.Tables) int {
 	}
 }
 
-// conversationsWith is the search of an owner who has one conversation.
+// conversationsWith is List of package conversation with a term, for an owner who has one conversation.
 func conversationsWith(owner, term string) func(*engine, *tables.Tables) int {
 	return func(e *engine, s *tables.Tables) int {
 		found, err := s.ListConversations(e.t.Context(), "demo", owner, store.TaskPage{}, 20, term)
 		if err != nil || len(found) != 1 {
 			e.t.Fatalf("%s finds %v, %v", owner, found, err)
 		}
+		calls := filter{Workspaces: []string{"demo"}, ConversationOwner: owner, ContextID: found[0].ContextID, Calls: true, NotReplaced: true}
+		e.succeeds(s.Tasks(e.t.Context(), calls, store.TaskPage{}, 1))
+		calls.Phase, calls.ByChange = store.PhaseAsking, true
+		e.succeeds(s.Tasks(e.t.Context(), calls, store.TaskPage{}, 1))
 		return len(found)
 	}
 }

@@ -220,6 +220,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.Phase != "" {
 		q.where = append(q.where, "ended_at = 0", inPhase[f.Phase])
 	}
+	if f.Phase != "" && f.ContextID != "" {
+		q.where = append(q.where, "implementation >= ''") // SQLite then reads only the conversation's open calls
+	}
 	return q, checkTexts(q.texts...)
 }
 
