@@ -194,6 +194,23 @@ async def test_handoff_tool_and_hook_change_the_context(stage: Stage, keep_agent
     assert cart == Cart()
 
 
+@pytest.mark.parametrize("tools", [1, 2])
+async def test_change_of_the_context_beside_another_tool_warns(
+    stage: Stage, tools: int, caplog: pytest.LogCaptureFixture
+) -> None:
+    all_running = asyncio.Barrier(tools)
+
+    @function_tool
+    async def visit(ctx: RunContextWrapper[Cart]) -> None:
+        ctx.context.visits += 1
+        await all_running.wait()
+
+    stage.model.play([Response(tools=[("visit", {})] * tools), "Done."])
+    await stage.serve(stage.agent(tools=[visit]), context=Cart())
+    assert await (await stage.call("Go.")).text() == "Done."
+    assert caplog.text.count("while several tools ran") == tools - 1
+
+
 async def test_hook_selects_the_model(stage: Stage) -> None:
     class Hooks(agents.AgentHooks):
         async def on_start(self, _: object, agent: Agent) -> None:

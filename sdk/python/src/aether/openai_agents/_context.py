@@ -17,6 +17,10 @@ from .._worker.call import CallFields
 _KEPT, _START, _AFTER = "context", "context at the start", "context after "
 _WHOLE = ""
 """The only field of a list or a set, and of a dict whose keys are not all names."""
+_SHARED = (
+    "`context` has changed while several tools ran; change it only at the end of a tool, after "
+    "its last `await`, or a crash can make the change twice"
+)
 
 Changes = dict[str, list[str] | None]
 """Each changed field, encoded: empty if it was deleted, None if it is not plain data."""
@@ -38,12 +42,15 @@ class Context:
                 records.put(_START, self._inherit())
             self._apply(records.get(_START))
 
-    def save(self, step: str) -> None:
+    def save(self, step: str, *, alone: bool = True) -> None:
+        """Unless the step is `alone`, a change may be that of another one, which still runs."""
         now, fields = self._fingerprints(), _fields_of(self.value)
         changed = self._last.keys() | {name for name, _ in now.items() ^ self._initial.items()}
         if not changed:
             return
         changes = {n: encode_exactly(fields[n]) if n in fields else [] for n in sorted(changed)}
+        if not alone and changes != self._last:
+            hint(self._records.call, _SHARED)
         self._version += 1
         self._records.put(_AFTER + step, [self._version, changes])
         if self._keep and None not in changes.values() and changes != self._last:

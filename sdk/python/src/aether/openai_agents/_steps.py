@@ -36,6 +36,7 @@ class Journal:
         self.finished = steps.keys() - self.failed
         """The steps whose results earlier turns have stored."""
         self._context = context
+        self._running = 0
 
     @contextlib.contextmanager
     def failing_turn(self) -> Iterator[None]:
@@ -53,8 +54,12 @@ class Journal:
 
         async def perform() -> object:
             self._context.catch_up()
-            result = await body()
-            self._context.save(name)
+            self._running += 1
+            try:
+                result = await body()
+            finally:
+                self._running -= 1
+            self._context.save(name, alone=not self._running)
             self.history.remember()
             return result
 
