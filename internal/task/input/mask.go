@@ -10,7 +10,7 @@ import (
 const maxToken = 128
 
 // signature matches the last part of a token, also if the text ends within it.
-var signature = regexp.MustCompile(`-[0-9a-f]{12}\.[\w-]{24,32}\.([0-9a-f]{1,40})`)
+var signature = regexp.MustCompile(`-[0-9a-f]{12}\.[0-9a-f]{24}(?:\.repeats)?\.([0-9a-f]{1,40})`)
 
 // Mask returns a copy of a text in which the tokens of callbacks are useless. It keeps the length.
 func Mask(text []byte) []byte {
