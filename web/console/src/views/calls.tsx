@@ -56,7 +56,7 @@ export function Calls({ admin, route }: ViewProps): JSX.Element {
     <Page id="calls" title="Calls" about="The audit log records your reads of requests and answers.">
       <div class="call-list">
         <List route={route} page={page} layout={search ? matches : layout} empty={Object.keys(route.query).length > 0 ? "No call matches. Names are exact and case-sensitive." : "There are no calls yet."}>
-          <Search route={route} name="search" label="Words" placeholder="such as an order number" />
+          <Search route={route} name="search" label="Words" placeholder="order number" />
           <Search route={route} name="user" label="User" placeholder="id or end user" />
           <Search route={route} name="agent" label="Agent" placeholder="name or address" />
           <Search route={route} name="workspace" label="Workspace" placeholder="all" />
