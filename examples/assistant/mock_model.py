@@ -58,9 +58,12 @@ def respond(request: Json) -> Json:
     results = [text_of(message) for message in messages[last:] if message["role"] == "tool"]
     tools = [tool["function"] for tool in request.get("tools", ())]
     response = {"prompt": prompt, "tools": [tool["name"] for tool in tools], "step": len(results)}
-    if request["model"] == "mock-shop" and not results:
+    if request["model"] == "mock-shop":
+        if results:
+            was_relayed = messages[-2]["tool_calls"][0]["function"]["name"] == "pay"
+            return response | {"text": "Anything else?" if was_relayed else results[-1]}
         return response | serve_customer(prompt, tools, messages)
-    if len(results) >= len(tools) or request["model"] == "mock-shop":
+    if len(results) >= len(tools):
         return response | {"text": " ".join([*describe_files(messages[last]), *results]) or prompt}
     tool = tools[len(results)]
     arguments = dict.fromkeys(tool["parameters"].get("required", ()), [prompt, *results][-1])

@@ -27,9 +27,14 @@ def managers(call: aether.Call, tool_call: dict[str, Any]) -> list[str]:
     return MANAGERS[COMPANY_OF[call.end_user or call.user]]
 
 
+# With `relay`, the customer sees the cashier's link at once, and can chat on before paying.
+pay = aether.langgraph.tool(
+    "tb::demo::cashier", name="pay", description="Collects a payment by order number.", relay=True
+)
+
 agent = create_agent(
     ChatOpenAI(model=os.environ["MODEL"], stream_usage=True),
-    tools=[refund],
+    tools=[refund, pay],
     middleware=[HumanInTheLoopMiddleware({"refund": True})],
 )
 

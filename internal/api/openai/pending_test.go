@@ -1,9 +1,13 @@
 package openai_test
 
 import (
+	"context"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+
+	"github.com/aether-gateway/gateway/client"
 )
 
 func TestTheChatGoesOnWhileAManagerDecides(t *testing.T) {
@@ -46,4 +50,33 @@ func TestTheChatGoesOnWhileAManagerDecides(t *testing.T) {
 		say("well?", "An earlier request was not completed: ", 0)
 		say("bye", "bye", 0)
 	}
+}
+
+func TestAMessageDoesNotAnswerTheUnseenQuestionAfterAnApproval(t *testing.T) {
+	t.Parallel()
+	s := start(t)
+	askBoth := func(ctx context.Context, call *client.Call) error {
+		_, err := call.Ask(ctx, "Refund?", client.AskApprovers("boss"))
+		if err == nil {
+			_, err = call.Ask(ctx, "Which account?")
+		}
+		return err
+	}
+	var serving sync.WaitGroup
+	t.Cleanup(serving.Wait)
+	agent := s.Connect(client.Agent("shop", "billing", "1"), s.AgentToken("shop", "billing"))
+	serving.Go(func() { _ = agent.Serve(s.Ctx, askBoth, client.ServeResumable()) })
+
+	ann, boss := s.User("ann"), s.User("boss")
+	first := ann.Post(completions, chat("refund")).Want(200)
+	path := callPath(first)
+	boss.Post(path+"/questions/"+boss.Get(path).At("question.id"), `{"text":"approve"}`).Want(204)
+	ann.Get(path+"?wait=3600").Want(200, "question.text=Which account?")
+	second := ann.Post(completions, chat("refund", first.At(content), "hello")).At(content)
+	if !strings.Contains(second, "send your message again.\n\nWhich account?") {
+		t.Fatalf("the answer is %q", second)
+	}
+	ann.Post(completions, chat("refund", first.At(content), "hello", second, "mine")).Want(200)
+	ann.Get(path).Want(200, "status=completed")
+	s.WantCalls(1)
 }

@@ -13,15 +13,20 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 export class Shop {
   /** The lines that the processes have printed. */
   output = [];
+  /** The origin of the payment provider. */
+  provider;
   #children = [];
 
   async start() {
     this.#spawn({}, 'mock_model.py', '--port', '0', '--delay', '0');
-    const model = await eventually('the model', () => this.output.find((line) => line.startsWith('http')));
+    this.#spawn({}, 'mock_provider.py', '--port', '0');
+    const printed = (pattern) => eventually(`${pattern}`, () => this.output.find((line) => pattern.test(line)));
+    const model = await printed(/^http.*v1$/);
+    this.provider = await printed(/^http.*:\d+$/);
     const env = { AETHER_ADDR: (await alone.describe()).grpc, OPENAI_BASE_URL: model, OPENAI_API_KEY: 'none', MODEL: 'mock-shop', LANGSMITH_TRACING: 'false' };
-    for (const impl of ['shop']) {
+    for (const impl of ['shop', 'cashier']) {
       const credential = await token({ kind: 'agent', workspaces: ['demo'], impl, spec: '*' });
-      this.#spawn({ ...env, AETHER_TOKEN: credential, AETHER_IDENTITY: `ag::demo::${impl}::1` }, `${impl}.py`, '--port', '0');
+      this.#spawn({ ...env, PROVIDER_URL: this.provider, AETHER_TOKEN: credential, AETHER_IDENTITY: `ag::demo::${impl}::1` }, `${impl}.py`);
     }
   }
 

@@ -27,7 +27,7 @@ async function refund(ann, signIn) {
 
   // Ben belongs to another company.
   const maria = await signIn('maria');
-  const [ofAl, ofAnn] = ['al', 'ann'].map((name) => maria.get('request').filter({ hasText: new RegExp(`for ${name} · .*\\d:\\d\\d`) }));
+  const [ofAl, ofAnn] = ['al', 'ann'].map((name) => maria.get('request').filter({ hasText: new RegExp(`on behalf of ${name} · .*\\d:\\d\\d`) }));
   for (const request of [ofAl, ofAnn]) await request.locator('summary').click();
   assert.equal(await maria.get('request').count(), 2);
   assert.ok(await ofAnn.evaluate(({ parentElement: list }) => list.scrollHeight <= list.clientHeight), 'an open request hides another');
@@ -41,13 +41,30 @@ async function refund(ann, signIn) {
   await maria.page.close();
 }
 
-scenario('shop: a manager approves a refund once', { test: { timeout: 5 * patience } }, async ({ context, watch }) => {
+async function pay(ann) {
+  await ann.ask(agent, 'I want to pay for order 4711');
+  const link = ann.get('output').getByRole('link', { name: 'pay for order 4711' });
+  await link.waitFor();
+  await ann.ask(agent, 'Did I pay for 4711?');
+  await ann.says('output', 'Your request for order 4711 is still pending.');
+  await look(ann, 'shop-link');
+  const [provider] = await Promise.all([ann.page.context().waitForEvent('page'), link.click()]);
+  await provider.getByRole('button', { name: 'Pay' }).click();
+  await ann.says('output', /The payment has arrived\.\s*Anything else/);
+  await ann.page.locator('[data-testid=call][data-status=completed]').nth(3).waitFor();
+  assert.equal(await link.count(), 1);
+  await look(ann, 'shop-paid');
+}
+
+scenario('shop: a manager approves a refund once, and the customer pays while the chat goes on', { test: { timeout: 5 * patience } }, async ({ context, watch }) => {
   const shop = new Shop();
   const signIn = async (user) => Console.asUser(await context.newPage(), user, 'demo');
   try {
     await shop.start();
+    watch.allowed.add(shop.provider);
     const ann = await signIn('ann');
     await refund(ann, signIn);
+    await pay(ann);
   } finally {
     await shop.stop();
     for (const line of shop.output) watch.note(line);

@@ -49,8 +49,8 @@ export function Request({ question, agents, done }: { question: OpenQuestion; ag
   return (
     <details class="request" data-testid="request">
       <summary>
-        <Name text={agentName(agents, question.target)} /> asks you{question.caller ? <> for <Name text={line(question.caller, 400)} /></> : null}
-        <span class="note"> · <Time ms={question.askedAt.getTime()} /> </span><Name class="excerpt" text={line(wordingOf(question))} />
+        <Name text={agentName(agents, question.target)} /> asks you{question.caller ? <> on behalf of <Name text={line(question.caller, 400)} /></> : null}
+        <span class="note"> · <Time ms={question.askedAt.getTime()} /> </span><Name class="excerpt" text={line(question.text)} />
       </summary>
       <Markdown text={wordingOf(question)} />
       <Subject asked={question} />

@@ -91,7 +91,7 @@ export function Bubble({ passage: p, children }: { passage: Passage; children: C
   return (
     <div class={input ? "bubble out" : `bubble in ${p.kind}`} data-testid={p.kind}>
       {p.kind === "question" ? <p class="label">Question</p> : null}
-      {p.approver ? <p class="label">Reply of <Name text={p.approver} /></p> : null}
+      {p.approver ? <p class="label">Reply from <Name text={p.approver} /></p> : null}
       {input ? <p class="bubble-text"><bdi>{plain(p.text)}</bdi></p> : <Markdown text={p.asked ? wordingOf(p.asked) : p.text} />}
       {p.asked ? <Subject asked={p.asked} /> : null}
       {p.asked?.approvers.length ? <p class="note">Only these users may reply: <Name text={p.asked.approvers.join(", ")} /></p> : null}
