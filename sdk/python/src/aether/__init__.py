@@ -19,11 +19,10 @@ from . import blocking, notices
 from ._base.checks import Payload
 from ._calls.activity import TOOL_CALL, TOOL_RESULT, USAGE
 from ._calls.answer import Answer, CallOptions, Priority, WhenBusy
-from ._calls.approvers import CALLER
 from ._calls.conversation import CallRecord, ChatMessage, Conversation
 from ._calls.event import Content, Event, EventKind
 from ._calls.files import File, StoredFile
-from ._calls.question import Question, Reply
+from ._calls.question import CALLER, Question, Reply
 from ._calls.taskinfo import TaskInfo, TaskStatus
 from ._client import Client, connect
 from ._connection.card import Card, Skill

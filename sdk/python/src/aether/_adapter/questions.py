@@ -8,9 +8,8 @@ from typing import Any
 from pydantic import ValidationError
 
 from .._base import checks as check
-from .._calls.approvers import CALLER
 from .._calls.event import decode_value
-from .._calls.question import Reply, build_question, check_items
+from .._calls.question import CALLER, Reply, build_question, check_items
 from .._messages.message import Drop
 from ..errors import InvalidArgument
 from .opentools import OpenTools

@@ -13,9 +13,8 @@ from pydantic_core import to_json
 
 from .._base import checks as check
 from .._calls.answer import WhenBusy
-from .._calls.approvers import CALLER, Approvers
 from .._calls.conversation import ChatMessage
-from .._calls.question import build_question
+from .._calls.question import CALLER, Approvers, build_question
 from .._client import Client, connect
 from .._connection.card import Card
 from .._worker.call import Call

@@ -2,11 +2,12 @@
 
 import base64
 import dataclasses
+import enum
 import hashlib
 import json
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator, Iterable, Sequence
 from datetime import datetime
-from typing import Any, Self
+from typing import Any, Final, Self
 
 from .. import proto as pb
 from .._base import checks as check
@@ -21,6 +22,16 @@ from .files import Attachment, Files, StoredFile
 
 _MAX_DATA = 256 << 10
 MAX_ITEMS = 64
+
+
+class Caller(enum.Enum):
+    CALLER = "caller"
+
+
+CALLER: Final = Caller.CALLER
+"""In place of an adapter's list of approvers, lets the caller reply."""
+
+Approvers = Sequence[str] | Caller
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
