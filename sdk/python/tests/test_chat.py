@@ -33,7 +33,7 @@ def content():
         ({}, lambda m: m.content["flags"].update(a=m.content["flags"].pop("a"))),
         ({}, lambda m: setattr(m, "note", "new")),
         ({}, lambda m: object.__setattr__(m, "__dict__", {"content": {}})),
-        ({"tags": {"a"}}, lambda m: m.tags.add("b")),
+        ({"raw": bytearray(1)}, lambda m: m.raw.append(1)),
     ],
 )
 def test_edit_is_stored_or_undone(extra, edit):

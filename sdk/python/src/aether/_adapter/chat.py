@@ -105,6 +105,8 @@ class Chat:
         store: Callable[[Change], None],
         memo: Memo,
     ) -> None:
+        self.untouched = False
+        """Set while no code of the agent has got the messages since `earlier`. It saves checks."""
         self._form = form
         self._run = run
         self._store = store
@@ -187,6 +189,8 @@ class Chat:
 
     def _changed(self) -> set[str]:
         """Returns the keys of the decoded messages that the agent has changed in place."""
+        if self.untouched:
+            return set()
         if self._watched is None:
             self._watched = contents, others = Contents(), list[str]()
             for key, decoded in self._decoded.items():

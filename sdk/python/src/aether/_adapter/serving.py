@@ -87,17 +87,11 @@ def run_until_stopped(
             await client.run()
 
     # The process only serves from here on, so collections can skip the frameworks' modules.
-    thresholds = gc.get_threshold()
-    if thresholds[0] in _GC_DEFAULTS:
+    if gc.get_threshold()[0] in _GC_DEFAULTS:
         gc.collect()
         gc.freeze()
         gc.set_threshold(_GC_THRESHOLD)
-    try:
-        asyncio.run(main())
-    finally:
-        if thresholds[0] in _GC_DEFAULTS:
-            gc.unfreeze()
-            gc.set_threshold(*thresholds)
+    asyncio.run(main())
 
 
 async def resolve(option: Any, *arguments: object) -> Any:

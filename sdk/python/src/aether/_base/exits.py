@@ -9,7 +9,7 @@ import contextvars
 import dis
 import itertools
 import traceback
-from collections.abc import Coroutine, Generator
+from collections.abc import Callable, Coroutine, Generator
 from typing import Any
 
 from . import checks as check
@@ -85,22 +85,18 @@ class _Contained(Coroutine[Any, Any, Any]):
         return (yield from self._work.__await__())
 
     def send(self, value: Any) -> Any:
-        try:
-            return self._work.send(value)
-        except _EXITS as error:
-            self._contain(error)
-            raise
+        return self._step(self._work.send, value)
 
-    def throw(self, *thrown: Any) -> Any:
-        try:
-            return self._work.throw(*thrown)
-        except _EXITS as error:
-            self._contain(error)
-            raise
+    def throw(self, *error: Any) -> Any:
+        return self._step(self._work.throw, *error)
 
     def close(self) -> None:
         self._work.close()
 
-    def _contain(self, error: BaseException) -> None:
-        if self._containment.running and not fork.inherited and not is_signal(error):
+    def _step(self, resume: Callable[..., Any], *arguments: Any) -> Any:
+        try:
+            return resume(*arguments)
+        except _EXITS as error:
+            if not self._containment.running or fork.inherited or is_signal(error):
+                raise
             raise TaskExit(check.describe(error)) from error

@@ -272,16 +272,18 @@ class Log:
             await self._hold.request(pb.UpstreamMessage(save_step=save))
 
     async def _write(self) -> None:
+        wanted = self._appended  # Returning after each batch would wake all waiters each time.
         try:
             async with self._writing:
-                batch = [] if self._rejection else self._next_batch()
-                if batch and not self._detached:
-                    await self._send(batch)
-                for item in batch:
-                    if self._detached:
-                        wrote = item.entry.result.wrote
-                        await self._save_separately(item.step, item.state, wrote=wrote)
-                    self.unstored.popleft()
+                while self._appended - len(self.unstored) < wanted and not self._rejection:
+                    batch = self._next_batch()
+                    if not self._detached:
+                        await self._send(batch)
+                    for item in batch:
+                        if self._detached:
+                            wrote = item.entry.result.wrote
+                            await self._save_separately(item.step, item.state, wrote=wrote)
+                        self.unstored.popleft()
         except AetherError as error:
             self._rejection = error
             self._hold.output.reject(error)

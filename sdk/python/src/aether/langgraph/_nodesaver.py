@@ -109,6 +109,8 @@ class NodeSaver(ThreadSaver):
         metadata: CheckpointMetadata,
         new_versions: ChannelVersions,
     ) -> RunnableConfig:
+        while self._untouched:  # The graph has begun to run.
+            self._untouched.pop().untouched = False
         namespace = namespace_of(config)
         # LangGraph does not wait for the writes, and the checkpoint contains them.
         for outcome in [o for o, own in self._ending.items() if own == namespace]:

@@ -62,6 +62,7 @@ class ThreadSaver(Saver):
         self.thread = thread
         self.progress = Progress(graph, memory.records, self._values)
         self._subgraphs = Subgraphs(memory, self._values, self.progress)
+        self._untouched: list[Chat] = []
         self._state: dict[str, Any] = {}
         self._turns: dict[str, list[Any]] = {}
         self._remembered: dict[str, Any] = {}
@@ -235,6 +236,9 @@ class ThreadSaver(Saver):
             await self._add_unstored(self._chat("messages"), intake)
         names = (name for name in self.memory.chat_names() if not name.startswith(OF_SUBGRAPH))
         chats = {name: self._chat(name).earlier() for name in names}
+        self._untouched = [self._chat(name) for name in chats]
+        for chat in self._untouched:
+            chat.untouched = True
         state = {name: messages for name, messages in chats.items() if messages}
         self._remembered = {n: value for n, value in values.items() if n.startswith(_CHANNEL)}
         for name, value in self._remembered.items():
