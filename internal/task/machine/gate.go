@@ -80,7 +80,7 @@ func (c *Change) changesThread() bool {
 // contends reports whether a call is queued or has a worker. A resumable call that has released its
 // worker to wait for its children is still at work, until it is [Parked].
 func contends(t *store.Task) bool {
-	released := t.State == store.TaskWaitingDependency && t.Replay.Required && t.Gate == store.GateAdmitted
+	released := t.State == store.TaskWaitingDependency && t.Replay.Required && t.Gate == store.GateAdmitted && !Parked(t)
 	return released || !t.State.Over() && !Suspended(t.State)
 }
 

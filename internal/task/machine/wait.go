@@ -281,8 +281,6 @@ func (in DependenciesRead) apply(c *Change) error {
 	}
 	w.Parked = true
 	t.Wait = w.encode()
-	if t.Gate == store.GateAdmitted {
-		t.Gate = store.GateReleased
-	}
+	releaseGate(t)
 	return nil
 }
