@@ -118,7 +118,16 @@ async def test_node_that_would_repeat_a_tool_keeps_its_worker(
     assert stage.paid == [5]
 
 
-async def test_equal_tool_calls_keep_their_own_payments(stage: Stage) -> None:
+async def test_equal_tool_calls_keep_their_own_payments(
+    stage: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    creating, create = asyncio.Lock(), aether.Call.call
+
+    async def in_order(*arguments: Any, **options: Any) -> aether.Answer:
+        async with creating:
+            return await create(*arguments, **options)
+
+    monkeypatch.setattr(aether.Call, "call", in_order)
     urls: list[str] = []
     address = await stage.serve(shop(stage, "tool_node", await serve_checkout(stage, urls)))
     stage.model.play([Response("", [ORDER[1], ORDER[1]]), "Thanks."])
