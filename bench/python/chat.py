@@ -45,7 +45,7 @@ async def look_up() -> str:
     return "".join(uuid.uuid4().hex for _ in range(32))
 
 
-def graph(cell: str) -> StateGraph[MessagesState]:
+def graph(cell: str = "turn") -> StateGraph[MessagesState]:
     scripted = ScriptedModel(paced=cell == "paced-turns")
 
     async def model(state: MessagesState) -> dict[str, list[BaseMessage]]:
