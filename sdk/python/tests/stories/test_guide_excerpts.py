@@ -45,14 +45,26 @@ def test_stored_timeout(agent_tester, reply, text):
 
 
 def test_clean_up_after_stop(agent_tester):
-    [ordering] = excerpts("resumable.md", "Cleaning up after Stop")
-    held = []
+    ordering, releasing = excerpts("resumable.md", "Cleaning up after Stop")
+    held, freed = [], []
     handler = function("call", ordering + "await call.ask('Book?')", hold_room=held.append)
+    release = function("call", releasing + "await release(call)", free_room=freed.append)
     outcome = agent_tester.call(
-        handler, "", strict=True, replies=[STOP], children={"tb::shop::rooms": "free"}
+        handler, "", strict=True, replies=[STOP], children={"tb::shop::rooms": release}
     )
     [clean_up] = outcome.children["tb::shop::rooms"]
-    assert (clean_up.parent_status, [clean_up.json()["release"]]) == ("cancelled", held)
+    agent_tester.call(release, {"release": "a user's own request"}, strict=True)
+    assert (clean_up.parent_status, len(held), freed) == ("cancelled", 1, held)
+
+
+async def test_mask_that_keeps_files(stage: Stage):
+    masking = excerpts("frameworks.md", "Guards and supplied history")[-1]
+    masked = await function("", masking + "return masked", mask=str.upper)()
+    stage.model.play(["Done."])
+    address = await stage.serve(Agent(stage.pydantic_model()), input=masked)
+    notes = aether.File(b"tea", name="notes.txt", media_type="text/plain")
+    await (await (await stage.world.user()).call(address, "Look.", files=[notes])).text()
+    assert stage.model.prompts()[-1] == [("user", "LOOK.\n\nTEA")]
 
 
 async def test_no_previews(stage: Stage, monkeypatch):

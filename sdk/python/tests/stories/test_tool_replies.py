@@ -12,6 +12,7 @@ from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.prebuilt import ToolNode
 from langgraph.types import Command, Send, interrupt
 from stage import Decide, Stage
+from test_guide_excerpts import excerpts, function
 
 import aether
 from aether.langgraph._replies import _Replies
@@ -191,9 +192,8 @@ async def test_repeat_of_a_finished_tool_names_its_remedy(
         """Pays or asks."""
         return stage.pay(5) if action == "pay" else interrupt("Close?")
 
-    def route(state: Any) -> Any:
-        return [Send("tools", [use]) for use in state["messages"][-1].tool_calls]
-
+    routing = excerpts("frameworks.md", "Approvals")[2]
+    route = await function("", routing + "return route", Send=Send)()
     graph = chain(model=lambda _: response(actions=("pay", "close"))).add_node(ToolNode([act]))
     graph.add_conditional_edges("model", route if sends else lambda _: "tools")
     await stage.play(graph.compile(), [], "Go.", Decide("yes", "yes"))
