@@ -18,7 +18,7 @@ func TestTheShopExample(t *testing.T) {
 	python, err := install.Output()
 	check(t, err)
 
-	g := newGateway(t, "alone", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev")
+	g := newGateway(t, "alone", []string{"AETHER_SEARCH_ENABLED=true", "AETHER_DATA_DIR=" + t.TempDir()}, "dev")
 	t.Cleanup(g.finish)
 	check(t, g.start())
 	close(g.begun)

@@ -5,6 +5,7 @@ import { Console } from '../harness/console.mjs';
 import { usableEverywhere } from '../harness/looks.mjs';
 import { patience, scenario } from '../harness/scenario.mjs';
 import { Shop } from '../harness/shop.mjs';
+import { lookAsViewer } from '../harness/support.mjs';
 
 const agent = 'tb::demo::shop';
 const look = (c, name) => process.env.BROWSER_LOOKS && usableEverywhere(c.page, name);
@@ -65,6 +66,7 @@ scenario('shop: a manager approves a refund once, and the customer pays while th
     const ann = await signIn('ann');
     await refund(ann, signIn);
     await pay(ann);
+    await lookAsViewer(await context.newPage());
   } finally {
     await shop.stop();
     for (const line of shop.output) watch.note(line);
