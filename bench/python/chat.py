@@ -33,7 +33,8 @@ class ScriptedModel(BaseChatModel):
             yield ChatGenerationChunk(message=AIMessageChunk("", tool_call_chunks=[request]))
             return
         turn = sum(message.type == "tool" for message in messages)
-        for token in conversations.chat_tokens(turn, paced=self.paced):
+        tokens = conversations.paced_tokens if self.paced else conversations.chat_tokens
+        for token in tokens(turn):
             if self.paced:
                 await asyncio.sleep(workloads.TOKEN_EVERY)
             yield ChatGenerationChunk(message=AIMessageChunk(token))

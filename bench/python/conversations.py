@@ -22,9 +22,13 @@ class Caller(Protocol):
         """Returns the whole answer of a call in a conversation."""
 
 
-def chat_tokens(turn: int, *, paced: bool = False) -> list[str]:
+def chat_tokens(turn: int) -> list[str]:
     """Returns the answer of a turn, counted from 1. Only an agent with its history can give it."""
-    return [f"{turn}.{index} " for index in range(100 if paced else 20)]
+    return [f"{turn}.{index} " for index in range(20)]
+
+
+def paced_tokens(turn: int) -> list[str]:
+    return [f"{turn}.{index} " for index in range(100)]
 
 
 async def _measure(
@@ -85,7 +89,7 @@ async def _paced_turns(caller: Caller, count: int) -> workloads.Result:
     """A turn takes two seconds, so the conversations are short."""
 
     def answer(turn: int) -> str:
-        return "".join(chat_tokens(turn, paced=True))
+        return "".join(paced_tokens(turn))
 
     return await _measure(
         caller, count, at_once=TURNS_AT_ONCE, expected=answer, length=2, warm_up=1
