@@ -84,12 +84,12 @@ func (a *answer) addData(e *aetherv1.StoredEvent, links map[string]string) {
 	}
 }
 
-// finish ends the message at the status with which the call has ended or asks. It returns nil unless the
+// finish ends the message at the status with which the call has ended, asks or waits. It returns nil unless the
 // call has failed, or was cancelled or rejected.
 func (a *answer) finish(status *aetherv1.StoredEvent) *failure {
 	a.send(delta{Content: a.filter.pass(a.content.settle()), Reasoning: a.reasoning.settle()})
-	asks := httpapi.Asks(status)
-	if !asks && status.GetStatus() != aetherv1.TaskStatus_TASK_STATUS_COMPLETED {
+	asks, waits := httpapi.Asks(status), status.GetQuestionToken() == waitToken
+	if !asks && !waits && status.GetStatus() != aetherv1.TaskStatus_TASK_STATUS_COMPLETED {
 		outcome := strings.ToLower(strings.TrimPrefix(status.GetStatus().String(), "TASK_STATUS_"))
 		return &failure{errorDetail{Type: "agent_error", Code: "call_" + outcome, Message: cmp.Or(string(status.GetData()), "the call has ended as "+outcome)}}
 	}
@@ -100,6 +100,8 @@ func (a *answer) finish(status *aetherv1.StoredEvent) *failure {
 	ending := ""
 	if asks {
 		paragraphs, ending = append(paragraphs, a.describe(status)...), markerFor(a.callID, status)
+	} else if waits {
+		paragraphs, ending = append(paragraphs, "This request is pending. You can go on chatting, and a later answer will have the result."), markerFor(a.callID, status)
 	}
 	a.send(delta{Content: a.filter.pass(strings.Join(paragraphs, "\n\n")) + a.pending + ending})
 	return nil

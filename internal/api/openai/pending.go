@@ -2,6 +2,7 @@ package openai
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -9,11 +10,23 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 )
 
-// A chat goes on while its call waits for somebody else's approval. The protocol cannot push that call's result.
+// A chat goes on while its call waits for a manager, or in the background. The protocol cannot push that call's result.
 // Each answer therefore repeats the marker, until the call has ended and an answer begins with the result.
 
 // maxMarkers bounds the calls that one request reads. Older markers are dropped.
 const maxMarkers = 8
+
+// waitToken stands for a question's token in the marker of a call that waits in the background.
+const waitToken = "wait"
+
+// backgroundWait returns the event that ends a response at a seq, or nil unless the call waits in the background at that status.
+func (c *completion) backgroundWait(status aetherv1.TaskStatus, seq uint64) *aetherv1.StoredEvent {
+	waits := status == aetherv1.TaskStatus_TASK_STATUS_HIBERNATED || status == aetherv1.TaskStatus_TASK_STATUS_WAITING_DEPENDENCY
+	if !c.background || !waits {
+		return nil
+	}
+	return &aetherv1.StoredEvent{Seq: seq, QuestionToken: waitToken}
+}
 
 // followMarkers sets c.pending and c.results. It returns the call to which the request replies, or nil.
 func (c *completion) followMarkers(ctx context.Context, q *request) (asking *httpapi.Call, err error) {
@@ -27,7 +40,7 @@ func (c *completion) followMarkers(ctx context.Context, q *request) (asking *htt
 		}
 		at := slices.IndexFunc(call.Events, func(e *aetherv1.StoredEvent) bool { return e.GetQuestionToken() == m.reply.QuestionToken })
 		switch {
-		case at < 0 || c.caller.IsAsked(call.Events[at]):
+		case m.reply.QuestionToken != waitToken && (at < 0 || c.caller.IsAsked(call.Events[at])):
 			if m == q.marker {
 				asking = call
 			}
@@ -37,21 +50,28 @@ func (c *completion) followMarkers(ctx context.Context, q *request) (asking *htt
 			// A new call could cancel this question, which the caller has not seen yet.
 			asking, q.marker, c.refusal = call, m, "an earlier request has a question for you. Answer it, and then send your message again."
 		default:
-			c.pending = markerFor(m.callID, call.Events[at]) + c.pending
+			c.pending = markerFor(m.callID, &aetherv1.StoredEvent{Seq: m.reply.Question, QuestionToken: m.reply.QuestionToken}) + c.pending
 		}
 	}
 	q.addAnswer(strings.TrimSpace(c.results)) // without a conversation, the agent has only this history
 	return asking, nil
 }
 
-// resultOf returns what an ended call has written after a question, and why it has failed.
+// resultOf returns what an ended call has written after a question, and why it has failed. It begins with the
+// request, because several may be pending, and with the notes of the replies.
 func resultOf(call *httpapi.Call, question *marker) string {
 	var text strings.Builder
 	a := &answer{completion: &completion{after: question.reply.Question}, send: func(d delta) { text.WriteString(d.Content) }}
+	text.WriteString(a.filter.pass(fmt.Sprintf("About %.100q:\n", call.Request.GetData())))
+	for _, e := range call.Events {
+		if e.GetNote() != "" && e.GetSeq() > a.after {
+			text.WriteString(a.filter.pass(fmt.Sprintf("(The reply has the note %q.)\n", e.GetNote())))
+		}
+	}
 	a.addCall(call)
 	failed := a.finish(statusOf(call))
 	if failed != nil {
-		text.WriteString(a.filter.pass("\n\nAn earlier request was not completed: " + failed.Error.Message))
+		text.WriteString(a.filter.pass("\nThat request was not completed: " + failed.Error.Message))
 	}
 	return strings.TrimSpace(text.String())
 }

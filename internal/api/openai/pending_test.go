@@ -35,19 +35,20 @@ func TestTheChatGoesOnWhileAManagerDecides(t *testing.T) {
 
 		keyed, hello := ann.With("Idempotency-Key", "key"+conversation), chat(append(texts, "hello")...)
 		before := keyed.Post(completions, hello).Want(200)
-		boss.Post(first+"/questions/"+boss.Get(first).At("question.id"), `{"text":"approve"}`).Want(204)
+		boss.Post(first+"/questions/"+boss.Get(first).At("question.id"), `{"data":{"choice":"approve","note":"Sorry."}}`).Want(204)
+		const result = "About \"refund boss\":\n(The reply has the note \"Sorry.\".)\nDone: approve."
 		ann.Get(first+"?wait=3600").Want(200, "status=completed")
 		retry := keyed.Post(completions, hello).Want(200)
-		if callPath(retry) != callPath(before) || !strings.HasPrefix(retry.At(content), "Done: approve.\n\nhello") {
+		if callPath(retry) != callPath(before) || !strings.HasPrefix(retry.At(content), result+"\n\nhello") {
 			t.Errorf("the retry gets %s: %s", callPath(retry), retry.JSON)
 		}
 
-		say("history", "Done: approve.\n\ncaller=", 1)
-		if got := texts[len(texts)-1]; !strings.Contains(got, "agent=Done: approve.;") {
+		say("history", result+"\n\ncaller=", 1)
+		if got := texts[len(texts)-1]; !strings.Contains(got, "Done: approve.;") {
 			t.Errorf("the agent does not learn the result: %q", got)
 		}
 		ann.Post(second+"/cancel", "").Want(200)
-		say("well?", "An earlier request was not completed: ", 0)
+		say("well?", "About \"refund boss\":\n\nThat request was not completed: ", 0)
 		say("bye", "bye", 0)
 	}
 }
@@ -79,4 +80,33 @@ func TestAMessageDoesNotAnswerTheUnseenQuestionAfterAnApproval(t *testing.T) {
 	ann.Post(completions, chat("refund", first.At(content), "hello", second, "mine")).Want(200)
 	ann.Get(path).Want(200, "status=completed")
 	s.WantCalls(1)
+}
+
+func TestAPaymentWaitsInTheBackground(t *testing.T) {
+	t.Parallel()
+	s := start(t).Serve()
+	ann := s.User("ann").With("Aether-Background", "true")
+	for name, stream := range map[string]bool{"whole": false, "streamed": true} {
+		keyed, first, path := ann.With("Idempotency-Key", name), "", ""
+		for range 2 { // the second request is a retry
+			if stream {
+				r := keyed.Post(completions, streamed(chat("pay")))
+				first, path = joined(slices.Collect(r.Events), deltaContent), callPath(r)
+			} else {
+				r := keyed.Post(completions, chat("pay")).Want(200)
+				first, path = r.At(content), callPath(r)
+			}
+			if !strings.HasPrefix(first, "This request is pending.") {
+				t.Fatalf("%s: the answer is %q", name, first)
+			}
+		}
+		second := ann.Post(completions, chat("pay", first, "hello")).Want(200).At(content)
+		s.As("").Post(<-s.Callbacks, "{}").Want(200)
+		ann.Get(path+"?wait=3600").Want(200, "status=completed")
+		third := ann.Post(completions, chat("pay", first, "hello", second, "well?")).At(content)
+		if !strings.HasPrefix(second, "hello") || third != "About \"pay\":\n2 bytes of application/json\n\nwell?" {
+			t.Errorf("%s: the next answers are %q and %q", name, second, third)
+		}
+	}
+	s.User("ann").With("Aether-Background", "soon").Post(completions, chat("pay")).Want(400)
 }

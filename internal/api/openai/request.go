@@ -23,6 +23,7 @@ const (
 	answerHeader       = "Aether-Answer-Id"
 	parentHeader       = "Aether-Parent-Id"
 	sideHeader         = "Aether-Side-Request"
+	backgroundHeader   = "Aether-Background"
 	callHeader         = "Aether-Call-Id"
 	// OpenAI's SDKs send retryCountHeader, and obey shouldRetryHeader.
 	retryCountHeader  = "X-Stainless-Retry-Count"
@@ -47,6 +48,8 @@ type requestBody struct {
 type format struct {
 	model                string
 	stream, includeUsage bool
+	// background ends the response when its call waits without a worker, as for a payment.
+	background bool
 }
 
 // request is a valid request for a completion.
@@ -90,6 +93,10 @@ func parseRequest(r *http.Request, caller *httpapi.Caller) (*request, error) {
 	q.to, err = caller.Target("model", body.Model)
 	if err != nil {
 		return nil, err
+	}
+	q.background, err = strconv.ParseBool(cmp.Or(r.Header.Get(backgroundHeader), "false"))
+	if err != nil {
+		return nil, wireerr.InvalidField(backgroundHeader, "it must be true or false")
 	}
 	q.readHeaders(r.Header, body.beginsChat())
 	return q, cmp.Or(checkIDs(r.Header), q.readMessages(&body))

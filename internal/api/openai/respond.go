@@ -107,17 +107,31 @@ func (c *completion) respondWhole(ctx context.Context, w http.ResponseWriter, er
 
 // awaitSettled returns the call when it has ended or asks, with the status event that says so.
 func (c *completion) awaitSettled(ctx context.Context) (*httpapi.Call, *aetherv1.StoredEvent, error) {
-	const noLimit = 0
 	for {
-		call, err := c.caller.Wait(ctx, c.callID, noLimit)
+		call, err := c.await(ctx)
 		if err != nil {
 			return nil, nil, err
 		}
 		if call.Settled() {
 			return call, statusOf(call), nil
 		}
+		if c.background { // it has waited, although it may have woken before the read
+			return call, c.backgroundWait(aetherv1.TaskStatus_TASK_STATUS_HIBERNATED, call.LastSeq), nil
+		}
 		c.caller.Release() // another client has replied before the read
 	}
+}
+
+// await reads the call after it has ended, asked, or begun to wait in the background.
+func (c *completion) await(ctx context.Context) (*httpapi.Call, error) {
+	if !c.background {
+		const noLimit = 0
+		return c.caller.Wait(ctx, c.callID, noLimit)
+	}
+	if _, err := c.follow(ctx, &answer{completion: c, send: func(delta) {}}); err != nil {
+		return nil, err
+	}
+	return c.caller.Read(ctx, c.callID)
 }
 
 // statusOf returns the event with which a settled call has ended or asks.
@@ -172,6 +186,9 @@ func (c *completion) follow(ctx context.Context, a *answer) (status *aetherv1.St
 		}
 		a.addCall(call)
 		from.Seq = call.LastSeq
+		if wait := c.backgroundWait(task.Status(call.Task.State), call.LastSeq); wait != nil {
+			return wait, nil
+		}
 	}
 	var sinceReset, charged int64
 	for update, err := range c.caller.Stream(ctx, c.callID, from) {
@@ -187,6 +204,9 @@ func (c *completion) follow(ctx context.Context, a *answer) (status *aetherv1.St
 		}
 		a.add(update.Event, update.Links)
 		status = update.Event
+		if wait := c.backgroundWait(status.GetStatus(), status.GetSeq()); wait != nil {
+			return wait, nil
+		}
 	}
 	return status, nil
 }
