@@ -54,7 +54,7 @@ func serviceOf(approver string) (service address.Address, ok bool) {
 // connected yet, because the reply checks the workspace.
 func (m *Machine) mayReach(p *acl.Principal, user, workspace string) error {
 	if service, ok := serviceOf(user); ok {
-		// By default nobody may send to a service, so only a rule counts.
+		// By default no principal may send to a service, so only a rule counts.
 		if d := acl.Permit(p, acl.ActionSend, service, acl.Decision{Allowed: true}, m.Rules); !d.Allowed {
 			return wireerr.New(wireerr.PermissionDenied, "approver %q: %s", user, d.Message(p, service))
 		}

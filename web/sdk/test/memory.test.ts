@@ -174,8 +174,8 @@ describe("the memory of an agent of the AI SDK", { concurrency: 6, timeout: 1_20
 
   test("fails a call for which the function names no approver", async () => {
     const bank = new Bank(() => [500]);
-    await serve("nobody", bank, { approvers: ({ text }) => (text === "undefined" ? undefined : JSON.parse(text)) });
-    for (const result of ["undefined", "null", "[]", '"maria"', "an exception"]) await assert.rejects(say("nobody", result), { code: "CLIENT_CALL_FAILED" });
+    await serve("unnamed", bank, { approvers: ({ text }) => (text === "undefined" ? undefined : JSON.parse(text)) });
+    for (const result of ["undefined", "null", "[]", '"maria"', "an exception"]) await assert.rejects(say("unnamed", result), { code: "CLIENT_CALL_FAILED" });
     assert.deepEqual(bank.paid, []);
   });
 

@@ -1,4 +1,4 @@
-"""Somebody other than the caller approves a tool call."""
+"""A user other than the caller approves a tool call."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Shows that nobody has touched a list of messages, without running Python code for each."""
+"""Shows that a list of messages is unchanged, without running Python code for each."""
 
 import dataclasses
 import itertools
