@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -54,21 +56,51 @@ const (
 )
 
 var (
-	// selectOpen is one statement, so that it sees each call once.
-	selectOpen = openWindow(`gate = 'admitted'`, nestedWindow) +
-		` union all ` + openWindow(`gate = 'queue'`, gateWindow) +
-		` union all ` + openWindow(`gate = 'interrupt'`, gateWindow) +
-		` union all ` + openWindow(`gate = 'reject'`, gateWindow) +
-		` union all ` + openWindow(`gate = 'released'`, gateWindow) +
-		` union all ` + openWindow(`gate = '' and state in ('queued', 'assigned', 'running')`, gateWindow) +
-		` union all ` + openWindow(`gate = '' and state not in ('queued', 'assigned', 'running')`, gateWindow)
+	// selectOpen is one statement, so that it sees each call once. The key is [Options.Lateral].
+	selectOpen = map[bool]string{false: unitedWindows(), true: joinedWindows()}
 	// selectNested leaves the rest of the thread's key to the caller, so that it reads the index of roots.
 	selectNested = selectTasks + `where root_id = $1 and root_id <> id and context_id = $2 and gate = 'queue'
 		order by created_at, id limit ` + strconv.Itoa(nestedWindow)
 )
 
-func openWindow(condition string, limit int) string {
-	return `select * from (` + selectTasks + `where ` + ofThread + ` and ` + condition + ` order by created_at, id limit ` + strconv.Itoa(limit) + `) as calls`
+// openWindows are the parts of a view: the oldest calls with some gate. active is the SQL value that isActive must
+// have, or null for any.
+var openWindows = []struct {
+	gate, active string
+	size         int
+}{
+	{"admitted", "null", nestedWindow},
+	{"queue", "null", gateWindow},
+	{"interrupt", "null", gateWindow},
+	{"reject", "null", gateWindow},
+	{"released", "null", gateWindow},
+	{"", "true", gateWindow},
+	{"", "false", gateWindow},
+}
+
+const isActive = `(state in ('queued', 'assigned', 'running'))`
+
+// unitedWindows returns a statement with one select for each window.
+func unitedWindows() string {
+	var selects []string
+	for _, w := range openWindows {
+		selects = append(selects, fmt.Sprintf(`select * from (%s where %s and gate = '%s' and coalesce(%s = %s, true)
+			order by created_at, id limit %d) as calls`, selectTasks, ofThread, w.gate, isActive, w.active, w.size))
+	}
+	return strings.Join(selects, " union all ")
+}
+
+// joinedWindows returns the same as one lateral select, because PostgreSQL needs more than a millisecond to plan each
+// select of tasks. The range and the order select the index of threads, and the constant limit a plan that stops early.
+func joinedWindows() string {
+	var rows []string
+	for _, w := range openWindows {
+		rows = append(rows, fmt.Sprintf(`('%s', %s, %d)`, w.gate, w.active, w.size))
+	}
+	return fmt.Sprintf(`select calls.* from (values %s) as w (wanted, active, size), lateral (select * from (
+		%s where %s and gate between w.wanted and w.wanted and coalesce(%s = w.active, true)
+		order by gate, created_at, id limit %d) as front limit w.size) as calls`,
+		strings.Join(rows, ", "), selectTasks, ofThread, isActive, nestedWindow)
 }
 
 // keyArgs returns the arguments of a statement that begins with a conversation's key.
@@ -147,7 +179,7 @@ func (t *Tables) readForNewCall(w Writer, view *store.ThreadView, replaces strin
 	if view.New.Gate == "" {
 		return nil
 	}
-	return readOpen(w, th, view)
+	return t.readOpen(w, th, view)
 }
 
 // ChangeThread implements [store.Conversations].
@@ -166,7 +198,7 @@ func (t *Tables) ChangeThread(ctx context.Context, th store.Thread, decide store
 		if _, err := one(w, lockThread, threadArgs(th), (*string)(&view.Default)); err != nil {
 			return err
 		}
-		if err := readOpen(w, th, view); err != nil {
+		if err := t.readOpen(w, th, view); err != nil {
 			return err
 		}
 		writes, err = t.applyDecision(w, view, decide)
@@ -189,8 +221,8 @@ func (t *Tables) transactThread(ctx context.Context, what string, fn func(Writer
 }
 
 // readOpen sets Open and Partial of a view.
-func readOpen(r Reader, th store.Thread, view *store.ThreadView) error {
-	open, err := readTasks(r, selectOpen, threadArgs(th)...)
+func (t *Tables) readOpen(r Reader, th store.Thread, view *store.ThreadView) error {
+	open, err := readTasks(r, selectOpen[t.o.Lateral], threadArgs(th)...)
 	if err != nil {
 		return err
 	}
