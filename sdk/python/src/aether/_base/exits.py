@@ -63,6 +63,15 @@ def start_ordered(work: Coroutine[Any, Any, Any], name: str) -> asyncio.Task[Any
     return asyncio.create_task(work)
 
 
+def start_uncontained(
+    work: Coroutine[Any, Any, Any], loop: asyncio.AbstractEventLoop, context: contextvars.Context
+) -> asyncio.Task[Any]:
+    """Starts work of the SDK that catches exits by itself, and so does not need the proxy."""
+    if loop.get_task_factory() is _create_task:
+        return asyncio.Task(work, loop=loop, context=context)
+    return loop.create_task(work, context=context)
+
+
 def _create_task(loop: asyncio.AbstractEventLoop, work: Any, **options: Any) -> asyncio.Task[Any]:
     context = options.get("context")
     containment = _containment.get() if context is None else context.get(_containment)
@@ -85,18 +94,22 @@ class _Contained(Coroutine[Any, Any, Any]):
         return (yield from self._work.__await__())
 
     def send(self, value: Any) -> Any:
-        return self._step(self._work.send, value)
+        try:
+            return self._work.send(value)
+        except _EXITS as error:
+            self._contain(error)
+            raise
 
-    def throw(self, *error: Any) -> Any:
-        return self._step(self._work.throw, *error)
+    def throw(self, *thrown: Any) -> Any:
+        try:
+            return self._work.throw(*thrown)
+        except _EXITS as error:
+            self._contain(error)
+            raise
 
     def close(self) -> None:
         self._work.close()
 
-    def _step(self, resume: Callable[..., Any], *arguments: Any) -> Any:
-        try:
-            return resume(*arguments)
-        except _EXITS as error:
-            if not self._containment.running or fork.inherited or is_signal(error):
-                raise
+    def _contain(self, error: BaseException) -> None:
+        if self._containment.running and not fork.inherited and not is_signal(error):
             raise TaskExit(check.describe(error)) from error

@@ -7,6 +7,7 @@ import functools
 import inspect
 import threading
 from collections.abc import Awaitable, Callable
+from types import FunctionType
 from typing import Any, TypeAlias, TypeVar
 
 from ..errors import InvalidArgument
@@ -22,6 +23,8 @@ handling: contextvars.ContextVar[object] = contextvars.ContextVar("handling", de
 
 def is_async(function: Callable[..., object]) -> bool:
     """Whether calling the function returns a coroutine. A generator is an error."""
+    if type(function) is FunctionType and function.__code__.co_flags & inspect.CO_COROUTINE:
+        return True  # The usual case, which each step would otherwise pay four checks for.
     if not callable(function):
         raise InvalidArgument(f"expected a function, not {type(function).__name__}")
     if inspect.isasyncgenfunction(function) or inspect.isgeneratorfunction(function):

@@ -1,10 +1,9 @@
 """A worker's hold on one turn of a call, which all operations of the handler share."""
 
 import asyncio
-import contextlib
 import contextvars
 import weakref
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 from .. import proto as pb
@@ -34,6 +33,23 @@ def calling_handler(context_id: str) -> "Hold | None":
     if hold is None or hold.context_id == context_id:
         return _by_context_id.get(id(context_id), hold)
     return hold
+
+
+class _Waiting:
+    """Keeps a task in a set. Each operation uses one, and a generator would cost more."""
+
+    __slots__ = ("_task", "_waiters")
+
+    def __init__(self, waiters: set[asyncio.Task[Any]], task: asyncio.Task[Any] | None) -> None:
+        assert task is not None
+        self._waiters = waiters
+        self._task = task
+
+    def __enter__(self) -> None:
+        self._waiters.add(self._task)
+
+    def __exit__(self, *_: object) -> None:
+        self._waiters.discard(self._task)
 
 
 class Hold:
@@ -81,16 +97,9 @@ class Hold:
             await asyncio.sleep(0)  # A handler that retries would otherwise block the loop.
             raise self.interruption()
 
-    @contextlib.contextmanager
-    def waiting(self) -> Iterator[None]:
+    def waiting(self) -> _Waiting:
         """Surrounds a wait that `cancel_waiters` interrupts."""
-        task = asyncio.current_task()
-        assert task is not None
-        self._waiters.add(task)
-        try:
-            yield
-        finally:
-            self._waiters.discard(task)
+        return _Waiting(self._waiters, asyncio.current_task(self.connection.loop))
 
     def cancel_waiters(self) -> None:
         """Cancels the waits that the handler's cancellation has not reached, as in a thread."""

@@ -301,7 +301,8 @@ class Link:
                     await self._stream.done_writing()
                     return
                 await self._wake.wait()
-            await self._gather()
+            if len(self._responses) > _GATHER_FROM:
+                await self._gather()
 
     async def _gather(self) -> None:
         """Lets requests join those in the outbox while many more await their responses.

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import functools
 from collections.abc import AsyncIterator
 from typing import Any
 
@@ -31,7 +32,7 @@ async def query(
         requires: An extension that the gateway must support.
         patient: Wait out throttling even if the client has `fail_fast`.
     """
-    backoff = query_backoff()
+    backoff: Backoff | None = None
     unknown: UnknownOutcome | None = None
     while True:
         try:
@@ -52,6 +53,7 @@ async def query(
             fail_fast = connection.options.fail_fast and not patient
             if error.code not in status.TRANSIENT or (fail_fast and isinstance(error, Throttled)):
                 raise
+            backoff = backoff or query_backoff()
             delay = backoff.next(error.retry_after)
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(delay):
@@ -74,13 +76,19 @@ async def pages(
 async def ask(link: Link, frame: pb.UpstreamMessage) -> Any:
     """Sends a request once. It raises the error of a response that reports a failure."""
     response = await link.ask(frame)
-    if getattr(response, "success", True):
+    if not has_field(type(response), "success") or response.success:
         return response
     if isinstance(response, pb.CreateTaskResponse):
         raise status.from_code(response.error_code, response.error_message)
     if isinstance(response, pb.AuthorityGrantResponse):
         raise status.from_code(response.error, response.message)
     raise status.from_text(response.error)
+
+
+@functools.cache
+def has_field(message: Any, name: str) -> bool:
+    """Is much cheaper than `hasattr` for a field that a message lacks."""
+    return name in message.DESCRIPTOR.fields_by_name
 
 
 async def insist(link: Link, frame: pb.UpstreamMessage) -> Any:

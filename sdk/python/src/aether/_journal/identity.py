@@ -119,6 +119,8 @@ class Numbers:
                     self._owned[prefix, entry.cause, entry.label][entry.id] = None
 
     def take(self, prefix: str, duration_ms: int = 0) -> str:
+        if not self._stored:
+            return self.take_next(prefix)
         cause, reserved = branch().cause, set[str]()
         if self._owners:
             label = task_label(asyncio.current_task())

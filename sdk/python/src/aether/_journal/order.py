@@ -99,41 +99,37 @@ class Order:
         """The operations that a RETRY has made loose."""
 
     def apply(self, entry: Entry) -> None:
-        kind = entry.kind
-        if kind == RESULT and type_of(entry.id) == "version":
-            self.version, self.strikes = int(name_of(entry.id)), 0
-            return
-        if kind == RESULT and entry.id == FORGIVEN:
-            self.required.pop(entry.label, None)
-            if entry.label in self.loose and self.loose[entry.label].kind == ABANDON:
-                del self.loose[entry.label]
-            return
-        if kind == BEGIN or (kind == RESULT and type_of(entry.id) == "step"):
-            self.required[entry.id] = None  # A late write has no BEGIN.
-        if kind == CUT:
+        kind, op_id = entry.kind, entry.id
+        if kind == BEGIN:
+            self.entries.append(entry)
+            self.required[op_id], self.begins[op_id] = None, entry
+            self.asked_again.discard(op_id)
+            self.reopened.clear()
+        elif kind in (END, ABANDON):
+            self.entries.append(entry)
+            self._close(op_id, entry)
+            was_loose = self.loose.pop(op_id, None)
+            if self.strikes and type_of(op_id) == "ask" and not was_loose:
+                self.strikes = 0
+        elif kind == RESULT:
+            self._apply_result(op_id, entry)
+        elif kind == CUT:
             cost_a_reply = self._cut(entry.position, entry.at_ms)
             self.strikes += cost_a_reply
-        elif kind == REOPEN:
-            self.reopened.add(entry.id)
-        elif kind == TRY:
-            self.tries[entry.id] = entry
-            self.included.pop(name_of(entry.id), None)
+            self._note_displaced()
         elif kind == RETRY:
             self._retry(entry)
-        elif kind != RESULT:
+            self._note_displaced()
+        elif kind == REOPEN:
+            self.reopened.add(op_id)
+        elif kind == TRY:
+            self.tries[op_id] = entry
+            self.included.pop(name_of(op_id), None)
+        else:
             self.entries.append(entry)
-        if kind == BEGIN:
-            self.begins[entry.id] = entry
-            self.asked_again.discard(entry.id)
-            self.reopened.clear()
-        elif kind == SHOW:
-            self.showing = entry
-            self.unanswered[entry.id] = entry.label
-        elif kind in (END, ABANDON, RESULT):
-            self._close(entry)
-        elif kind in (CUT, RETRY):
-            kept = len(self.entries)
-            self.displaced |= {op_id for op_id, at in self._result_places.items() if at > kept}
+            if kind == SHOW:
+                self.showing = entry
+                self.unanswered[op_id] = entry.label
 
     def outcomes(self) -> dict[str, Entry]:
         """Returns the END or ABANDON of each operation that has one, also a loose one."""
@@ -181,27 +177,39 @@ class Order:
         abandons = (e for e in settled[at:] if e.kind == ABANDON)
         return not loses_reply and all(type_of(e.id) in _HARMLESS for e in abandons)
 
-    def _close(self, entry: Entry) -> None:
-        if entry.HasField("result"):
-            self.results[entry.id] = entry.result
-            self.tries.pop(entry.id, None)
-            self.unanswered.pop(entry.id, None)
-            self._include(entry)
-        if self.showing and self.showing.id == entry.id:
-            self.showing = None
-        if entry.kind == RESULT:
-            self._result_places[entry.id] = len(self.entries)
-            self.displaced.discard(entry.id)
-            return
-        was_loose = self.loose.pop(entry.id, None)
-        if type_of(entry.id) == "ask" and not was_loose:
-            self.strikes = 0
+    def _apply_result(self, op_id: str, entry: Entry) -> None:
+        kind = type_of(op_id)
+        if kind == "version":
+            self.version, self.strikes = int(name_of(op_id)), 0
+        elif op_id == FORGIVEN:
+            self.required.pop(entry.label, None)
+            if entry.label in self.loose and self.loose[entry.label].kind == ABANDON:
+                del self.loose[entry.label]
+        else:
+            if kind == "step":
+                self.required[op_id] = None  # A late write has no BEGIN.
+            self._close(op_id, entry)
+            self._result_places[op_id] = len(self.entries)
+            self.displaced.discard(op_id)
 
-    def _include(self, entry: Entry) -> None:
-        if self.included and type_of(entry.id) == "step":
-            self.included.pop(name_of(entry.id), None)
-        if entry.result.included:
-            for use in pb.IncludedChanges.FromString(entry.result.included).keys:
+    def _note_displaced(self) -> None:
+        kept = len(self.entries)
+        self.displaced |= {op_id for op_id, at in self._result_places.items() if at > kept}
+
+    def _close(self, op_id: str, entry: Entry) -> None:
+        if entry.HasField("result"):
+            result = self.results[op_id] = entry.result
+            self.tries.pop(op_id, None)
+            self.unanswered.pop(op_id, None)
+            self._include(op_id, result)
+        if self.showing and self.showing.id == op_id:
+            self.showing = None
+
+    def _include(self, op_id: str, result: pb.JournalResult) -> None:
+        if self.included and type_of(op_id) == "step":
+            self.included.pop(name_of(op_id), None)
+        if result.included:
+            for use in pb.IncludedChanges.FromString(result.included).keys:
                 known = self.included.setdefault(use.step, {}).setdefault(use.key, [])
                 if use.offset <= len(known):
                     known[use.offset :] = use.accesses

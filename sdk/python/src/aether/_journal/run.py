@@ -152,7 +152,7 @@ class Run:
         self.rules.before_begin(operation)
         if self._aborted:
             await self.check()
-        task = asyncio.current_task()
+        task = asyncio.current_task(self._loop)
         assert task is not None
         if self.rehearsal:
             self._check_timeouts(task, fired=0)
@@ -164,7 +164,7 @@ class Run:
             thread.operation = operation
             if thread.expired:
                 self.cancel(operation)
-        cancellation = asyncio.CancelledError()
+        cancellation: asyncio.CancelledError | None = None
         while not operation.done:
             operation.wake = self._loop.create_future()
             try:
@@ -180,7 +180,9 @@ class Run:
         identity.note_outcome(operation.id)
         self.rules.after_outcome()
         if operation.abandoned or (operation.cancelled and (self.closed or not self.ordered)):
-            raise TimeoutError if thread and thread.expired else cancellation
+            if thread and thread.expired:
+                raise TimeoutError
+            raise cancellation or asyncio.CancelledError
         if operation.cancelled:
             self._owed = self._owed or weakref.WeakKeyDictionary()
             self._owed[task] = operation.cancelled

@@ -168,6 +168,8 @@ class Waits:
     def fire_timer(self) -> None:
         """Ends the first timer if it is due, and otherwise sets the alarm for it."""
         run = self._run
+        if not self.timers:
+            return
         self._resume_steps()
         timer = self._first_timer()
         if timer is None:

@@ -8,6 +8,7 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from .. import proto as pb
+from .._base.exits import start_uncontained
 from ..errors import Diverged
 from .operation import Operation, Postponed, failure
 from .order import ABANDON, END, FORGIVEN, TIMERS, WRITE, note, type_of
@@ -50,6 +51,7 @@ class Work:
         """Nothing starts and no timer runs, because the run may not fit its journal."""
         self._blocked: dict[Operation, None] = {}
         self._run = run
+        self._loop = run.hold.connection.loop
         self._overrunning: dict[asyncio.Future[Any], float] = {}
         self._held: dict[Operation, None] = {}
         self._inserted: set[Operation] = set()
@@ -246,7 +248,7 @@ class Work:
             run.nudge()
 
     def _start(self, operation: Operation) -> None:
-        operation.task = asyncio.create_task(self._perform(operation), context=operation.context)
+        operation.task = start_uncontained(self._perform(operation), self._loop, operation.context)
         if operation.keeps_worker:
             self.occupy(operation.task)
 
@@ -256,7 +258,7 @@ class Work:
             if operation.has_effect and not self._is_implied(operation):
                 await self._run.log.flush()
             elif operation.has_effect and self._run.strict:
-                storing = asyncio.get_running_loop().call_later(
+                storing = self._loop.call_later(
                     _UNSTORED_BEGIN, self._store_begin, operation, context=contextvars.Context()
                 )
             if self._overrunning and type_of(operation.id) in ("step", "child"):
