@@ -30,8 +30,6 @@ type cell struct {
 	leastRounds int
 	// once lists the systems that run only in the first round.
 	once []string
-	// releaseUntil is the latest start of the cell with the previous release; zero means any time.
-	releaseUntil time.Time
 }
 
 // turnsOf is a system's number of rounds in a run with the given default.

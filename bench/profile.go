@@ -37,7 +37,7 @@ type share struct {
 }
 
 // profileUntil is the age of a run from which it starts no further profile.
-const profileUntil = runBudget - 2*time.Minute
+const profileUntil = 30 * time.Minute
 
 // explain measures the cells of missed figures once more, under a profile. The site must
 // have no servers: the keys and the long log of other cells would dominate a profile.

@@ -4,35 +4,31 @@ import (
 	"context"
 	"io"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 )
 
 func TestFullRunHasThePreviousReleaseInEveryCell(t *testing.T) {
 	t.Parallel()
-	cells, o := planOf(t, "-full")
-	began := time.Now()
-	setDeadlines(cells, o.rounds, began.Add(runBudget))
+	cells, _ := planOf(t, "-full")
 	for _, c := range cells {
-		if !c.hasRelease() || c.releaseUntil.Before(began) {
-			t.Errorf("%s has the systems %v, and the release until %s", c.Name, c.Systems, c.releaseUntil.Sub(began))
+		if !c.hasRelease() {
+			t.Errorf("%s has the systems %v", c.Name, c.Systems)
 		}
 	}
 }
 
-func TestLateCellOmitsThePreviousRelease(t *testing.T) {
+func TestSomeSystemsRunOnlyTheFirstRound(t *testing.T) {
 	t.Parallel()
 	st := &scripted{}
 	cells := []cell{{
-		Name: "late", Systems: []string{"a", nameRelease, "b"}, once: []string{"b"}, Isolated: true, takes: time.Hour,
+		Name: "short", Systems: []string{"a", "b"}, once: []string{"b"}, Isolated: true,
 		open: func(context.Context, *site, cell, int) (stage, error) { return st, nil },
 	}}
-	setDeadlines(cells, 2, time.Now().Add(4*time.Hour))
 	var r report
 	err := newSite(t.TempDir(), options{rounds: 2}).measureAll(t.Context(), cells, &r, io.Discard, func() error { return nil })
-	if err != nil || !slices.Equal(st.ran, []string{"a", "b", "a"}) || !strings.Contains(r.notes(), releaseVersion+" in late") {
-		t.Errorf("error %v, ran %v, notes: %s", err, st.ran, r.notes())
+	if err != nil || !slices.Equal(st.ran, []string{"a", "b", "a"}) {
+		t.Errorf("error %v, ran %v", err, st.ran)
 	}
 }
 

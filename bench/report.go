@@ -17,8 +17,6 @@ type report struct {
 	Results    []result
 	// Failed lists the cells that could not be measured, with the reasons.
 	Failed []string
-	// Omitted lists the cells that had no time left for the previous release.
-	Omitted []string
 	// Profiles are the CPU profiles of the missed targets.
 	Profiles []profile
 }
@@ -182,9 +180,6 @@ func (r *report) notes() string {
 	}
 	if b.Len() == 0 {
 		fmt.Fprintf(&b, "%d messages checked: none lost, duplicated, reordered or rejected\n", messages)
-	}
-	if len(r.Omitted) > 0 {
-		fmt.Fprintf(&b, "NOT MEASURED, for lack of time: release %s in %s\n", releaseVersion, strings.Join(r.Omitted, ", "))
 	}
 	if overslept > 0 {
 		fmt.Fprintf(&b, "%d of %d timed sends were more than 5 ms late: other work is loading the machine\n", overslept, sends)

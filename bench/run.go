@@ -49,10 +49,6 @@ func (s *site) attempt(ctx context.Context, c cell, rounds int, log io.Writer) (
 func (s *site) measureAll(ctx context.Context, cells []cell, r *report, log io.Writer, save func() error) error {
 	for _, c := range cells {
 		began := time.Now()
-		if c.hasRelease() && !c.releaseUntil.IsZero() && began.After(c.releaseUntil) {
-			c = c.withoutRelease()
-			r.Omitted = append(r.Omitted, c.Name)
-		}
 		result, err := s.attempt(ctx, c, s.options.rounds, log)
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
