@@ -355,6 +355,27 @@ async def test_retries_happen_inside_the_step(shop, options, tries):
     assert (await answer.info()).attempt == 1
 
 
+@pytest.mark.parametrize("threaded", [False, True])
+@pytest.mark.parametrize("raised", [SystemExit, asyncio.CancelledError, BaseException])
+async def test_a_step_that_exits_fails_alike_in_each_run(shop, raised, threaded):
+    def work():
+        shop.effects.append("try")
+        raise raised
+
+    async def work_async():
+        work()
+
+    async def handle(call):
+        options = aether.StepOptions("work", attempts=2, backoff=0)
+        step = call.step(options, work if threaded else work_async)
+        (error,) = await asyncio.gather(step, return_exceptions=True)
+        shop.effects.append(error.type if isinstance(error, aether.StepFailed) else repr(error))
+        await call.sleep(0)
+
+    await (await shop.start(handle)).text()
+    assert shop.effects == ["try", "try", raised.__name__, raised.__name__]
+
+
 @pytest.mark.parametrize(("skipped", "expected"), [(0, "done"), (7200, "late")])
 async def test_a_long_retry_after_frees_the_worker(shop, monkeypatch, skipped, expected):
     now_ms = Run.now_ms

@@ -9,7 +9,7 @@ import contextvars
 import dis
 import itertools
 import traceback
-from collections.abc import Callable, Coroutine, Generator
+from collections.abc import Coroutine, Generator
 from typing import Any
 
 from . import checks as check

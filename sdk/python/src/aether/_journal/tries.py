@@ -83,7 +83,7 @@ class StepOperation(Operation):
         self._function = function
         self._codec = Codec(function.target, options.type)
         self._value: Any = None
-        self._cause: Exception | None = None
+        self._cause: BaseException | None = None
         self.in_thread = False
         self._storing = False
         self.observer = run.rules.observe_step(self.id, function)
@@ -178,8 +178,7 @@ class StepOperation(Operation):
                 if self._run.hold.connection.is_interruption(error):
                     raise
                 await self._discard(step)
-                # A function can turn its cancellation into another exception.
-                if self.cancelled or not isinstance(error, Exception):
+                if not self._is_own_failure(error):
                     raise
                 stored = _classify(error)
                 hint = stored.retry_after_ms / 1000
@@ -196,6 +195,12 @@ class StepOperation(Operation):
             delay = max(backoff * random.uniform(0.5, 1), hint)
             await self._store_try(self._run.now_ms() + math.ceil(delay * 1000))
             await self._run.waits.back_off(delay)
+
+    def _is_own_failure(self, error: BaseException) -> bool:
+        if self.cancelled:  # A function can turn its cancellation into another exception.
+            return False
+        # A replay could not repeat an exit, so a strict step stores it like any other failure.
+        return isinstance(error, Exception) or (self._run.strict and not self._run.over)
 
     async def _postpone(self, delay_ms: int) -> None:
         """Follows a strict step's `RetryAfter`, which costs no try."""
@@ -280,7 +285,9 @@ class StepOperation(Operation):
             step.source.copy = None
             self._changes.drop(step)
 
-    async def _store_failure(self, stored: pb.JournalError, cause: Exception) -> pb.JournalResult:
+    async def _store_failure(
+        self, stored: pb.JournalError, cause: BaseException
+    ) -> pb.JournalResult:
         self._cause = cause
         saved = pb.CallStep(name=self._options.name, data=stored.message.encode(), failed=True)
         passes = stored.code in (RETRY_AFTER, DROP)
@@ -310,7 +317,7 @@ class StepOperation(Operation):
         return result
 
 
-def _classify(error: Exception) -> pb.JournalError:
+def _classify(error: BaseException) -> pb.JournalError:
     """In a group, a `Drop` counts first, and then the longest `RetryAfter`."""
     raised = leaves(error)
     if drops := [leaf for leaf in raised if isinstance(leaf, Drop)]:
