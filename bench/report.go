@@ -147,7 +147,11 @@ func (r *report) text() string {
 		if row.few() {
 			few, name = true, name+" *"
 		}
-		fmt.Fprintf(w, "%s\t%s\t±%.0f %%\t%s\t%s\t%s\t%s\n", name, amount(row.Value, row.Unit), row.Spread*50, base, times, row.Target, row.verdict())
+		variation := "" // one round has none
+		if row.Spread > 0 {
+			variation = fmt.Sprintf("±%.0f %%", row.Spread*50)
+		}
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\t%s\n", name, amount(row.Value, row.Unit), variation, base, times, row.Target, row.verdict())
 	}
 	w.Flush()
 	if few {
