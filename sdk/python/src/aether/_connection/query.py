@@ -76,7 +76,7 @@ async def pages(
 async def ask(link: Link, frame: pb.UpstreamMessage) -> Any:
     """Sends a request once. It raises the error of a response that reports a failure."""
     response = await link.ask(frame)
-    if not has_field(type(response), "success") or response.success:
+    if not _has_success(response.DESCRIPTOR) or response.success:
         return response
     if isinstance(response, pb.CreateTaskResponse):
         raise status.from_code(response.error_code, response.error_message)
@@ -86,9 +86,9 @@ async def ask(link: Link, frame: pb.UpstreamMessage) -> Any:
 
 
 @functools.cache
-def has_field(message: Any, name: str) -> bool:
+def _has_success(descriptor: Any) -> bool:
     """Is much cheaper than `hasattr` for a field that a message lacks."""
-    return name in message.DESCRIPTOR.fields_by_name
+    return "success" in descriptor.fields_by_name
 
 
 async def insist(link: Link, frame: pb.UpstreamMessage) -> Any:
