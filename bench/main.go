@@ -41,7 +41,7 @@ func (o *options) wants(chosen []string, name string) bool {
 func parseFlags(args []string) (options, error) {
 	var o options
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
-	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 35 minutes")
+	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 40 minutes")
 	set.BoolVar(&o.quick, "quick", false, "run all cells, with few samples: about 6 minutes")
 	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file")
 	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 2, with -full 3, with -quick 1; at least 3 against JetStream at full size)")
