@@ -99,7 +99,7 @@ class Hold:
 
     def waiting(self) -> _Waiting:
         """Surrounds a wait that `cancel_waiters` interrupts."""
-        return _Waiting(self._waiters, asyncio.current_task(self.connection.loop))
+        return _Waiting(self._waiters, asyncio.current_task())
 
     def cancel_waiters(self) -> None:
         """Cancels the waits that the handler's cancellation has not reached, as in a thread."""

@@ -152,7 +152,7 @@ class Run:
         self.rules.before_begin(operation)
         if self._aborted:
             await self.check()
-        task = asyncio.current_task(self._loop)
+        task = asyncio.current_task()
         assert task is not None
         if self.rehearsal:
             self._check_timeouts(task, fired=0)
