@@ -43,7 +43,7 @@ func startChild(ctx context.Context, ready readiness, log string, environ []stri
 	cmd := exec.Command(path, args...)
 	cmd.Env = environ
 	cmd.Stderr = out
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.SysProcAttr = dieWithParent()
 	stdout, err := cmd.StdoutPipe()
 	if err != nil {
 		return nil, err

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"os"
 	"time"
-
-	"golang.org/x/sys/unix"
 )
 
 // tick is the unit of /proc/stat.
@@ -31,14 +29,6 @@ func (u usage) since(list []process) map[string]time.Duration {
 		used[role] -= u[role]
 	}
 	return used
-}
-
-// cpuTime returns the CPU time, user and system, that a process has used.
-func cpuTime(pid int) (time.Duration, error) {
-	const schedulerClock = 2 // the clock's id is that of clock_getcpuclockid(3)
-	var used unix.Timespec
-	err := unix.ClockGettime(int32(^pid<<3|schedulerClock), &used)
-	return time.Duration(used.Nano()), err
 }
 
 // databaseProcesses returns the current processes of a deployment's PostgreSQL, if it has one.

@@ -10,7 +10,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -152,8 +151,10 @@ func runScenarios(tb testing.TB, which string, env ...string) (lines <-chan stri
 	cmd.Env = append(os.Environ(), append(env, "SHOTS="+shots(tb), fmt.Sprint("PATIENCE=", patience.Milliseconds()))...)
 	stdout, writer, err := os.Pipe()
 	check(tb, err)
-	cmd.Stdout, cmd.Stderr = writer, writer
-	started, done, said := make(chan error, 1), make(chan error, 1), make(chan string)
+	defer writer.Close()
+	cmd.Stdout = writer
+	node := testservices.Background(tb, cmd)
+	said := make(chan string)
 	go func() {
 		defer close(said)
 		defer stdout.Close()
@@ -163,23 +164,11 @@ func runScenarios(tb testing.TB, which string, env ...string) (lines <-chan stri
 			said <- text.Text()
 		}
 	}()
-	// Pdeathsig fires when the thread that started the child ends.
-	go func() {
-		runtime.LockOSThread()
-		cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
-		err := cmd.Start()
-		writer.Close()
-		started <- err
-		if err == nil {
-			done <- cmd.Wait()
-		}
-	}()
-	check(tb, <-started)
 	tb.Cleanup(func() {
-		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // also kills the browser; it may have exited already
+		_ = syscall.Kill(-node.PID(), syscall.SIGKILL) // also kills the browser; it may have exited already
 		for range said {
 		}
-		if err := <-done; err != nil && !tb.Failed() {
+		if err := node.Wait(); err != nil && !tb.Failed() {
 			tb.Errorf("node --test: %v", err)
 		}
 	})

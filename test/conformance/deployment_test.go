@@ -84,13 +84,13 @@ func (g *gateway) restart(t *testing.T) {
 }
 
 func (g *gateway) start(t *testing.T) {
-	g.Child = testservices.Background(t, command(t, g.env, g.args...))
+	g.Child = testservices.Background(t, testservices.Command(t.TempDir(), g.env, g.args[0], g.args[1:]...))
 	must(t, g.Await("the readiness", func() bool { return testservices.Ready(g.http, 5*time.Second) }))
 }
 
 func runGateway(t *testing.T, env []string, args ...string) string {
 	t.Helper()
-	out, err := command(t, env, append([]string{testservices.Gateway(t)}, args...)...).CombinedOutput()
+	out, err := testservices.Command(t.TempDir(), env, testservices.Gateway(t), args...).CombinedOutput()
 	if err != nil {
 		t.Fatalf("gateway %s: %v\n%s", args[0], err, out)
 	}

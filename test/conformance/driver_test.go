@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
@@ -59,7 +60,7 @@ func buildDrivers(t *testing.T) map[string]program {
 
 // driver is a running driver program. Its methods are safe for concurrent use.
 type driver struct {
-	*process
+	*testservices.Child
 	program program
 
 	writing sync.Mutex
@@ -72,7 +73,7 @@ type driver struct {
 }
 
 func (p program) start(t *testing.T) *driver {
-	cmd := command(t, p.env, p.args...)
+	cmd := testservices.Command(t.TempDir(), p.env, p.args[0], p.args[1:]...)
 	input, err := cmd.StdinPipe()
 	must(t, err)
 	output, childOutput, err := os.Pipe()
@@ -87,7 +88,14 @@ func (p program) start(t *testing.T) *driver {
 			t.Errorf("the output of the %s driver: %v", p.sdk, err)
 		}
 	})
-	d.process = start(t, "the "+p.sdk+" driver", cmd)
+	d.Child = testservices.Background(t, cmd)
+	t.Cleanup(func() {
+		d.Kill()
+		t.Logf("the %s driver used %v of processor time", p.sdk, (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Round(time.Millisecond))
+		if strings.Contains(d.Log(), "was never retrieved") { // asyncio says so of a lost exception
+			t.Errorf("the %s driver logged a defect:\n%s", p.sdk, d.Log())
+		}
+	})
 	return d
 }
 
@@ -129,5 +137,5 @@ func (d *driver) submit(f Frame) <-chan Frame {
 func (d *driver) exit(t *testing.T) {
 	t.Helper()
 	must(t, d.input.Close())
-	eventually(t, "the driver to exit", func() bool { return !d.running() })
+	eventually(t, "the driver to exit", d.Ended)
 }

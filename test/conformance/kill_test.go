@@ -23,7 +23,7 @@ func (m *member) spawn() {
 }
 
 func (m *member) killAndRespawn() {
-	m.driver.kill()
+	m.driver.Kill()
 	m.spawn()
 }
 

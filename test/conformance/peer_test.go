@@ -119,7 +119,7 @@ func (p *peer) connected(result Frame) {
 		if p.t.Failed() {
 			p.logEvents()
 		}
-		if p.driver.running() {
+		if !p.driver.Ended() {
 			p.do("abort", Frame{})
 		}
 	})
@@ -136,8 +136,8 @@ func (p *peer) wait(result <-chan Frame) Frame {
 		select {
 		case f := <-result:
 			return f
-		case <-p.driver.exited:
-			p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.cmd.ProcessState)
+		case <-p.driver.Done():
+			p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.Wait())
 		case <-g.tick():
 		}
 	}
@@ -221,8 +221,8 @@ func (p *peer) next(kind string) Frame {
 		}
 		select {
 		case <-p.changed:
-		case <-p.driver.exited:
-			p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.cmd.ProcessState)
+		case <-p.driver.Done():
+			p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.Wait())
 		case <-g.tick():
 		}
 	}

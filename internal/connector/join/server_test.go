@@ -10,7 +10,6 @@ import (
 	"io"
 	"net"
 	"net/url"
-	"os"
 	"strings"
 	"syscall"
 	"testing"
@@ -21,7 +20,7 @@ import (
 
 // shell returns a server whose command is a script. It is ready when it has printed its process id.
 func shell(t *testing.T, script string, o ServerOptions) (s *Server, pids chan int) {
-	o.Command, o.Env = []string{"sh", "-c", script}, []string{"PATH=" + os.Getenv("PATH")}
+	o.Command, o.Env = []string{"/bin/sh", "-c", script}, []string{"PATH=/usr/bin:/bin"}
 	s, pids = NewServer(o), make(chan int, 8)
 	s.exitWait = testtier.HangGuard
 	s.attach = func(ctx context.Context, _ io.WriteCloser, stdout io.ReadCloser) error {
@@ -77,7 +76,7 @@ func TestACommandIsNotStartedOnAPortInUse(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	s := NewServer(ServerOptions{URL: &url.URL{Scheme: "http", Host: l.Addr().String()}, Command: []string{"true"}})
+	s := NewServer(ServerOptions{URL: &url.URL{Scheme: "http", Host: l.Addr().String()}, Command: []string{"/bin/sh", "-c", ":"}})
 	defer s.Close()
 	s.probeTimeout = testtier.HangGuard
 	if _, err := acquire(t, s); err == nil || !strings.Contains(err.Error(), "another process listens") {

@@ -18,8 +18,8 @@ func TestMain(m *testing.M) {
 	if len(os.Args) != 4 || os.Args[1] != "supervise" {
 		os.Exit(m.Run())
 	}
-	cmd := exec.Command("sh", "-c", os.Args[3])
-	cmd.Stdout = os.Stdout
+	cmd := exec.Command("/bin/sh", "-c", os.Args[3])
+	cmd.Env, cmd.Stdout = []string{"PATH=/usr/bin:/bin"}, os.Stdout
 	var input io.Closer
 	if os.Args[2] == "input" {
 		input, _ = cmd.StdinPipe()

@@ -23,7 +23,7 @@ func Command(dir string, env []string, program string, args ...string) *exec.Cmd
 	return cmd
 }
 
-// Child is one run of the gateway or of a client. The kernel kills it when the tests die. Its methods
+// Child is one run of the gateway or of a client. It dies with the test binary. Its methods
 // are safe for concurrent use.
 type Child struct {
 	name    string
@@ -43,12 +43,19 @@ func Background(tb testing.TB, cmd *exec.Cmd) *Child {
 }
 
 // StartChild is [Background] for a suite that restarts its programs and decides when they end. log names
-// a new file for standard error. Of cmd, only the path, the arguments, the environment and the directory count.
+// a new file for standard error. The child keeps an input and an output that cmd has, such as pipes.
 func StartChild(cmd *exec.Cmd, log string) (*Child, error) {
 	words := append([]string{filepath.Base(cmd.Path)}, cmd.Args[1:min(2, len(cmd.Args))]...)
 	c := &Child{name: strings.Join(words, " "), stdout: log + ".stdout"}
-	var err error
-	c.process, err = start(command{path: cmd.Path, args: cmd.Args[1:], env: cmd.Env, dir: cmd.Dir, log: log, stdout: c.stdout})
+	stdout, err := os.Create(c.stdout)
+	if err != nil {
+		return nil, err
+	}
+	defer stdout.Close()
+	if cmd.Stdout == nil {
+		cmd.Stdout = stdout
+	}
+	c.process, err = startCmd(cmd, log, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -63,6 +70,9 @@ func (c *Child) PID() int { return c.process.pid }
 
 // Ended reports whether the process has ended.
 func (c *Child) Ended() bool { return c.process.exited() }
+
+// Done returns a channel that is closed when the process has ended.
+func (c *Child) Done() <-chan struct{} { return c.process.done }
 
 // Signal sends a signal, unless the process has ended. After SIGSTOP it returns when all threads have stopped.
 func (c *Child) Signal(s syscall.Signal) { _ = c.process.signal(s) }

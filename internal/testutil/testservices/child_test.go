@@ -9,7 +9,7 @@ import (
 func endedShell(t *testing.T, script string, args ...string) *Child {
 	t.Helper()
 	dir := t.TempDir()
-	c, err := StartChild(Command(dir, nil, "sh", append([]string{"-c", script, "sh"}, args...)...), filepath.Join(dir, "log"))
+	c, err := StartChild(Command(dir, nil, "/bin/sh", append([]string{"-c", script, "sh"}, args...)...), filepath.Join(dir, "log"))
 	if err != nil {
 		t.Fatal(err)
 	}

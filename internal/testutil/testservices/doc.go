@@ -20,7 +20,8 @@
 // NewRabbitCluster gives it three nodes, to lose one of them. Each start of a
 // RabbitMQ node costs several seconds of processor time.
 //
-// Gateway and Program return programs of this module for a test to start.
+// Gateway and Program return programs of this module for a test to start. These, Child
+// and FreePort work on Linux and macOS, and need only go and git. The servers need Linux.
 //
 // A missing server fails the test. It is never a reason to skip. Under -short,
 // a test that asks for RabbitMQ, PostgreSQL or a program is skipped.

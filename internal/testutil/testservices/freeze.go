@@ -1,8 +1,6 @@
 package testservices
 
 import (
-	"fmt"
-	"path/filepath"
 	"syscall"
 	"testing"
 	"time"
@@ -20,18 +18,4 @@ func Freeze(tb testing.TB, pid int) {
 	if err != nil {
 		tb.Fatalf("testservices: freeze process %d: %v", pid, err)
 	}
-}
-
-// frozen returns an error that names a running thread of the process, or nil if all have stopped.
-func frozen(pid int) error {
-	files, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", pid))
-	if err != nil {
-		return err
-	}
-	for _, file := range files {
-		if s := stateOf(file); s != 0 && s != 'T' {
-			return fmt.Errorf("%s: still in state %c", file, s)
-		}
-	}
-	return nil
 }

@@ -1,10 +1,10 @@
 package testservices
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net"
-	"os"
 	"strconv"
 	"sync"
 	"syscall"
@@ -14,20 +14,19 @@ import (
 // reservations keeps the sockets of [reserve] open until the process ends.
 var reservations struct {
 	sync.Mutex
-	held []net.Listener
+	held []net.PacketConn
 }
 
-// reserve claims a port that nothing listens on. A port is unused for a while
-// before its server starts and between restarts, so the claim is a socket in the
-// abstract namespace: all test binaries on the machine see it, and it ends with
-// the process.
+// reserve claims a TCP port that nothing listens on. A port is unused for a while before its
+// server starts and between restarts, so the claim is the UDP port with the same number: all test
+// binaries on the machine see it, and it ends with the process.
 func reserve(port int) bool {
-	claim, err := net.Listen("unix", fmt.Sprintf("@aether-test-port-%d", port))
+	claim, err := net.ListenPacket("udp4", loopback(port))
 	if err != nil {
 		return false
 	}
 	if !unused(port) {
-		claim.Close()
+		_ = claim.Close() // nothing was sent
 		return false
 	}
 	reservations.Lock()
@@ -38,11 +37,20 @@ func reserve(port int) bool {
 
 // unused reports whether a listener can have a port. A child that another test forked meanwhile
 // would keep the trial listener open until its exec, so no fork may overlap the trial.
+// On macOS net.Listen takes the same lock again, which would deadlock with a waiting fork.
 func unused(port int) bool {
 	syscall.ForkLock.RLock()
 	defer syscall.ForkLock.RUnlock()
-	l, err := net.Listen("tcp4", loopback(port))
-	return err == nil && l.Close() == nil
+	fd, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
+	if err != nil {
+		return false
+	}
+	return errors.Join(
+		syscall.SetsockoptInt(fd, syscall.SOL_SOCKET, syscall.SO_REUSEADDR, 1),
+		syscall.Bind(fd, &syscall.SockaddrInet4{Port: port, Addr: [4]byte{127, 0, 0, 1}}),
+		syscall.Listen(fd, 1),
+		syscall.Close(fd),
+	) == nil
 }
 
 // freeRange reserves n consecutive TCP ports of 127.0.0.1 and returns the first. It avoids the
@@ -97,16 +105,3 @@ func freePorts(into ...*int) error {
 }
 
 func loopback(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
-
-func ephemeralStart() int {
-	const usual = 32768
-	b, err := os.ReadFile("/proc/sys/net/ipv4/ip_local_port_range")
-	if err != nil {
-		return usual
-	}
-	var low, high int
-	if _, err := fmt.Sscan(string(b), &low, &high); err != nil {
-		return usual
-	}
-	return low
-}

@@ -1,7 +1,6 @@
 package testservices
 
 import (
-	"fmt"
 	"net"
 	"testing"
 )
@@ -15,7 +14,7 @@ func TestGivenPortsStayReservedWhileUnused(t *testing.T) {
 			t.Errorf("port %d was reserved twice", port)
 		}
 		// Another process sees the same claim.
-		if l, err := net.Listen("unix", fmt.Sprintf("@aether-test-port-%d", port)); err == nil {
+		if l, err := net.ListenPacket("udp4", loopback(port)); err == nil {
 			l.Close()
 			t.Errorf("port %d has no claim", port)
 		}
@@ -24,5 +23,17 @@ func TestGivenPortsStayReservedWhileUnused(t *testing.T) {
 			t.Fatalf("the reserved port cannot be used: %v", err)
 		}
 		l.Close()
+	}
+}
+
+func TestPortOfAListenerIsNotReserved(t *testing.T) {
+	t.Parallel()
+	l, err := net.Listen("tcp4", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	if reserve(l.Addr().(*net.TCPAddr).Port) {
+		t.Errorf("%s was reserved", l.Addr())
 	}
 }

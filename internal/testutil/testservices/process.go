@@ -6,10 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"runtime"
-	"strconv"
-	"strings"
 	"syscall"
 	"time"
 
@@ -32,8 +29,6 @@ type command struct {
 	dir  string
 	log  string              // file that stdout and stderr are appended to
 	cred *syscall.Credential // nil: the user that runs the tests
-
-	stdout string // if set, the file that gets stdout instead of log
 }
 
 // process is a running child. Its methods may be called from any goroutine.
@@ -44,53 +39,60 @@ type process struct {
 	err  error         // valid after done
 }
 
-// start runs the command as a child that the kernel kills when this test
-// binary dies.
+// start runs the command as a child that dies with this test binary.
 func start(c command) (*process, error) {
-	out, err := os.OpenFile(c.log, os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o644)
+	cmd := exec.Command(c.path, c.args...)
+	cmd.Env, cmd.Dir = c.env, c.dir
+	return startCmd(cmd, c.log, c.cred)
+}
+
+// startCmd is [start] for a prepared command. It appends the standard error to the file log, and
+// also the standard output unless cmd has a place for that.
+func startCmd(cmd *exec.Cmd, log string, cred *syscall.Credential) (*process, error) {
+	out, err := os.OpenFile(log, os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o644)
 	if err != nil {
 		return nil, err
 	}
 	defer out.Close()
-	cmd := exec.Command(c.path, c.args...)
-	cmd.Env = c.env
-	cmd.Dir = c.dir
-	cmd.Stdout, cmd.Stderr = out, out // files: no copying goroutines
-	if c.stdout != "" {
-		separate, err := os.Create(c.stdout)
-		if err != nil {
-			return nil, err
-		}
-		defer separate.Close()
-		cmd.Stdout = separate
+	cmd.Stderr = out // a file: no copying goroutine
+	if cmd.Stdout == nil {
+		cmd.Stdout = out
 	}
 	cmd.SysProcAttr = &syscall.SysProcAttr{
-		Credential: c.cred,
-		Pdeathsig:  syscall.SIGKILL,
+		Credential: cred,
 		Setpgid:    true, // so that its children are killed with it
 	}
-	p := &process{log: c.log, done: make(chan struct{})}
+	p := &process{log: log, done: make(chan struct{})}
 	started := make(chan error, 1)
 	go p.run(cmd, started)
 	if err := <-started; err != nil {
-		return nil, fmt.Errorf("start %s: %w", c.path, err)
+		return nil, fmt.Errorf("start %s: %w", cmd.Path, err)
 	}
 	return p, nil
 }
 
-// run starts the child and reaps it. Pdeathsig fires when the thread that started the child exits,
-// not the process. This goroutine therefore stays locked to its thread while the child lives, and
-// the thread exits with it.
+// run starts the child and reaps it. The parent-death signal fires when the thread that started the
+// child exits, not the process. This goroutine therefore stays locked to its thread while the child
+// lives, and the thread exits with it.
 func (p *process) run(cmd *exec.Cmd, started chan<- error) {
 	runtime.LockOSThread()
+	defer close(p.done)
+	needsGuard := !dieWithParent(cmd.SysProcAttr)
 	if err := cmd.Start(); err != nil {
 		started <- err
 		return
 	}
 	p.pid = cmd.Process.Pid
+	if needsGuard {
+		g, err := startGuard(p.pid)
+		if err != nil {
+			started <- errors.Join(err, cmd.Process.Kill(), cmd.Wait())
+			return
+		}
+		defer g.dismiss()
+	}
 	started <- nil
 	p.err = cmd.Wait()
-	close(p.done)
 }
 
 // signal sends s to the child alone; after SIGSTOP it returns when the child
@@ -115,24 +117,6 @@ func (p *process) signalTree(s syscall.Signal) error {
 		_ = syscall.Kill(child, s) // it may have exited already
 	}
 	return nil
-}
-
-// children returns the ids of the processes whose parent is pid.
-func children(pid int) []int {
-	files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/children", pid))
-	var found []int
-	for _, file := range files {
-		b, err := os.ReadFile(file)
-		if err != nil {
-			continue // the thread is gone
-		}
-		for field := range strings.FieldsSeq(string(b)) {
-			if child, err := strconv.Atoi(field); err == nil {
-				found = append(found, child)
-			}
-		}
-	}
-	return found
 }
 
 // kill ends the child and its process group with SIGKILL and waits for it.
@@ -160,27 +144,12 @@ func (p *process) killTree() error {
 	}
 	return poll(testtier.HangGuard, nil, func() error {
 		for _, pid := range orphans {
-			if s := stateOf(fmt.Sprintf("/proc/%d/stat", pid)); s != 0 && s != 'Z' && s != 'X' {
+			if s := state(pid); s != 0 && s != 'Z' && s != 'X' {
 				return fmt.Errorf("process %d is still in state %c", pid, s)
 			}
 		}
 		return nil
 	})
-}
-
-// stateOf returns the letter for a process's or thread's state from its stat
-// file, 0 if there is none.
-func stateOf(file string) byte {
-	b, err := os.ReadFile(file)
-	if err != nil {
-		return 0
-	}
-	// The name in parentheses may contain any character. A space and the state follow it.
-	after := b[bytes.LastIndexByte(b, ')')+1:]
-	if len(after) < 2 {
-		return 0
-	}
-	return after[1]
 }
 
 // terminate sends s to the child, and kills it if it does not exit in time.

@@ -177,7 +177,7 @@ func (c *RabbitCluster) Leader(stream string) int {
 	err := poll(brokerStartLimit, nil, func() error {
 		var errs []error
 		for _, b := range c.nodes {
-			if !b.running() || stateOf(fmt.Sprintf("/proc/%d/stat", b.PID())) == 'T' {
+			if !b.running() || state(b.PID()) == 'T' {
 				continue
 			}
 			s, err := stateOfStream(b.streamPort, stream)

@@ -2,14 +2,12 @@ package redis
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
-	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -17,6 +15,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // childEnv makes the test binary a gateway that holds one lease.
@@ -90,14 +89,8 @@ func TestProcessStopped(t *testing.T) {
 	b, _ := w.realtime("b")
 	w.skipGrace()
 
-	// The child dies with the thread that started it, so the test keeps that thread.
-	runtime.LockOSThread()
-	defer runtime.UnlockOSThread()
-	cmd := exec.CommandContext(t.Context(), os.Args[0])
+	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), childEnv+"="+w.server.URL())
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -106,13 +99,11 @@ func TestProcessStopped(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	child := testservices.Background(t, cmd)
 	lines := bufio.NewScanner(out)
 	next := func() string {
 		if !lines.Scan() {
-			t.Fatalf("the process has ended: %v\n%s", cmd.Wait(), stderr.String())
+			t.Fatalf("the process has ended: %v", child.Wait())
 		}
 		return lines.Text()
 	}
@@ -123,9 +114,7 @@ func TestProcessStopped(t *testing.T) {
 	if got := next(); got != "a false" {
 		t.Fatalf("got %q", got)
 	}
-	if err := cmd.Process.Signal(syscall.SIGSTOP); err != nil {
-		t.Fatal(err)
-	}
+	child.Signal(syscall.SIGSTOP)
 	presencetest.Eventually(t, "the lease is free", func() bool {
 		_, err := b.Acquire(t.Context(), newID(), "agent::x")
 		if err != nil && !errors.Is(err, presence.ErrHeld) {
@@ -134,9 +123,7 @@ func TestProcessStopped(t *testing.T) {
 		return err == nil
 	})
 	io.WriteString(in, "b\nc\n") // the child reads this as soon as it continues
-	if err := cmd.Process.Signal(syscall.SIGCONT); err != nil {
-		t.Fatal(err)
-	}
+	child.Signal(syscall.SIGCONT)
 	reported := false
 	for answers := 0; answers < 2 || !reported; {
 		switch line := next(); {
@@ -149,7 +136,7 @@ func TestProcessStopped(t *testing.T) {
 		}
 	}
 	in.Close()
-	if err := cmd.Wait(); err != nil {
+	if err := child.Wait(); err != nil {
 		t.Error(err)
 	}
 }

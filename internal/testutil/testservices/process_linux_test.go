@@ -14,9 +14,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// state returns the kernel's state letter for a process.
-func state(pid int) byte { return stateOf(fmt.Sprintf("/proc/%d/stat", pid)) }
-
 // TestCrash kills a test binary that runs one service of each kind, and checks that no process
 // outlives it. A shell between the binary and the Erlang VM would survive, and so would a
 // daemonised epmd.
@@ -111,27 +108,4 @@ func mentioning(t *testing.T, dir string) []string {
 		lines = append(lines, strings.ReplaceAll(string(b), "\x00", " "))
 	}
 	return lines
-}
-
-func TestSweepKeepsTheLiving(t *testing.T) {
-	t.Parallel()
-	tmp := t.TempDir()
-	mine := filepath.Join(tmp, dirPrefix+"mine")
-	beingMade := filepath.Join(tmp, dirPrefix+"new")
-	for _, dir := range []string{mine, beingMade} {
-		if err := os.Mkdir(dir, 0o755); err != nil {
-			t.Fatal(err)
-		}
-	}
-	lock, err := lockDir(mine)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer lock.Close()
-	sweep(tmp)
-	for _, dir := range []string{mine, beingMade} {
-		if _, err := os.Stat(dir); err != nil {
-			t.Error(err)
-		}
-	}
 }
