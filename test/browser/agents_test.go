@@ -64,7 +64,7 @@ func (s *stage) enter(ctx context.Context, g *gateway, ca *tls.Config, p part) (
 	}
 	a := &actor{more: make(chan struct{})}
 	o := client.Options{
-		Addr: g.grpc, Identity: id, Token: token, TLS: ca, Name: "test/browser",
+		Addr: g.GRPC, Identity: id, Token: token, TLS: ca, Name: "test/browser",
 		WaitForIdentity: patience, Card: p.Card,
 		Handler: func(ctx context.Context, m *client.Message) error {
 			if p.Does == "fail" && m.Metadata["aether-replay-of"] == "" {

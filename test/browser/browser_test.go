@@ -39,7 +39,6 @@ type outcome struct {
 
 // TestScenarios runs all scenarios in one browser, one after the other.
 func TestScenarios(t *testing.T) {
-	program = testservices.Gateway(t)
 	authority := tlstest.New(t, "browser")
 	c := &control{ca: &tls.Config{RootCAs: authority.Pool()}, gateways: map[string]*gateway{}, wanted: make(chan struct{})}
 	serve := func(h http.Handler) string {

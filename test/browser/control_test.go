@@ -8,8 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
-	"os/exec"
 	"regexp"
 	"strings"
 	"sync"
@@ -21,6 +19,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 )
 
 // control is the server through which scenarios change a page's environment. A request is POST
@@ -41,7 +40,7 @@ type request struct {
 func (c *control) handler() http.Handler {
 	mux := http.NewServeMux()
 	handle(mux, c, "gateway", func(_ context.Context, g *gateway, _ struct{}) (any, error) {
-		return map[string]string{"name": g.name, "origin": g.origin(), "grpc": g.grpc, "program": program}, nil
+		return map[string]string{"name": g.name, "origin": g.origin(), "grpc": g.GRPC, "program": g.Program}, nil
 	})
 	handle(mux, c, "token", func(_ context.Context, _ *gateway, q struct {
 		Claims map[string]any `json:"claims"`
@@ -136,7 +135,7 @@ func (c *control) trust(g *gateway) *tls.Config {
 }
 
 // run runs an operator's command against a gateway and returns its output.
-func (c *control) run(ctx context.Context, g *gateway, q struct {
+func (c *control) run(_ context.Context, g *gateway, q struct {
 	Args []string `json:"args"`
 },
 ) (any, error) {
@@ -144,14 +143,15 @@ func (c *control) run(ctx context.Context, g *gateway, q struct {
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, program, append(q.Args, "--addr", g.grpc, "--timeout", patience.String())...)
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + g.dir, "GORACE=atexit_sleep_ms=0", "AETHER_TOKEN=" + token, "AETHER_CA=" + g.ca}
-	var out, said strings.Builder
-	cmd.Stdout, cmd.Stderr = &out, &said
-	if err := cmd.Run(); err != nil {
-		return nil, fmt.Errorf("gateway %s: %w\n%s%s", strings.Join(q.Args, " "), err, out.String(), said.String())
+	shell := testgateway.Deployment{Program: g.Program, Dir: g.Dir, Env: []string{"AETHER_TOKEN=" + token, "AETHER_CA=" + g.ca}}
+	out, said, code, err := shell.Try(append(q.Args, "--addr", g.GRPC, "--timeout", patience.String())...)
+	if err != nil {
+		return nil, err
 	}
-	return out.String(), nil
+	if code != 0 {
+		return nil, fmt.Errorf("gateway %s: exit status %d\n%s%s", strings.Join(q.Args, " "), code, out, said)
+	}
+	return out, nil
 }
 
 // sessions lists the connected sessions as an operator.
@@ -163,7 +163,7 @@ func (c *control) sessions(ctx context.Context, g *gateway, q struct {
 	if err != nil {
 		return nil, err
 	}
-	conn, err := grpc.NewClient(g.grpc, grpc.WithTransportCredentials(client.Transport(g.grpc, c.trust(g), false)))
+	conn, err := grpc.NewClient(g.GRPC, grpc.WithTransportCredentials(client.Transport(g.GRPC, c.trust(g), false)))
 	if err != nil {
 		return nil, err
 	}
@@ -203,9 +203,9 @@ func (g *gateway) awaitLog(ctx context.Context, pattern string) (string, error) 
 		return "", err
 	}
 	g.mu.Lock()
-	p := g.now
+	p, started := g.Child, g.started
 	g.mu.Unlock()
-	if p == nil {
+	if !started || p == nil {
 		return "", fmt.Errorf("gateway %s does not run", g.name)
 	}
 	tick := time.NewTicker(20 * time.Millisecond)

@@ -4,13 +4,12 @@ import (
 	"crypto/x509"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 )
 
 // prepareTwo prepares two gateways of one deployment, "a" and "b", with TLS and so
@@ -38,34 +37,16 @@ func prepareTwo(tb testing.TB, authority *tlstest.Authority, env ...string) []*g
 // startTwo starts the backends and then both gateways.
 func startTwo(tb testing.TB, two []*gateway) {
 	tb.Helper()
-	env := servers(tb)
+	env := testgateway.Servers(tb)
 	for i, g := range two {
-		g.env = append(g.env, env...)
+		g.Env = append(g.Env, env...)
 		if i == 0 {
-			migrate(tb, g)
+			g.Run(tb, "migrate", "up")
 		}
 		tb.Cleanup(g.finish)
 		if err := g.start(); err != nil {
 			tb.Fatal(fmt.Errorf("of two: %w", err))
 		}
 		close(g.begun)
-	}
-}
-
-// servers starts the servers of a deployment, and returns the variables that name them.
-func servers(tb testing.TB) []string {
-	return []string{
-		"AETHER_RABBITMQ_STREAM_URL=" + testservices.RabbitMQ(tb).URL(),
-		"AETHER_POSTGRES_URL=" + testservices.Postgres(tb).URL(),
-		"AETHER_REDIS_URL=" + testservices.Redis(tb).URL(),
-	}
-}
-
-func migrate(tb testing.TB, g *gateway) {
-	tb.Helper()
-	cmd := exec.Command(program, "migrate", "up")
-	cmd.Env = g.env
-	if out, err := cmd.CombinedOutput(); err != nil {
-		tb.Fatalf("gateway migrate up: %v\n%s", err, out)
 	}
 }

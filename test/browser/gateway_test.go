@@ -1,47 +1,35 @@
 package browser
 
 import (
-	"errors"
-	"fmt"
-	"os"
-	"path/filepath"
 	"sync"
 	"syscall"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 )
 
 // gateway is one gateway that keeps its ports across restarts. Pages reach it through a fault
 // proxy; agents connect directly.
 type gateway struct {
-	tb         testing.TB
-	name       string
-	env, args  []string
-	dir        string
-	ca         string // CA certificate file; empty: no TLS
-	grpc, http string // its own ports
-	link       *faultproxy.Proxy
-	begun      chan struct{} // closed when its first process is ready
+	*testgateway.Gateway
+	tb    testing.TB
+	name  string
+	ca    string // CA certificate file; empty: no TLS
+	link  *faultproxy.Proxy
+	begun chan struct{} // closed when its first process is ready
 
-	mu     sync.Mutex          // serialises the control server's calls
-	now    *testservices.Child // nil while it is stopped
-	starts int
+	mu      sync.Mutex // serialises the control server's calls
+	started bool       // since its last stop
 }
 
 // newGateway prepares a gateway. The caller that starts it must call finish before the backends
 // stop.
 func newGateway(tb testing.TB, name string, env []string, args ...string) *gateway {
 	tb.Helper()
-	g := &gateway{tb: tb, name: name, dir: tb.TempDir(), grpc: testservices.FreeAddr(tb), http: testservices.FreeAddr(tb), begun: make(chan struct{})}
-	g.env = append([]string{
-		"PATH=" + os.Getenv("PATH"), "HOME=" + g.dir, "GORACE=atexit_sleep_ms=10 exitcode=0",
-		"AETHER_JWT_KEY_FILE=" + keyFile, "AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_OPS_ADDR=off",
-	}, env...)
-	g.args = append(args, "--grpc-addr", g.grpc, "--http-addr", g.http)
-	g.link = faultproxy.New(tb, g.http)
-	return g
+	g := testgateway.New(tb, "AETHER_JWT_KEY_FILE="+testkey.File(tb, secret)).With(env...).NewGateway(tb, args...)
+	return &gateway{Gateway: g, tb: tb, name: name, link: faultproxy.New(tb, g.HTTP), begun: make(chan struct{})}
 }
 
 // origin returns the origin that pages connect to.
@@ -56,67 +44,26 @@ func (g *gateway) origin() string {
 func (g *gateway) start() error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.now != nil {
-		return fmt.Errorf("gateway %s runs", g.name)
-	}
-	g.starts++
-	p, err := testservices.StartChild(testservices.Command(g.dir, g.env, program, g.args...), g.logFile())
-	if err != nil {
-		return err
-	}
-	g.now = p
-	_, _, err = p.AwaitGateway()
-	return err
+	g.started = true
+	return g.Start()
 }
-
-// logFile returns the file with the standard error of the latest process. The caller holds mu.
-func (g *gateway) logFile() string { return filepath.Join(g.dir, fmt.Sprintf("stderr.%d", g.starts)) }
 
 // stop sends a signal to the process and waits for it to exit.
 func (g *gateway) stop(s syscall.Signal) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return g.end(s)
+	g.started = false
+	return g.Stop(s)
 }
 
-func (g *gateway) end(s syscall.Signal) error {
-	p := g.now
-	if p == nil {
-		return fmt.Errorf("gateway %s does not run", g.name)
-	}
-	g.now = nil
-	var err error
-	switch {
-	case p.Ended():
-		err = errors.Join(fmt.Errorf("gateway %s ended by itself", g.name), p.Wait())
-	case s == syscall.SIGKILL:
-		p.Kill()
-	default:
-		err = p.Stop(s)
-	}
-	return errors.Join(err, p.Defects())
-}
-
-// finish stops the last process, which must exit cleanly, and reports any failures.
+// finish stops the last process, which must exit cleanly.
 func (g *gateway) finish() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.now != nil {
-		if err := g.end(syscall.SIGTERM); err != nil {
-			g.tb.Error(err)
-		}
+	if !g.started {
+		return
 	}
-	if g.tb.Failed() && g.starts > 0 {
-		g.tb.Logf("the log of gateway %s ends with\n%s", g.name, tail(g.logFile()))
+	if err := g.Stop(syscall.SIGTERM); err != nil {
+		g.tb.Errorf("gateway %s: %v", g.name, err)
 	}
-}
-
-// tail returns the end of a file.
-func tail(file string) []byte {
-	b, err := os.ReadFile(file)
-	if err != nil {
-		return []byte(err.Error())
-	}
-	const most = 12 << 10
-	return b[max(0, len(b)-most):]
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/test/infra/overload"
 )
 
@@ -15,10 +16,10 @@ func overloadedGateway(t *testing.T, mode string) *gateway {
 	g := newGateway(t, "operated", overload.Environ, mode)
 	switch mode {
 	case "dev":
-		g.env = append(g.env, "AETHER_DATA_DIR="+t.TempDir())
+		g.Env = append(g.Env, "AETHER_DATA_DIR="+t.TempDir())
 	case "serve":
-		g.env = append(g.env, servers(t)...)
-		migrate(t, g)
+		g.Env = append(g.Env, testgateway.Servers(t)...)
+		g.Run(t, "migrate", "up")
 	default:
 		t.Fatalf("%s must be dev or serve", loadedVariable)
 	}
@@ -28,7 +29,7 @@ func overloadedGateway(t *testing.T, mode string) *gateway {
 		check(t, err)
 		return token
 	}
-	check(t, overload.Fill(t.Context(), g.grpc, token, overload.Full))
+	check(t, overload.Fill(t.Context(), g.GRPC, token, overload.Full))
 	check(t, g.stop(syscall.SIGTERM))
 	return g
 }

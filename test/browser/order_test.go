@@ -20,7 +20,6 @@ import (
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -28,12 +27,11 @@ import (
 // by a webhook. Both gateways get SIGKILL after each of the first three.
 func TestAnOrderSurvivesAKillBetweenEachTwoInterfaces(t *testing.T) {
 	testtier.OnlyLong(t, "test/sim/callbacks and test/sim/webhooks")
-	program = testservices.Gateway(t)
 	backend := startBackend(t)
 	a, b := newGateway(t, "a", nil, "serve"), newGateway(t, "b", nil, "serve")
 	two := []*gateway{a, b}
 	for _, g := range two {
-		g.env = append(g.env, "AETHER_INSTANCE_ID="+g.name, "AETHER_HTTP_PUBLIC_URL=http://"+a.http, backend.setting)
+		g.Env = append(g.Env, "AETHER_INSTANCE_ID="+g.name, "AETHER_HTTP_PUBLIC_URL=http://"+a.HTTP, backend.setting)
 	}
 	startTwo(t, two)
 	killBoth := func() { check(t, errors.Join(a.stop(syscall.SIGKILL), b.stop(syscall.SIGKILL))) }
@@ -42,8 +40,8 @@ func TestAnOrderSurvivesAKillBetweenEachTwoInterfaces(t *testing.T) {
 	ann, err := mint(time.Hour, map[string]any{"kind": "user", "user": "ann", "workspaces": []string{"shop"}})
 	check(t, err)
 
-	call := exchange(t, http.MethodPost, "http://"+a.http+"/v1/ws/shop/calls?wait=600", ann, `{"to":"ag::shop::orders::1","text":"a teapot"}`)
-	callURL := "http://" + b.http + "/v1/ws/shop/calls/" + call.ID
+	call := exchange(t, http.MethodPost, "http://"+a.HTTP+"/v1/ws/shop/calls?wait=600", ann, `{"to":"ag::shop::orders::1","text":"a teapot"}`)
+	callURL := "http://" + b.HTTP + "/v1/ws/shop/calls/" + call.ID
 	killBoth()
 	startBoth()
 
@@ -107,7 +105,7 @@ func serveOrders(t *testing.T, g *gateway) <-chan string {
 	check(t, err)
 	token, err := mint(time.Hour, claims)
 	check(t, err)
-	agent, err := client.Connect(t.Context(), client.Options{Addr: g.grpc, Identity: id, Token: token})
+	agent, err := client.Connect(t.Context(), client.Options{Addr: g.GRPC, Identity: id, Token: token})
 	check(t, err)
 	payments := make(chan string, 1)
 	order := func(ctx context.Context, call *client.Call) error {

@@ -12,7 +12,6 @@ import (
 // TestTheShopExample plays scenarios/shop.mjs with the agents of examples/assistant.
 func TestTheShopExample(t *testing.T) {
 	testservices.DependOn(t, "scripts/python.sh", "tools/python.txt", "sdk/python/src", "examples/assistant", "test/browser")
-	program = testservices.Gateway(t)
 	install := exec.CommandContext(t.Context(), "../../scripts/python.sh", "install")
 	install.Stderr = t.Output()
 	python, err := install.Output()

@@ -16,10 +16,7 @@ import (
 // secret signs the tokens of this test binary, which runs one deployment at a time.
 var secret = testkey.New()
 
-var (
-	keyFile string
-	minted  atomic.Int64
-)
+var minted atomic.Int64
 
 // mint returns a token with the claims that expires after life.
 func mint(life time.Duration, claims map[string]any) (string, error) {

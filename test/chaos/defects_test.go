@@ -66,9 +66,10 @@ type spoiling struct {
 func spoiled(t *testing.T, defect spoiling, pace time.Duration, rule check.Rule) *check.Result {
 	t.Helper()
 	rec := newRecorder()
-	n := embeddedNode(t, rec, testservices.Program(t, "cmd/gateway", "chaosdefect"), t.TempDir())
-	n.env = append(n.env, fmt.Sprintf("AETHER_CHAOS_DEFECT=%s:%d", defect.kind, defect.every))
-	t.Cleanup(n.finish)
+	n := embeddedNode(t, rec, t.TempDir())
+	n.Program = testservices.Program(t, "cmd/gateway", "chaosdefect")
+	n.Env = append(n.Env, fmt.Sprintf("AETHER_CHAOS_DEFECT=%s:%d", defect.kind, defect.every))
+	t.Cleanup(n.kill)
 	n.start()
 	n.awaitReady(waitLimit)
 	w := newWorkload(t, rec, []*node{n}, 1, pace)

@@ -4,14 +4,13 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"os"
-	"os/exec"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -34,7 +33,7 @@ type deployment struct {
 // and shorten the timeouts.
 var settings = []string{
 	"AETHER_RATE_MESSAGES=0", "AETHER_RATE_BYTES=0", "AETHER_ADMISSION_RATE=0",
-	"AETHER_SESSION_HEARTBEAT_INTERVAL=1s", "AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_OPS_ADDR=off",
+	"AETHER_SESSION_HEARTBEAT_INTERVAL=1s",
 	"AETHER_STREAMS_PARTITIONS=3", "AETHER_TASKS_START_DEADLINE=6s", "AETHER_TASKS_GRACE_WINDOW=2s",
 	"AETHER_LOG_LEVEL=debug", // logs the positions at which sessions start and stop
 }
@@ -44,9 +43,8 @@ var settings = []string{
 func deploy(tb testing.TB, rec *recorder, dir string, gateways, brokers int) *deployment {
 	tb.Helper()
 	d := &deployment{tb: tb, rec: rec, dir: dir}
-	program := testservices.Gateway(tb)
 	if brokers == 0 {
-		n := embeddedNode(tb, rec, program, dir)
+		n := embeddedNode(tb, rec, dir)
 		d.nodes = []*node{n}
 		n.start()
 		n.awaitReady(waitLimit)
@@ -55,16 +53,10 @@ func deploy(tb testing.TB, rec *recorder, dir string, gateways, brokers int) *de
 	urls := d.startBrokers(brokers)
 	d.database = testservices.NewPostgres(tb)
 	d.redis = testservices.Redis(tb)
-	migrate := exec.Command(program, "migrate", "up")
-	migrate.Env = append([]string{
-		"PATH=" + os.Getenv("PATH"), "AETHER_JWT_KEY_FILE=" + keyFile(d.tb), "AETHER_POSTGRES_URL=" + d.database.URL(),
-		"AETHER_RABBITMQ_STREAM_URL=" + urls, "AETHER_REDIS_URL=" + d.redis.URL(),
-	}, settings...)
-	if out, err := migrate.CombinedOutput(); err != nil {
-		tb.Fatalf("gateway migrate up: %v\n%s", err, out)
-	}
+	direct := testgateway.New(tb, settings...).With("AETHER_POSTGRES_URL="+d.database.URL(), "AETHER_RABBITMQ_STREAM_URL="+urls, "AETHER_REDIS_URL="+d.redis.URL())
+	direct.Run(tb, "migrate", "up")
 	for i := range gateways {
-		d.nodes = append(d.nodes, d.newNode(program, i, urls))
+		d.nodes = append(d.nodes, d.proxiedNode(direct, i, urls))
 	}
 	for _, n := range d.nodes {
 		n.start()
@@ -93,37 +85,30 @@ func (d *deployment) startBrokers(count int) (urls string) {
 	return cluster.URLs()
 }
 
-func (d *deployment) newNode(program string, index int, urls string) *node {
-	n := &node{
-		tb: d.tb, rec: d.rec, index: index, program: program, dir: d.dir,
-		grpc: testservices.FreePort(d.tb), http: testservices.FreePort(d.tb),
-		links: map[string]*faultproxy.Proxy{
-			"postgres": faultproxy.New(d.tb, local(d.database.Port())),
-			"redis":    faultproxy.New(d.tb, d.redis.Addr()),
-		},
+// proxiedNode prepares a gateway with a proxy on each link to a server.
+func (d *deployment) proxiedNode(direct testgateway.Deployment, index int, urls string) *node {
+	links := map[string]*faultproxy.Proxy{}
+	through := func(server, url, addr string) string {
+		links[server] = faultproxy.New(d.tb, addr)
+		return strings.Replace(url, addr, links[server].Addr(), 1)
 	}
 	if len(d.brokers) == 1 {
-		n.links["rabbitmq"] = faultproxy.New(d.tb, local(d.brokers[0].StreamPort()))
-		urls = strings.Replace(urls, local(d.brokers[0].StreamPort()), n.links["rabbitmq"].Addr(), 1)
+		urls = through("rabbitmq", urls, local(d.brokers[0].StreamPort()))
 	}
-	n.clients = faultproxy.New(d.tb, local(n.grpc))
-	n.args = []string{"serve", "--grpc-addr", local(n.grpc), "--http-addr", local(n.http)}
-	n.env = append([]string{
-		"AETHER_JWT_KEY_FILE=" + keyFile(d.tb), fmt.Sprintf("AETHER_INSTANCE_ID=g%d", index), "AETHER_RABBITMQ_STREAM_URL=" + urls,
-		"AETHER_POSTGRES_URL=" + strings.Replace(d.database.URL(), local(d.database.Port()), n.links["postgres"].Addr(), 1),
-		"AETHER_REDIS_URL=" + strings.Replace(d.redis.URL(), d.redis.Addr(), n.links["redis"].Addr(), 1),
-	}, settings...)
+	proxied := direct.With(fmt.Sprintf("AETHER_INSTANCE_ID=g%d", index), "AETHER_RABBITMQ_STREAM_URL="+urls,
+		"AETHER_POSTGRES_URL="+through("postgres", d.database.URL(), local(d.database.Port())),
+		"AETHER_REDIS_URL="+through("redis", d.redis.URL(), d.redis.Addr()))
+	n := newNode(d.tb, d.rec, d.dir, index, proxied.NewGateway(d.tb, "serve"))
+	n.links = links
 	return n
 }
 
 // embeddedNode is a gateway that keeps everything in a directory of its own.
-func embeddedNode(tb testing.TB, rec *recorder, program, dir string) *node {
+func embeddedNode(tb testing.TB, rec *recorder, dir string) *node {
 	tb.Helper()
-	n := &node{tb: tb, rec: rec, program: program, dir: dir, grpc: testservices.FreePort(tb), http: testservices.FreePort(tb)}
-	n.clients = faultproxy.New(tb, local(n.grpc))
-	n.data = tb.TempDir()
-	n.args = []string{"dev", "--data-dir", n.data, "--grpc-addr", local(n.grpc), "--http-addr", local(n.http)}
-	n.env = append([]string{"AETHER_JWT_KEY_FILE=" + keyFile(tb)}, settings...)
+	data := tb.TempDir()
+	n := newNode(tb, rec, dir, 0, testgateway.New(tb, settings...).NewGateway(tb, "dev", "--data-dir", data))
+	n.data = data
 	return n
 }
 
@@ -133,7 +118,6 @@ func local(port int) string { return fmt.Sprintf("127.0.0.1:%d", port) }
 func (d *deployment) end() {
 	for _, n := range d.nodes {
 		n.end(syscall.SIGTERM, 30*time.Second)
-		n.finish()
 	}
 }
 

@@ -156,11 +156,11 @@ func (n *node) apply(s step) {
 	n.tb.Helper()
 	switch {
 	case s.heal && s.fault.kind == stop:
-		n.signal(syscall.SIGCONT)
+		n.Signal(syscall.SIGCONT)
 	case s.heal:
 		n.start()
 	case s.fault.kind == stop:
-		n.signal(syscall.SIGSTOP)
+		n.Signal(syscall.SIGSTOP)
 	case s.fault.kind == drain:
 		n.end(syscall.SIGTERM, 30*time.Second)
 	default:

@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -25,9 +24,6 @@ var (
 const waitLimit = 60 * time.Second
 
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
-
-// keyFile returns a file with the signing key of a test's gateways.
-func keyFile(tb testing.TB) string { return testkey.File(tb, testkey.Of(tb)) }
 
 func check1[T any](tb testing.TB) func(v T, err error) T {
 	tb.Helper()

@@ -95,7 +95,7 @@ func (o *office) addCreator(index int) {
 func (o *office) ask(f func(ctx context.Context, a adminv1.AdminClient) error) (err error) {
 	for try := range 3 * len(o.w.nodes) {
 		n := o.w.nodes[try%len(o.w.nodes)]
-		if err = o.askAt(local(n.grpc), f); err == nil || !wait(o.w.tb.Context(), 100*time.Millisecond) {
+		if err = o.askAt(n.GRPC, f); err == nil || !wait(o.w.tb.Context(), 100*time.Millisecond) {
 			return err
 		}
 	}

@@ -2,7 +2,6 @@ package chaos
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"sync/atomic"
 	"syscall"
@@ -10,34 +9,30 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// node is one gateway of a deployment: a succession of processes on the same ports.
+// node is one gateway of a deployment. It records the start and the end of each process.
 type node struct {
-	tb      testing.TB
-	rec     *recorder
-	index   int
-	program string
-	args    []string
-	env     []string
-	dir     string // of its logs
-	data    string // of an embedded gateway's store
+	*testgateway.Gateway
+	tb    testing.TB
+	rec   *recorder
+	index int
+	data  string // of an embedded gateway's store
 
-	grpc, http int
-	clients    *faultproxy.Proxy
-	links      map[string]*faultproxy.Proxy // to "rabbitmq", "redis", "postgres"
+	clients *faultproxy.Proxy
+	links   map[string]*faultproxy.Proxy // to "rabbitmq", "redis", "postgres"
 
-	starts  atomic.Int32
-	running *child // nil: it was killed
-	ended   []*child
+	starts atomic.Int32
+	up     bool // the history has no end of the latest process
 }
 
-// child is one process.
-type child struct {
-	*testservices.Child
-	name string
+// newNode prepares a gateway that logs into dir.
+func newNode(tb testing.TB, rec *recorder, dir string, index int, g *testgateway.Gateway) *node {
+	g.LogPrefix = filepath.Join(dir, fmt.Sprint("gateway", index))
+	return &node{Gateway: g, tb: tb, rec: rec, index: index, clients: faultproxy.New(tb, g.GRPC)}
 }
 
 // name returns the name of the current process, which changes with each start.
@@ -47,19 +42,9 @@ func (n *node) name() string { return fmt.Sprintf("g%d/%d", n.index, n.starts.Lo
 func (n *node) start() {
 	n.tb.Helper()
 	n.starts.Add(1)
-	log := filepath.Join(n.dir, fmt.Sprintf("gateway%d.%d.log", n.index, n.starts.Load()))
-	must(n.tb, os.RemoveAll(log)) // an earlier run may have kept it
-	started, err := testservices.StartChild(testservices.Command(n.dir, n.env, n.program, n.args...), log)
-	must(n.tb, err)
-	c := &child{Child: started, name: n.name()}
-	n.running = c
-	n.rec.note(check.Event{Kind: check.Up, Gateway: c.name})
-}
-
-func (n *node) signal(s syscall.Signal) {
-	if n.running != nil {
-		n.running.Signal(s)
-	}
+	must(n.tb, n.Launch())
+	n.up = true
+	n.rec.note(check.Event{Kind: check.Up, Gateway: n.name()})
 }
 
 // kill ends the process with SIGKILL and returns when it is gone.
@@ -67,23 +52,22 @@ func (n *node) kill() { n.end(syscall.SIGKILL, 0) }
 
 // end ends the process by a signal, and kills it when that takes too long.
 func (n *node) end(s syscall.Signal, limit time.Duration) {
-	c := n.running
-	if c == nil {
+	if !n.up {
 		return
 	}
-	n.signal(s)
+	n.Signal(s)
 	if limit > 0 {
-		if err := c.WaitAtMost(limit); err != nil {
-			n.tb.Errorf("gateway %s after SIGTERM: %v", c.name, err)
+		if err := n.WaitAtMost(limit); err != nil {
+			n.tb.Errorf("gateway %s after SIGTERM: %v", n.name(), err)
 		}
 	}
-	c.Kill()
-	n.rec.note(check.Event{Kind: check.Down, Gateway: c.name})
-	n.ended, n.running = append(n.ended, c), nil
+	n.Kill()
+	n.rec.note(check.Event{Kind: check.Down, Gateway: n.name()})
+	n.up = false
 }
 
 // ready asks /readyz.
-func (n *node) ready() bool { return testservices.Ready(local(n.http), 2*time.Second) }
+func (n *node) ready() bool { return testservices.Ready(n.HTTP, 2*time.Second) }
 
 // awaitReady waits until the gateway is ready. Like a service manager, it restarts a gateway that
 // exits meanwhile, for example because its servers were down.
@@ -94,7 +78,7 @@ func (n *node) awaitReady(limit time.Duration) {
 	for deadline := time.Now().Add(limit); !n.ready(); <-tick.C {
 		n.revive()
 		if time.Now().After(deadline) {
-			n.tb.Fatalf("gateway %s is not ready after %v; the end of its log:\n%s", n.name(), limit, n.running.Tail())
+			n.tb.Fatalf("gateway %s is not ready after %v; the end of its log:\n%s", n.name(), limit, n.Tail())
 		}
 	}
 }
@@ -102,20 +86,10 @@ func (n *node) awaitReady(limit time.Duration) {
 // revive starts the gateway again if its process ended by itself. It reports
 // whether it had.
 func (n *node) revive() bool {
-	if n.running == nil || !n.running.Ended() {
+	if !n.up || n.Running() {
 		return false
 	}
 	n.end(0, 0)
 	n.start()
 	return true
-}
-
-// finish stops the gateway and reports the data races and panics in its processes' logs.
-func (n *node) finish() {
-	n.kill()
-	for _, c := range n.ended {
-		if err := c.Defects(); err != nil {
-			n.tb.Errorf("gateway %s: %v", c.name, err)
-		}
-	}
 }

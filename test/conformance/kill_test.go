@@ -1,7 +1,10 @@
 package conformance
 
 import (
+	"fmt"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 )
 
 // member is a client with a process of its own, which the test kills.
@@ -48,8 +51,8 @@ func treeSurvivesKills(t *testing.T, d *deployment, drivers map[string]*driver, 
 	killGateway := func(i int) {
 		g := d.gateways[i%len(d.gateways)]
 		g.Kill()
-		g.env = append(g.env, "AETHER_INSTANCE_ID="+g.name+w.ws) // with the old id it would wait for that one's lease
-		g.start(t)
+		g.Env = append(g.Env, fmt.Sprint("AETHER_INSTANCE_ID=", w.ws, "-", i)) // with the old id it would wait for that one's lease
+		testgateway.StartAll(t, g)
 	}
 	slow := func(name string) Frame { return step(name, write("("+name+")"), hold(name)) }
 	approval := Frame{Op: "ask", Text: "Mail all customers?", Texts: []string{"yes", "no"}, Approvers: []string{caller.userID()}}

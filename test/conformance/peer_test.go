@@ -81,10 +81,10 @@ func (w *world) newPeer(d *driver, first int, options *Frame) *peer {
 		index := (first + i) % 2
 		g := w.deployment.gateways[index%len(w.deployment.gateways)]
 		if d.program.sdk == typescript {
-			p.proxies[index] = faultproxy.New(w.T, g.http)
+			p.proxies[index] = faultproxy.New(w.T, g.HTTP)
 			options.URLs = append(options.URLs, "http://"+p.proxies[index].Addr())
 		} else {
-			p.proxies[index] = faultproxy.New(w.T, g.grpc)
+			p.proxies[index] = faultproxy.New(w.T, g.GRPC)
 			options.Addrs = append(options.Addrs, p.proxies[index].Addr())
 		}
 	}

@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"strings"
+	"syscall"
 )
 
 // awaitProgress skips progress events up to the one with a state of a task.
@@ -85,7 +86,7 @@ func gatewayRestart(w *world) {
 	answer, run, long := creator.submit("read", call), worker.next("call"), worker.next("message")
 	worker.do("write", Frame{Handle: run.Handle, Text: "before, "})
 
-	w.deployment.gateways[0].restart(w.T)
+	must(w.T, w.deployment.gateways[0].Restart(syscall.SIGTERM))
 	worker.want("completeTask", task, Frame{Status: "completed", Attempt: 1})
 	creator.awaitProgress(task.Task, "completed")
 	worker.answer(run, "after")

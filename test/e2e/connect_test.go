@@ -125,7 +125,7 @@ func testGreeting(t *testing.T, g *gateway) {
 // refusal sends raw frames on a new stream and returns the stream's final status.
 func refusal(t *testing.T, g *gateway, md []string, frames ...*up) *status.Status {
 	t.Helper()
-	w := open(t, g.grpc, md...)
+	w := open(t, g.GRPC, md...)
 	defer w.cut()
 	for _, f := range frames {
 		if w.stream.Send(f) != nil {
@@ -207,7 +207,7 @@ func testCredentials(t *testing.T, g *gateway) {
 		}
 		init, err := id.frame(t, credentials(places[0]))
 		check(t, err)
-		w := open(t, g.grpc, md...)
+		w := open(t, g.GRPC, md...)
 		if err := w.greet(init); err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue

@@ -82,7 +82,7 @@ func databaseOutage(t *testing.T, f *faults, on, off func(), reason string) {
 				t.Error(err)
 				return
 			}
-			w, err := tryOpen(f.grpc)
+			w, err := tryOpen(f.GRPC)
 			if err != nil {
 				t.Error(err)
 				return

@@ -159,7 +159,7 @@ func (p *peer) pours(message func(string) *aetherv1.SendMessage, n int, text str
 // narrow connects a peer whose transport buffers at most 64 KiB of unread data.
 func narrow(t *testing.T, g *gateway, id identity, options ...option) *peer {
 	t.Helper()
-	conn, err := grpc.NewClient("passthrough:///"+g.grpc, grpc.WithTransportCredentials(insecure.NewCredentials()),
+	conn, err := grpc.NewClient("passthrough:///"+g.GRPC, grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithInitialWindowSize(1<<16), grpc.WithInitialConnWindowSize(1<<16))
 	check(t, err)
 	ctx, cancel := context.WithCancel(context.Background())

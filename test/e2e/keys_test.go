@@ -63,7 +63,7 @@ func TestPublicKeyIsNoSecret(t *testing.T) {
 func TestDataDirectoryToken(t *testing.T) {
 	t.Parallel()
 	g := startDev(t)
-	dir := g.args[2]
+	dir := g.Args[2]
 	for _, flags := range [][]string{{"--data-dir", dir}, {"--data-dir", dir, "--ttl", "90m"}} {
 		args := append([]string{"token", "create", "--kind", "agent", "--workspace", "w", "--impl", "i", "--spec", "s"}, flags...)
 		token, stderr, code, err := command(nil, args...)

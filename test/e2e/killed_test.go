@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -193,11 +194,11 @@ func testGatewayKilled(t *testing.T, f *faults) {
 			t.Error("the gateway calls itself not ready under plain load")
 		}
 	}
-	f.kill()
+	f.Kill()
 	if err := l.end(); err == nil {
 		t.Error("a sender did not notice that the gateway was killed")
 	}
-	f.restart()
+	check(t, f.Start())
 
 	receiver = connect(t, f.gateway, to, client(1000))
 	sender = connect(t, f.gateway, user(ws, "w", ws))
@@ -236,7 +237,7 @@ func testGatewayTerminated(t *testing.T, f *faults) {
 	}
 	receiver.acks(150)
 	receiver.synced()
-	f.terminate()
+	f.Signal(syscall.SIGTERM)
 	signal, err := receiver.await(func(m *down) bool { return m.GetSignal() != nil })
 	check(t, err)
 	if s := signal.GetSignal(); s.GetType() != aetherv1.Signal_SIGNAL_TYPE_GRACEFUL_DISCONNECT || s.GetReason() == "" || s.GetReconnectAfterMs() < 0 {
@@ -247,7 +248,7 @@ func testGatewayTerminated(t *testing.T, f *faults) {
 		t.Error("a sender did not notice that the gateway has ended")
 	}
 	f.awaitExit()
-	f.restart()
+	check(t, f.Start())
 
 	receiver = connect(t, f.gateway, to)
 	sender = connect(t, f.gateway, user(ws, "w", ws))

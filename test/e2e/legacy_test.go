@@ -28,7 +28,7 @@ func connectOld(t *testing.T, g *gateway, id legacy.Identity, place string, flag
 	t.Helper()
 	token, err := createToken(t, flags...)
 	check(t, err)
-	conn, err := grpc.NewClient("passthrough:///"+g.grpc, grpc.WithTransportCredentials(insecure.NewCredentials()))
+	conn, err := grpc.NewClient("passthrough:///"+g.GRPC, grpc.WithTransportCredentials(insecure.NewCredentials()))
 	check(t, err)
 	t.Cleanup(func() { conn.Close() })
 	ctx, cancel := context.WithTimeout(context.Background(), 2*patience)

@@ -3,6 +3,7 @@ package e2e
 import (
 	"fmt"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -76,10 +77,10 @@ func TestServeLimits(t *testing.T) {
 	}
 	connect(t, b, agent("elsewhere", "i", "s")).stored("ag::elsewhere::i::s", text) // quotas are per workspace
 	for _, g := range []*gateway{a, b} {
-		g.terminate()
+		g.Signal(syscall.SIGTERM)
 		g.awaitExit()
 	}
-	b.restart()
+	check(t, b.Start())
 	b.awaitReady(t, true)
 	connect(t, b, agent(ws, "i", "writer")).refused("ERR_QUOTA_EXCEEDED", chat(sink.name, text))
 }

@@ -34,3 +34,10 @@ func alone(t *testing.T) {
 		t.Parallel()
 	}
 }
+
+func check(tb testing.TB, err error) {
+	tb.Helper()
+	if err != nil {
+		tb.Fatal(err)
+	}
+}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -22,14 +21,12 @@ var opsPort = regexp.MustCompile(`"ops":"([^"]+)"`)
 // opsGet sends a GET request to the ops port. It needs [withOps].
 func (g *gateway) opsGet(tb testing.TB, path string) string {
 	tb.Helper()
-	log, err := os.ReadFile(g.log)
-	check(tb, err)
-	addr := opsPort.FindSubmatch(log)
+	addr := opsPort.FindStringSubmatch(g.Log())
 	if addr == nil {
 		tb.Fatal("the log does not name the operators' port")
 	}
 	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
-	r, err := client.Get("http://" + string(addr[1]) + path)
+	r, err := client.Get("http://" + addr[1] + path)
 	check(tb, err)
 	defer r.Body.Close()
 	body, err := io.ReadAll(r.Body)

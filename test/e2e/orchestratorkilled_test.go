@@ -49,7 +49,7 @@ func (k *killing) orchestrator(mode string) *exec.Cmd {
 	k.t.Cleanup(func() { log.Close() })
 	cmd := exec.Command(filepath.Join(k.bin, "process-orchestrator"), "-spec", spec, "-worker",
 		fmt.Sprintf("lazy=/bin/sh %s %s %s %s", filepath.Join(k.bin, "worker"), k.dir, mode, filepath.Join(k.bin, "lazy")))
-	cmd.Env = append(os.Environ(), "AETHER_ADDR="+k.g.grpc, "AETHER_TOKEN="+token)
+	cmd.Env = append(os.Environ(), "AETHER_ADDR="+k.g.GRPC, "AETHER_TOKEN="+token)
 	cmd.Stdout, cmd.Stderr = log, log
 	check(k.t, cmd.Start())
 	k.t.Cleanup(func() { k.kill(cmd) })
@@ -115,9 +115,7 @@ func (k *killing) starts() []*adminv1.Task {
 // assigned reports whether the gateway has logged that it assigned the launch.
 func (k *killing) assigned() bool {
 	k.t.Helper()
-	log, err := os.ReadFile(k.g.log)
-	check(k.t, err)
-	for line := range strings.Lines(string(log)) {
+	for line := range strings.Lines(k.g.Log()) {
 		if strings.Contains(line, "launch assigned") && strings.Contains(line, k.address()) {
 			return true
 		}

@@ -100,9 +100,9 @@ func dial(tb testing.TB, g *gateway, id identity, options ...option) (*wire, err
 	tb.Helper()
 	init, err := id.frame(tb, options...)
 	check(tb, err)
-	addr := g.grpc
+	addr := g.GRPC
 	if _, isUser := init.GetIdentity().(*aetherv1.InitConnection_User); isUser && g.browsers != nil && init.GetDelivery().GetAckMode() == aetherv1.AckMode_ACK_MODE_CLIENT {
-		addr = "http://" + g.http
+		addr = "http://" + g.HTTP
 		g.browsers.Store(tb.Name(), true)
 	}
 	w := open(tb, addr)

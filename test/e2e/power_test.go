@@ -41,10 +41,10 @@ func TestPowerFailureLosesNoLaterMessage(t *testing.T) {
 		receiver.acks(receiver.read().GetDeliveryId())
 	}
 	receiver.leaves()
-	f.kill()
+	f.Kill()
 	powerFails()
 	f.broker.Start()
-	f.restart()
+	check(t, f.Start())
 	f.awaitReady(t, true)
 
 	sender = connect(t, f.gateway, user(ws, "again", ws))

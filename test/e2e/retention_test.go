@@ -19,12 +19,7 @@ var small = []string{
 
 func TestDevRetention(t *testing.T) {
 	t.Parallel()
-	g := &gateway{
-		mode: "dev", env: append([]string{"AETHER_JWT_KEY_FILE=" + keyFile(t)}, append(common, small[:3]...)...),
-		args: []string{"dev", "--data-dir", t.TempDir(), "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"},
-	}
-	g.begin(t)
-	testRetention(t, g)
+	testRetention(t, startDev(t, small[:3]...))
 }
 
 func TestServeRetention(t *testing.T) {

@@ -17,7 +17,7 @@ func testKeyRevoked(t *testing.T, d *two) {
 	check(t, err)
 	operate := func(g *gateway, args ...string) string {
 		t.Helper()
-		out, stderr, code, err := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, append(args, "--timeout", patience.String())...)
+		out, stderr, code, err := command([]string{"AETHER_ADDR=" + g.GRPC, "AETHER_TOKEN=" + token}, append(args, "--timeout", patience.String())...)
 		if err != nil || code != 0 {
 			t.Fatalf("gateway %v: exit %d, %v\n%s", args, code, err, stderr)
 		}

@@ -23,7 +23,7 @@ func testRoutes(t *testing.T, a, b *gateway) {
 	}
 	sender, receiver := connect(t, staying, agent(ws, "i", "s")), connect(t, staying, agent(ws, "billing", "main"), client(5000))
 	sender.stored(from, numbered("m", 1, 300)...)
-	dying.kill()
+	dying.Kill()
 	sender.stored(from, numbered("m", 301, 400)...)
 	sender.stored(from, "last")
 	got := receiver.until("last")
@@ -31,5 +31,5 @@ func testRoutes(t *testing.T, a, b *gateway) {
 	if m := got[0]; m.GetSourceTopic() != "sv::router::main" || m.GetMetadata()["aether-source"] != "ag::routed::i::first" || m.GetMetadata()["aether-hops"] != "1" {
 		t.Errorf("got %v", m)
 	}
-	dying.restart()
+	check(t, dying.Start())
 }

@@ -36,7 +36,7 @@ func newRuler(tb testing.TB, gateways ...*gateway) *ruler {
 	check(tb, err)
 	r := &ruler{tb: tb, token: token}
 	for _, g := range gateways {
-		conn, err := grpc.NewClient("passthrough:///"+g.grpc, grpc.WithTransportCredentials(insecure.NewCredentials()))
+		conn, err := grpc.NewClient("passthrough:///"+g.GRPC, grpc.WithTransportCredentials(insecure.NewCredentials()))
 		check(tb, err)
 		tb.Cleanup(func() { _ = conn.Close() })
 		r.on = append(r.on, adminv1.NewAdminClient(conn))

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"sync"
 	"testing"
 	"time"
 
@@ -19,7 +18,7 @@ import (
 // after broken streams and retryable errors until it is stored.
 type stubborn struct {
 	tb   testing.TB
-	addr func() string // empty while no gateway runs
+	addr string
 	id   identity
 	to   string
 	name string
@@ -92,11 +91,7 @@ func (s *stubborn) dial(ctx context.Context) (*wire, error) {
 		return nil, err
 	}
 	for ; ctx.Err() == nil; <-time.After(50 * time.Millisecond) {
-		addr := s.addr()
-		if addr == "" {
-			continue
-		}
-		if w, err := tryOpen(addr); err == nil {
+		if w, err := tryOpen(s.addr); err == nil {
 			if w.greet(init) == nil {
 				return w, nil
 			}
@@ -116,10 +111,6 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 	dice := rand.New(rand.NewPCG(seed, 0))
 	const ws = "kills"
 	f := newFaults(t, testservices.Postgres(t).URL())
-	var mu sync.Mutex
-	addr := f.grpc
-	where := func() string { mu.Lock(); defer mu.Unlock(); return addr }
-	moveTo := func(next string) { mu.Lock(); defer mu.Unlock(); addr = next }
 
 	to := agent(ws, "i", "r")
 	var senders []*stubborn
@@ -127,7 +118,7 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 	defer stop()
 	var group errgroup.Group
 	for name, id := range crowd(ws) {
-		s := &stubborn{tb: t, addr: where, id: id, to: to.name, name: name}
+		s := &stubborn{tb: t, addr: f.GRPC, id: id, to: to.name, name: name}
 		senders = append(senders, s)
 		group.Go(func() error { return s.run(running) })
 	}
@@ -141,13 +132,11 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 		if withBroker {
 			f.broker.Kill()
 		}
-		moveTo("") // another test's gateway may get the port
-		f.kill()
+		f.Kill()
 		if withBroker {
 			f.broker.Start()
 		}
-		f.restart()
-		moveTo(f.grpc)
+		check(t, f.Start())
 	}
 	f.awaitReady(t, true)
 	stop()

@@ -13,6 +13,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -62,8 +63,8 @@ func testResumeElsewhere(t *testing.T, d *two) {
 	to := agent(ws, "i", "s")
 	sender := connect(t, d.b, user(ws, "w", ws))
 	sender.stored(to.name, numbered("m", 1, 2000)...)
-	proxy := faultproxy.New(t, d.a.grpc)
-	far := &gateway{process: &process{grpc: proxy.Addr()}}
+	proxy := faultproxy.New(t, d.a.GRPC)
+	far := &gateway{Gateway: &testgateway.Gateway{GRPC: proxy.Addr()}}
 	old := connect(t, far, to, client(1000))
 	for range 600 {
 		old.read()
@@ -95,7 +96,7 @@ func testRace(t *testing.T, d *two) {
 		var wg sync.WaitGroup
 		for i := range wires {
 			g := []*gateway{d.a, d.b}[i%2]
-			wires[i] = open(t, g.grpc)
+			wires[i] = open(t, g.GRPC)
 			wg.Go(func() { errs[i] = wires[i].greet(init) })
 		}
 		wg.Wait()
@@ -174,7 +175,7 @@ func testHolderKilled(t *testing.T, d *two) {
 	old.beats(3) // positions are committed about once a second
 	outcome := connect(t, d.b, agent(ws, "i", "tracker")).asks(tracked("ga::"+ws, "to all", aetherv1.TrackingMode_TRACKING_MODE_ALL))
 	old.until("to all")
-	d.a.kill()
+	d.a.Kill()
 	sender.stored(to.name, numbered("m", 101, 200)...)
 	next := reconnect(t, d.b, to, client(1000))
 	sender.stored(to.name, "last")
@@ -184,7 +185,7 @@ func testHolderKilled(t *testing.T, d *two) {
 	next.leaves()
 	r := outcome()
 	wantOutcome(t, r, aetherv1.SendReceipt_STATUS_NACKED, "gateway_lost", 0, r.GetEligible()) // a dead gateway is a nack of its subscribers
-	d.a.restart()
+	check(t, d.a.Start())
 }
 
 // The walkthrough in docs/operate/deployment.md: an agent and a user connect to different gateways,
@@ -198,7 +199,7 @@ func testTwoByHand(t *testing.T, d *two) {
 		code      int
 		err       error
 	}
-	ended, both := make(chan result, 1), d.a.grpc+","+d.b.grpc
+	ended, both := make(chan result, 1), d.a.GRPC+","+d.b.GRPC
 	go func() {
 		var r result
 		r.out, r.errs, r.code, r.err = command(env, "connect", "--addr", both, "--as", to.name, "--count", "2", "--timeout", patience.String())
@@ -219,19 +220,19 @@ func testTwoByHand(t *testing.T, d *two) {
 	}
 	send := func(text string) {
 		t.Helper()
-		_, stderr, code, err := command(env, "send", "--addr", d.b.grpc, "--as", "us::alice::cli", "--to", to.name, "--text", text, "--timeout", patience.String())
+		_, stderr, code, err := command(env, "send", "--addr", d.b.GRPC, "--as", "us::alice::cli", "--to", to.name, "--text", text, "--timeout", patience.String())
 		if err != nil || code != 0 {
 			t.Fatalf("send: exit %d, %v\n%s", code, err, stderr)
 		}
 	}
 	send("before")
-	d.a.kill()
+	d.a.Kill()
 	send("after")
 	r := <-ended
 	if r.err != nil || r.code != 0 || !strings.Contains(r.out, "before") || !strings.Contains(r.out, "after") {
 		t.Errorf("exit %d, %v\n%s%s", r.code, r.err, r.out, r.errs)
 	}
-	d.a.restart()
+	check(t, d.a.Start())
 }
 
 // Heartbeats and keepalive pings keep an idle stream open through a proxy that closes idle
@@ -244,14 +245,10 @@ func TestIdleStreamOutlivesAMiddleBox(t *testing.T) {
 		[]string{"AETHER_SESSION_HEARTBEAT_INTERVAL=3s", "AETHER_SESSION_KEEPALIVE_TIME=2s"},
 		[]string{"AETHER_SESSION_HEARTBEAT_INTERVAL=15s"},
 	)
-	g := &gateway{
-		mode: "dev", env: slices.Concat([]string{"AETHER_JWT_KEY_FILE=" + keyFile(t)}, common, intervals),
-		args: []string{"dev", "--data-dir", t.TempDir(), "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"},
-	}
-	g.begin(t)
-	proxy := faultproxy.New(t, g.grpc)
+	g := startDev(t, intervals...)
+	proxy := faultproxy.New(t, g.GRPC)
 	proxy.Idle(idle)
-	far := &gateway{process: &process{grpc: proxy.Addr()}}
+	far := &gateway{Gateway: &testgateway.Gateway{GRPC: proxy.Addr()}}
 	const ws = "middle-box"
 	readers := []*peer{connect(t, far, agent(ws, "i", "old"), auto), connect(t, far, agent(ws, "i", "new"), client(0))}
 	sender := connect(t, g, user(ws, "w", ws))

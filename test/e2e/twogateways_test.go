@@ -42,14 +42,14 @@ func TestServeWorkersOfTwoGateways(t *testing.T) {
 	// One worker acknowledges all but five. Its gateway is killed once the store reflects the acks.
 	one.acks(half - 5)
 	awaitInFlight(t, database, to, half+5)
-	a.kill()
+	a.Kill()
 	two.acks(half)
 	wantAgain(t, holds(two, 5), texts(first[half-5:]))
 	two.acks(half + 5)
 
 	// The killed gateway restarts, and its new worker gets the messages that the other worker
 	// leaves unacknowledged.
-	a.restart()
+	check(t, a.Start())
 	sender.stored(to, numbered("n", 1, 10)...)
 	rest := texts(holds(two, 10))
 	a.awaitReady(t, true)

@@ -106,7 +106,7 @@ func (g *gateway) operate(args ...string) string {
 	g.tb.Helper()
 	token, err := createToken(g.tb, "--kind", "operator")
 	check(g.tb, err)
-	out, stderr, code, err := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, append(args, "--timeout", patience.String())...)
+	out, stderr, code, err := command([]string{"AETHER_ADDR=" + g.GRPC, "AETHER_TOKEN=" + token}, append(args, "--timeout", patience.String())...)
 	if err != nil || code != 0 {
 		g.tb.Fatalf("gateway %q: exit %d, %v\n%s", args, code, err, stderr)
 	}

@@ -3,7 +3,6 @@ package httpproxy
 import (
 	"bufio"
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -11,7 +10,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"strconv"
 	"strings"
 	"sync"
@@ -23,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
@@ -41,53 +40,25 @@ func runServer() {
 	panic(http.ListenAndServe(os.Getenv(serverVariable), nil))
 }
 
-// connector is a running `gateway join`.
-type connector struct {
-	cmd    *exec.Cmd
-	exited chan struct{}
-	second chan string // gets the second line of its output
-}
-
-func joinCommand(ctx context.Context, t *testing.T, env []string, args ...string) *exec.Cmd {
-	t.Helper()
-	path, err := testservices.BuildGateway()
-	must(t, err)
-	cmd := exec.CommandContext(ctx, path, append([]string{"join", "--timeout", "60s"}, args...)...)
-	cmd.Dir, cmd.Env, cmd.WaitDelay = t.TempDir(), append([]string{"PATH=" + os.Getenv("PATH")}, env...), 20*time.Second
-	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
-	return cmd
-}
-
-// start runs the command, and waits until it has joined as address.
-func (s *site) start(address string, env []string, args ...string) *connector {
+// start runs `gateway join`, and waits until it has joined as address.
+func (s *site) start(address string, env []string, args ...string) *testservices.Child {
 	s.t.Helper()
-	cmd := joinCommand(s.t.Context(), s.t, append(env, "AETHER_ADDR="+s.far.Addr), args...)
-	stdout, writer := io.Pipe()
-	cmd.Stdout, cmd.Stderr = writer, s.t.Output()
-	must(s.t, cmd.Start())
-	c := &connector{cmd: cmd, exited: make(chan struct{}), second: make(chan string, 1)}
-	go func() {
-		cmd.Wait()
-		writer.Close()
-		close(c.exited)
-	}()
-	s.t.Cleanup(func() { <-c.exited })
-	lines := bufio.NewReader(stdout)
-	line, err := lines.ReadString('\n')
-	go func() {
-		second, _ := lines.ReadString('\n')
-		c.second <- second
-		io.Copy(io.Discard, lines)
-	}()
-	if line != "joined as "+address+"\n" {
+	shell := testgateway.Bare(s.t, env...).With("AETHER_ADDR=" + s.far.Addr)
+	c := testservices.Background(s.t, shell.Command(joinArguments(args)...))
+	s.t.Cleanup(func() { _ = c.Stop(syscall.SIGTERM) }) // so that it stops its server
+	if line, err := c.FirstLine(); line != "joined as "+address {
 		s.t.Fatalf("the command printed %q, %v", line, err)
 	}
 	return c
 }
 
+func joinArguments(args []string) []string {
+	return append([]string{"join", "--timeout", "60s"}, args...)
+}
+
 const joined = "sv::joined::1"
 
-func (s *site) join(env []string, args ...string) *connector {
+func (s *site) join(env []string, args ...string) *testservices.Child {
 	s.t.Helper()
 	c := s.start(joined, append(env, "AETHER_TOKEN="+s.serviceToken("joined", "shop"), "AETHER_JWT_KEY_FILE=/key", "AETHER_POSTGRES_URL=postgres://a:b@db"), append([]string{"--as", joined}, args...)...)
 	s.awaitOnline(joined)
@@ -256,7 +227,8 @@ func TestJoinFailsACallToAServerThatHangs(t *testing.T) {
 	if wantError(t, err, client.CodeHTTPFailed, "TIMEOUT"); !strings.Contains(fmt.Sprint(err), "no response within 50ms") {
 		t.Errorf("got %v", err)
 	}
-	if line := await(s, "the second line", c.second); line != "forwarding to "+url+"\n" {
+	must(t, c.Await("the second line", func() bool { return strings.Count(c.Stdout(), "\n") >= 2 }))
+	if line := strings.Split(c.Stdout(), "\n")[1]; line != "forwarding to "+url {
 		t.Errorf("the command printed %q", line)
 	}
 }
@@ -308,9 +280,8 @@ func TestJoinStartsAndStopsItsCommand(t *testing.T) {
 	})
 
 	pid = s.pid(caller, joined)
-	must(t, c.cmd.Process.Signal(syscall.SIGTERM))
-	if await(s, "the connector to exit", c.exited); !c.cmd.ProcessState.Success() || !gone(pid) {
-		t.Errorf("the connector ended with %s; its server is gone: %t", c.cmd.ProcessState, gone(pid))
+	if err := c.Stop(syscall.SIGTERM); err != nil || !gone(pid) {
+		t.Errorf("the connector ended with %v; its server is gone: %t", err, gone(pid))
 	}
 }
 
@@ -338,8 +309,8 @@ func TestALaunchedConnectorExitsWhenIdle(t *testing.T) {
 	launch := await(s, "the launch", launches)
 
 	c := s.start(target, []string{"AETHER_TASK_TOKEN=" + launch.Token, "AETHER_IDENTITY=" + launch.Identity}, "--idle", "200ms", "--http", "http://127.0.0.1:"+strconv.Itoa(testservices.FreePort(t)))
-	if await(s, "the connector to exit", c.exited); !c.cmd.ProcessState.Success() {
-		t.Errorf("the connector ended with %s", c.cmd.ProcessState)
+	if err := c.Wait(); err != nil {
+		t.Errorf("the connector ended with %v", err)
 	}
 	s.eventually("the launch to be completed", func() bool {
 		task, err := s.operator(s.near).GetTask(s.ctx, &adminv1.GetTaskRequest{TaskId: launch.TaskID})
@@ -367,9 +338,10 @@ func TestJoinExplainsBadArguments(t *testing.T) {
 		"--as ag::shop::web::2 --http URL":                   "nothing listens at the URL",
 		"--as ag::shop::web::1 --http URL":                   "the credential must cover ag::shop::web::1",
 	} {
-		out, err := joinCommand(s.ctx, t, env, strings.Fields(strings.Replace(args, "URL", url, 1))...).CombinedOutput()
-		if err == nil || !strings.Contains(string(out), want) || strings.Contains(string(out), "secret") {
-			t.Errorf("join %s: %v, %s; want %q", args, err, out, want)
+		stdout, stderr, code, err := testgateway.Bare(t, env...).Try(joinArguments(strings.Fields(strings.Replace(args, "URL", url, 1)))...)
+		must(t, err)
+		if out := stdout + stderr; code == 0 || !strings.Contains(out, want) || strings.Contains(out, "secret") {
+			t.Errorf("join %s: exit code %d, %s; want %q", args, code, out, want)
 		}
 	}
 }

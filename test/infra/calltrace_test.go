@@ -126,7 +126,7 @@ func pathsOf(t *testing.T, spans []*tracev1.Span) (paths []string) {
 func (d *deployment) launch(g *gateway, implementation string, command ...string) {
 	testservices.StartDaemon(d.t, testservices.DaemonOptions{
 		Program: testservices.Gateway(d.t),
-		Args:    append([]string{"run", "--addr", g.grpc, "--timeout", "1m", "--as", "tb::" + workspace + "::" + implementation, "--"}, command...),
+		Args:    append([]string{"run", "--addr", g.GRPC, "--timeout", "1m", "--as", "tb::" + workspace + "::" + implementation, "--"}, command...),
 		Env: []string{
 			"AETHER_TOKEN=" + d.token(auth.Claims{Kind: auth.KindOrchestrator, Impl: implementation, Spec: "*"}), "PYTHONPATH=" + absolute(d.t, "../../sdk/python/src"),
 		},

@@ -3,10 +3,8 @@ package infra
 import (
 	"context"
 	"crypto/x509"
-	"errors"
 	"io"
 	"net/http"
-	"os/exec"
 	"slices"
 	"strings"
 	"syscall"
@@ -16,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
-	"github.com/aether-gateway/gateway/internal/testutil/testkey"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -24,26 +22,20 @@ const workspace = "w"
 
 // deployment is the environment that gateways and commands share.
 type deployment struct {
-	t   *testing.T
-	env []string
-	key auth.Key
+	testgateway.Deployment
+	t *testing.T
 }
 
 // deploy returns a deployment with a database and a virtual host of its own, unless env names others.
 func deploy(t *testing.T, env ...string) *deployment {
 	t.Helper()
-	keyFile := testkey.File(t, testkey.Of(t))
-	keys, err := auth.LoadKeyFiles(keyFile)
-	must(t, err)
-	d := &deployment{t: t, key: keys.First(), env: append([]string{
-		"AETHER_JWT_KEY_FILE=" + keyFile, "AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_STREAMS_PARTITIONS=1", "AETHER_POSTGRES_MIGRATE=true",
-	}, env...)}
+	d := &deployment{t: t, Deployment: testgateway.New(t, "AETHER_STREAMS_PARTITIONS=1", "AETHER_POSTGRES_MIGRATE=true").With(env...)}
 	for name, url := range map[string]func() string{
 		"AETHER_POSTGRES_URL=":        func() string { return testservices.Postgres(t).URL() },
 		"AETHER_RABBITMQ_STREAM_URL=": func() string { return testservices.NewVirtualHost(t).URL() },
 	} {
 		if !slices.ContainsFunc(env, func(entry string) bool { return strings.HasPrefix(entry, name) }) {
-			d.env = append(d.env, name+url())
+			d.Env = append(d.Env, name+url())
 		}
 	}
 	return d
@@ -51,22 +43,13 @@ func deploy(t *testing.T, env ...string) *deployment {
 
 // with returns the deployment with further or other settings.
 func (d *deployment) with(env ...string) *deployment {
-	return &deployment{t: d.t, key: d.key, env: slices.Concat(d.env, env)}
+	return &deployment{t: d.t, Deployment: d.With(env...)}
 }
 
 // run runs a command of the gateway, which must exit with the given code, and returns its output.
 func (d *deployment) run(code int, args ...string) string {
 	d.t.Helper()
-	cmd := exec.CommandContext(bounded(d.t), testservices.Gateway(d.t), args...)
-	cmd.Env = d.env
-	out, err := cmd.CombinedOutput()
-	if _, exited := errors.AsType[*exec.ExitError](err); !exited {
-		must(d.t, err)
-	}
-	if got := cmd.ProcessState.ExitCode(); got != code {
-		d.t.Fatalf("gateway %s: exit code %d, want %d:\n%s", strings.Join(args, " "), got, code, out)
-	}
-	return string(out)
+	return d.Expect(d.t, code, args...)
 }
 
 // wantRefusal checks that serve exits at its start, and that both it and doctor name the cause.
@@ -78,20 +61,17 @@ func (d *deployment) wantRefusal(parts ...string) {
 
 // gateway is a process of gateway serve.
 type gateway struct {
-	*testservices.Daemon
-	t               *testing.T
-	grpc, http, ops string
+	*testgateway.Gateway
+	t   *testing.T
+	ops string
 }
 
 // start starts a gateway, and does not wait for it.
 func (d *deployment) start(flags ...string) *gateway {
 	d.t.Helper()
-	port := testservices.FreePortRange(d.t, 3)
-	g := &gateway{t: d.t, grpc: loopback(port), http: loopback(port + 1), ops: loopback(port + 2)}
-	g.Daemon = testservices.StartDaemon(d.t, testservices.DaemonOptions{
-		Program: testservices.Gateway(d.t), Args: append([]string{"serve"}, flags...),
-		Env: d.with("AETHER_GRPC_ADDR="+g.grpc, "AETHER_HTTP_ADDR="+g.http, "AETHER_OPS_ADDR="+g.ops).env,
-	})
+	g := &gateway{t: d.t, ops: testservices.FreeAddr(d.t)}
+	g.Gateway = d.With("AETHER_OPS_ADDR="+g.ops).NewGateway(d.t, append([]string{"serve"}, flags...)...)
+	must(d.t, g.Launch())
 	return g
 }
 
@@ -128,8 +108,8 @@ func get(url string) (status int, body string) {
 func (g *gateway) awaitReadiness(status int, text string) {
 	g.t.Helper()
 	eventually(g.t, "/readyz to say "+text, func() bool {
-		if ended, err := g.Ended(); ended {
-			g.t.Fatalf("the gateway has ended: %v", err)
+		if g.Ended() {
+			g.t.Fatalf("the gateway has ended: %v", g.Wait())
 		}
 		got, body := get("http://" + g.ops + "/readyz")
 		return got == status && strings.Contains(body, text)
@@ -141,8 +121,8 @@ func (g *gateway) awaitReady() { g.t.Helper(); g.awaitReadiness(http.StatusOK, "
 // awaitExit waits for the end of the process, and returns its output.
 func (g *gateway) awaitExit(success bool) string {
 	g.t.Helper()
-	eventually(g.t, "the gateway to exit", func() bool { ended, _ := g.Ended(); return ended })
-	if _, err := g.Ended(); (err == nil) != success {
+	eventually(g.t, "the gateway to exit", g.Ended)
+	if err := g.Wait(); (err == nil) != success {
 		g.t.Fatalf("the gateway ended with %v", err)
 	}
 	return g.Output()
@@ -150,24 +130,20 @@ func (g *gateway) awaitExit(success bool) string {
 
 func (g *gateway) stop() {
 	g.t.Helper()
-	g.Signal(syscall.SIGTERM)
-	g.awaitExit(true)
+	must(g.t, g.Stop(syscall.SIGTERM))
 }
 
 func (d *deployment) token(c auth.Claims) string {
 	d.t.Helper()
-	c.ExpiresAt = time.Now().Add(time.Hour)
 	if c.Workspaces == nil {
 		c.Workspaces = []string{workspace}
 	}
-	token, err := auth.Mint(d.key, c)
-	must(d.t, err)
-	return token
+	return d.Token(d.t, c)
 }
 
 // operator returns the deployment as an operator's commands reach it through one gateway.
 func (d *deployment) operator(g *gateway) *deployment {
-	return d.with("AETHER_ADDR="+g.grpc, "AETHER_TOKEN="+d.token(auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}}))
+	return d.with("AETHER_ADDR="+g.GRPC, "AETHER_TOKEN="+d.token(auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}}))
 }
 
 // agent connects an agent through the first address that works.

@@ -108,7 +108,7 @@ func passLargestFile(t *testing.T, store fileStore, tooLarge []byte) {
 	url, count := store(t)
 	d := deploy(t, "AETHER_REDIS_URL="+testservices.Redis(t).URL(), "AETHER_FILES_URL="+url, "AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=250MiB")
 	a, b := d.pair()
-	caller, stranger, worker := d.agent("caller", a.grpc), d.agent("stranger", a.grpc), d.agent("worker", b.grpc)
+	caller, stranger, worker := d.agent("caller", a.GRPC), d.agent("stranger", a.GRPC), d.agent("worker", b.GRPC)
 	to, largest := "ag::"+workspace+"::worker::1", tooLarge[1:]
 	go worker.Serve(t.Context(), func(ctx context.Context, call *client.Call) error { //nolint:errcheck // it ends with the test
 		data, err := call.Files[0].Bytes(ctx)
@@ -157,7 +157,7 @@ func passLargestFile(t *testing.T, store fileStore, tooLarge []byte) {
 
 	dir := t.TempDir()
 	for _, text := range []string{"", "note"} {
-		d.with("AETHER_ADDR="+a.grpc, "AETHER_TOKEN="+d.agentOptions("cli"+text, a.grpc).Token).
+		d.with("AETHER_ADDR="+a.GRPC, "AETHER_TOKEN="+d.agentOptions("cli"+text, a.GRPC).Token).
 			run(0, "call", "--to", to, "--file", writeFile(t, text+".txt", text), "--save-files", dir)
 		if saved, err := os.ReadFile(filepath.Join(dir, "1-.._"+text+".txt")); err != nil || string(saved) != text {
 			t.Errorf("gateway call saved %q, %v", saved, err)
@@ -173,7 +173,7 @@ func TestOneServerKeepsItsFilesInABucket(t *testing.T) {
 	upload := func(total int) {
 		g := d.serve()
 		defer g.stop()
-		caller := d.agent("caller", g.grpc)
+		caller := d.agent("caller", g.GRPC)
 		_, err := caller.Upload(bounded(t), client.Upload{Name: "desk.png", Content: strings.NewReader("a photo")})
 		must(t, errors.Join(err, caller.Close(bounded(t))))
 		eventually(t, "the file in the bucket", func() bool { return count() == total })

@@ -37,7 +37,7 @@ func TestHTTPLoadKeepsMemoryBounded(t *testing.T) {
 	d := deploy(t)
 	g := d.start("--config", writeFile(t, "gateway.yaml", settings))
 	g.awaitReady()
-	api := "http://" + g.http + "/v1/ws/" + workspace
+	api := "http://" + g.HTTP + "/v1/ws/" + workspace
 
 	var fired atomic.Int64
 	counter := d.serveCalls("counter", g, func(context.Context, *client.Call) error {

@@ -40,7 +40,7 @@ func TestHungPeersAndLostCommits(t *testing.T) {
 		b.awaitReady()
 		t.Run(fault.name, func(t *testing.T) {
 			s := shared
-			s.deployment, s.pool = &deployment{t: t, env: d.env, key: d.key}, fault.name
+			s.deployment, s.pool = &deployment{t: t, Deployment: d.Deployment}, fault.name
 			s.caller = s.agent("caller-of-"+fault.name, s.proxy.grpc)
 			stall := fault.run(&s)
 			t.Logf("longest stall: %v", stall.Round(100*time.Millisecond))

@@ -53,7 +53,7 @@ func TestProviderOutage(t *testing.T) {
 		failed[request] = answer.ID
 	}
 	for path, body := range requestsOverHTTP {
-		wantHidden(t, path, d.postAsUser("http://"+a.http+path, body))
+		wantHidden(t, path, d.postAsUser("http://"+a.HTTP+path, body))
 	}
 
 	if firing := alerts.await("AetherAgentFailing"); !strings.Contains(firing, writerPool) || strings.Contains(firing, "healthy") {
@@ -117,7 +117,7 @@ func wantAnswer(t *testing.T, answer *client.Answer, want string) {
 }
 
 func (d *deployment) user(name string, g *gateway) *client.Client {
-	return d.connect(client.Options{Addr: g.grpc, Identity: client.User(name, "1"), Token: d.token(auth.Claims{Kind: auth.KindUser, User: name})})
+	return d.connect(client.Options{Addr: g.GRPC, Identity: client.User(name, "1"), Token: d.token(auth.Claims{Kind: auth.KindUser, User: name})})
 }
 
 func (d *deployment) postAsUser(to, body string) string {
@@ -137,7 +137,7 @@ func (d *deployment) postAsUser(to, body string) string {
 
 // serveCalls runs a resumable Go agent until the test ends, and returns its address.
 func (d *deployment) serveCalls(name string, g *gateway, handler client.CallHandler) string {
-	agent, done := d.agent(name, g.grpc), make(chan error, 1)
+	agent, done := d.agent(name, g.GRPC), make(chan error, 1)
 	go func() { done <- agent.Serve(d.t.Context(), handler, client.ServeResumable()) }()
 	d.t.Cleanup(func() { <-done })
 	return agent.Address()
@@ -153,7 +153,7 @@ func (d *deployment) writer(g *gateway, outageFile string) *testservices.Daemon 
 	replica := testservices.StartDaemon(d.t, testservices.DaemonOptions{
 		Program: installPython(d.t), Args: []string{absolute(d.t, "testdata/writer.py")},
 		Env: []string{
-			"PYTHONPATH=" + absolute(d.t, "../../sdk/python/src"), "OUTAGE_FILE=" + outageFile, "AETHER_ADDR=" + g.grpc, "AETHER_IDENTITY=" + writerPool,
+			"PYTHONPATH=" + absolute(d.t, "../../sdk/python/src"), "OUTAGE_FILE=" + outageFile, "AETHER_ADDR=" + g.GRPC, "AETHER_IDENTITY=" + writerPool,
 			"AETHER_TOKEN=" + d.token(auth.Claims{Kind: auth.KindTask, Impl: "writer"}),
 		},
 	})

@@ -50,7 +50,7 @@ func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
 	a, b := d.pair()
 	roots, err := input.ReadCertPool(certs.ca)
 	must(t, err)
-	o := d.agentOptions("caller", b.grpc)
+	o := d.agentOptions("caller", b.GRPC)
 	o.TLS = &tls.Config{RootCAs: roots}
 	caller, operator := d.connect(o), d.operator(a).with("AETHER_CA="+certs.ca)
 	key := operator.createKey("launcher", "--kind", "orchestrator", "--impl", "planner", "--spec", "*")
@@ -58,7 +58,7 @@ func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
 
 	launcher := testservices.StartDaemon(t, testservices.DaemonOptions{
 		Program: testservices.Gateway(t), Env: []string{"AETHER_TOKEN=" + key, "PYTHONPATH=" + sdk},
-		Args: []string{"run", "--addr", a.grpc, "--ca", certs.ca, "--timeout", "1m", "--as", pool, "--", python, "-c", crashingReplica},
+		Args: []string{"run", "--addr", a.GRPC, "--ca", certs.ca, "--timeout", "1m", "--as", pool, "--", python, "-c", crashingReplica},
 	})
 	notes, err := caller.Upload(bounded(t), client.Upload{Content: strings.NewReader("the notes")})
 	must(t, err)
@@ -66,7 +66,7 @@ func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
 	must(t, err)
 	text, err := answer.Text(bounded(t))
 	must(t, err)
-	wantText(t, "the answer", text, "the notes", "https://"+a.http)
+	wantText(t, "the answer", text, "the notes", "https://"+a.HTTP)
 	if strings.Contains(text+launcher.Output(), key) {
 		t.Error("the replica or the log has the launcher's key")
 	}

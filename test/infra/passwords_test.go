@@ -29,7 +29,7 @@ func TestPasswordFilesWithAByteOrderMark(t *testing.T) {
 
 			wantText(t, "migrate", d.run(0, "migrate", "up"), "migrations applied")
 			g := d.serve()
-			exchange(t, d.agent("a", g.grpc), d.agent("b", g.grpc), "hello")
+			exchange(t, d.agent("a", g.GRPC), d.agent("b", g.GRPC), "hello")
 			want := 0
 			if mark != "" {
 				want = 3

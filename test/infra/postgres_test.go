@@ -36,7 +36,7 @@ func TestDatabaseNamePointsToAStandbyForAWhile(t *testing.T) {
 	d := deploy(t, "AETHER_POSTGRES_URL="+urlAt(primary, name.Addr()))
 	g := d.serve()
 	standby := primary.Standby()
-	sender := d.agent("sender", g.grpc)
+	sender := d.agent("sender", g.GRPC)
 
 	name.Redirect(loopback(standby.Port()))
 	name.Cut()
@@ -45,7 +45,7 @@ func TestDatabaseNamePointsToAStandbyForAWhile(t *testing.T) {
 
 	name.Redirect(loopback(primary.Port())) // connections to the standby stay open
 	g.awaitReady()
-	exchange(t, sender, d.agent("late", g.grpc), "after the standby")
+	exchange(t, sender, d.agent("late", g.GRPC), "after the standby")
 }
 
 // The old primary stays up and keeps its connections, but accepts no writes.
@@ -60,13 +60,13 @@ func TestSwitchoverBetweenListedHosts(t *testing.T) {
 	d := deploy(t, "AETHER_POSTGRES_URL="+urlAt(primary, loopback(standby.Port()), loopback(primary.Port())))
 	wantText(t, "migrate", d.with("AETHER_POSTGRES_URL="+urlAt(primary, silent.Addr(), loopback(primary.Port()))).run(0, "migrate", "up"), "migrations applied")
 	g := d.serve()
-	traffic := d.startLoad(g.grpc)
+	traffic := d.startLoad(g.GRPC)
 
 	primary.Set("default_transaction_read_only", "on")
 	g.awaitReadiness(http.StatusServiceUnavailable, "read-only")
 	standby.Promote()
 	g.awaitReady()
-	d.agent("late", g.grpc)
+	d.agent("late", g.GRPC)
 	traffic.finish()
 	eventually(t, "the lock to move", func() bool { return strings.Contains(d.run(0, "doctor"), "running gateways: 1") })
 }
@@ -111,7 +111,7 @@ func wantPromptRevocation(t *testing.T, d *deployment, at, other *gateway) {
 				key = word
 			}
 		}
-		c := d.connect(client.Options{Addr: other.grpc, Identity: client.Agent(workspace, name, "1"), APIKey: key})
+		c := d.connect(client.Options{Addr: other.GRPC, Identity: client.Agent(workspace, name, "1"), APIKey: key})
 		d.operator(at).run(0, "key", "revoke", name)
 		revoked := time.Now()
 		eventually(t, "the session to end", func() bool { return c.Err() != nil })
@@ -139,7 +139,7 @@ func TestPgBouncerWithItsDefaults(t *testing.T) {
 	execute(t, db, "create schema own")
 	url := pgbouncer(t, db, "") + "&search_path=own"
 	d := deploy(t, "AETHER_POSTGRES_URL="+url)
-	d.startLoad(d.serve().grpc).finish()
+	d.startLoad(d.serve().GRPC).finish()
 	wantListeners(t, db, 1)
 	wantText(t, "the report of doctor", d.run(0, "doctor"), "schema own is current", "pass a pooler")
 
@@ -162,7 +162,7 @@ func TestPgBouncerInTransactionMode(t *testing.T) {
 	d := deploy(t, "AETHER_POSTGRES_URL="+pgbouncer(t, db, "pool_mode = transaction\ndefault_pool_size = 3"),
 		"AETHER_POSTGRES_DIRECT_URL="+db.URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL())
 	a, b := d.pair()
-	traffic := d.startLoad(a.grpc, b.grpc)
+	traffic := d.startLoad(a.GRPC, b.GRPC)
 	wantListeners(t, db, 2)
 	wantPromptRevocation(t, d, a, b)
 	d.with("AETHER_POSTGRES_DIRECT_URL=").wantRefusal("transaction mode") // also while the pooler is busy
@@ -191,7 +191,7 @@ func TestTwoDeploymentsInTwoSchemas(t *testing.T) {
 		wantText(t, "the report of doctor", d.run(1, "doctor"), "gateway migrate up")
 		d.run(0, "migrate", "up") // while the earlier deployments run
 		g := d.serve()
-		exchange(t, d.agent("a", g.grpc), d.agent("b", g.grpc), choice)
+		exchange(t, d.agent("a", g.GRPC), d.agent("b", g.GRPC), choice)
 		wantText(t, "the report of doctor", d.run(0, "doctor"), "running gateways: 1")
 	}
 }

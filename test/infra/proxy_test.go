@@ -37,8 +37,8 @@ func haproxy(t *testing.T, a, b *gateway) *proxy {
 	p, port := newProxy(t)
 	env := []string{"BALANCER_GRPC=" + p.grpc, "BALANCER_HTTP=" + p.http}
 	for prefix, g := range map[string]*gateway{"GATEWAY_1_": a, "GATEWAY_2_": b} {
-		_, grpcPort, _ := net.SplitHostPort(g.grpc)
-		_, httpPort, _ := net.SplitHostPort(g.http)
+		_, grpcPort, _ := net.SplitHostPort(g.GRPC)
+		_, httpPort, _ := net.SplitHostPort(g.HTTP)
 		env = append(env, prefix+"HOST=127.0.0.1", prefix+"GRPC_PORT="+grpcPort, prefix+"HTTP_PORT="+httpPort)
 	}
 	p.Daemon = testservices.StartDaemon(t, testservices.DaemonOptions{
@@ -52,7 +52,7 @@ func haproxy(t *testing.T, a, b *gateway) *proxy {
 func nginx(t *testing.T, conf string, a, b *gateway) *proxy {
 	p, port := newProxy(t)
 	conf = strings.NewReplacer("127.0.0.1:50050", p.grpc, "127.0.0.1:8000", p.http,
-		"127.0.0.1:50051", a.grpc, "127.0.0.1:50052", b.grpc, "127.0.0.1:8080", a.http, "127.0.0.1:8081", b.http).Replace(conf)
+		"127.0.0.1:50051", a.GRPC, "127.0.0.1:50052", b.GRPC, "127.0.0.1:8080", a.HTTP, "127.0.0.1:8081", b.HTTP).Replace(conf)
 	for _, kind := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
 		conf += kind + "_temp_path temp;\n"
 	}
@@ -120,7 +120,7 @@ func TestBrowsersOutlastADatabaseOutageBehindHAProxy(t *testing.T) {
 	for range 4 { // the frames reach both gateways
 		converse()
 	}
-	for path, want := range map[string]int{a.ops + "/readyz?exclude=postgres": 200, a.ops + "/readyz?exclude=redis": 503, a.http + "/readyz?exclude=postgres": 503} {
+	for path, want := range map[string]int{a.ops + "/readyz?exclude=postgres": 200, a.ops + "/readyz?exclude=redis": 503, a.HTTP + "/readyz?exclude=postgres": 503} {
 		if got, body := get("http://" + path); got != want {
 			t.Errorf("%s: status %d, want %d\n%s", path, got, want, body)
 		}

@@ -31,7 +31,7 @@ func TestRabbitMQWithTLS(t *testing.T) {
 	wantText(t, "the error of serve", d.start().awaitExit(false), "certificate required", "rabbitmq.cert_file")
 
 	d = d.with("AETHER_RABBITMQ_CERT_FILE="+c.clientCert, "AETHER_RABBITMQ_KEY_FILE="+c.clientKey)
-	d.startLoad(d.serve().grpc).finish()
+	d.startLoad(d.serve().GRPC).finish()
 	wantText(t, "the report of doctor", d.run(0, "doctor"), "2 of 2 streams exist")
 }
 
@@ -91,7 +91,7 @@ func TestBrokerAlarmIsNamed(t *testing.T) {
 	broker := testservices.NewBroker(t)
 	d := deploy(t, "AETHER_RABBITMQ_STREAM_URL="+broker.URL())
 	g := d.serve()
-	sender, receiver := d.agent("sender", g.grpc), d.agent("receiver", g.grpc)
+	sender, receiver := d.agent("sender", g.GRPC), d.agent("receiver", g.GRPC)
 	broker.DiskAlarm(true)
 	eventually(t, "a send to fail", func() bool {
 		_, err := sender.Send(bounded(t), offline, []byte("x"))
@@ -111,7 +111,7 @@ func TestPayloadLimitFollowsFrameMax(t *testing.T) {
 	broker := testservices.NewBroker(t)
 	d := deploy(t, "AETHER_RABBITMQ_STREAM_URL="+broker.URL())
 	g := d.serve()
-	sender, receiver := d.agent("sender", g.grpc), d.agent("receiver", g.grpc)
+	sender, receiver := d.agent("sender", g.GRPC), d.agent("receiver", g.GRPC)
 	exchange(t, sender, receiver, strings.Repeat("x", 2*frame))
 
 	// The limit falls while a large message and a small one are on their way.
@@ -134,7 +134,7 @@ func TestPayloadLimitFollowsFrameMax(t *testing.T) {
 	g.awaitReady()
 	wantOutcome(send("large", 2*frame), client.CodePayloadTooLarge)
 	wantOutcome(send("small", 1), "")
-	if m, err := d.agent("offline", g.grpc).Receive(bounded(t)); err != nil || m.ID != "small" {
+	if m, err := d.agent("offline", g.GRPC).Receive(bounded(t)); err != nil || m.ID != "small" {
 		t.Fatalf("the first stored message: %v, %v", m, err)
 	}
 	wantText(t, "the log", g.Output(), "stream.frame_max")
@@ -142,7 +142,7 @@ func TestPayloadLimitFollowsFrameMax(t *testing.T) {
 
 	g.stop()
 	g = d.serve()
-	sender, receiver = d.agent("later-sender", g.grpc), d.agent("later-receiver", g.grpc)
+	sender, receiver = d.agent("later-sender", g.GRPC), d.agent("later-receiver", g.GRPC)
 	limit := sender.Session().MaxPayload
 	if limit >= frame || limit < frame/2 {
 		t.Fatalf("the payload limit is %d with frames of %d bytes", limit, frame)

@@ -119,7 +119,7 @@ func TestSentinelFailoverLosesNothing(t *testing.T) {
 			s := startSentinels(t)
 			d := deploy(t, s.settings(s.sentinels[0])...) // the gateways learn of the others from this one
 			a, b := d.pair()
-			traffic := d.startLoad(a.grpc, b.grpc)
+			traffic := d.startLoad(a.GRPC, b.GRPC)
 			fault(s)
 			eventually(t, "a new master", func() bool { return s.master() != s.servers[0] })
 			for _, g := range []*gateway{a, b} {
@@ -127,7 +127,7 @@ func TestSentinelFailoverLosesNothing(t *testing.T) {
 				g.awaitReady()
 			}
 			traffic.finish()
-			if _, err := client.Connect(bounded(t), d.agentOptions("receiver", a.grpc)); client.CodeOf(err) != client.CodeDuplicateIdentity {
+			if _, err := client.Connect(bounded(t), d.agentOptions("receiver", a.GRPC)); client.CodeOf(err) != client.CodeDuplicateIdentity {
 				t.Errorf("a second session of one identity: %v", err)
 			}
 		})
@@ -199,5 +199,5 @@ func TestRedisWithClientCertificates(t *testing.T) {
 	sentinel := startRedis(t, fmt.Sprintf("%ssentinel monitor main 127.0.0.1 %d 1", conf, server.port), "--sentinel")
 	a, b := d.start(), d.with("AETHER_REDIS_URL=rediss://main", "AETHER_REDIS_SENTINEL_URLS=rediss://"+loopback(sentinel.port)).serve()
 	a.awaitReady()
-	exchange(t, d.agent("a", a.grpc), d.agent("b", b.grpc), "over TLS")
+	exchange(t, d.agent("a", a.GRPC), d.agent("b", b.GRPC), "over TLS")
 }

@@ -75,7 +75,7 @@ func TestStandardTracingVariables(t *testing.T) {
 		"http": {"OTEL_EXPORTER_OTLP_ENDPOINT=" + overHTTP.URL, "OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf"},
 	} {
 		g := d.with(env...).serve()
-		exchange(t, d.agent("a"+protocol, g.grpc), d.agent("b"+protocol, g.grpc), "traced")
+		exchange(t, d.agent("a"+protocol, g.GRPC), d.agent("b"+protocol, g.GRPC), "traced")
 		g.stop() // exports the queued spans
 		resource := sink.resource.Swap(nil)
 		if resource == nil {

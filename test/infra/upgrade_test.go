@@ -22,7 +22,7 @@ func TestRollingRestartLosesNothing(t *testing.T) {
 			var traffic *load
 			switch name {
 			case "direct":
-				traffic = d.startLoad(a.grpc, b.grpc)
+				traffic = d.startLoad(a.GRPC, b.GRPC)
 			case "nginx":
 				traffic = d.startLoad(nginx(t, shipped(t, "deploy/nginx.conf"), a, b).grpc)
 			default: // Only this one checks the gateways' readiness, on which HTTP callers depend.
@@ -33,7 +33,7 @@ func TestRollingRestartLosesNothing(t *testing.T) {
 			for _, g := range []*gateway{a, b, a, b} {
 				g.stop()
 				traffic.advance()
-				g.Start()
+				must(t, g.Launch())
 				g.awaitReady()
 				traffic.advance()
 			}
@@ -53,7 +53,7 @@ func TestNewerGatewayRefusesToStartBesideAnOlderOne(t *testing.T) {
 	wantText(t, "the error of migrate", d.run(1, "migrate", "up"), "stop all gateways")
 	wantText(t, "the error of serve", d.with("AETHER_POSTGRES_MIGRATE=false").start().awaitExit(false), "gateway migrate up")
 	wantText(t, "the report of doctor", d.run(0, "doctor"), "stop all gateways")
-	exchange(t, d.agent("a", g.grpc), d.agent("b", g.grpc), "the older gateway still serves")
+	exchange(t, d.agent("a", g.GRPC), d.agent("b", g.GRPC), "the older gateway still serves")
 	if strings.Contains(g.Output(), `"ERROR"`) {
 		t.Errorf("the older gateway was disturbed:\n%s", g.Output())
 	}

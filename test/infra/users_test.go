@@ -3,7 +3,6 @@ package infra
 import (
 	"context"
 	"fmt"
-	"os/exec"
 	"regexp"
 	"strings"
 	"syscall"
@@ -19,18 +18,14 @@ import (
 // createKey returns a new API key for the workspace.
 func (d *deployment) createKey(name string, flags ...string) string {
 	d.t.Helper()
-	cmd := exec.CommandContext(bounded(d.t), testservices.Gateway(d.t), append([]string{"key", "create", "--name", name, "--workspace", workspace}, flags...)...)
-	cmd.Env, cmd.Stderr = d.env, d.t.Output()
-	key, err := cmd.Output()
-	must(d.t, err)
-	return strings.TrimSpace(string(key))
+	return d.Run(d.t, append([]string{"key", "create", "--name", name, "--workspace", workspace}, flags...)...)
 }
 
 // addUser gives a user an API key, a call, a key, and two each of grants, files and dead letters.
 func (d *deployment) addUser(g *gateway, agent *client.Client, name string) (apiKey string) {
 	t, ctx, operator := d.t, bounded(d.t), d.operator(g)
 	apiKey = operator.createKey(name, "--kind", "user", "--user", name, "--ttl", "1d")
-	user := d.connect(client.Options{Addr: g.grpc, Identity: client.User(name, "1"), APIKey: apiKey})
+	user := d.connect(client.Options{Addr: g.GRPC, Identity: client.User(name, "1"), APIKey: apiKey})
 	operator.run(0, "grant", "issue", "--workspace", workspace, "--subject", name, "--delegate", agent.Address())
 	operator.run(0, "grant", "issue", "--workspace", workspace, "--subject", agent.Address(), "--delegate", name)
 	_, err := user.Upload(ctx, client.Upload{Name: "unattached", Content: strings.NewReader(name)})
@@ -62,7 +57,7 @@ func TestErasureWithS3ContinuesAfterCrashes(t *testing.T) {
 	database := testservices.Postgres(t).URL()
 	d := deploy(t, "AETHER_POSTGRES_URL="+database, "AETHER_FILES_URL="+bucket, "AETHER_RETRY_MAX_ATTEMPTS=1")
 	g := d.serve()
-	agent := d.agent("worker", g.grpc)
+	agent := d.agent("worker", g.GRPC)
 	annKey, annaKey := d.addUser(g, agent, "ann"), d.addUser(g, agent, "anna")
 	db, err := pgx.Connect(bounded(t), database)
 	must(t, err)
@@ -79,14 +74,11 @@ func TestErasureWithS3ContinuesAfterCrashes(t *testing.T) {
 	} {
 		_, err := db.Exec(bounded(t), "begin; select from "+crash.locked+" for update")
 		must(t, err)
-		erase := exec.CommandContext(bounded(t), testservices.Gateway(t), "users", "erase", "ann", "--yes")
-		var output strings.Builder
-		erase.Env, erase.Stderr = d.operator(g).env, &output
-		must(t, erase.Start())
+		erase := testservices.Background(t, d.operator(g).Command("users", "erase", "ann", "--yes"))
 		eventually(t, "the erasure of "+crash.erased, func() bool { return rows(crash.erased) == 0 })
 		g.Signal(syscall.SIGKILL)
 		exit := erase.Wait()
-		wantText(t, "the interrupted command", fmt.Sprint(exit, output.String()), "exit status 1", "not erased yet")
+		wantText(t, "the interrupted command", fmt.Sprint(exit, erase.Log()), "exit status 1", "not erased yet")
 		_, err = db.Exec(bounded(t), "rollback")
 		must(t, err)
 		g = d.serve()
@@ -109,9 +101,9 @@ func TestErasureWithS3ContinuesAfterCrashes(t *testing.T) {
 	if keys := rows("api_keys where revoked_at > 0"); keys != 1 {
 		t.Errorf("%d API keys are revoked", keys)
 	}
-	_, err = client.Connect(bounded(t), client.Options{Addr: g.grpc, Identity: client.User("ann", "2"), APIKey: annKey})
+	_, err = client.Connect(bounded(t), client.Options{Addr: g.GRPC, Identity: client.User("ann", "2"), APIKey: annKey})
 	wantText(t, "a connection with the erased user's key", fmt.Sprint(err), "ERR_UNAUTHENTICATED")
-	d.connect(client.Options{Addr: g.grpc, Identity: client.User("anna", "2"), APIKey: annaKey})
+	d.connect(client.Options{Addr: g.GRPC, Identity: client.User("anna", "2"), APIKey: annaKey})
 
 	_, server, _ := strings.Cut(bucket, "http://")
 	must(t, seaweedClient(t, server).EnableVersioning(bounded(t), "files"))

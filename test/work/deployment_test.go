@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testutil/testkey"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -33,8 +33,7 @@ type deployment struct {
 // servers are the processes of a deployment.
 type servers struct {
 	kind     string
-	keyFile  string
-	gateways []*gateway
+	gateways []*testgateway.Gateway
 	redis    *testservices.RedisServer // nil in dev
 	database *testservices.Database    // nil in dev; the server is shared
 }
@@ -114,36 +113,18 @@ func newDeployment(t *testing.T, s *servers, exclusive bool) *deployment {
 
 func startServers(tb testing.TB, kind string, settings []string) *servers {
 	tb.Helper()
-	s := &servers{kind: kind, keyFile: testkey.File(tb, testkey.New())}
-	env := append([]string{"AETHER_JWT_KEY_FILE=" + s.keyFile, "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true"}, settings...)
+	s := &servers{kind: kind}
+	d := testgateway.New(tb, settings...)
 	if kind == dev {
-		s.gateways = []*gateway{newGateway(tb, env, "dev", "--data-dir", tb.TempDir())}
-	} else {
-		broker := testservices.NewVirtualHost(tb)
-		s.database, s.redis = testservices.Postgres(tb), testservices.Redis(tb)
-		env = append(env, "AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL="+broker.URL(),
-			"AETHER_POSTGRES_URL="+s.database.URL(), "AETHER_REDIS_URL="+s.redis.URL())
-		if out, err := command(tb, tb.TempDir(), env, "migrate", "up").CombinedOutput(); err != nil {
-			tb.Fatalf("gateway migrate up: %v\n%s", err, out)
-		}
-		for _, name := range []string{"a", "b"} {
-			s.gateways = append(s.gateways, newGateway(tb, append(slices.Clone(env), "AETHER_INSTANCE_ID="+name), "serve"))
-		}
+		s.gateways = []*testgateway.Gateway{d.StartDev(tb)}
+		return s
 	}
-	s.startAll(tb)
+	broker := testservices.NewVirtualHost(tb)
+	s.database, s.redis = testservices.Postgres(tb), testservices.Redis(tb)
+	s.gateways = d.With("AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL="+broker.URL(),
+		"AETHER_POSTGRES_URL="+s.database.URL(), "AETHER_REDIS_URL="+s.redis.URL()).NewCluster(tb)
+	testgateway.StartAll(tb, s.gateways...)
 	return s
-}
-
-func (s *servers) startAll(tb testing.TB) {
-	tb.Helper()
-	for _, g := range s.gateways {
-		if !g.running() {
-			g.start(tb)
-		}
-	}
-	for _, g := range s.gateways {
-		g.awaitReady(tb)
-	}
 }
 
 // stop sends SIGTERM or SIGKILL to all gateways at once and waits until they
@@ -168,7 +149,7 @@ func (d *deployment) stop(s syscall.Signal) {
 // they are ready.
 func (d *deployment) start() {
 	d.t.Helper()
-	d.startAll(d.t)
+	testgateway.StartAll(d.t, d.gateways...)
 }
 
 // restart is stop followed by start.

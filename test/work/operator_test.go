@@ -2,8 +2,6 @@ package work
 
 import (
 	"context"
-	"errors"
-	"os/exec"
 	"strings"
 
 	"google.golang.org/grpc"
@@ -12,17 +10,18 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 )
 
 func (d *deployment) operatorToken() string {
-	return d.mint(d.t, auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}})
+	return d.gateways[0].Token(d.t, auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}})
 }
 
 // admin returns an operator's client of the first gateway's admin API.
 func (d *deployment) admin() adminv1.AdminClient {
 	d.t.Helper()
 	bearer := "Bearer " + d.operatorToken()
-	conn, err := grpc.NewClient(d.gateways[0].grpc,
+	conn, err := grpc.NewClient(d.gateways[0].GRPC,
 		grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithUnaryInterceptor(func(ctx context.Context, method string, req, reply any, c *grpc.ClientConn, call grpc.UnaryInvoker, opts ...grpc.CallOption) error {
 			return call(metadata.AppendToOutgoingContext(ctx, "authorization", bearer), method, req, reply, c, append(opts, grpc.WaitForReady(true))...)
@@ -46,14 +45,10 @@ func (d *deployment) cli(args ...string) string {
 // cliAs runs a command of the gateway binary with a token.
 func (d *deployment) cliAs(token string, args ...string) (stdout, stderr string, code int) {
 	d.t.Helper()
-	cmd := command(d.t, d.t.TempDir(), []string{"AETHER_ADDR=" + d.gateways[0].grpc, "AETHER_TOKEN=" + token}, append(args, "--timeout", timeout.String())...)
-	var out, errs strings.Builder
-	cmd.Stdout, cmd.Stderr = &out, &errs
-	err := cmd.Run()
-	if _, exited := errors.AsType[*exec.ExitError](err); !exited {
-		must(d.t, err)
-	}
-	return out.String(), errs.String(), cmd.ProcessState.ExitCode()
+	shell := testgateway.Bare(d.t, "AETHER_ADDR="+d.gateways[0].GRPC, "AETHER_TOKEN="+token)
+	stdout, stderr, code, err := shell.Try(append(args, "--timeout", timeout.String())...)
+	must(d.t, err)
+	return stdout, stderr, code
 }
 
 // deadLetters returns the dead letters of the test's workspace, oldest first.

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -42,7 +41,7 @@ func (d *deployment) dialAt(first int, opts client.Options) (*peer, error) {
 	p := &peer{}
 	var addrs []string
 	for i := range d.gateways {
-		proxy := faultproxy.New(d.t, d.gateways[(first+i)%len(d.gateways)].grpc)
+		proxy := faultproxy.New(d.t, d.gateways[(first+i)%len(d.gateways)].GRPC)
 		p.proxies, addrs = append(p.proxies, proxy), append(addrs, proxy.Addr())
 	}
 	opts.Addr, opts.Others = addrs[0], addrs[1:]
@@ -98,18 +97,7 @@ func (d *deployment) token(id client.Identity) string {
 	default:
 		d.t.Errorf("no token for the kind of %s", id)
 	}
-	return d.mint(d.t, c)
-}
-
-// mint signs claims with the gateways' key.
-func (s *servers) mint(tb testing.TB, c auth.Claims) string {
-	tb.Helper()
-	keys, err := auth.LoadKeyFiles(s.keyFile)
-	must(tb, err)
-	c.ExpiresAt = time.Now().Add(time.Hour)
-	token, err := auth.Mint(keys.First(), c)
-	must(tb, err)
-	return token
+	return d.gateways[0].Token(d.t, c)
 }
 
 // reset resets the connection. The client reconnects by itself.

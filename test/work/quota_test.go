@@ -49,7 +49,7 @@ func (d *deployment) http(token, path, body string) (status int, header http.Hea
 
 func (d *deployment) request(method, token, path, body string) (status int, header http.Header, text string) {
 	d.t.Helper()
-	r, err := http.NewRequestWithContext(bounded(d.t), method, "http://"+d.gateways[len(d.gateways)-1].http+path, strings.NewReader(body))
+	r, err := http.NewRequestWithContext(bounded(d.t), method, "http://"+d.gateways[len(d.gateways)-1].HTTP+path, strings.NewReader(body))
 	must(d.t, err)
 	r.Close = true
 	r.Header = http.Header{

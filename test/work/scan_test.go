@@ -18,7 +18,7 @@ const fileStore = "the file store"
 
 // dataDir returns the data directory of dev.
 func (d *deployment) dataDir() string {
-	args := d.gateways[0].args
+	args := d.gateways[0].Args
 	return args[slices.Index(args, "--data-dir")+1]
 }
 

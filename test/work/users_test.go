@@ -45,14 +45,14 @@ func (d *deployment) callWithFiles(name, to, content string) {
 	for _, uri := range []string{"urn:aether:tasks", "urn:aether:calls", "urn:aether:files"} {
 		init.Extensions = append(init.Extensions, &aetherv1.ExtensionDeclaration{Uri: uri})
 	}
-	p := gatewaytest.MustDial(t, d.gateways[0].grpc, d.token(d.user(name)), init)
+	p := gatewaytest.MustDial(t, d.gateways[0].GRPC, d.token(d.user(name)), init)
 	var upload *aetherv1.FileResponse
 	for _, text := range []string{content + "-upload", content + "-file"} {
 		p.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_FileRequest{FileRequest: &aetherv1.FileRequest{
 			RequestId: text, Op: aetherv1.FileRequest_OP_TYPE_UPLOAD, File: &aetherv1.FileRef{Name: "../" + content, MediaType: "text/plain", Size: uint64(len(text))},
 		}}})
 		upload = p.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetFile() != nil }).GetFile()
-		request, err := http.NewRequestWithContext(bounded(t), http.MethodPut, "http://"+d.gateways[0].http+"/files/"+upload.GetTicket(), strings.NewReader(text))
+		request, err := http.NewRequestWithContext(bounded(t), http.MethodPut, "http://"+d.gateways[0].HTTP+"/files/"+upload.GetTicket(), strings.NewReader(text))
 		must(t, err)
 		request.Close = true
 		response, err := http.DefaultClient.Do(request)

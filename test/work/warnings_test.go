@@ -51,9 +51,8 @@ func TestStatusAndDoctorWarn(t *testing.T) {
 			return
 		}
 		d.stop(syscall.SIGTERM) // this saves the size of the messages
-		out, err := command(t, t.TempDir(), d.gateways[0].env, "doctor").CombinedOutput()
-		if err != nil || !warns(string(out)) {
-			t.Errorf("doctor: %v\n%s", err, out)
+		if out := d.gateways[0].Expect(t, 0, "doctor"); !warns(out) {
+			t.Errorf("doctor:\n%s", out)
 		}
 	}, quotaSetting, "AETHER_TASKS_MAX_OPEN=5", webhooks)
 }
@@ -84,7 +83,7 @@ func TestEachRefusalCountsOnce(t *testing.T) {
 		caller, token := d.connect(client.Options{Identity: d.user("ann")}), d.token(d.user("ann"))
 		ctx, to, text := bounded(t), agent.Address(), megabyte[:15_000]
 		call(t, caller, to, "")
-		callback := strings.TrimPrefix(await(t, "the callback", callbacks), "http://"+d.gateways[0].http)
+		callback := strings.TrimPrefix(await(t, "the callback", callbacks), "http://"+d.gateways[0].HTTP)
 		rest, a2a := "/v1/ws/"+d.ws, "/a2a/ag/"+d.ws+"/agent/a/"
 		send := func(method, path, body string) func() { return func() { d.request(method, token, path, body) } }
 		// A call and a file leave no room for a third copy of the text.

@@ -109,10 +109,13 @@ func (c *Child) Log() string { return contentOf(c.process.log) }
 // Stdout returns the standard output so far.
 func (c *Child) Stdout() string { return contentOf(c.stdout) }
 
+// Output returns the standard output so far, followed by the standard error.
+func (c *Child) Output() string { return c.Stdout() + c.Log() }
+
 // Tail returns the end of both outputs, for a failure's message.
 func (c *Child) Tail() string {
 	const most = 12 << 10
-	text := c.Stdout() + c.Log()
+	text := c.Output()
 	return text[max(0, len(text)-most):]
 }
 

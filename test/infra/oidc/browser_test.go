@@ -44,7 +44,8 @@ func startWithSignIn(t *testing.T) (g *gateway, issuer string) {
 func play(t *testing.T, g *gateway, issuer, file string, env ...string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "node", "--test", "--test-reporter=spec", filepath.Join(root, "test/browser/scenarios", file))
-	cmd.Env = append(slices.Clone(g.environ), "GATEWAY_URL=http://"+g.http, "ISSUER="+issuer, "SHOTS="+filepath.Join(os.TempDir(), "aether-browser-failures", t.Name()))
+	cmd.Env = append(slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AETHER_") }), g.Env...)
+	cmd.Env = append(cmd.Env, "GATEWAY_URL=http://"+g.HTTP, "ISSUER="+issuer, "SHOTS="+filepath.Join(os.TempDir(), "aether-browser-failures", t.Name()))
 	cmd.Env = append(cmd.Env, env...)
 	cmd.Stdout, cmd.Stderr = t.Output(), t.Output()
 	check(t, cmd.Run())

@@ -1,18 +1,17 @@
 package oidc
 
 import (
-	"bufio"
 	"context"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
+	"regexp"
 	"strings"
-	"syscall"
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -27,7 +26,7 @@ func TestAUserOfARealProviderCallsAnAgent(t *testing.T) {
 	defer cancel()
 
 	agentToken, _ := g.run(t, "token", "create", "--kind", "agent", "--workspace", "demo", "--impl", "greeter", "--spec", "1")
-	agent, err := client.Connect(ctx, client.Options{Addr: g.addr, Token: strings.TrimSpace(agentToken), Identity: client.Agent("demo", "greeter", "1")})
+	agent, err := client.Connect(ctx, client.Options{Addr: g.GRPC, Token: strings.TrimSpace(agentToken), Identity: client.Agent("demo", "greeter", "1")})
 	check(t, err)
 	served := make(chan error, 1)
 	go func() {
@@ -43,7 +42,7 @@ func TestAUserOfARealProviderCallsAnAgent(t *testing.T) {
 
 	jo := signIn(t, issuer, "jo_example.com#EXT#@t.example.com")
 	const id = "jo_example.com%23EXT%23@t.example.com"
-	user, err := client.Connect(ctx, client.Options{Addr: g.addr, Token: jo.Access, Identity: client.User(id, "laptop")})
+	user, err := client.Connect(ctx, client.Options{Addr: g.GRPC, Token: jo.Access, Identity: client.User(id, "laptop")})
 	check(t, err)
 	defer func() { _ = user.Close(ctx) }()
 	answer, err := user.Call(ctx, "ag::demo::greeter::1", "hello")
@@ -81,28 +80,6 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// start runs a server until the test ends. It returns the rest of its line that begins with "ready ".
-func start(t *testing.T, cmd *exec.Cmd) string {
-	t.Helper()
-	stdout, err := cmd.StdoutPipe()
-	check(t, err)
-	_, err = cmd.StdinPipe()
-	check(t, err)
-	cmd.Stderr = t.Output()
-	check(t, cmd.Start())
-	t.Cleanup(func() {
-		_ = cmd.Process.Signal(syscall.SIGTERM)
-		_ = cmd.Wait()
-	})
-	for lines := bufio.NewScanner(stdout); lines.Scan(); {
-		if rest, ok := strings.CutPrefix(lines.Text(), "ready "); ok {
-			return rest
-		}
-	}
-	t.Fatalf("%s ended before it was ready", cmd)
-	return ""
-}
-
 // startProvider installs and runs the provider, and returns its issuer.
 func startProvider(t *testing.T) string {
 	t.Helper()
@@ -113,32 +90,32 @@ func startProvider(t *testing.T) string {
 	if out, err := install.CombinedOutput(); err != nil {
 		t.Fatalf("npm ci: %v\n%s", err, out)
 	}
-	return start(t, exec.Command("node", filepath.Join(dir, "provider.mjs"), resource, redirect))
+	cmd := exec.Command("node", filepath.Join(dir, "provider.mjs"), resource, redirect)
+	_, err := cmd.StdinPipe() // the provider runs while its input is open
+	check(t, err)
+	provider := testservices.Background(t, cmd)
+	ready := regexp.MustCompile(`(?m)^ready (.*)\n`)
+	check(t, provider.Await("the issuer", func() bool { return ready.MatchString(provider.Stdout()) }))
+	return ready.FindStringSubmatch(provider.Stdout())[1]
 }
 
 type gateway struct {
-	addr, http, config string
-	environ            []string
+	*testgateway.Gateway
+	config string
 }
 
 func startGateway(t *testing.T, config string) *gateway {
 	t.Helper()
 	dir := t.TempDir()
-	g := &gateway{config: filepath.Join(dir, "gateway.yaml")}
-	check(t, os.WriteFile(g.config, []byte(config), 0o600))
-	g.environ = append(slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AETHER_") }), "AETHER_DATA_DIR="+dir)
-	cmd := exec.Command(testservices.Gateway(t), "dev", "--config", g.config)
-	cmd.Env = g.environ
-	running := testservices.StartGateway(t, cmd)
-	g.addr, g.http = running.GRPC, running.HTTP
-	return g
+	file := filepath.Join(dir, "gateway.yaml")
+	check(t, os.WriteFile(file, []byte(config), 0o600))
+	return &gateway{Gateway: testgateway.Bare(t, "AETHER_DATA_DIR="+dir).StartGateway(t, "dev", "--config", file), config: file}
 }
 
 // run returns the output of a command, and whether it succeeded.
 func (g *gateway) run(t *testing.T, args ...string) (out string, ok bool) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), testservices.Gateway(t), args...)
-	cmd.Env = g.environ
-	text, err := cmd.CombinedOutput()
-	return string(text), err == nil
+	stdout, stderr, code, err := g.Try(args...)
+	check(t, err)
+	return stdout + stderr, code == 0
 }

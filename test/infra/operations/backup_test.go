@@ -28,7 +28,7 @@ func (s *site) follow(heading string, env ...string) {
 		s.t.Fatalf("docs/operate/backup.md has no commands under %q", heading)
 	}
 	script, _, _ = strings.Cut(script, "```")
-	cmd := s.command("sh", "-euc", script)
+	cmd := testservices.Command(s.Dir, s.Env, "sh", "-euc", script)
 	cmd.Env = append(cmd.Env, env...)
 	output(s.t, cmd)
 }
@@ -43,7 +43,7 @@ func drill(t *testing.T, s *site, backUp, destroyAndRestore func()) {
 	var mu sync.Mutex
 	received := map[string]map[int]bool{"online": {}, "offline": {}}
 	connect := func(name string) *client.Client {
-		c, err := client.Connect(ctx, client.Options{Addr: s.addr, Token: token, Identity: client.Agent("w", "a", name), Handler: func(_ context.Context, m *client.Message) error {
+		c, err := client.Connect(ctx, client.Options{Addr: s.GRPC, Token: token, Identity: client.Agent("w", "a", name), Handler: func(_ context.Context, m *client.Message) error {
 			n, err := strconv.Atoi(string(m.Payload))
 			mu.Lock()
 			defer mu.Unlock()
@@ -93,10 +93,10 @@ func drill(t *testing.T, s *site, backUp, destroyAndRestore func()) {
 	stopSending()
 	traffic.Wait()
 	_, _ = sender.Close(ctx), online.Close(ctx)
-	_ = s.stop(syscall.SIGKILL)
+	check(t, s.Stop(syscall.SIGKILL))
 
 	destroyAndRestore()
-	s.start()
+	check(t, s.Start())
 	for _, name := range readers {
 		connect(name) // with the token from before
 	}
@@ -125,13 +125,11 @@ func drill(t *testing.T, s *site, backUp, destroyAndRestore func()) {
 func TestBackupOfDev(t *testing.T) {
 	t.Parallel()
 	s := devSite(t)
-	s.start()
-	data := filepath.Join(s.dir, ".aether")
+	check(t, s.Start())
+	data := filepath.Join(s.Dir, ".aether")
 	drill(t, s, func() { s.follow("Back up `dev`") }, func() {
 		check(t, os.Remove(filepath.Join(data, "aether.db-wal")))
-		dev := s.command(testservices.Gateway(t), "dev")
-		hung := time.AfterFunc(testtier.HangGuard, func() { _ = dev.Process.Kill() })
-		if out, _ := dev.CombinedOutput(); !hung.Stop() || !strings.Contains(string(out), "lacks its write-ahead log") {
+		if out := s.Expect(t, 1, "dev"); !strings.Contains(out, "lacks its write-ahead log") {
 			t.Errorf("a database without its log: %s", out)
 		}
 		check(t, os.RemoveAll(data))
@@ -143,7 +141,7 @@ func TestBackupOfServe(t *testing.T) {
 	testtier.Infra(t)
 	broker, database := testservices.NewBroker(t), testservices.NewPostgres(t)
 	s := serveSite(t, database.URL(), broker.URL())
-	s.start()
+	check(t, s.Start())
 	shell := append(broker.Environ(), "BROKER_DATA="+broker.DataDir())
 	drill(t, s, func() { s.follow("Back up `serve`", append(shell, "DATABASE="+database.URL())...) }, func() {
 		broker.Kill()
@@ -151,7 +149,7 @@ func TestBackupOfServe(t *testing.T) {
 		check(t, os.RemoveAll(broker.DataDir()))
 		check(t, os.Mkdir(broker.DataDir(), 0o700))
 		empty := testservices.Postgres(t).URL()
-		s.env = append(s.env, "AETHER_POSTGRES_URL="+empty, "AETHER_REDIS_URL="+testservices.Redis(t).URL())
+		s.Env = append(s.Env, "AETHER_POSTGRES_URL="+empty, "AETHER_REDIS_URL="+testservices.Redis(t).URL())
 		s.follow("Restore `serve`", append(shell, "DATABASE="+empty)...)
 		broker.Start()
 	})

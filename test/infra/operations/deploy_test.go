@@ -102,21 +102,21 @@ func TestChartStartsAGateway(t *testing.T) {
 		check(t, err)
 		objects[o.Kind] = o
 	}
-	write(t, filepath.Join(s.dir, "etc/aether/gateway.yaml"), objects["ConfigMap"].Data["gateway.yaml"])
+	write(t, filepath.Join(s.Dir, "etc/aether/gateway.yaml"), objects["ConfigMap"].Data["gateway.yaml"])
 	for key, value := range map[string]string{"signing.hs256": testkey.Of(t), "postgres-password": "trusted", "rabbitmq-password": password} {
-		write(t, filepath.Join(s.dir, "run/secrets/aether", key), value)
+		write(t, filepath.Join(s.Dir, "run/secrets/aether", key), value)
 	}
 	container := objects["Deployment"].Spec.Template.Spec.Containers[0]
-	rooted := strings.NewReplacer("/etc/", s.dir+"/etc/", "/run/", s.dir+"/run/").Replace
+	rooted := strings.NewReplacer("/etc/", s.Dir+"/etc/", "/run/", s.Dir+"/run/").Replace
 	for _, arg := range container.Args {
-		s.args = append(s.args, rooted(arg))
+		s.Args = append(s.Args, rooted(arg))
 	}
 	var env []string
 	for _, v := range container.Env {
 		env = append(env, v.Name+"="+rooted(cmp.Or(v.Value, "pod-1")))
 	}
-	s.env = append(env, s.env...) // the site's ports replace the chart's
-	s.start()
+	s.Env = append(env, s.Env...) // the site's ports replace the chart's
+	check(t, s.Start())
 	answers := func(path string, want int) {
 		t.Helper()
 		eventually(t, func() error {
@@ -143,7 +143,7 @@ func TestChartStartsAGateway(t *testing.T) {
 	answers("/readyz", http.StatusServiceUnavailable)
 	probes()
 	database.Start()
-	check(t, s.stop(syscall.SIGTERM))
+	check(t, s.Stop(syscall.SIGTERM))
 }
 
 func TestSystemdUnit(t *testing.T) {

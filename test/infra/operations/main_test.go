@@ -3,16 +3,14 @@ package operations
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -75,19 +73,16 @@ func output(t *testing.T, cmd *exec.Cmd) string {
 
 // site is an operator's shell with one gateway, which keeps its ports across restarts.
 type site struct {
-	t         *testing.T
-	dir       string
-	env, args []string
-	addr, ops string
-	stop      func(syscall.Signal) error
+	*testgateway.Gateway
+	t   *testing.T
+	ops string
 }
 
 func newSite(t *testing.T, args ...string) *site {
-	port := func() string { return fmt.Sprint("127.0.0.1:", testservices.FreePort(t)) }
-	s := &site{t: t, dir: t.TempDir(), args: args, addr: port(), ops: port()}
+	s := &site{Gateway: testgateway.Bare(t).NewGateway(t, args...), t: t, ops: testservices.FreeAddr(t)}
 	bin := t.TempDir()
-	check(t, os.Symlink(testservices.Gateway(t), filepath.Join(bin, "gateway")))
-	s.env = []string{"PATH=" + bin + ":" + os.Getenv("PATH"), "AETHER_GRPC_ADDR=" + s.addr, "AETHER_HTTP_ADDR=" + port(), "AETHER_OPS_ADDR=" + s.ops}
+	check(t, os.Symlink(s.Program, filepath.Join(bin, "gateway")))
+	s.Env = []string{"PATH=" + bin + ":" + os.Getenv("PATH"), "AETHER_GRPC_ADDR=" + s.GRPC, "AETHER_HTTP_ADDR=" + s.HTTP, "AETHER_OPS_ADDR=" + s.ops}
 	return s
 }
 
@@ -95,34 +90,19 @@ func devSite(t *testing.T) *site { return newSite(t, "dev") }
 
 func serveSite(t *testing.T, database, broker string) *site {
 	s := newSite(t, "serve", "--migrate")
-	s.env = append(s.env, "AETHER_POSTGRES_URL="+database, "AETHER_RABBITMQ_STREAM_URL="+broker, "AETHER_REDIS_URL="+testservices.Redis(t).URL(),
-		"AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_JWT_KEY_FILE="+write(t, filepath.Join(s.dir, "signing.hs256"), testkey.Of(t)))
-	s.env = append(s.env, "AETHER_TOKEN="+s.gateway("token", "create", "--kind", "operator"))
+	s.Env = append(s.Env, "AETHER_POSTGRES_URL="+database, "AETHER_RABBITMQ_STREAM_URL="+broker, "AETHER_REDIS_URL="+testservices.Redis(t).URL(),
+		"AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_JWT_KEY_FILE="+write(t, filepath.Join(s.Dir, "signing.hs256"), testkey.Of(t)))
+	s.Env = append(s.Env, "AETHER_TOKEN="+s.gateway("token", "create", "--kind", "operator"))
 	return s
-}
-
-func (s *site) command(program string, args ...string) *exec.Cmd {
-	cmd := exec.Command(program, args...)
-	cmd.Dir, cmd.Env = s.dir, slices.Clone(s.env)
-	return cmd
 }
 
 // gateway runs a command of the program.
 func (s *site) gateway(args ...string) string {
 	s.t.Helper()
-	return output(s.t, s.command(testservices.Gateway(s.t), args...))
+	return s.Run(s.t, args...)
 }
 
 // agentToken returns a token for every agent of an implementation.
 func (s *site) agentToken(workspace, implementation string) string {
 	return s.gateway("token", "create", "--kind", "agent", "--workspace", workspace, "--impl", implementation, "--spec", "*")
-}
-
-// start starts the gateway and waits until it is ready.
-func (s *site) start() {
-	s.t.Helper()
-	gateway := testservices.Background(s.t, s.command(testservices.Gateway(s.t), s.args...))
-	s.stop = gateway.Stop
-	_, _, err := gateway.AwaitGateway()
-	check(s.t, err)
 }

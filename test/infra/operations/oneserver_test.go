@@ -28,19 +28,19 @@ func oneServer(t *testing.T, test func(t *testing.T, s *site, database string)) 
 			s.gateway("init", "prod", "--public-url", "http://127.0.0.1")
 			if store == "postgres" {
 				database = testservices.Postgres(t).URL()
-				s.env = append(s.env, "AETHER_POSTGRES_URL="+database)
+				s.Env = append(s.Env, "AETHER_POSTGRES_URL="+database)
 				s.gateway("migrate", "up")
 			}
-			s.env = append(s.env, "AETHER_JWT_KEY_FILE=prod/signing.hs256")
-			s.env = append(s.env, "AETHER_TOKEN="+s.gateway("token", "create", "--kind", "operator"))
-			s.start()
+			s.Env = append(s.Env, "AETHER_JWT_KEY_FILE=prod/signing.hs256")
+			s.Env = append(s.Env, "AETHER_TOKEN="+s.gateway("token", "create", "--kind", "operator"))
+			check(t, s.Start())
 			test(t, s, database)
 		})
 	}
 }
 
 func (s *site) agent(ctx context.Context, name string) *client.Client {
-	c, err := client.Connect(ctx, client.Options{Addr: s.addr, Token: s.agentToken("w", "a"), Identity: client.Agent("w", "a", name)})
+	c, err := client.Connect(ctx, client.Options{Addr: s.GRPC, Token: s.agentToken("w", "a"), Identity: client.Agent("w", "a", name)})
 	check(s.t, err)
 	s.t.Cleanup(func() { _ = c.Close(ctx) })
 	return c
@@ -55,10 +55,10 @@ func TestBackupOfOneServer(t *testing.T) {
 		_, err := s.agent(ctx, "uploader").Upload(ctx, client.Upload{Name: "desk.png", Content: strings.NewReader("a photo")})
 		check(t, err)
 		drill(t, s, func() { s.follow("Back up "+subject, "DATABASE="+database) }, func() {
-			check(t, os.RemoveAll(filepath.Join(s.dir, "prod/data")))
+			check(t, os.RemoveAll(filepath.Join(s.Dir, "prod/data")))
 			if database != "" {
 				database = testservices.Postgres(t).URL()
-				s.env = append(s.env, "AETHER_POSTGRES_URL="+database)
+				s.Env = append(s.Env, "AETHER_POSTGRES_URL="+database)
 			}
 			s.follow("Restore "+subject, "DATABASE="+database)
 			if out := s.gateway("doctor", "--config", "prod/gateway.yaml"); !strings.Contains(out, "has a sample of the database's files") {
@@ -118,8 +118,8 @@ func TestOneServerSurvivesKillsUnderLoad(t *testing.T) {
 				}
 				return nil
 			})
-			_ = s.stop(syscall.SIGKILL)
-			s.start()
+			check(t, s.Stop(syscall.SIGKILL))
+			check(t, s.Start())
 		}
 		stopped.Store(true)
 		traffic.Wait()

@@ -29,14 +29,14 @@ func TestOverloadOfServe(t *testing.T) {
 
 // overloaded fills a site, and checks what its operator sees.
 func overloaded(t *testing.T, s *site) {
-	s.env = append(s.env, overload.Environ...)
-	s.start()
+	s.Env = append(s.Env, overload.Environ...)
+	check(t, s.Start())
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Minute)
 	defer cancel()
 	size := overload.Full
-	check(t, overload.Fill(ctx, s.addr, func(name string) string { return s.agentToken(overload.Workspace, name) }, size))
+	check(t, overload.Fill(ctx, s.GRPC, func(name string) string { return s.agentToken(overload.Workspace, name) }, size))
 	operator := s.gateway("token", "create", "--kind", "operator")
-	op := gatewaytest.Operator(t, s.addr, operator)
+	op := gatewaytest.Operator(t, s.GRPC, operator)
 	eventually(t, func() error {
 		r, err := op.Totals(ctx, &adminv1.TotalsRequest{})
 		if err != nil {
@@ -49,9 +49,9 @@ func overloaded(t *testing.T, s *site) {
 		return nil
 	})
 	// The lists are timed on a gateway that has counted and cached nothing yet.
-	check(t, s.stop(syscall.SIGTERM))
-	s.start()
-	checkLists(t, gatewaytest.Operator(t, s.addr, operator))
+	check(t, s.Stop(syscall.SIGTERM))
+	check(t, s.Start())
+	checkLists(t, gatewaytest.Operator(t, s.GRPC, operator))
 	checkCommands(t, s)
 	checkPrometheus(t, s)
 }

@@ -118,7 +118,7 @@ scrape_configs: [{job_name: aether, static_configs: [{targets: [%q]}]}]
 	}
 	checkRuleHealth(t, addr)
 
-	check(t, s.stop(syscall.SIGTERM))
+	check(t, s.Stop(syscall.SIGTERM))
 	firing("AetherGatewayDown", "AetherNoGatewayReady")
 }
 

@@ -24,7 +24,7 @@ func TestDemonstration(t *testing.T) {
 	if blocks == nil {
 		t.Fatal("the page has no demonstration")
 	}
-	dir, http, server := t.TempDir(), freeAddr(t), freeAddr(t)
+	dir, http, server := t.TempDir(), testservices.FreeAddr(t), testservices.FreeAddr(t)
 	must(t, os.Mkdir(filepath.Join(dir, "bin"), 0o700))
 	must(t, os.Symlink(testservices.Gateway(t), filepath.Join(dir, "bin", "gateway")))
 	must(t, os.Symlink(testservices.Program(t, "./examples/a2a-poet"), filepath.Join(dir, "bin", "a2a-poet")))
@@ -32,7 +32,7 @@ func TestDemonstration(t *testing.T) {
 
 	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
 	defer cancel()
-	cmd := command(ctx, []string{"AETHER_HTTP_ADDR=" + http, "AETHER_GRPC_ADDR=" + freeAddr(t)}, "sh", "-c", script+"wait")
+	cmd := command(ctx, []string{"AETHER_HTTP_ADDR=" + http, "AETHER_GRPC_ADDR=" + testservices.FreeAddr(t)}, "sh", "-c", script+"wait")
 	cmd.Dir = dir
 	out, err := cmd.CombinedOutput()
 	if err != nil {

@@ -5,7 +5,6 @@ package a2a
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"os"
 	"os/exec"
 	"slices"
@@ -26,8 +25,6 @@ func must(t *testing.T, err error) {
 		t.Fatal(err)
 	}
 }
-
-func freeAddr(t *testing.T) string { return fmt.Sprint("127.0.0.1:", testservices.FreePort(t)) }
 
 // command returns a command in a process group of its own, without the harness's variables. The group
 // is killed when ctx ends.
@@ -59,5 +56,5 @@ func run(t *testing.T, env []string, args ...string) string {
 func start(t *testing.T, ready string, env []string, args ...string) {
 	t.Helper()
 	child := testservices.Background(t, command(t.Context(), env, args...))
-	must(t, child.Await(ready, func() bool { return strings.Contains(child.Stdout()+child.Log(), ready) }))
+	must(t, child.Await(ready, func() bool { return strings.Contains(child.Output(), ready) }))
 }

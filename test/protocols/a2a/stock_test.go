@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testutil/testkey"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -22,11 +22,10 @@ import (
 func TestStockServers(t *testing.T) {
 	testtier.Infra(t)
 	current, legacy := testservices.Python(t, cache, "clients/requirements.txt"), testservices.Python(t, cache, "stock/requirements.txt")
-	gateway, grpc, web := testservices.Gateway(t), freeAddr(t), freeAddr(t)
-	key, compiled := []string{"AETHER_JWT_KEY_FILE=" + testkey.File(t, testkey.New())}, []string{"PYTHONDONTWRITEBYTECODE="}
-	start(t, web, append(key, "AETHER_OPS_ADDR=off"), gateway, "dev", "--data-dir", t.TempDir(), "--grpc-addr", grpc, "--http-addr", web)
+	g := testgateway.New(t).StartDev(t)
+	compiled := []string{"PYTHONDONTWRITEBYTECODE="}
 	token := func(args ...string) string {
-		return run(t, key, append([]string{gateway, "token", "create", "--workspace", "shop"}, args...)...)
+		return g.Run(t, append([]string{"token", "create", "--workspace", "shop"}, args...)...)
 	}
 	user := token("--kind", "user", "--user", "ann")
 	database, err := url.Parse(testservices.Postgres(t).URL())
@@ -47,8 +46,8 @@ func TestStockServers(t *testing.T) {
 		{"adk", legacy, "adk_server.py", "", "", "conversation", "adk_conversation"},
 	} {
 		t.Run(s.name, func(t *testing.T) {
-			local := &url.URL{Scheme: "http", Host: freeAddr(t), Path: "/"}
-			direct, joined := local.String(), fmt.Sprintf("http://%s/a2a/ag/shop/%s/1/", web, s.name)
+			local := &url.URL{Scheme: "http", Host: testservices.FreeAddr(t), Path: "/"}
+			direct, joined := local.String(), fmt.Sprintf("http://%s/a2a/ag/shop/%s/1/", g.HTTP, s.name)
 			if s.prefix != "" {
 				proxy := httptest.NewServer(http.StripPrefix(s.prefix, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 					_ = http.NewResponseController(w).EnableFullDuplex() // or an early response cuts the request
@@ -58,8 +57,8 @@ func TestStockServers(t *testing.T) {
 				direct = proxy.URL + s.prefix + "/"
 			}
 			start(t, "Uvicorn running", compiled, s.python, "stock/"+s.program, local.Port(), direct, s.database)
-			start(t, joined, []string{"AETHER_ADDR=" + grpc, "AETHER_TOKEN=" + token("--kind", "agent", "--impl", s.name, "--spec", "1")},
-				gateway, "join", "--as", "ag::shop::"+s.name+"::1", "--a2a", local.String())
+			start(t, joined, []string{"AETHER_ADDR=" + g.GRPC, "AETHER_TOKEN=" + token("--kind", "agent", "--impl", s.name, "--spec", "1")},
+				g.Program, "join", "--as", "ag::shop::"+s.name+"::1", "--a2a", local.String())
 			for _, c := range [][3]string{{current, "stock/client.py", s.scenarios}, {legacy, "stock/legacy_client.py", s.legacyScenarios}} {
 				for scenario := range strings.FieldsSeq(c[2]) {
 					for _, way := range [][2]string{{"direct", direct}, {"joined", joined}} {

@@ -54,7 +54,7 @@ func TestBadRequestsGetJSONRPCErrors(t *testing.T) {
 	}
 	g.operate("rule", "add", "deny", "--principal", "us::eve::*", "--address", "ag::shop::files::*")
 	want("a rule denies", g.do(g.user("eve", "shop"), g.request(joined, list)), http.StatusForbidden, "ERR_PERMISSION_DENIED")
-	expired := g.mint(auth.Claims{Kind: auth.KindUser, User: "ann", Workspaces: []string{"shop"}, IssuedAt: time.Now().Add(-2 * time.Hour), ExpiresAt: time.Now().Add(-time.Hour)})
+	expired := g.Token(g.t, auth.Claims{Kind: auth.KindUser, User: "ann", Workspaces: []string{"shop"}, IssuedAt: time.Now().Add(-2 * time.Hour), ExpiresAt: time.Now().Add(-time.Hour)})
 	for _, url := range []string{g.url + "/mcp/ws/shop", joined} {
 		anonymous := g.do("", g.request(url, list))
 		if want("no credential", anonymous, http.StatusUnauthorized, "ERR_UNAUTHENTICATED"); anonymous.header.Get("WWW-Authenticate") != "Bearer" {
@@ -253,7 +253,7 @@ func TestJoinRejectsAServerThatIsNotMCP(t *testing.T) {
 		"needs a command":                                 {"--as", "ag::shop::files::1", "--mcp-stdio"},
 		"kinds of address":                                {"--as", "sv::files::1", "--mcp", server.URL},
 	} {
-		p := start(t, []string{"AETHER_TOKEN=unused"}, append([]string{testservices.Gateway(t), "join", "--addr", freeAddr(t)}, args...)...)
+		p := start(t, []string{"AETHER_TOKEN=unused"}, append([]string{testservices.Gateway(t), "join", "--addr", testservices.FreeAddr(t)}, args...)...)
 		p.await(t, want, 1)
 		if _, failed := errors.AsType[*exec.ExitError](p.Wait()); !failed {
 			t.Errorf("%s: exit code 0", args)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -31,7 +32,7 @@ func TestUploadPassesThroughAJoinedServer(t *testing.T) {
 	echo := func(n int) string {
 		return strings.Replace(toolCall("echo"), "{}", `{"files":[`+strings.Repeat(`"`+stored.URI+`",`, n)+`0]}`, 1)
 	}
-	addr := freeAddr(t)
+	addr := testservices.FreeAddr(t)
 	for name, args := range map[string][]string{
 		"stdio": serverKinds["stdio"](t), "http": append([]string{"--mcp", "http://" + addr + "/mcp", "--"}, serverCommand(t, addr)...),
 	} {

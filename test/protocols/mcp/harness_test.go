@@ -7,7 +7,6 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -17,7 +16,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/testutil/testkey"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -59,38 +58,39 @@ func eventually(t *testing.T, what string, done func() bool) {
 	}
 }
 
-func freeAddr(t *testing.T) string { return fmt.Sprintf("127.0.0.1:%d", testservices.FreePort(t)) }
-
 // process is a program that ends with its test.
 type process struct{ *testservices.Child }
 
 func start(t *testing.T, env []string, args ...string) *process {
 	t.Helper()
-	p := &process{testservices.Background(t, testservices.Command(t.TempDir(), env, args[0], args[1:]...))}
+	return watch(t, testservices.Background(t, testservices.Command(t.TempDir(), env, args[0], args[1:]...)))
+}
+
+func watch(t *testing.T, child *testservices.Child) *process {
+	p := &process{child}
 	t.Cleanup(func() {
-		if strings.Contains(p.log(), "panic") { // also one that net/http has recovered from
-			t.Errorf("%s has panicked", args[1:])
+		if strings.Contains(p.Output(), "panic") { // also one that net/http has recovered from
+			t.Errorf("%s has panicked", p.Name())
 		}
 	})
 	return p
 }
 
-func (p *process) log() string { return p.Stdout() + p.Log() }
-
 // await waits until the process has printed a text n times.
 func (p *process) await(t *testing.T, text string, n int) {
 	t.Helper()
-	must(t, p.Await(text, func() bool { return strings.Count(p.log(), text) >= n }))
+	must(t, p.Await(text, func() bool { return strings.Count(p.Output(), text) >= n }))
 }
 
 func (p *process) stop(s syscall.Signal) { _ = p.Stop(s) } // a signal may be its exit status
 
 // gateway is a running gateway. All have the same signing key.
 type gateway struct {
-	t                  *testing.T
-	grpc, url, keyFile string
-	transport          *http.Transport
-	process            *process
+	*testgateway.Gateway
+	t         *testing.T
+	url       string
+	transport *http.Transport
+	process   *process
 }
 
 func startGateway(t *testing.T, env ...string) *gateway {
@@ -100,13 +100,10 @@ func startGateway(t *testing.T, env ...string) *gateway {
 
 func runGateway(t *testing.T, env []string, args ...string) *gateway {
 	t.Helper()
-	web := freeAddr(t)
-	g := &gateway{t: t, grpc: freeAddr(t), url: "http://" + web, keyFile: testkey.File(t, testkey.Of(t))}
+	g := &gateway{Gateway: testgateway.New(t, env...).StartGateway(t, args...), t: t}
+	g.url, g.process = "http://"+g.HTTP, watch(t, g.Child)
 	g.transport = &http.Transport{ExpectContinueTimeout: testtier.HangGuard}
-	env = append(env, "AETHER_JWT_KEY_FILE="+g.keyFile, "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true")
-	g.process = start(t, env, slices.Concat([]string{testservices.Gateway(t)}, args, []string{"--grpc-addr", g.grpc, "--http-addr", web})...)
 	t.Cleanup(g.transport.CloseIdleConnections)
-	g.awaitURL(g.url + "/readyz")
 	return g
 }
 
@@ -119,36 +116,23 @@ func (g *gateway) awaitURL(url string) {
 	})
 }
 
-func (g *gateway) mint(c auth.Claims) string {
-	keys, err := auth.LoadKeyFiles(g.keyFile)
-	must(g.t, err)
-	if c.ExpiresAt.IsZero() {
-		c.ExpiresAt = time.Now().Add(time.Hour)
-	}
-	token, err := auth.Mint(keys.First(), c)
-	must(g.t, err)
-	return token
-}
-
 func (g *gateway) user(name, workspace string) string {
-	return g.mint(auth.Claims{Kind: auth.KindUser, User: name, Workspaces: []string{workspace}})
+	return g.Token(g.t, auth.Claims{Kind: auth.KindUser, User: name, Workspaces: []string{workspace}})
 }
 
 func (g *gateway) agentToken(implementation string) string {
-	return g.mint(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"shop"}, Impl: implementation, Spec: "1"})
+	return g.Token(g.t, auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"shop"}, Impl: implementation, Spec: "1"})
 }
 
 // operate runs an operator's command.
 func (g *gateway) operate(args ...string) {
 	g.t.Helper()
-	token := g.mint(auth.Claims{Kind: auth.KindOperator, Subject: "test"})
-	p := start(g.t, nil, append([]string{testservices.Gateway(g.t)}, append(args, "--addr", g.grpc, "--token", token, "--timeout", "60s")...)...)
-	must(g.t, p.Wait())
+	g.Operator(g.t).Run(g.t, append(args, "--timeout", "60s")...)
 }
 
 func (g *gateway) connect(o client.Options) *client.Client {
 	g.t.Helper()
-	o.Addr = g.grpc
+	o.Addr = g.GRPC
 	c, err := client.Connect(bounded(g.t), o)
 	must(g.t, err)
 	g.t.Cleanup(func() {
@@ -169,7 +153,7 @@ func (g *gateway) serve(implementation string, card *client.Card, handle func(co
 // join joins a server as ag::shop::IMPLEMENTATION::1, and returns its URL.
 func (g *gateway) join(implementation string, args ...string) (string, *process) {
 	g.t.Helper()
-	command := []string{testservices.Gateway(g.t), "join", "--addr", g.grpc, "--timeout", "60s", "--as", "ag::shop::" + implementation + "::1"}
+	command := []string{g.Program, "join", "--addr", g.GRPC, "--timeout", "60s", "--as", "ag::shop::" + implementation + "::1"}
 	p := start(g.t, []string{"AETHER_TOKEN=" + g.agentToken(implementation)}, append(command, args...)...)
 	url := g.url + "/mcp/ag/shop/" + implementation + "/1"
 	p.await(g.t, url+"\n", 1)

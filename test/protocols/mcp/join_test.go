@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -28,7 +29,7 @@ var serverKinds = map[string]func(t *testing.T) []string{
 }
 
 func overHTTP(t *testing.T, options ...string) []string {
-	addr := freeAddr(t)
+	addr := testservices.FreeAddr(t)
 	return append([]string{"--mcp", "http://" + addr + "/mcp", "--"}, serverCommand(t, append([]string{addr}, options...)...)...)
 }
 
@@ -116,7 +117,7 @@ func TestSleepingServerListsItsToolsAndWakesForACall(t *testing.T) {
 		for _, h := range hosts {
 			h.wantTools()
 		}
-		if strings.Count(connector.log(), "server started") != 1 {
+		if strings.Count(connector.Output(), "server started") != 1 {
 			t.Error("a list started the server")
 		}
 		for i, h := range []*host{hosts[0], hosts[1], hosts[1]} { // its session outlasts a stop
@@ -147,7 +148,7 @@ func TestCrashedServerFailsOneCallAndStartsAgain(t *testing.T) {
 		}
 		connector.await(t, "the server exited", 1)
 		g.host(url, g.user("ann", "shop"), legacy).wantCaller("ann")
-		if n := strings.Count(connector.log(), "the server exited"); n != 1 {
+		if n := strings.Count(connector.Output(), "the server exited"); n != 1 {
 			t.Errorf("the call ran %d times", n)
 		}
 	})
@@ -175,10 +176,7 @@ const oneLaunchAttempt = "AETHER_TASKS_START_ATTEMPTS=1"
 func TestTwoGateways(t *testing.T) {
 	t.Parallel()
 	testtier.Infra(t)
-	env := []string{
-		oneLaunchAttempt, "AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL=" + testservices.NewVirtualHost(t).URL(),
-		"AETHER_POSTGRES_URL=" + testservices.Postgres(t).URL(), "AETHER_REDIS_URL=" + testservices.Redis(t).URL(),
-	}
+	env := append(testgateway.Servers(t), oneLaunchAttempt, "AETHER_STREAMS_PARTITIONS=2")
 	a := runGateway(t, append(env, "AETHER_INSTANCE_ID=a"), "serve", "--migrate")
 	b := runGateway(t, append(env, "AETHER_INSTANCE_ID=b"), "serve")
 	serveBilling(a, nil)
@@ -198,7 +196,7 @@ func testLaunch(t *testing.T, g, remote *gateway) {
 	launches := make(chan *client.Assignment, 8)
 	orchestrator := g.connect(client.Options{
 		Identity: client.Orchestrator("test", "1", "test"),
-		Token:    g.mint(auth.Claims{Kind: auth.KindOrchestrator, Workspaces: []string{"shop"}, Impl: "test", Spec: "1"}),
+		Token:    g.Token(g.t, auth.Claims{Kind: auth.KindOrchestrator, Workspaces: []string{"shop"}, Impl: "test", Spec: "1"}),
 		OnNotice: func(n client.Notice) {
 			if assigned, ok := n.(client.Assigned); ok {
 				launches <- assigned.Assignment
@@ -230,7 +228,7 @@ func testLaunch(t *testing.T, g, remote *gateway) {
 	}
 	for range 5 {
 		must(t, call(func(a *client.Assignment) {
-			command := append([]string{testservices.Gateway(t), "join", "--addr", remote.grpc, "--timeout", "60s", "--idle", "1m"}, args...)
+			command := append([]string{testservices.Gateway(t), "join", "--addr", remote.GRPC, "--timeout", "60s", "--idle", "1m"}, args...)
 			connector = start(t, []string{"AETHER_TASK_TOKEN=" + a.Token, "AETHER_IDENTITY=" + a.Identity}, command...)
 		}))
 		connector.stop(syscall.SIGTERM)

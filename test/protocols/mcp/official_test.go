@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -49,7 +50,7 @@ func TestOfficialSoftware(t *testing.T) {
 		t.Run("conformance "+revision, func(t *testing.T) {
 			t.Parallel()
 			// The suite sends no credential.
-			g, addr := startGateway(t, "AETHER_AUTH_ANONYMOUS=true"), freeAddr(t)
+			g, addr := startGateway(t, "AETHER_AUTH_ANONYMOUS=true"), testservices.FreeAddr(t)
 			start(t, nil, server, "-http", addr, "-stateless="+stateless)
 			g.awaitURL("http://" + addr)
 			joined, _ := g.join("everything", "--mcp", "http://"+addr)

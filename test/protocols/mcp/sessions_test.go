@@ -5,6 +5,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 const initialize = `{"jsonrpc":"2.0","id":1,"method":"initialize","params":{"protocolVersion":"` + legacy + `","capabilities":{},"clientInfo":{"name":"h","version":"1"}}}`
@@ -41,7 +43,7 @@ func (g *gateway) wantOnlyAnn(url, id string) {
 
 // testSessionOwner has the hosts at the gateway g, and the connectors at the gateway remote.
 func testSessionOwner(t *testing.T, g, remote *gateway) {
-	addr := freeAddr(t)
+	addr := testservices.FreeAddr(t)
 	start(t, nil, serverCommand(t, addr, "sessions", "legacy")...)
 	g.awaitURL("http://" + addr)
 	url := g.url + "/mcp/ag/shop/notes/1"
