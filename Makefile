@@ -29,12 +29,21 @@ dist: ## Build the archives and wheels for Linux and macOS, and the npm archive,
 	VERSION='$(VERSION)' LDFLAGS='$(LDFLAGS)' scripts/dist.sh '$(DIST)' $(PLATFORMS)
 
 .PHONY: test
-test: ## Run the tests, on real servers and in virtual time (installs what they need)
-	@scripts/test.sh
+test: build ## Run the unit tests, and the main job through bin/gateway (needs only Go): ONLY=stage
+	@scripts/test.sh quick '$(ONLY)'
 
+# Another name for test
 .PHONY: test-short
-test-short: ## Run the quick Go tests, which need no server and install nothing
-	@scripts/test.sh short
+test-short: test
+
+.PHONY: test-all
+test-all: ## Run the tests with real servers, browsers and all SDKs (installs what they need): ONLY=stage
+	@scripts/test.sh all '$(ONLY)'
+
+# Look for the compile errors of all packages and tests on macOS
+.PHONY: darwin-check
+darwin-check:
+	scripts/go.sh run -ldflags=-w ./test/typecheck darwin/arm64 . bench
 
 .PHONY: test-release
 test-release: ## Run the tests that CI has no time for: full sizes, third-party software, chaos, recovery times (hours)
@@ -45,10 +54,10 @@ test-release: ## Run the tests that CI has no time for: full sizes, third-party 
 test-long:
 	@scripts/test.sh long '$(ONLY)'
 
-# Test the release archive, the SDKs' packages, the local stack and the failover setups that CI has time for
+# Test the release archive, the SDKs' packages, the local stack and the failover setups that CI has time for: ONLY=stages
 .PHONY: test-setups
 test-setups:
-	@scripts/test.sh setups
+	@scripts/test.sh setups '$(ONLY)'
 
 # Test the Python SDK on one interpreter: PYTHON=python3.14
 .PHONY: test-python
@@ -59,7 +68,7 @@ test-python: deps
 # Test against proxies, failover setups and third-party software (installs more): ONLY=regexp
 .PHONY: test-infra
 test-infra:
-	@scripts/test.sh infra $(if $(ONLY),-run '$(ONLY)')
+	@scripts/test.sh infra '$(ONLY)'
 
 # Test docker-compose.yml and the image in a copy of the checkout (needs a local Docker engine)
 .PHONY: test-compose
@@ -88,10 +97,10 @@ test-rabbitmq4:
 	@scripts/rabbitmq4.sh
 
 .PHONY: check
-check: check-sources test test-setups ## Run all checks that a change must pass
+check: check-sources test test-all test-setups ## Run all checks that a change must pass
 
 .PHONY: check-sources
-check-sources: format-check vet lint python-check generate-check console-check tidy-check
+check-sources: format-check vet lint python-check generate-check console-check tidy-check darwin-check
 
 .PHONY: fmt
 fmt: ## Format the Go files

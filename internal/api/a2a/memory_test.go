@@ -1,4 +1,4 @@
-// The race detector makes these responses ten times slower, so scripts/test.sh runs the tests without it.
+// The race detector makes these responses ten times slower, so make test-all runs the tests without it.
 
 //go:build !race
 

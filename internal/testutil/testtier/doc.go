@@ -1,7 +1,7 @@
 // Package testtier lets a test adapt to the tier that runs it.
 //
-//   - The quick tier, make test-short, skips the tests that call [SkipShort].
-//   - The CI tier, make check, runs make test, and then the tests that call [Setup].
+//   - The quick tier, make test, skips the tests that call [SkipShort].
+//   - The CI tier, make check, runs make test-all, and then the tests that call [Setup].
 //   - The release tier, make test-release, runs tests at full size ([Long], [Size]), adds those that call
 //     [Infra] or [Chaos], and enforces the limits of [Measure].
 //

@@ -51,7 +51,7 @@ func OnlyLong(tb testing.TB, coveredBy string) {
 }
 
 // Infra skips a test outside make test-infra (AETHER_TEST_INFRA=1). Call it first
-// in a test that is slow or needs software that make test does not install.
+// in a test that is slow or needs software that make test-all does not install.
 func Infra(tb testing.TB) {
 	tb.Helper()
 	if os.Getenv(infraVariable) == "" {
@@ -60,7 +60,7 @@ func Infra(tb testing.TB) {
 }
 
 // Setup marks a test that builds a release or a production setup, and for which CI has time. CI runs it
-// after make test. Call it in the test function itself, where scripts/test.sh looks for it.
+// after make test-all. Call it in the test function itself, where test/runner looks for it.
 func Setup(tb testing.TB) {
 	tb.Helper()
 	if os.Getenv(setupsVariable) == "" && os.Getenv(infraVariable) == "" && !Long() && !Bounds() {
@@ -89,7 +89,7 @@ func Size[T any](normal, long T) T {
 func Bounds() bool { return os.Getenv(boundsVariable) != "" }
 
 // Measure logs a duration that depends on real servers or on the machine. It is a benchmark: only
-// make bench-bounds enforces the limit, and scripts/test.sh must name the test for that. The
+// make bench-bounds enforces the limit, and test/runner must name the test for that. The
 // gateway's own time limits belong in test/sim/limits.
 func Measure(tb testing.TB, what string, took, limit time.Duration) {
 	tb.Helper()
