@@ -86,5 +86,5 @@ func plainPool(abs, mode string) (*sql.DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	return sql.OpenDB(connector), nil
+	return openPool(connector, filepath.Dir(abs)), nil
 }
