@@ -76,8 +76,12 @@ func (c *doctorCmd) Run(p *program) error {
 	usable := func(section string) bool {
 		return !slices.ContainsFunc(problems, func(x config.Problem) bool { return x.Key == "" || strings.HasPrefix(x.Key, section+".") })
 	}
-	deployment := report{subject: "deployment"}
+	deployment, grants := report{subject: "deployment"}, report{subject: "postgres"}
 	hasPostgres := usable("postgres") && !cfg.EmbeddedStore()
+	if hasPostgres {
+		lacking := examineGrants(ctx, &grants, cfg)
+		hasPostgres = !lacking // such a role may take the database for empty
+	}
 	if hasPostgres && usable("rabbitmq") {
 		cfg = examineBinding(ctx, &deployment, cfg)
 	}
@@ -131,7 +135,7 @@ func (c *doctorCmd) Run(p *program) error {
 			features.add(levelOff, "doctor has not checked that callbacks and photos arrive; while the gateway runs, add --http-url "+public, "")
 		}
 	}
-	return c.print(p, slices.Concat(findings, directory.findings, deployment.findings, features.findings))
+	return c.print(p, slices.Concat(findings, grants.findings, directory.findings, deployment.findings, features.findings))
 }
 
 // print writes the findings, and fails if one is a problem.
