@@ -5,6 +5,7 @@
 #
 # The gateway is then at 127.0.0.1:50051 (gRPC) and 127.0.0.1:8080 (HTTP). Containers in the stack's
 # network use the host name balancer. The stack has no TLS: add it before you expose these ports.
+# Put the gateways' settings into .env, or into deploy/gateway/gateway.yaml. That needs Compose 2.24 or newer.
 # docs/operate/upgrading.md shows how to replace one gateway at a time.
 name: aether
 
@@ -18,35 +19,31 @@ x-gateway: &gateway
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
 
-x-postgres-environment: &postgres-environment
-  AETHER_POSTGRES_URL: postgres://aether@postgres:5432/aether?sslmode=disable
-  AETHER_POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password
+# A later file overrides an earlier one, so .env can change every setting that is not listed under "environment".
+x-user-settings: &user-settings {path: .env, required: false}
 
 x-gateway-environment: &gateway-environment
-  <<: *postgres-environment
+  # The balancer depends on these two.
   AETHER_GRPC_ADDR: 0.0.0.0:50051
   AETHER_HTTP_ADDR: 0.0.0.0:8080
+  # These three come from the shell, or else from .env.
   AETHER_HTTP_PUBLIC_URL: ${AETHER_HTTP_PUBLIC_URL:-http://127.0.0.1:${AETHER_HTTP_PORT:-8080}}
-  AETHER_HTTP_OTHER_HOSTS: balancer,localhost,host.docker.internal
-  # Metrics, and readiness with reasons: within the network only.
-  AETHER_OPS_ADDR: 0.0.0.0:9464
-  AETHER_RABBITMQ_STREAM_URL: rabbitmq-stream://aether@rabbitmq:5552/%2f
-  AETHER_RABBITMQ_PASSWORD_FILE: /run/secrets/rabbitmq_password
-  AETHER_REDIS_URL: redis://redis:6379/0
-  AETHER_REDIS_PASSWORD_FILE: /run/secrets/redis_password
-  AETHER_JWT_KEY_FILE: /run/secrets/signing.hs256
-  AETHER_FILES_URL: /data/files
   AETHER_WORKSPACES_AUTO_CREATE: ${AETHER_WORKSPACES_AUTO_CREATE:-}
   AETHER_LOG_LEVEL: ${AETHER_LOG_LEVEL:-}
 
 x-gateway-service: &gateway-service
   <<: *gateway
-  command: ["serve"]
+  command: ["serve", "--config", "/etc/aether/gateway.yaml"]
+  env_file:
+    - path: deploy/compose/postgres.env
+    - path: deploy/compose/gateway.env
+    - *user-settings
   # Longer than shutdown.timeout, so that every client is told.
   stop_grace_period: 30s
   volumes:
     - gateway-secrets:/run/secrets
     - files:/data
+    - ./deploy/gateway:/etc/aether:ro
   expose: ["50051", "8080", "9464"]
   # The gateway waits for RabbitMQ and Redis by itself; that they are asked for here keeps its
   # log short.
@@ -133,7 +130,9 @@ services:
         VERSION: ${AETHER_VERSION:-devel}
     restart: "no"
     command: ["migrate", "up"]
-    environment: *postgres-environment
+    env_file:
+      - path: deploy/compose/postgres.env
+      - *user-settings
     volumes:
       - postgres-secrets:/run/secrets
     depends_on:

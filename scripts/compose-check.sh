@@ -26,3 +26,16 @@ if [ "$builders" != 1 ]; then
 	echo "scripts/compose-check.sh: $builders services build the image; exactly one must" >&2
 	exit 1
 fi
+
+# A setting in .env overrides the stack's own. It reaches the gateways and the migration, and no other service.
+project=$(mktemp -d)
+trap 'rm -rf "$project"' EXIT
+mkdir "$project/deploy"
+cp -R deploy/compose "$project/deploy/"
+cp docker-compose.yml "$project/"
+printf '%s\n' AETHER_TASKS_HIDE_ERRORS=from-env AETHER_POSTGRES_URL=from-env >"$project/.env"
+receivers=$(compose --file "$project/docker-compose.yml" config | awk '/^[^ ]/ { section = $1 } /^  [^ ]/ { name = $1 } section == "services:" && /: from-env$/ { printf "%s", name }')
+if [ "$receivers" != gateway-1:gateway-1:gateway-2:gateway-2:migrate:migrate: ]; then
+	echo "scripts/compose-check.sh: two settings in .env must reach both gateways and migrate, but they reach: $receivers" >&2
+	exit 1
+fi

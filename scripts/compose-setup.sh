@@ -19,8 +19,8 @@ done
 sh scripts/secrets.sh "$secrets"
 # The checkout's owner creates tokens with the signing key. Some shared folders have no owners or modes.
 find "$secrets" -user 0 -exec chown -h "$(stat -c %u:%g deploy)" {} + || true
-# HAProxy and RabbitMQ read these files as their own users, whatever the checkout's umask was.
-chmod a+r deploy/haproxy.cfg deploy/rabbitmq/* || true
+# HAProxy, RabbitMQ and the gateways read these files as their own users, whatever the checkout's umask was.
+chmod a+rX deploy/haproxy.cfg deploy/rabbitmq/* deploy/gateway deploy/gateway/gateway.yaml || true
 
 # share VOLUME FILE... replaces each file at once, because a running service may read it.
 share() {

@@ -2,7 +2,9 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
+	"maps"
 	"net"
 	"net/url"
 	"os"
@@ -37,6 +39,7 @@ type service struct {
 	Hostname    string
 	Command     []string
 	Environment map[string]string
+	EnvFile     []envFile `yaml:"env_file"`
 	Restart     string
 	User        string
 	ReadOnly    bool     `yaml:"read_only"`
@@ -62,6 +65,11 @@ type service struct {
 	}
 }
 
+type envFile struct {
+	Path     string
+	Required *bool
+}
+
 const passwordCheck = "check-postgres-password"
 
 // preparations are the services that only containers need.
@@ -71,7 +79,7 @@ var preparations = []string{"setup", passwordCheck}
 func runSetup(t *testing.T, setup *service) map[string][]os.DirEntry {
 	t.Helper()
 	dir := t.TempDir()
-	for _, part := range []string{"scripts", "deploy/rabbitmq"} {
+	for _, part := range []string{"scripts", "deploy/rabbitmq", "deploy/gateway"} {
 		if err := os.CopyFS(filepath.Join(dir, part), os.DirFS(root+part)); err != nil {
 			t.Fatal(err)
 		}
@@ -123,15 +131,24 @@ func readFile(t *testing.T, name string) string {
 
 var variable = regexp.MustCompile(`\$\{([A-Z_]+):-([^{}]*)\}`)
 
-// readCompose reads the file with the defaults of its variables.
+// readCompose reads the file as Compose does in a checkout without .env.
 func readCompose(t *testing.T) *compose {
+	t.Helper()
+	return readComposeWith(t, nil)
+}
+
+// readComposeWith reads the file with the variables of .env. Each service's Environment includes its files.
+func readComposeWith(t *testing.T, dotenv map[string]string) *compose {
 	t.Helper()
 	text := readFile(t, "docker-compose.yml")
 	if bare := regexp.MustCompile(`\$\{[A-Za-z_]+\}`).FindString(text); bare != "" {
 		t.Errorf("%s has no default", bare)
 	}
 	for variable.MatchString(text) {
-		text = variable.ReplaceAllString(text, "$2")
+		text = variable.ReplaceAllStringFunc(text, func(reference string) string {
+			m := variable.FindStringSubmatch(reference)
+			return cmp.Or(dotenv[m[1]], m[2])
+		})
 	}
 	dec := yaml.NewDecoder(strings.NewReader(text))
 	dec.KnownFields(true)
@@ -143,6 +160,25 @@ func readCompose(t *testing.T) *compose {
 		if !strings.HasPrefix(name, "x-") {
 			t.Errorf("%s is not defined in the Compose file", name)
 		}
+	}
+	for name, s := range c.Services {
+		merged := map[string]string{}
+		for _, file := range s.EnvFile {
+			if file.Path == ".env" {
+				if file.Required == nil || *file.Required {
+					t.Errorf("%s does not start without .env", name)
+				}
+				maps.Copy(merged, dotenv)
+				continue
+			}
+			for line := range strings.Lines(readFile(t, file.Path)) {
+				if key, value, ok := strings.Cut(strings.TrimSpace(line), "="); ok && !strings.HasPrefix(line, "#") {
+					merged[key] = value
+				}
+			}
+		}
+		maps.Copy(merged, s.Environment)
+		s.Environment = merged
 	}
 	return c
 }
@@ -255,6 +291,46 @@ func TestComposeIsUnderstood(t *testing.T) {
 	}
 	if len(ids) != 2 {
 		t.Errorf("instance ids: %v", ids)
+	}
+}
+
+// scripts/compose-check.sh checks with Compose itself that it reads .env in this way.
+func TestComposePassesOnTheSettings(t *testing.T) {
+	t.Parallel()
+	dotenv := map[string]string{}
+	for _, k := range config.Keys() {
+		dotenv[k.Env()] = "mine"
+	}
+	fixed := []string{"AETHER_GRPC_ADDR", "AETHER_HTTP_ADDR", "AETHER_INSTANCE_ID"}
+	c := readComposeWith(t, dotenv)
+	for name, s := range c.Services {
+		var wrong []string
+		for key := range dotenv {
+			want := name == "migrate" || c.serving()[name] != nil && !slices.Contains(fixed, key)
+			if (s.Environment[key] == "mine") != want {
+				wrong = append(wrong, key)
+			}
+		}
+		if len(wrong) > 0 {
+			t.Errorf("%s wrongly has or lacks %d settings of .env, such as %s", name, len(wrong), wrong[0])
+		}
+	}
+
+	// The gateways accept the variables that .env has for Compose, for clients and for other programs.
+	others := map[string]string{"AETHER_VERSION": "1", "AETHER_PORT": "1", "AETHER_HTTP_PORT": "2", "AETHER_TOKEN": "t", "COMPOSE_PROJECT_NAME": "p"}
+	for name, s := range readComposeWith(t, others).serving() {
+		if !slices.Equal(s.Command, []string{"serve", "--config", "/etc/aether/gateway.yaml"}) || !slices.Contains(s.Volumes, "./deploy/gateway:/etc/aether:ro") {
+			t.Errorf("%s reads no configuration file: %q, %q", name, s.Command, s.Volumes)
+		}
+		var environ []string
+		for key, value := range s.Environment {
+			if !strings.HasSuffix(key, "_PASSWORD_FILE") { // these files exist only in the container
+				environ = append(environ, key+"="+value)
+			}
+		}
+		if _, err := config.Load(config.Options{Mode: config.Serve, File: root + "deploy/gateway/gateway.yaml", Environ: environ}); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 }
 
