@@ -1,6 +1,9 @@
 package store
 
-import "context"
+import (
+	"context"
+	"strings"
+)
 
 // CallWords is the entry of a root call in the search index. The store deletes it with its call.
 type CallWords struct {
@@ -10,11 +13,15 @@ type CallWords struct {
 	Terms []string
 }
 
+// Size returns the bytes that an entry counts for. The store has each term twice: in the entry, and in the index.
+func (w CallWords) Size() int64 { return 2 * int64(len(strings.Join(w.Terms, " "))) }
+
 // SearchIndex keeps the index that [TaskFilter.Terms] searches. Its methods are safe to retry.
 type SearchIndex interface {
 	// TaskIDsBefore returns the ids of up to limit tasks, in descending order. An empty id begins at the highest.
 	TaskIDsBefore(ctx context.Context, id string, limit int) ([]string, error)
-	// UnindexedCalls returns the root calls among some tasks that have no entry, or one from before their end.
+	// UnindexedCalls returns the root calls among some tasks that have no entry, one from before their end, or
+	// one that does not count against the quota yet.
 	UnindexedCalls(ctx context.Context, ids []string) ([]Task, error)
 	// IndexCalls stores entries and returns their number. It skips a call that another writer has locked, and
 	// one that has ended or was deleted since it was read.

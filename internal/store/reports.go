@@ -109,6 +109,17 @@ type Reports interface {
 	WrittenState(ctx context.Context, id, after string, limit int) ([]StateEntry, error)
 	// RemoveMemberships ends a user's memberships, and returns their number. It keeps exclusions.
 	RemoveMemberships(ctx context.Context, user string) (int64, error)
-	// Scrub removes the bytes of deleted rows from the engine's files, and reports whether it could.
-	Scrub(ctx context.Context) (bool, error)
+	// Scrub removes the bytes of deleted rows from the engine's files, as far as a bounded amount of work allows.
+	// It reports what remains, also with an error.
+	Scrub(ctx context.Context) (Residue, error)
+}
+
+// Residue describes what an engine's files may keep of deleted rows.
+type Residue struct {
+	// FreedPages covers the unused parts of the files, and the write-ahead log.
+	FreedPages bool
+	// Terms covers the search index; see [CallWords].
+	Terms bool
+	// Reindex is the statement by which an operator removes those terms, if the engine has one.
+	Reindex string
 }

@@ -11,6 +11,7 @@ const (
 	UsageTasks UsageKind = "tasks"
 	// UsageTaskEvents are output, inputs and status events. The count omits up to [TaskOverhead]
 	// bytes and the last status event of each task that is not running; the task's size covers them.
+	// It includes the search index, with each entry's [CallWords.Size].
 	UsageTaskEvents UsageKind = "task_events"
 	// UsageKeys are keys, sets, counters and checkpoints, each with its [KVCharge], and the state of
 	// calls, with each write's [StateEntry.Size].

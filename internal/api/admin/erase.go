@@ -91,11 +91,11 @@ func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	scrubbed, err := s.o.Store.Scrub(ctx)
+	residue, err := s.o.Store.Scrub(ctx)
 	if err != nil {
 		s.o.Logger.Warn("erased data remains in the database's freed pages", "error", err)
 	}
-	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(ctx, p, keep, scrubbed)}, nil
+	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(ctx, p, keep, residue)}, nil
 }
 
 // erase keeps no progress: each step finds its data in the store, so a repetition finishes the erasure.
@@ -220,7 +220,7 @@ func (s *Service) purgeDeadLetters(ctx context.Context, f deadletter.Filter) err
 }
 
 // remaining lists the data that an erasure leaves.
-func (s *Service) remaining(ctx context.Context, p person, keep store.Retention, scrubbed bool) []*adminv1.RemainingData {
+func (s *Service) remaining(ctx context.Context, p person, keep store.Retention, residue store.Residue) []*adminv1.RemainingData {
 	retained := func(what string, retention time.Duration) *adminv1.RemainingData {
 		if retention <= 0 {
 			return &adminv1.RemainingData{What: what, Until: "no time limit"}
@@ -246,7 +246,14 @@ func (s *Service) remaining(ctx context.Context, p person, keep store.Retention,
 			list = append(list, &adminv1.RemainingData{What: "the copy from before a migration, " + path, Until: "you delete it"})
 		}
 	}
-	if !scrubbed {
+	if residue.Terms {
+		until := "the index merges its segments, or you back up and restore"
+		if residue.Reindex != "" {
+			until = "you run: " + residue.Reindex
+		}
+		list = append(list, &adminv1.RemainingData{What: "guessable digests of the user's words, if search was ever on", Until: until})
+	}
+	if residue.FreedPages {
 		list = append(list, &adminv1.RemainingData{What: "freed pages and the write-ahead log of the database", Until: "the database reuses them"})
 	}
 	return append(list,

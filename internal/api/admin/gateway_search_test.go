@@ -165,8 +165,11 @@ func TestSearchIndexesStoredCallsAndForgetsErasedOnes(t *testing.T) {
 	g = gatewaytest.StartIn(t, dir, withSearch, gatewaytest.WithFiles(t))
 	operator := gatewaytest.Operator(t, g.Addr, g.OperatorToken("root"))
 	gatewaytest.Eventually(t, "the stored call is found", func() bool { return len(found(t, operator, "xylophone")) == 1 })
-	_, err = operator.EraseUser(t.Context(), &adminv1.EraseUserRequest{User: "ann"})
+	erased, err := operator.EraseUser(t.Context(), &adminv1.EraseUserRequest{User: "ann"})
 	httpapitest.Check(t, err)
+	if strings.Contains(erased.String(), "digests") {
+		t.Errorf("digests remain in a small index: %v", erased)
+	}
 	if len(found(t, operator, "zeppelin")) != 1 {
 		t.Error("the other user's call is not found")
 	}
@@ -178,5 +181,27 @@ func TestSearchIndexesStoredCallsAndForgetsErasedOnes(t *testing.T) {
 		if got := strings.Contains(string(file), suffix); got != want {
 			t.Errorf("the file has the term of %s: %v", word, got)
 		}
+	}
+}
+
+func TestPostgresIndexesLargeCallsAndNamesTheDigestsThatRemain(t *testing.T) {
+	t.Parallel()
+	testtier.SkipShort(t)
+	postgres := gatewaytest.OnPostgres(t)
+	d := openDesk(t, gatewaytest.Shared(t), gatewaytest.WithFiles(t), func(o *gateway.Options) { postgres(o, time.Now) })
+	bot, ann := d.serve("shop", func(context.Context, *client.Call) error { return nil }), d.user("ann", "shop")
+	var last *client.Answer
+	for call := range 60 {
+		var table []byte
+		for n := range 7500 {
+			table = fmt.Appendf(table, "%d,", 1_000_000+call*10_000+n)
+		}
+		last = d.say(ann, bot, string(table))
+	}
+	d.finds("1590000", last.ID)
+	erased, err := d.operator.EraseUser(d.Ctx, &adminv1.EraseUserRequest{User: "ann"})
+	httpapitest.Check(t, err)
+	if !strings.Contains(erased.String(), "you run: reindex index concurrently call_words_by_term") {
+		t.Errorf("the erasure does not name the command: %v", erased)
 	}
 }

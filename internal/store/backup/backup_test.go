@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 )
 
@@ -35,6 +36,30 @@ func saved(tb testing.TB) (d Directory, file string) {
 	_, err = d.Save(tb.Context(), file)
 	check(tb, err)
 	return d, file
+}
+
+func TestRestoreDropsTheTermsOfDeletedCalls(t *testing.T) {
+	t.Parallel()
+	from, to, file := directory(t), directory(t), filepath.Join(t.TempDir(), "backup")
+	check(t, os.MkdirAll(from.Path, 0o700))
+	f := sqlitetest.Open(t, filepath.Join(from.Path, from.Database))
+	for _, statement := range []string{
+		"insert into call_words (task_id, ended_at, terms) values ('a', 0, 'xylophone'), ('b', 0, 'zeppelin')",
+		"delete from call_words where task_id = 'a'",
+	} {
+		check(t, f.Write(t.Context(), func(tx *sqlitefile.Tx) error { _, err := tx.Exec(statement); return err }))
+	}
+	check(t, f.Close())
+	_, err := from.Save(t.Context(), file)
+	check(t, err)
+	_, err = to.Restore(t.Context(), file)
+	check(t, err)
+	content, err := os.ReadFile(filepath.Join(to.Path, to.Database))
+	check(t, err)
+	// A term is in its entry and in the index.
+	if deleted, kept := bytes.Count(content, []byte("xylophone")), bytes.Count(content, []byte("zeppelin")); deleted != 0 || kept < 2 {
+		t.Errorf("the file has the deleted term %d times, and the other %d times", deleted, kept)
+	}
 }
 
 func TestSaveAndRestore(t *testing.T) {

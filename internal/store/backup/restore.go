@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"compress/gzip"
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"io"
@@ -43,6 +44,9 @@ func (d Directory) Restore(ctx context.Context, file string) (taken time.Time, e
 	} else if err != nil {
 		return taken, fmt.Errorf("%s %w: %w", file, ErrInvalid, err)
 	}
+	if err := rebuildIndex(ctx, filepath.Join(work, d.Database)); err != nil {
+		return taken, fmt.Errorf("rebuilding the search index: %w", err)
+	}
 	// The database comes last, so that it is never there without its key.
 	for _, name := range append(slices.Clone(d.Others), d.Files, d.Database) {
 		if names[name] {
@@ -52,6 +56,20 @@ func (d Directory) Restore(ctx context.Context, file string) (taken time.Time, e
 		}
 	}
 	return taken, sqlitefile.SyncDir(d.Path)
+}
+
+// rebuildIndex removes the terms of deleted calls from a database's search index, if it has one. An erasure leaves
+// them in a large index.
+func rebuildIndex(ctx context.Context, database string) error {
+	return sqlitefile.Inspect(ctx, database, func(c *sql.Conn) error {
+		var exists bool
+		err := c.QueryRowContext(ctx, `select count(*) > 0 from sqlite_schema where name = 'call_words_by_term'`).Scan(&exists)
+		if err != nil || !exists {
+			return err
+		}
+		_, err = c.ExecContext(ctx, `pragma secure_delete = on; insert into call_words_by_term (call_words_by_term) values ('rebuild')`)
+		return err
+	})
 }
 
 // prepare creates the directory, or checks that it is empty.

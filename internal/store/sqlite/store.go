@@ -20,9 +20,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/tables"
 )
 
-// maxScrubBytes bounds the data that [Store.Scrub] rewrites, because all writes wait meanwhile.
-const maxScrubBytes = 128 << 20
-
 // Options configure a [Store]. The zero value is valid.
 type Options struct {
 	// Now is the clock for the times of rows. Default [time.Now].
@@ -78,20 +75,6 @@ func (s *Store) DB() tables.DB { return s.db }
 // Follow implements [store.Feed]. All writers are in this process, so no signal is lost.
 func (s *Store) Follow(subjects ...store.Subject) (changed <-chan struct{}, stop func()) {
 	return s.hub.Follow(subjects...)
-}
-
-// Scrub implements [store.Reports].
-func (s *Store) Scrub(ctx context.Context) (bool, error) {
-	// The search index keeps deleted terms until it merges its segments.
-	err := s.file.Exclusive(ctx, func(db *sql.DB) error {
-		_, err := db.ExecContext(ctx, `insert into call_words_by_term (call_words_by_term) values ('optimize')`)
-		return err
-	})
-	if err != nil {
-		return false, wrap("scrub", err)
-	}
-	done, err := s.file.Scrub(ctx, maxScrubBytes)
-	return done, wrap("scrub", err)
 }
 
 // Ping implements [store.Store].

@@ -12,13 +12,13 @@ import (
 // their order until it has a page.
 const maxRareMatches = 5000
 
-const orReplaceWords = ` on conflict (task_id) do update set ended_at = excluded.ended_at, terms = excluded.terms`
+const orReplaceWords = ` on conflict (task_id) do update set ended_at = excluded.ended_at, terms = excluded.terms, workspace = excluded.workspace`
 
 // indexCalls locks each call, so that a concurrent deletion sees its entry.
 var indexCalls = &Bulk{
-	Row: `insert into call_words (task_id, ended_at, terms) select id, ended_at, $3 from tasks where id = $1 and ended_at = $2` + orReplaceWords,
-	Rows: `insert into call_words (task_id, ended_at, terms) select u.id, u.ended_at, u.terms
-		from unnest($1::text[], $2::bigint[], $3::text[]) as u (id, ended_at, terms)
+	Row: `insert into call_words (task_id, ended_at, terms, workspace) select id, ended_at, $3, $4 from tasks where id = $1 and ended_at = $2` + orReplaceWords,
+	Rows: `insert into call_words (task_id, ended_at, terms, workspace) select u.id, u.ended_at, u.terms, u.workspace
+		from unnest($1::text[], $2::bigint[], $3::text[], $4::text[]) as u (id, ended_at, terms, workspace)
 		where u.ended_at = (select t.ended_at from tasks t where t.id = u.id for key share skip locked) order by u.id` + orReplaceWords,
 }
 
@@ -33,17 +33,19 @@ func (t *Tables) UnindexedCalls(ctx context.Context, ids []string) ([]store.Task
 	if t.o.Lateral {
 		listed = `select unnest(string_to_array($1, ' '))`
 	}
-	outdated := unplanned("owner <> ''", "link = ''", "ended_at <> coalesce((select w.ended_at from call_words w where w.task_id = tasks.id), -1)")
+	outdated := unplanned("owner <> ''", "link = ''",
+		"ended_at <> coalesce((select w.ended_at from call_words w where w.task_id = tasks.id and w.workspace = tasks.workspace), -1)")
 	return t.listTasks(ctx, selectTasks+"where "+t.inResult("id", listed)+" and "+outdated+" order by id desc", []any{strings.Join(ids, " ")})
 }
 
 // IndexCalls implements [store.SearchIndex].
 func (t *Tables) IndexCalls(ctx context.Context, entries []store.CallWords) (int64, error) {
-	ids, ends, terms := make([]string, len(entries)), make([]int64, len(entries)), make([]string, len(entries))
+	n := len(entries)
+	ids, ends, terms, workspaces := make([]string, n), make([]int64, n), make([]string, n), make([]string, n)
 	for i, e := range entries {
-		ids[i], ends[i], terms[i] = e.Call.ID, millis(e.Call.EndedAt), strings.Join(e.Terms, " ")
+		ids[i], ends[i], terms[i], workspaces[i] = e.Call.ID, millis(e.Call.EndedAt), strings.Join(e.Terms, " "), e.Call.Workspace
 	}
-	return t.bulk(ctx, "index calls", indexCalls, len(entries), ids, ends, terms)
+	return t.bulk(ctx, "index calls", indexCalls, n, ids, ends, terms, workspaces)
 }
 
 // termMatches returns the source of a query for the entries that have all terms. It reads the full-text index.

@@ -34,3 +34,38 @@ func TestTheSearchIndexFollowsItsCalls(t *testing.T) {
 		wantEntries("after the expiry", 0)
 	})
 }
+
+func TestTheSearchIndexCountsAgainstTheQuota(t *testing.T) {
+	eachEngine(t, func(t *testing.T, e *engine) {
+		ctx := t.Context()
+		calls := e.add(2, "ann", store.TaskCompleted, nil)
+		first, second := &calls[0].Task, &calls[1].Task
+		used := func() int64 {
+			usage, err := e.UsageOf(ctx, first.Workspace)
+			e.must(err)
+			return usage.Total()
+		}
+		before := used()
+		want := func(when string, bytes int64, unindexed int) {
+			t.Helper()
+			outdated, err := e.UnindexedCalls(ctx, []string{first.ID, second.ID})
+			e.must(err)
+			if got := used() - before; got != bytes || len(outdated) != unindexed {
+				t.Errorf("%s, the index counts %d bytes and lacks %d calls, want %d and %d", when, got, len(outdated), bytes, unindexed)
+			}
+		}
+		long, short := store.CallWords{Call: first, Terms: []string{"one", "two", "three"}}, store.CallWords{Call: second, Terms: []string{"four"}}
+		e.exec("insert into call_words (task_id, ended_at, terms) select id, ended_at, 'old' from tasks where id = '" + first.ID + "'")
+		want("with an entry of the previous release", 0, 2)
+		e.succeeds(e.IndexCalls(ctx, []store.CallWords{long, short}))
+		want("with both entries", long.Size()+short.Size(), 0)
+		e.succeeds(e.IndexCalls(ctx, []store.CallWords{{Call: first, Terms: short.Terms}}))
+		want("after a replacement", 2*short.Size(), 0)
+		e.exec("update call_words set terms = 'one two three'")
+		want("after replacements by the previous release", 2*long.Size(), 0)
+		e.must(e.DeleteTasks(ctx, []string{first.ID, second.ID}))
+		if left := e.number("select coalesce(sum(bytes), 0) from workspace_bytes"); left != 0 {
+			t.Errorf("%d bytes count after the deletion", left)
+		}
+	})
+}

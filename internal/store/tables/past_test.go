@@ -55,7 +55,7 @@ func (e *engine) fillPast(first, last, usual int) {
 		select space, caller, chat, (select payload from tasks where id = '` + model + `'), 0, max(at), max(at), max(call_id), 0
 		from calls group by space, caller, chat on conflict do nothing`)
 	// Each root has a word of its own, a common one, and its agent's name.
-	e.exec(calls + `insert into call_words (task_id, ended_at, terms) select call_id, 0, 'order' || n || 'x common ' || agent from calls where not is_child order by n desc`)
+	e.exec(calls + `insert into call_words (task_id, ended_at, terms, workspace) select call_id, 0, 'order' || n || 'x common ' || agent, space from calls where not is_child order by n desc`)
 	// Bob is also the approver of his questions.
 	e.exec(calls + `insert into task_waits (task, awaited)
 		select call_id, case when caller = 'us::bob::' then 'us::bob' else 'us::boss' end from calls where status = 'waiting_input'`)

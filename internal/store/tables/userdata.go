@@ -111,5 +111,7 @@ func (t *Tables) RemoveMemberships(ctx context.Context, user string) (ended int6
 	return ended, err
 }
 
-// Scrub implements [store.Reports] for an engine whose files belong to a server.
-func (*Tables) Scrub(context.Context) (bool, error) { return false, nil }
+// Scrub implements [store.Reports] without removing anything. An engine overrides it.
+func (*Tables) Scrub(context.Context) (store.Residue, error) {
+	return store.Residue{FreedPages: true, Terms: true}, nil
+}

@@ -16,8 +16,11 @@ const (
 	maxQueryBytes, maxQueryWords = 1024, 32
 	// maxChanged bounds the calls that wait for their entry. The sweep finds further ones.
 	maxChanged = 50_000
-	// page is the number of calls that one statement checks, and batch the number that one statement indexes.
+	// page is the number of calls that one statement checks, and batch the number that are read together.
 	page, batch = 2000, 50
+	// maxWriteTerms bounds the terms of one write, because each is an insertion into the database's index. The
+	// largest entry has as many.
+	maxWriteTerms = 3 * maxWords
 )
 
 // Reader passes each of some calls to visit, with its folded events. It omits a call that has been deleted.
@@ -119,15 +122,31 @@ func (x *Index) update(ctx context.Context, ids []string) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		stored, err := x.store.IndexCalls(ctx, entries)
-		if err != nil {
+		if err := x.write(ctx, entries); err != nil {
 			return false, err
-		}
-		if int(stored) < len(entries) { // the next run checks them again
-			for _, e := range entries {
-				x.Observe(e.Call)
-			}
 		}
 	}
 	return len(outdated) > 0, nil
+}
+
+// write stores entries, with at most maxWriteTerms terms at a time.
+func (x *Index) write(ctx context.Context, entries []store.CallWords) error {
+	for len(entries) > 0 {
+		n, terms := 1, len(entries[0].Terms)
+		for n < len(entries) && terms+len(entries[n].Terms) <= maxWriteTerms {
+			terms += len(entries[n].Terms)
+			n++
+		}
+		stored, err := x.store.IndexCalls(ctx, entries[:n])
+		if err != nil {
+			return err
+		}
+		if int(stored) < n { // the next run checks them again
+			for _, e := range entries[:n] {
+				x.Observe(e.Call)
+			}
+		}
+		entries = entries[n:]
+	}
+	return nil
 }

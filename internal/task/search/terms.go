@@ -25,6 +25,8 @@ import (
 const (
 	// maxText bounds each of a call's requests, answer and metadata in the index, in bytes.
 	maxText = 64 << 10
+	// maxWords bounds the distinct words of each of them. A table of numbers has far more than prose.
+	maxWords = 2000
 	// termLength gives a term 50 bits. Terms are stored, so their form must not change.
 	termLength = 10
 )
@@ -45,11 +47,18 @@ func words(text string) []string {
 	return strings.Fields(spaced.String())
 }
 
-// Terms returns the terms of some texts, sorted and without duplicates. It reads the first 64 KiB of each.
+// Terms returns the terms of some texts, sorted and without duplicates. It takes the first 2,000 distinct words
+// from the first 64 KiB of each.
 func Terms(texts ...string) []string {
 	var terms []string
 	for _, text := range texts {
+		distinct := map[string]bool{}
 		for _, word := range words(text[:min(len(text), maxText)]) {
+			if len(distinct) < maxWords {
+				distinct[word] = true
+			}
+		}
+		for word := range distinct {
 			digest := sha256.Sum256([]byte(word))
 			terms = append(terms, strings.ToLower(base32.StdEncoding.EncodeToString(digest[:])[:termLength]))
 		}

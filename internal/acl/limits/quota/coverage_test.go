@@ -28,7 +28,6 @@ const (
 	byDefaults   = "at most store.MaxCallDefaults small rows per workspace"
 	byFileRefs   = "a small row per reference to a file, which counts in its call"
 	bySchedules  = "at most 10,000 rows of about 24 KiB per workspace"
-	byWords      = "a term for each distinct word in at most 192 KiB of a call, whose text counts"
 	noGrowth     = "it adds no bytes that a client chooses"
 )
 
@@ -43,15 +42,14 @@ var exemptTables = map[string]string{
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
 	"call_tokens": byTasks, "daily_usage": "a small row per day, root caller and implementation, for 400 days",
 	"webhook_deliveries": "at most 100,000 small rows for each endpoint that an operator names",
-	"call_words":         byWords,
 	"schedules":          bySchedules,
 	"witnesses":          "a small row per commit, which the indexer removes within seconds",
 	"stored":             byCounts, "stored_upto": byDeployment,
 	"task_counts": "the counts of tasks", "kv_accounts": "the counts of keys", "workspace_bytes": "the counts of other kinds",
 }
 
-// countedTables are those whose counts the usage tests of package storetest check.
-var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_inputs", "call_state", "call_histories", "kv", "cards", "grants", "files"}
+// countedTables are those whose counts the usage tests of the store check.
+var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_inputs", "call_state", "call_histories", "kv", "cards", "grants", "files", "call_words"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{
@@ -68,7 +66,6 @@ var unguardedWrites = map[string]string{
 	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
 	"PinHistory":   "at most store.MaxPinned ids once per call, which count",
 	"SaveSchedule": bySchedules,
-	"IndexCalls":   byWords,
 	"WaitTask":     byWaits,
 	"LinkFile":     byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
@@ -121,7 +118,7 @@ func TestEveryWriteIsGuardedOrBounded(t *testing.T) {
 	}
 	declared := slices.Collect(maps.Keys(unguardedWrites))
 	for method := range methods(t, "*.go", "guarded") {
-		if ast.IsExported(method) {
+		if ast.IsExported(method) && method != "UnindexedCalls" { // the only read that the guard overrides
 			declared = append(declared, method)
 		}
 	}
@@ -163,7 +160,7 @@ func methods(t *testing.T, pattern, receiver string) map[string][]string {
 			}
 			all[f.Name.Name] = nil
 			for n := range ast.Preorder(f.Body) {
-				if s, ok := n.(*ast.SelectorExpr); ok && strings.HasPrefix(types.ExprString(s), f.Recv.List[0].Names[0].Name+".") {
+				if s, ok := n.(*ast.SelectorExpr); ok && len(f.Recv.List[0].Names) > 0 && strings.HasPrefix(types.ExprString(s), f.Recv.List[0].Names[0].Name+".") {
 					all[f.Name.Name] = append(all[f.Name.Name], s.Sel.Name)
 				}
 			}

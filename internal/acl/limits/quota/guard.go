@@ -45,14 +45,18 @@ func (m *Meter) ReserveEvents(ctx context.Context, workspace string, bytes, tota
 
 // HasRoom reports whether bytes of events fit by the last count. It reserves nothing, and does not block.
 func (m *Meter) HasRoom(workspace string, bytes int64) bool {
-	w := write{workspace, bytes, acceptedWork}
+	return m.fits(write{workspace, bytes, acceptedWork})
+}
+
+// fits reports whether a write fits by the last count.
+func (m *Meter) fits(w write) bool {
 	if m.exempt(w) {
 		return true
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	a := m.account(workspace)
-	return a.stored+a.unseen()+bytes <= m.room(w)
+	a := m.account(w.workspace)
+	return a.stored+a.unseen()+w.bytes <= m.room(w)
 }
 
 // CreateCall admits the retry of a stored request. The store looks for that before it asks for a decision.
