@@ -3,6 +3,7 @@
 import asyncio
 import base64
 import os
+import sys
 from collections.abc import Callable
 from typing import Annotated, TypedDict
 
@@ -424,3 +425,12 @@ async def test_burst_of_tokens_shares_a_write(monkeypatch):
     assert _speech._join(speech.batches.get_nowait()) == [("", "a")]
     # The rest follows although the model pauses.
     assert _speech._join(await speech.batches.get()) == [("", "bc"), ("reasoning", "hm"), ("", "d")]
+
+
+async def test_factory_may_name_a_type_that_only_the_type_checker_imports(world):
+    annotation = "Absent" if sys.version_info >= (3, 14) else "'Absent'"
+    names = {"graph": chain(reply=lambda _: {"messages": [("ai", "Hello.")]})}
+    exec(f"def build(config: {annotation}): return graph", names)
+    agent = await world.agent()
+    aether.langgraph.serve(agent, names["build"])
+    assert await (await (await world.user()).call(agent.address, "Hi.")).text() == "Hello."

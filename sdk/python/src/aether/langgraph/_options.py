@@ -2,6 +2,7 @@
 
 import contextlib
 import inspect
+import sys
 from collections.abc import AsyncIterator, Callable, Collection
 from typing import Any, TypeAlias
 
@@ -99,7 +100,7 @@ def _config_parameter(factory: Callable[..., Any]) -> str:
     """Returns the name of the parameter that takes the configuration, or ""."""
     wanted = [
         p
-        for p in inspect.signature(factory).parameters.values()
+        for p in _signature(factory).parameters.values()
         if p.kind not in (p.VAR_POSITIONAL, p.VAR_KEYWORD)
         and (p.default is p.empty or p.name == "config")
     ]
@@ -107,6 +108,14 @@ def _config_parameter(factory: Callable[..., Any]) -> str:
         names = ", ".join(p.name for p in wanted)
         raise InvalidArgument(f"a graph factory takes a RunnableConfig or nothing, not ({names})")
     return wanted[0].name if wanted else ""
+
+
+def _signature(factory: Callable[..., Any]) -> inspect.Signature:
+    if sys.version_info >= (3, 14):  # There, an annotation may have a name that is not imported.
+        import annotationlib
+
+        return inspect.signature(factory, annotation_format=annotationlib.Format.FORWARDREF)
+    return inspect.signature(factory)
 
 
 def _check_graph(graph: object, options: Options) -> None:
