@@ -29,6 +29,7 @@ export class StepRun extends ActivityWriter implements Step {
   /** False once it has used a key of the state that another step owns. */
   mayRetry: boolean = true;
   readonly #output: Output;
+  #held: (() => Promise<void>)[] | undefined;
 
   constructor(
     output: Output,
@@ -49,6 +50,20 @@ export class StepRun extends ActivityWriter implements Step {
 
   readonly writeFile = (file: Attachment, options: FileOptions = {}): Promise<void> => this.#write(() => this.#output.file(file, options, this.name));
 
+  /** Keeps further writes for the request that stores the step, so a reader sees them only if it is stored. */
+  holdOutput(): void {
+    this.#held ??= [];
+  }
+
+  /** Buffers the held writes, in the pass in which the step is stored. */
+  async releaseOutput(): Promise<void> {
+    for (const write of this.#held?.splice(0) ?? []) await write();
+  }
+
+  get holdsOutput(): boolean {
+    return this.#held !== undefined;
+  }
+
   /** Rejects a write. A program need not await one, so the rejection may go unheard. */
   refuse(): Promise<void> {
     const refusal: Deferred<void> = deferred();
@@ -61,6 +76,8 @@ export class StepRun extends ActivityWriter implements Step {
     if (this.ended) throw invalid(`the step "${this.name}" has ended, and cannot write`);
     if (this.signal.aborted && !this.isLate()) return this.refuse();
     this.wrote = true;
-    return write();
+    if (!this.#held) return write();
+    this.#held.push(write);
+    return Promise.resolve();
   }
 }

@@ -11,10 +11,11 @@ import type { Response } from "./bank.js";
 import { Bank, overloaded, playDirectly, readWithApprovals, stalls } from "./bank.js";
 import type { Random } from "./random.js";
 import { pick, seeded } from "./random.js";
-import { intercepted, Meter, Site } from "./sessions.js";
+import { collect, intercepted, Meter, Site } from "./sessions.js";
 
 const long: boolean = Boolean(process.env["AETHER_TEST_LONG"]);
 const conversations: number = Number(process.env["AETHER_TEST_CONVERSATIONS"] ?? (long ? 50 : 3));
+const toolResultType: string = "application/vnd.aether.tool-result+json";
 const noRetries = { maxRetries: 0 };
 
 /** Returns a line for each part of a request to the model. */
@@ -81,6 +82,27 @@ describe("the memory of an agent of the AI SDK", { concurrency: 6, timeout: 1_20
     await say("stop", "did it work?");
     await say("stop", "thanks");
     assert.deepEqual(bank.prompts, control.prompts);
+  });
+
+  test("has the error of an invalid tool call that the user saw before Stop", async () => {
+    const asked = deferred<void>();
+    const bank = new Bank([[0], () => new Promise(() => asked.resolve()), "Sorry."]);
+    await serve("invalid", bank);
+    const answer: Answer = await ask("invalid", "pay");
+    for await (const event of answer) if (event.mediaType === toolResultType) break;
+    await asked.promise;
+    await answer.cancel();
+    await say("invalid", "did it work?");
+    assert.match(linesOf(bank).join("\n"), /result 1.0 .*Invalid input/);
+  });
+
+  test("shows a result in the write that stores it, although its upload takes time", async () => {
+    const [bank, meter] = [new Bank([[5], "Paid."]), new Meter()];
+    const replica: Session = await serve("upload", bank, {}, meter);
+    bank.receipt = () => "x".repeat(replica.maxPayloadBytes);
+    const shown = (await collect(await ask("upload", "pay"))).filter((event) => event.mediaType === toolResultType);
+    const appended = meter.frames.flatMap((frame) => (frame.case === "appendTaskEvents" ? frame.value.events : []));
+    assert.deepEqual([shown.length, appended.filter((event) => event.mediaType === toolResultType).length], [1, 0]);
   });
 
   test("has the texts that two Stops in a row have cut off", async () => {

@@ -1,6 +1,7 @@
 import type { ModelMessage, ToolApprovalConfiguration, ToolApprovalStatus, ToolResultPart, ToolSet } from "ai";
 import type { Call } from "../call.js";
 import { reasonOf } from "../errors.js";
+import type { StepRun } from "../steprun.js";
 import type { Step } from "../steps.js";
 import { diagnostic } from "../text.js";
 import { decode, encode } from "./codec.js";
@@ -60,13 +61,16 @@ export class ToolSteps {
     };
   }
 
-  /** Reports the results that no step has: of denied and invalid tool calls, and of a provider's tools. It takes all messages of the call. */
+  /** Stores and then reports the results that no step has: of denied and invalid tool calls, and of a provider's tools. It takes all messages of the call. */
   async reportOthers(messages: readonly ModelMessage[]): Promise<void> {
     const results: ToolResultPart[] = partsOf(messages).filter((part) => part.type === "tool-result");
-    for (const { toolCallId, output } of results.slice(this.#resultsMet)) {
-      const reported: boolean = this.#reported.delete(toolCallId);
-      if (!reported) await this.call.toolResult(toolCallId, reportOf(output));
+    const others: ToolResultPart[] = results.slice(this.#resultsMet).filter(({ toolCallId }) => !this.#reported.delete(toolCallId));
+    if (others.length > 0 && this.call.contextId !== "") {
+      await this.call.step(`results ${this.#resultsMet}`, async (): Promise<void> => {
+        for (const result of others) await this.memory.saveResult(result);
+      });
     }
+    for (const { toolCallId, output } of others) await this.call.toolResult(toolCallId, reportOf(output));
     this.#resultsMet = results.length;
   }
 
@@ -78,7 +82,7 @@ export class ToolSteps {
       // The AI SDK reports an error of toModelOutput when it calls that itself.
       const output = await modelOutput(tool, id, input, outcome).catch((): undefined => undefined);
       if (output) await this.memory.saveResult({ type: "tool-result", toolCallId: id, toolName: name, output });
-      // The report comes last, so that it is stored together with the result.
+      (step as StepRun).holdOutput(); // Stop may follow the report, and the next call must then know the result.
       await step.toolResult(id, "output" in outcome ? excerpt(outcome.output) : new Error(outcome.reason));
       return encoded;
     };

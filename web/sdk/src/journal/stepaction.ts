@@ -208,6 +208,7 @@ export class StepAction implements Action {
       await this.#store(operation, result, content, { events, state: committed.state });
     };
     try {
+      if (step.holdsOutput) await step.releaseOutput();
       if (step.wrote && !seed) await run.output.flush();
       await (step.wrote && seed ? run.output.flushWith(store) : store([]));
       return result;

@@ -7,7 +7,7 @@ import contextlib
 import copy
 import dataclasses
 import math
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
 from typing import Protocol
 
 from .. import proto as pb
@@ -25,6 +25,9 @@ _MAX_BATCH = 256 << 10
 
 _MAX_LENT = 16 << 10
 """The bytes of output that another request may carry."""
+
+_MAX_HELD = 4 << 20
+"""The same for a request that stores a step with held output. The rest follows the step."""
 
 
 @dataclasses.dataclass(slots=True)
@@ -113,6 +116,10 @@ class Source:
         self.wrote = False
         self.copy: StepCopy | None = None
         """It also has what the end of the turn has rejected, in case the step still succeeds."""
+        self.held: list[Piece] = []
+        """The parts that wait for the write that stores the step."""
+        self.holds = False
+        """A step's further parts go to `held`, so a reader sees them only if the step is stored."""
 
     def keep(
         self, name: str, media_type: str, data: bytes, files: tuple[pb.FileRef, ...] = ()
@@ -203,7 +210,7 @@ class Output:
             source.keep(name, media_type, data)
             raise
         source.keep(name, media_type, data)
-        self._offer(Piece(name, media_type, bytearray(data), source.step))
+        self._offer_part(source, Piece(name, media_type, bytearray(data), source.step))
 
     async def file(
         self, source: Source, name: str, upload: Callable[[], Awaitable[pb.FileRef]]
@@ -219,7 +226,7 @@ class Output:
                 piece.files = (await upload(),)
             await self._admit(source)
         source.keep(name, piece.media_type, b"", piece.files)
-        self._offer(piece)
+        self._offer_part(source, piece)
 
     def enqueue(self, request: pb.UpstreamMessage) -> None:
         """Sends a request about the output, after the earlier output and before any later one."""
@@ -272,17 +279,23 @@ class Output:
         self._check_open()
 
     @contextlib.asynccontextmanager
-    async def lend(self) -> AsyncIterator[list[pb.StoredEvent]]:
+    async def lend(self, held: Sequence[list[Piece]] = ()) -> AsyncIterator[list[pb.StoredEvent]]:
         """As `flush`, but leaves the last events to a request that the block sends.
 
         They follow `offset`. If the block raises an error, the pump sends them instead.
+        They end with the `held` parts of steps, which the pump cannot take before the block.
         """
         if self._size > _MAX_LENT or self._count_batch(_MAX_LENT) < len(self._pieces):
             await self.flush()
         async with self._sending:
             self._check_open()
             fits = self._pieces and len(self._pieces[0].data) <= _MAX_LENT
-            self._lent = count = self._count_batch(_MAX_LENT) if fits else 0
+            count = self._count_batch(_MAX_LENT) if fits else 0
+            if any(held):
+                for parts in held:
+                    self.release(parts)
+                count = self._count_batch(_MAX_HELD)
+            self._lent = count
             if count:
                 self._live.begin_append()
             try:
@@ -292,6 +305,12 @@ class Output:
             self._take(count)
             self.offset += count
             self._rest_if_idle()
+
+    def release(self, held: list[Piece]) -> None:
+        """Moves the held parts of a step into the buffer."""
+        for piece in held:
+            self.add(piece)
+        held.clear()
 
     @contextlib.contextmanager
     def paused(self) -> Iterator[None]:
@@ -403,6 +422,12 @@ class Output:
                 await self.wait_for_room(always_yield=True)
         if not source.open:
             raise TurnEnded(f"the step {source.step!r} has ended")
+
+    def _offer_part(self, source: Source, piece: Piece) -> None:
+        if source.holds:
+            source.held.append(piece)
+        else:
+            self._offer(piece)
 
     def _offer(self, piece: Piece) -> None:
         (self.filter or self).add(piece)

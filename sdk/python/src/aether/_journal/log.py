@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from .. import proto as pb
 from .._calls.answer import operate
 from .._calls.hold import Hold
+from .._calls.output import Piece
 from .._calls.stepcopy import StepCopy
 from .._connection.query import query
 from .._connection.session import APPS, JOURNAL
@@ -38,6 +39,8 @@ class Unstored:
     showing: str
     output: StepCopy | None = None
     """Of a step that has succeeded."""
+    held: list[Piece] = dataclasses.field(default_factory=list)
+    """The step's parts that no reader may see before it is stored."""
 
 
 class Log:
@@ -135,6 +138,7 @@ class Log:
         step: pb.CallStep | None = None,
         state: Sequence[StateChange] = (),
         output: StepCopy | None = None,
+        held: Sequence[Piece] = (),
     ) -> None:
         last = entry
         if entry.kind == BEGIN and type_of(entry.id) in ("step", "child"):
@@ -145,7 +149,7 @@ class Log:
                 self.unstored.append(Unstored(part, None, (), self._showing()))
             self._appended += len(parts)
         self.order.apply(entry)
-        self.unstored.append(Unstored(last, step, state, self._showing(), output))
+        self.unstored.append(Unstored(last, step, state, self._showing(), output, [*held]))
         self._appended += 1
 
     def _showing(self) -> str:
@@ -173,15 +177,20 @@ class Log:
         return self._writer
 
     async def save_unordered(
-        self, step: pb.CallStep | None, state: Sequence[StateChange] = (), *, wrote: bool = True
+        self,
+        step: pb.CallStep | None,
+        state: Sequence[StateChange] = (),
+        *,
+        wrote: bool = True,
+        held: Sequence[Piece] = (),
     ) -> None:
         """Stores a step, state and the output that it `wrote`, in a call without an order."""
         if JOURNAL not in self._hold.connection.session.extensions:
-            await self._save_separately(step, state, wrote=wrote)
+            await self._save_separately(step, state, [*held], wrote=wrote)
             return
         op_id = f"step:{step.name}#0" if step else "put:#0"
         result = pb.JournalResult(failed=bool(step and step.failed), wrote=wrote)
-        self.append(Entry(kind=RESULT, id=op_id, result=result), step, state)
+        self.append(Entry(kind=RESULT, id=op_id, result=result), step, state, held=held)
         await self.flush()
 
     async def prepare_end(self) -> None:
@@ -260,13 +269,21 @@ class Log:
         return batch
 
     async def _save_separately(
-        self, step: pb.CallStep | None, state: Sequence[StateChange], *, wrote: bool
+        self,
+        step: pb.CallStep | None,
+        state: Sequence[StateChange],
+        held: list[Piece],
+        *,
+        wrote: bool,
     ) -> None:
         """Stores a step at a gateway without the extension."""
         if wrote:
             await self._hold.output.flush()
         for change in state:
             await change_state(self._hold, change)
+        if held:
+            self._hold.output.release(held)
+            await self._hold.output.flush()
         if step is not None:
             save = pb.SaveStep(step=step, offset=self._hold.output.offset)
             await self._hold.request(pb.UpstreamMessage(save_step=save))
@@ -282,7 +299,9 @@ class Log:
                     for item in batch:
                         if self._detached:
                             wrote = item.entry.result.wrote
-                            await self._save_separately(item.step, item.state, wrote=wrote)
+                            await self._save_separately(
+                                item.step, item.state, item.held, wrote=wrote
+                            )
                         self.unstored.popleft()
         except AetherError as error:
             self._rejection = error
@@ -323,7 +342,7 @@ class Log:
         change = self._change_of(batch)
         try:
             if any((item.step or item.state) and item.entry.result.wrote for item in batch):
-                async with self._hold.output.lend() as events:
+                async with self._hold.output.lend([item.held for item in batch]) as events:
                     change.events.extend(events)
                     await self._send_change(change)
             else:

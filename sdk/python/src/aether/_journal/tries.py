@@ -14,6 +14,7 @@ from .. import proto as pb
 from .._base import checks as check
 from .._base import threads
 from .._calls.files import content_limit
+from .._calls.output import Source
 from .._calls.stepcopy import StepCopy
 from .._calls.taskinfo import MAX_ATTEMPTS
 from .._messages.failure import leaves
@@ -280,7 +281,7 @@ class StepOperation(Operation):
         result = pb.JournalResult(wrote=step.source.wrote, size=len(data), data=details)
         try:
             state = self._changes.commit(step, result)
-            return await self._store(result, saved, state, step.source.copy)
+            return await self._store(result, saved, state, step.source)
         finally:
             step.source.copy = None
             self._changes.drop(step)
@@ -299,9 +300,10 @@ class StepOperation(Operation):
         result: pb.JournalResult,
         saved: pb.CallStep | None,
         state: list[StateChange],
-        output: StepCopy | None = None,
+        source: Source | None = None,
     ) -> pb.JournalResult:
         run = self._run
+        copy, held = (source.copy, source.held) if source else (None, [])
         if self._rehearsed and run.strict:
             self._rehearsed.note_end()
         if saved is not None:
@@ -310,10 +312,10 @@ class StepOperation(Operation):
         if run.ordered:
             result.at_ms = run.now_ms()
             self.observer.add_to(result)
-            run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state, output)
+            run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state, copy, held)
             await run.log.flush(inline=len(run.open) == 1)  # Concurrent steps share a write.
         elif saved is not None:
-            await run.log.save_unordered(saved, state, wrote=result.wrote)
+            await run.log.save_unordered(saved, state, wrote=result.wrote, held=held)
         return result
 
 

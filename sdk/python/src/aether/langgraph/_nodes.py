@@ -224,13 +224,14 @@ class Nodes:
     async def _save(self, node: Node, changes: list[StateChange]) -> None:
         await _written([node])
         held_back, node.held_back = node.held_back, []
+        node.step.source.holds = True
         for work in held_back:
             await work()
         name, node.step.source.open = node.step.name, False
         data = json.dumps(sorted(node.reported)).encode()
         step = pb.CallStep(name=name, media_type=JSON, data=data, tries=node.tries)
         step.duration_ms = round((time.monotonic() - node.started) * 1000)
-        await self.run.log.save_unordered(step, changes)
+        await self.run.log.save_unordered(step, changes, held=node.step.source.held)
         self.finished.add(name)
         self._reported.setdefault(name, set()).update(node.reported)
 

@@ -110,7 +110,12 @@ class Journal:
         """Stores a tool's result in its last form, which hooks may have changed."""
         self.history.add_result(part, final=True)
         step = self._count(f"result of {part.tool_name}", part.tool_call_id, self._round())
-        await self._run_with_records(step, report)
+
+        async def report_with_step() -> None:
+            self.call._source().holds = True
+            await report()
+
+        await self._run_with_records(step, report_with_step)
 
     async def step(
         self, name: str, ctx: RunContext[Any] | None, body: Callable[[], Awaitable[object]]

@@ -28,6 +28,8 @@ class Reporter(AbstractCapability[Any]):
         return WholeResponses(model, self._previews.write)
 
     async def after_node_run(self, ctx: RunContext[Any], *, node: Any, result: Any) -> Any:
+        if self._results:
+            await self._journal.history.flush()  # Stop may follow the first one that is shown.
         for part in sorted(self._results, key=lambda part: part.tool_call_id):
             await self._write_result(part)
         self._results.clear()
