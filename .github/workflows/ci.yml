@@ -14,11 +14,30 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  # `make test` promises to need only Go, so this job installs nothing else.
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          check-latest: true
+          cache: false
+      - run: make test
+
   check:
     strategy:
       fail-fast: false
       matrix:
-        targets: [check-sources workflow-check, test, test-setups]
+        targets: [check-sources workflow-check, test-all, test-setups]
     runs-on: ubuntu-24.04
     timeout-minutes: 75
     # The tests take their servers, Chromium and protoc from the packages of Debian 12.

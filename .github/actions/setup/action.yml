@@ -1,5 +1,5 @@
 name: Set up
-description: Installs Go and Node for the make targets
+description: Installs Go, Node and micromamba for the make targets
 runs:
   using: composite
   steps:
@@ -15,3 +15,7 @@ runs:
     - uses: actions/setup-node@v6
       with:
         node-version: 20
+    # The scripts fetch SeaweedFS, Helm and Docker Compose with it.
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
