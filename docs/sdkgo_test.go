@@ -90,11 +90,12 @@ func TestGoGuideShowsTheseFunctions(t *testing.T) {
 
 func TestGoGuideApproval(t *testing.T) {
 	t.Parallel()
-	user := openShop(t, map[string]client.CallHandler{"refund": refund})
-	var printed strings.Builder
-	must(t, approve(t.Context(), user, &printed))
-	if shown := block(t, goGuide, "text"); printed.String() != shown {
-		t.Errorf("the caller printed %q, and the guide shows %q", printed.String(), shown)
+	for _, user := range openShop(t, map[string]client.CallHandler{"refund": refund}).users {
+		var printed strings.Builder
+		must(t, approve(t.Context(), user, &printed))
+		if shown := block(t, goGuide, "text"); printed.String() != shown {
+			t.Errorf("the caller printed %q, and the guide shows %q", printed.String(), shown)
+		}
 	}
 }
 
@@ -105,35 +106,48 @@ func TestGoGuideRace(t *testing.T) {
 		_, err := fmt.Fprint(call, "80 EUR")
 		return err
 	}
-	user := openShop(t, map[string]client.CallHandler{"book": book, "inn": inn})
-	answer, err := user.Call(t.Context(), "tb::shop::book", "Oslo")
-	must(t, err)
-	_, err = answer.Text(t.Context())
-	if err == nil || !strings.Contains(err.Error(), "Book the inn?") {
-		t.Fatalf("got %v, want the question about the inn", err)
+	for _, user := range openShop(t, map[string]client.CallHandler{"book": book, "inn": inn}).users {
+		answer, err := user.Call(t.Context(), "tb::shop::book", "Oslo")
+		must(t, err)
+		_, err = answer.Text(t.Context())
+		if err == nil || !strings.Contains(err.Error(), "Book the inn?") {
+			t.Fatalf("got %v, want the question about the inn", err)
+		}
+		must(t, answer.Reply(t.Context(), "yes"))
+		_, err = answer.Text(t.Context())
+		must(t, err)
 	}
-	must(t, answer.Reply(t.Context(), "yes"))
-	_, err = answer.Text(t.Context())
-	must(t, err)
 }
 
-// openShop serves each handler as the pool tb::shop::NAME, and returns the client of a user.
-func openShop(t *testing.T, handlers map[string]client.CallHandler) *client.Client {
+// testShop is a gateway with the clients of two users.
+type testShop struct {
+	t       *testing.T
+	gateway *gatewaytest.Gateway
+	serving sync.WaitGroup
+	users   []*client.Client
+}
+
+// openShop serves each handler as the pool tb::shop::NAME.
+func openShop(t *testing.T, handlers map[string]client.CallHandler) *testShop {
 	t.Helper()
-	g := gatewaytest.Start(t)
-	var serving sync.WaitGroup
-	t.Cleanup(serving.Wait)
-	connect := func(identity client.Identity, token string) *client.Client {
-		c, err := client.Connect(gatewaytest.Within(t, 2*time.Minute), client.Options{Addr: g.Addr, Token: token, Identity: identity})
-		must(t, err)
-		t.Cleanup(func() { _ = c.Close(context.WithoutCancel(t.Context())) })
-		return c
-	}
+	shop := &testShop{t: t, gateway: gatewaytest.Start(t)}
+	t.Cleanup(shop.serving.Wait)
 	for name, handler := range handlers {
-		agent := connect(client.AgentReplica("shop", name), g.AgentToken("shop", name))
-		serving.Go(func() { _ = agent.Serve(t.Context(), handler, client.ServeResumable(), client.ServeStrict()) })
+		agent := shop.connect(client.AgentReplica("shop", name), shop.gateway.AgentToken("shop", name))
+		shop.serving.Go(func() { _ = agent.Serve(t.Context(), handler, client.ServeResumable(), client.ServeStrict()) })
 	}
-	return connect(client.User("alice", "cli"), g.UserToken("alice", "shop"))
+	for _, name := range []string{"alice", "bob"} {
+		shop.users = append(shop.users, shop.connect(client.User(name, "cli"), shop.gateway.UserToken(name, "shop")))
+	}
+	return shop
+}
+
+func (s *testShop) connect(identity client.Identity, token string) *client.Client {
+	s.t.Helper()
+	c, err := client.Connect(gatewaytest.Within(s.t, 2*time.Minute), client.Options{Addr: s.gateway.Addr, Token: token, Identity: identity})
+	must(s.t, err)
+	s.t.Cleanup(func() { _ = c.Close(context.WithoutCancel(s.t.Context())) })
+	return c
 }
 
 func must(t *testing.T, err error) {

@@ -8,6 +8,8 @@
   The columns of a table may have other widths.
 - The default HTTP address stands for that of the gateway that an earlier page has started.
 - The port 8000 stands for a free one, on which the page may start a server.
+
+A second user then repeats the page in a third terminal, with the programs that still run.
 """
 
 import contextlib
@@ -25,6 +27,11 @@ INSTALLATION = re.compile(r"^.*(pip install|npm ci).*\n", re.M)
 # Whether `gateway call` prints this line depends on how fast the agent starts.
 QUEUED = "gateway: the call is queued;"
 DEFAULT_HTTP = "127.0.0.1:8080"
+SECOND_USERS = {"alice": "bert", "ann": "eve"}
+FIRST_USER = re.compile(rf"\b({'|'.join(SECOND_USERS)})\b")
+# A block that replaces the running agent.
+RESTART = re.compile(r"kill (-9 )?\$agent")
+TEST_RUN = re.compile(r"pytest|--test")
 
 
 @dataclass(frozen=True)
@@ -59,12 +66,13 @@ def parse(page: str) -> list[Block]:
 
 
 class Reader:
-    """A reader with two terminals in one directory."""
+    """A reader with two terminals in one directory, and a third one for the second user."""
 
-    def __init__(self, directory: Path, first: Terminal, second: Terminal) -> None:
+    def __init__(self, directory: Path, first: Terminal, second: Terminal, third: Terminal) -> None:
         self.directory = directory
         self.first = first
         self.second = second
+        self._third = third
         self._real_ids: dict[str, str] = {}
         self._http = DEFAULT_HTTP
         self._own_port = free_address().rpartition(":")[2]
@@ -75,8 +83,7 @@ class Reader:
                 (self.directory / block.file_name).write_text(block.code)
 
     async def follow(self, page: str) -> None:
-        page = page.replace(DEFAULT_HTTP, self._http)
-        page = re.sub(r"\b8000\b", self._own_port, page)
+        page = self._with_real_addresses(page)
         self.save_files(page)
         for block in parse(page):
             if block.language == "sh" and block.is_followed:
@@ -87,6 +94,26 @@ class Reader:
                 (self.directory / "shown.yaml").write_text(block.code)
                 await self.check("$ bin/gateway config check --mode dev shown.yaml; echo $?\n…\n0")
 
+    async def repeat(self, page: str, *, saved_in: str = "") -> None:
+        """Follows a page again as a second user, who must get the same output.
+
+        `saved_in` is the text that has the page's files, if that is a longer one.
+        """
+        if not any(FIRST_USER.search(block.code) for block in parse(saved_in or page)):
+            return
+        files = self._with_real_addresses(saved_in or page)
+        page = _for_second_user(self._with_real_addresses(page))
+        for log in re.findall(r"^\$ cat (\S+)$", page, re.M):
+            (self.directory / log).write_text("")
+        self.save_files(_for_second_user(files))
+        self._real_ids.clear()
+        for block in parse(page):
+            if block.language == "sh" and RESTART.search(block.code):
+                await self.run(block.code)
+            elif block.language == "console" and not TEST_RUN.search(block.code):
+                await self.check(block.code, self._third)
+        self.save_files(files)
+
     async def run(self, script: str) -> None:
         self.first.type(script)
         await self.first.wait()
@@ -96,11 +123,12 @@ class Reader:
         if "gateway join" in script:
             await self.first.wait("joined as")
 
-    async def check(self, session: str) -> None:
+    async def check(self, session: str, shell: Terminal | None = None) -> None:
+        shell = shell or self.second
         for exchange in re.split(r"^\$ ", session, flags=re.M)[1:]:
             command, _, shown = exchange.partition("\n")
-            self.second.type(f"{{ {self._with_real_ids(command)}\n}} 2>&1\n")
-            output = await self.second.wait()
+            shell.type(f"{{ {self._with_real_ids(command)}\n}} 2>&1\n")
+            output = await shell.wait()
             printed = "\n".join(line for line in lines(output) if not line.startswith(QUEUED))
             for example, real in zip(UUID.findall(shown), UUID.findall(printed), strict=False):
                 self._real_ids.setdefault(example, real)
@@ -108,12 +136,20 @@ class Reader:
             pattern = re.sub(r"(\\ ){2,}", "  +", pattern)
             assert re.fullmatch(pattern, printed), f"$ {exchange}but it printed:\n{printed}"
 
+    def _with_real_addresses(self, page: str) -> str:
+        return re.sub(r"\b8000\b", self._own_port, page.replace(DEFAULT_HTTP, self._http))
+
     def _with_real_ids(self, text: str) -> str:
         return UUID.sub(lambda found: self._real_ids.get(found[0], found[0]), text)
+
+
+def _for_second_user(text: str) -> str:
+    return FIRST_USER.sub(lambda found: SECOND_USERS[found[0]], text)
 
 
 @contextlib.asynccontextmanager
 async def reader_in(directory: Path) -> AsyncIterator[Reader]:
     addr = free_address()
-    async with terminal(directory, addr) as first, terminal(directory, addr) as second:
-        yield Reader(directory, first, second)
+    async with contextlib.AsyncExitStack() as stack:
+        terminals = [await stack.enter_async_context(terminal(directory, addr)) for _ in range(3)]
+        yield Reader(directory, *terminals)

@@ -1,14 +1,18 @@
-"""The snippets of the SDK's guide and its reference, run as printed."""
+"""The snippets of the SDK's guide and of the reference pages, run as printed."""
 
 import ast
 import asyncio
 import inspect
+import json
+import os
 import re
+from subprocess import PIPE
 
 import pytest
 
 import aether
 from gateway import ROOT
+from page import DEFAULT_HTTP, parse
 from world import task_state, texts
 
 PAGES = "".join((ROOT / "docs" / part / "python.md").read_text() for part in ("build", "reference"))
@@ -18,6 +22,12 @@ SNIPPETS = {
     if (snippets := re.findall(r"```python\n(.*?)```", section, re.DOTALL))
 }
 BILLING = "ag::shop::billing::1"
+USERS = ("alice", "bob")
+
+
+def reference(page, language):
+    blocks = parse((ROOT / "docs/reference" / page).read_text())
+    return [block.code for block in blocks if block.language == language]
 
 
 async def run(snippet, names):
@@ -49,11 +59,11 @@ class Model:
 
 @pytest.fixture
 def shop(world, monkeypatch):
-    """Returns the tokens of the agent and of alice. The environment has the agent's."""
+    """Returns the tokens of the agent, alice and bob. The environment has the agent's."""
     agent = world.gateway.token(kind="agent", workspaces=["shop"], impl="billing", spec="1")
     monkeypatch.setenv("AETHER_ADDR", world.gateway.addr)
     monkeypatch.setenv("AETHER_TOKEN", agent)
-    return agent, world.gateway.token(kind="user", workspaces=["shop"], user="alice")
+    return agent, *(world.gateway.token(kind="user", workspaces=["shop"], user=u) for u in USERS)
 
 
 def test_every_snippet_has_a_test():
@@ -75,25 +85,54 @@ async def test_example_and_blocking_script(shop, monkeypatch, capsys):
     monkeypatch.setenv("AETHER_TOKEN", shop[1])
     await run(caller, {})
     await asyncio.to_thread(exec, SNIPPETS["Threads and scripts"][0], {"aether": aether})
+    monkeypatch.setenv("AETHER_TOKEN", shop[2])
+    await run(caller.replace("alice", "bob"), {})
     await names["client"].close()
     await serving
     answer = "Nothing for: What do I owe?"
-    assert capsys.readouterr().out == f"{answer}{answer}\n{answer}\n"
+    assert capsys.readouterr().out == f"{answer}{answer}\n{answer}\n{answer}{answer}\n"
 
 
 async def test_question(world, shop, capsys):
     handler, caller = SNIPPETS["Calls"]
     agent = await world.connect(identity=BILLING)
     serving = asyncio.create_task(run(handler, {"client": agent, "model": Model()}))
-    names = {
-        "client": await world.connect(user="alice", token=shop[1]),
-        "input": {"Which account?": "savings"}.get,
-    }
-    await run(caller, names)
-    assert capsys.readouterr().out == "Nothing for: savings"
-    assert await names["again"].text() == "Nothing for: savings"
+    for user, token in zip(USERS, shop[1:], strict=True):
+        names = {
+            "client": await world.connect(user=user, token=token),
+            "input": {"Which account?": f"savings of {user}"}.get,
+        }
+        await run(caller, names)
+        assert capsys.readouterr().out == f"Nothing for: savings of {user}"
+        assert await names["again"].text() == f"Nothing for: savings of {user}"
     await agent.close()
     await serving
+
+
+@pytest.mark.parametrize(("version", "audits"), [(1, 0), (2, 2)])
+async def test_step_of_a_later_version(world, version, audits):
+    [snippet], audited = reference("journal.md", "python"), []
+
+    async def handler(call):
+        await run(snippet, {"call": call, "audit": lambda: audited.append(call.id)})
+
+    agent = await world.serving(handler, resumable=True, strict=True, version=version)
+    for user in USERS:
+        await (await (await world.user(user)).call(agent.address, "Go.")).text()
+    assert len(set(audited)) == audits
+
+
+async def test_upload_with_curl(world, shop, tmp_path):
+    [command] = reference("files.md", "sh")
+    command = command.replace(DEFAULT_HTTP, world.gateway.http_addr).replace("/demo/", "/shop/")
+    await world.connect(identity=BILLING)
+    uploads = []
+    for user, token in zip(USERS, shop[1:], strict=True):
+        (tmp_path / "film.mp4").write_text(user)
+        options = {"cwd": tmp_path, "env": os.environ | {"TOKEN": token}}
+        curl = await asyncio.create_subprocess_shell(command, stdout=PIPE, **options)
+        uploads.append(json.loads((await curl.communicate())[0]))
+    assert uploads[0]["uri"] != uploads[1]["uri"]
 
 
 async def test_message_handler(world):

@@ -52,3 +52,4 @@ async def test_readme_agent_survives_a_crash_during_its_approval(program, tmp_pa
     async with reader_in(tmp_path) as reader:
         await reader.run("bin/gateway dev &\n")
         await reader.follow(example)
+        await reader.repeat(example)

@@ -34,6 +34,16 @@ RUN_ELSEWHERE = {
     "integrate/join.md": (1, "test/protocols/a2a/demonstration_test.go"),
     "integrate/protocol-example.md": (3, "docs/python_test.go"),
 }
+# The same for the programs of the reference pages.
+PROGRAMS = ("go", "js", "python", "ts", "tsx")
+REFERENCE = {
+    "a2a.md": (1, "test/protocols/a2a/reference_test.go"),
+    "identity-providers.md": (1, "web/sdk/test/snippets.test.ts"),
+    "journal.md": (1, "sdk/python/tests/test_docs.py"),
+    "python.md": (4, "sdk/python/tests/test_docs.py"),
+    "sdk-go.md": (3, "docs/sdkgoreference_test.go"),
+    "typescript.md": (3, "web/sdk/test/snippets.test.ts"),
+}
 
 
 def test_each_example_runs() -> None:
@@ -62,6 +72,20 @@ async def test_example(guide: str, program: str, tmp_path: Path) -> None:
     async with reader_in(tmp_path) as reader:
         await reader.follow(INDEX)
         await reader.follow(page + IN_BROWSER.get(guide, ""))
+        # An operator's procedure changes and counts the data of all users.
+        if not (ROOT / "docs/operate" / f"{guide}.md").exists():
+            await reader.repeat(page)
+
+
+def test_each_program_of_the_reference_runs() -> None:
+    counts = {
+        page.name: sum(block.language in PROGRAMS for block in parse(page.read_text()))
+        for page in ROOT.glob("docs/reference/*.md")
+    }
+    expected = {page: count for page, (count, _) in REFERENCE.items()}
+    assert {page: count for page, count in counts.items() if count} == expected
+    for page, (_, test) in REFERENCE.items():
+        assert page in (ROOT / test).read_text()
 
 
 async def test_tracing(program: str, tmp_path: Path) -> None:

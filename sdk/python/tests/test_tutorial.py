@@ -46,3 +46,4 @@ async def test_tutorial(program: str, tmp_path: Path) -> None:
                 await crash_during_the_answer(reader, section)
             else:
                 await reader.follow(section.replace(PAUSE, HOLD).replace(COMPOSE, STACK))
+                await reader.repeat(section, saved_in=PAGE.replace(PAUSE, HOLD))

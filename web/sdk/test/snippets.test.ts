@@ -1,46 +1,96 @@
-// The snippets of the README that are not whole programs.
+// The snippets of the README and the reference pages that are not whole programs.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { compileFunction } from "node:vm";
+import { AetherChatTransport } from "../src/ai/index.js";
 import type { Answer, Call, Session } from "../src/index.js";
-import { drop } from "../src/index.js";
+import { drop, retryAfter } from "../src/index.js";
 import { root } from "./server.js";
-import { Site } from "./sessions.js";
+import { Log, Site } from "./sessions.js";
 
-/** Runs a snippet with these variables. */
-function run(snippet: string, variables: Record<string, unknown>): Promise<void> {
-  return compileFunction(`return (async () => {${snippet}})();`, Object.keys(variables))(...Object.values(variables));
+/** Runs a snippet with these variables, which stand for its imports too. */
+function run<T = void>(snippet: string, variables: Record<string, unknown>): Promise<T> {
+  return compileFunction(`return (async () => {${snippet.replace(/^import .*$/gm, "")}})();`, Object.keys(variables))(...Object.values(variables));
 }
 
-test("the snippets of the README", { timeout: 120_000 }, async (t) => {
-  const page: string = readFileSync(join(root, "web/sdk/README.md"), "utf8");
-  const [streaming, booking, ...untested] = [...page.matchAll(/^```ts\n(.*?)^```$/gms)].map((match) => match[1]);
-  assert.ok(streaming && booking);
-  assert.deepEqual(untested, []);
+function snippetsOf(page: string, language: string = "ts"): string[] {
+  const text: string = readFileSync(join(root, page), "utf8");
+  return [...text.matchAll(/^```(\w*)\n(.*?)^```$/gms)].filter((match) => match[1] === language).map((match) => match[2] ?? "");
+}
+
+test("the snippets of the README and the reference, for two users", { timeout: 120_000 }, async (t) => {
+  const [streaming, booking, ...untested] = snippetsOf("web/sdk/README.md");
+  const [retrying, planning, chatting, ...untestedOfReference] = snippetsOf("docs/reference/typescript.md");
+  assert.ok(streaming && booking && retrying && planning && chatting);
+  assert.deepEqual([...untested, ...untestedOfReference], []);
   const site: Site = await Site.start();
   t.after(() => site.close());
-  const user: Session = await site.user("alice");
+  const users: Session[] = [await site.user("alice"), await site.user("bob")];
+  const inDemo = (snippet: string): string => snippet.replaceAll("::shop::", "::demo::");
 
-  await t.test("the user prints the answer twice", async () => {
-    const printed: string[] = [];
-    const print = (text: string): number => printed.push(text);
-    const model = { stream: (): string[] => ["Not", "hing."] };
-    await run(streaming, { agent: await site.agent("billing"), user, model, process: { stdout: { write: print } }, console: { log: print } });
-    assert.equal(printed.join(""), "Nothing.Nothing.");
+  await t.test("each user prints the answer twice", async () => {
+    const [serving = "", calling = ""] = streaming.split("\n\n");
+    await run(serving, { agent: await site.agent("billing"), model: { stream: (): string[] => ["Not", "hing."] } });
+    for (const user of users) {
+      const printed: string[] = [];
+      const print = (text: string): number => printed.push(text);
+      await run(calling, { user, process: { stdout: { write: print } }, console: { log: print } });
+      assert.equal(printed.join(""), "Nothing.Nothing.");
+    }
   });
 
   await t.test("the booking asks, books and cleans up", async () => {
     const hotel = { holdRoom: () => "80", holdSchema: { parse: (price: string) => ({ price: Number(price) }) }, book: (hold: unknown) => ({ booked: hold }) };
     await run(booking, { agent: await site.replica("booking"), drop, ...hotel });
-    const answer: Answer = await user.call("tb::demo::booking", "Oslo");
-    await assert.rejects(answer.text(), { message: "Book for 80?" });
-    await answer.reply("yes");
-    assert.deepEqual(await answer.json(), { booked: { price: 80 } });
+    for (const user of users) {
+      const answer: Answer = await user.call("tb::demo::booking", "Oslo");
+      await assert.rejects(answer.text(), { message: "Book for 80?" });
+      await answer.reply("yes");
+      assert.deepEqual(await answer.json(), { booked: { price: 80 } });
+    }
 
-    const rooms: Session = await site.replica("free-room");
-    const cleanUp: Call = await new Promise<Call>((resolve, reject) => void rooms.serve(resolve).catch(reject));
-    assert.equal(cleanUp.parentStatus, "completed");
+    const [rooms, cleanUps] = [await site.replica("free-room"), new Log<Call>()];
+    await rooms.serve(cleanUps.add);
+    assert.deepEqual((await cleanUps.first(2)).map((call) => call.parentStatus), ["completed", "completed"]);
   });
+
+  await t.test("the message handler retries while the model is busy", async () => {
+    const session: Session = await site.agent("model");
+    let requests: number = 0;
+    const fetch = async (_: string, { body }: { body: string }): Promise<Response> =>
+      ++requests % 2 === 1 ? new Response(null, { status: 429, headers: { "retry-after": "0.01" } }) : new Response(body.toUpperCase());
+    await run(retrying, { session, fetch, retryAfter, modelUrl: "" });
+    for (const user of users) assert.equal((await user.request(session.address, "hello")).text(), "HELLO");
+    assert.equal(requests, 4);
+  });
+
+  await t.test("the planner researches and mails for each user", async () => {
+    const mails = new Log<[string, string]>();
+    const sendMail = (facts: string, { idempotencyKey }: { idempotencyKey: string }): void => mails.add([facts, idempotencyKey]);
+    await (await site.replica("researcher")).serve((call) => call.write(`facts for ${call.user}`));
+    await run(inDemo(planning).replace("3_600_000", "1"), { agent: await site.replica("planner"), writeDraft: (text: string): string => text, sendMail });
+    for (const user of users) {
+      const answer: Answer = await user.call("tb::demo::planner", "sale");
+      await assert.rejects(answer.text(), { message: "Mail all customers?" });
+      await answer.reply("yes");
+      assert.equal(await answer.text(), "Done.");
+    }
+    assert.deepEqual(mails.items.map(([facts]) => facts), ["facts for alice", "facts for bob"]);
+    assert.equal(new Map(mails.items.map(([facts, key]) => [key, facts])).size, 2);
+  });
+
+  await t.test("the chat has only its user's history", async () => {
+    for (const session of users) {
+      await (await session.call("ag::demo::billing::1", session.address, { contextId: "chat-1" })).text();
+      const messages: { parts: { text?: string }[] }[] = await run(`${inDemo(chatting)}\nreturn messages;`, { session, AetherChatTransport });
+      assert.deepEqual(messages.map(({ parts }) => parts.map(({ text }) => text ?? "").join("")), [session.address, "Nothing."]);
+    }
+  });
+});
+
+test("the reference encodes a user's name as the gateway does", async () => {
+  const [encoding] = snippetsOf("docs/reference/identity-providers.md", "js");
+  assert.equal(await run(`${encoding}return userId;`, { name: "jö\u3000%20:*>\0" }), "jö%E3%80%80%2520%3A%2A%3E%00");
 });
