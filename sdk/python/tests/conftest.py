@@ -15,6 +15,8 @@ os.environ["OPENAI_AGENTS_DISABLE_TRACING"] = "1"
 if not os.environ.get("AETHER_TEST_INFRA") and not os.environ.get("AETHER_TEST_LONG"):
     collect_ignore = ["frameworks"]  # Only in make test-setups.
 
+SHIELDED_CANCELLATION = "CancelledError exception in shielded future"
+
 
 @pytest.fixture(scope="session")
 def program():
@@ -50,7 +52,8 @@ async def no_leaks():
         _, leaked = await asyncio.wait(tasks, timeout=30)
         assert not leaked
     gc.collect()
-    assert not problems
+    # Python 3.14 also reports the cancellation of a handler's own `shield(gather(...))`.
+    assert not [p for p in problems if p["message"] != SHIELDED_CANCELLATION]
 
 
 @pytest.fixture
