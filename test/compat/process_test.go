@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -63,15 +63,18 @@ var anyPorts = []string{"--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:
 
 func startGateway(t *testing.T, program, keyFile string, env []string, args ...string) *gateway {
 	t.Helper()
-	g := &gateway{program: program, keyFile: keyFile}
-	if !slices.Contains(args, "--grpc-addr") {
-		args = append(args, anyPorts...)
-	}
-	g.process = start(t, program, append(append([]string{}, settings...), env...), args...)
-	var err error
-	g.grpc, g.http, err = g.AwaitGateway()
-	check(t, err)
-	return g
+	return runGateway(t, prepareGateway(t, program, env, args...), keyFile)
+}
+
+func prepareGateway(t *testing.T, program string, env []string, args ...string) *testgateway.Gateway {
+	t.Helper()
+	return testgateway.Deployment{Program: program, Dir: t.TempDir(), Env: settings}.With(env...).NewGateway(t, args...)
+}
+
+func runGateway(t *testing.T, g *testgateway.Gateway, keyFile string) *gateway {
+	t.Helper()
+	check(t, g.Start())
+	return &gateway{process: &process{Child: g.Child}, program: g.Program, grpc: g.GRPC, http: g.HTTP, keyFile: keyFile}
 }
 
 func startDev(t *testing.T, program, dir string, env ...string) *gateway {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -27,6 +28,7 @@ type rollout struct {
 	db             *pgx.Conn
 	previous, next string // the programs
 	files          string
+	hosts          [2]*testgateway.Gateway // the ports and settings of the gateways
 	gateways       [2]*gateway
 	traffic        *traffic
 }
@@ -38,8 +40,9 @@ func TestTwoReleasesSideBySide(t *testing.T) {
 	r := &rollout{servers: newServers(t), t: t, previous: try(newest().gateway()).or(t), next: testservices.Gateway(t), files: t.TempDir()}
 	r.db = r.connect()
 	for i := range r.gateways {
-		port := testservices.FreePortRange(t, 2)
-		r.gateways[i] = r.start(r.previous, fmt.Sprint("127.0.0.1:", port), fmt.Sprint("127.0.0.1:", port+1))
+		// The gateways run as the Helm chart and the systemd unit run them.
+		r.hosts[i] = prepareGateway(t, r.previous, append(r.env(), "AETHER_FILES_URL="+r.files), "serve", "--migrate")
+		r.gateways[i] = runGateway(t, r.hosts[i], r.keyFile)
 	}
 	storeCalls(t, r.gateways[0], r.db, testtier.Size(200, 200_000))
 	finishApplications := r.beginApplications()
@@ -95,18 +98,13 @@ func (r *rollout) tables() []string {
 	return r.column("select tablename::text from pg_tables where schemaname = 'public'")
 }
 
-// start runs a gateway as the Helm chart and the systemd unit do.
-func (r *rollout) start(program, grpc, http string) *gateway {
-	env := append(r.env(), "AETHER_FILES_URL="+r.files)
-	return startGateway(r.t, program, r.keyFile, env, "serve", "--migrate", "--grpc-addr", grpc, "--http-addr", http)
-}
-
 func (r *rollout) replace(i int, program, step string) {
 	r.t.Helper()
 	g := r.gateways[i]
 	r.traffic.schedule(g)
 	g.terminate(r.t)
-	r.gateways[i] = r.start(program, g.grpc, g.http)
+	r.hosts[i].Program = program
+	r.gateways[i] = runGateway(r.t, r.hosts[i], r.keyFile)
 	// Clients spread their reconnects, so longestPause does not apply.
 	r.t.Logf("the slowest request around %s took %v", step, r.traffic.advance(step).Round(time.Millisecond))
 }
