@@ -36,10 +36,16 @@ func shopEffects() (effects []string) {
 		effects = append(effects, sdk+": question: scan", sdk+": child's question: scan")
 	}
 	for _, adapter := range adapters {
-		effects = append(effects, adapter+": pay", adapter+": ship")
-		for _, input := range []string{"look+a photo", "again", "hello", "buy", "paid", "shipped", "thanks"} {
-			effects = append(effects, adapter+": model after "+input)
-		}
+		effects = append(effects, chatEffects(adapter)...)
+	}
+	return effects
+}
+
+// chatEffects returns the side effects of an undisturbed run of [shop.beginChats] and [shop.finishChats].
+func chatEffects(adapter string) []string {
+	effects := []string{adapter + ": pay", adapter + ": ship"}
+	for _, input := range []string{"look+a photo", "again", "hello", "buy", "paid", "shipped", "thanks"} {
+		effects = append(effects, adapter+": model after "+input)
 	}
 	return effects
 }
@@ -89,7 +95,7 @@ func TestApplicationsWorkAcrossVersions(t *testing.T) {
 			equal(t, "output of the caller in "+sdk, s.order(t, sdk), []string{"Ship?", shopAnswers["question"], "a receipt"})
 		}
 	}
-	eachRelease(t, applications, func(t *testing.T, r *release) {
+	eachProgram(t, applications, func(t *testing.T, r *release) {
 		t.Run("released SDKs on dev", func(t *testing.T) {
 			t.Parallel()
 			exercise(t, startDev(t, testservices.Gateway(t), t.TempDir()), r.version)
@@ -118,35 +124,43 @@ func leaveCallsOpen(t *testing.T, r *release, g *gateway) any {
 	return open
 }
 
-// begin makes each kind of call, and reads those that ask up to their question. With each adapter, it
-// leaves one conversation idle, and one at the approval that follows a payment.
+// begin makes each kind of call, and reads those that ask up to their question.
 func (s *shop) begin(t *testing.T) openCalls {
 	t.Helper()
 	open := openCalls{IDs: map[string]string{}, Questions: map[string]uint64{}}
-	awaitQuestion := func(name string, answer *client.Answer) {
-		if got := read(s.user, answer); got.Code != client.CodeNeedsInput {
-			t.Fatalf("%s: got %+v, want a question", name, got)
-		}
-		open.Questions[name] = answer.Question()
-	}
 	for _, sdk := range sdks {
 		for request := range shopAnswers {
 			name := sdk + ": " + request
 			answer := try(s.user.Call(s.user.ctx, agentAddress(sdk), request, s.attachment(t, "order.txt", "ten desks"))).or(t)
 			open.IDs[name] = answer.ID
 			if strings.HasSuffix(request, "question") {
-				awaitQuestion(name, answer)
+				s.awaitQuestion(t, open, name, answer)
 			}
 		}
 	}
 	for _, adapter := range adapters {
-		s.expectText(t, adapter, s.chat(t, adapter, "idle", "look", s.attachment(t, "desk.png", "a photo")), "look+a photo")
-		s.expectText(t, adapter, s.chat(t, adapter, "purchase", "hello"), "hello")
-		answer := s.chat(t, adapter, "purchase", "buy")
-		open.IDs[adapter+": buy"] = answer.ID
-		awaitQuestion(adapter+": buy", answer)
+		s.beginChats(t, open, adapter)
 	}
 	return open
+}
+
+// beginChats leaves one conversation of an adapter idle, and one at the approval that follows a payment.
+func (s *shop) beginChats(t *testing.T, open openCalls, adapter string) {
+	t.Helper()
+	s.expectText(t, adapter, s.chat(t, adapter, "idle", "look", s.attachment(t, "desk.png", "a photo")), "look+a photo")
+	s.expectText(t, adapter, s.chat(t, adapter, "purchase", "hello"), "hello")
+	answer := s.chat(t, adapter, "purchase", "buy")
+	open.IDs[adapter+": buy"] = answer.ID
+	s.awaitQuestion(t, open, adapter+": buy", answer)
+}
+
+// awaitQuestion reads an answer up to its question, and adds that to open.
+func (s *shop) awaitQuestion(t *testing.T, open openCalls, name string, answer *client.Answer) {
+	t.Helper()
+	if got := read(s.user, answer); got.Code != client.CodeNeedsInput {
+		t.Fatalf("%s: got %+v, want a question", name, got)
+	}
+	open.Questions[name] = answer.Question()
 }
 
 // finish ends the open calls, continues the conversations, and checks that each side effect has
@@ -174,14 +188,25 @@ func (s *shop) finish(t *testing.T, open openCalls) {
 		}
 	}
 	for _, adapter := range adapters {
-		s.expectText(t, adapter, s.resume(t, open, adapter+": buy", "approve"), "hello,buy,paid,shipped")
-		s.expectText(t, adapter, s.chat(t, adapter, "purchase", "thanks"), "hello,buy,paid,shipped,thanks")
-		s.expectText(t, adapter, s.chat(t, adapter, "idle", "again"), "look+a photo,again")
+		s.finishChats(t, open, adapter)
 	}
-	got, want := slices.Concat(open.Effects, s.effects(t)), shopEffects()
+	s.expectEffects(t, open, shopEffects())
+}
+
+// finishChats gives the approval, and continues both conversations of an adapter.
+func (s *shop) finishChats(t *testing.T, open openCalls, adapter string) {
+	t.Helper()
+	s.expectText(t, adapter, s.resume(t, open, adapter+": buy", "approve"), "hello,buy,paid,shipped")
+	s.expectText(t, adapter, s.chat(t, adapter, "purchase", "thanks"), "hello,buy,paid,shipped,thanks")
+	s.expectText(t, adapter, s.chat(t, adapter, "idle", "again"), "look+a photo,again")
+}
+
+// expectEffects compares the side effects from before and after the upgrade with want, in any order.
+func (s *shop) expectEffects(t *testing.T, open openCalls, want []string) {
+	t.Helper()
+	got := slices.Concat(open.Effects, s.effects(t))
 	slices.Sort(got)
-	slices.Sort(want)
-	equal(t, "side effects", got, want)
+	equal(t, "side effects", got, slices.Sorted(slices.Values(want)))
 }
 
 // resume attaches to an open call. If that waits at a question, it replies with the id that the user

@@ -10,7 +10,7 @@ import (
 func TestReleasedClientWorks(t *testing.T) {
 	slow(t)
 	program := testservices.Gateway(t)
-	eachRelease(t, 0, func(t *testing.T, r *release) {
+	eachProgram(t, 0, func(t *testing.T, r *release) {
 		for mode, start := range map[string]func(t *testing.T) *gateway{
 			"dev":   func(t *testing.T) *gateway { return startDev(t, program, t.TempDir()) },
 			"serve": func(t *testing.T) *gateway { return newServers(t).serve(t, program) },

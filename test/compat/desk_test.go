@@ -74,9 +74,6 @@ func TestReleasedSchedulesAndCallbacksContinue(t *testing.T) {
 		s.expectText(t, "order", s.resume(t, open, "order", ""), "got 10 with ['gift wrap']")
 
 		eventually(t, "the schedule fires", func() bool { return slices.Contains(s.effects(t), "desk: report") })
-		got, want := slices.Concat(open.Effects, s.effects(t)), append([]string{link}, deskEffects...)
-		slices.Sort(got)
-		slices.Sort(want)
-		equal(t, "side effects", got, want)
+		s.expectEffects(t, open, append([]string{link}, deskEffects...))
 	})
 }

@@ -26,6 +26,11 @@ func exportGoAPI(tree, dir string) (string, error) {
 	if err := copyPublicGo(dir, tree); err != nil {
 		return "", err
 	}
+	return exportModule(dir)
+}
+
+// exportModule type-checks the module in dir, and returns a file with its export data.
+func exportModule(dir string) (string, error) {
 	file := filepath.Join(dir, "export")
 	_, err := runAPIDiff(dir, "-w", file, module)
 	return file, err
@@ -50,10 +55,10 @@ func runAPIDiff(dir string, args ...string) (string, error) {
 	return output(dir, tool, append([]string{"-m"}, args...)...)
 }
 
-// goBreaks lists the incompatible changes from a release to the module in dir.
-func goBreaks(t *testing.T, r *release, dir string) (breaks []string) {
+// goBreaks lists the incompatible changes from a release to the export data in a file.
+func goBreaks(t *testing.T, r *release, export string) (breaks []string) {
 	t.Helper()
-	for line := range strings.Lines(try(runAPIDiff(dir, "-incompatible", try(r.goAPI()).or(t), module)).or(t)) {
+	for line := range strings.Lines(try(runAPIDiff(scratch, "-incompatible", try(r.goAPI()).or(t), export)).or(t)) {
 		if line = strings.TrimSpace(line); !newRPC.MatchString(line) {
 			breaks = append(breaks, line)
 		}
@@ -73,9 +78,8 @@ func replaceInFile(t *testing.T, path, old, replacement string) {
 
 func TestGoAPIIsCompatible(t *testing.T) {
 	slow(t)
-	dir := t.TempDir()
-	check(t, copyPublicGo(dir, root))
-	eachRelease(t, 0, func(t *testing.T, r *release) { equal(t, "incompatible changes", goBreaks(t, r, dir), nil) })
+	export := try(exportGoAPI(root, t.TempDir())).or(t)
+	eachRelease(t, 0, func(t *testing.T, r *release) { equal(t, "incompatible changes", goBreaks(t, r, export), nil) })
 }
 
 func TestGoAPIGuardReportsBreaks(t *testing.T) {
@@ -86,7 +90,7 @@ func TestGoAPIGuardReportsBreaks(t *testing.T) {
 	stubs := filepath.Join(dir, "gen/aether/admin/v1/admin_grpc.pb.go")
 	replaceInFile(t, stubs, "func NewAdminClient(", "func (*adminClient) Added() {}\n\nfunc MakeAdminClient(")
 	replaceInFile(t, stubs, "type AdminClient interface {", "type AdminClient interface {\nAdded()")
-	equal(t, "incompatible changes", goBreaks(t, r, dir), []string{
+	equal(t, "incompatible changes", goBreaks(t, r, try(exportModule(dir)).or(t)), []string{
 		"- ./client.(*Client).PauseTask: removed",
 		"- ./gen/aether/admin/v1.NewAdminClient: removed",
 	})

@@ -150,7 +150,10 @@ func TestPilotGrowsIntoACluster(t *testing.T) {
 // The fixture has rows of every kind, and messages whose positions must stay valid.
 func TestReleasedDevDirectoryMovesWhole(t *testing.T) {
 	slow(t)
-	moved := fixtureMode{record: func(*testing.T, *release, string, filler) {}}
+	if *update {
+		t.Skip("another test is recording the fixture")
+	}
+	var moved fixtureMode
 	moved.open = func(t *testing.T, r *release, fixture string, by shift) *gateway {
 		data := restoreDirectory(t, r, filepath.Join(fixture, "data.zip"), by)
 		key := filepath.Join(data, "aether-dev.hs256")

@@ -1,9 +1,11 @@
 package compat
 
 import (
+	"crypto/sha256"
 	"crypto/x509"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -41,6 +43,7 @@ func TestReleasedNamesRemain(t *testing.T) {
 		"commands":   {commands, 0, []string{"tasks vanish", "vanish", "send --vanished=", "send -z", "version <1>", "dev --demo="}},
 		"config":     {configKeys, 0, []string{"streams.vanished"}},
 		"metrics":    {metrics, 0, []string{"aether_ready counter", `aether_sends_total{outcome="vanished"}`}},
+		"migrations": {migrationFiles, strictHandlers, []string{"postgres/043_call_words.sql 0000"}},
 		"python":     {pythonNames, pythonSDK, []string{"aether.Client.vanish", "aether.Client.send keyword vanished"}},
 		"routes":     {routes, 0, inventedRoutes},
 		"typescript": {typeScriptExports, 0, []string{"index.ts Receipt (value)", "index.ts Session.vanish"}},
@@ -143,6 +146,15 @@ func configKeys(t *testing.T, v version, _ []string) (names []string) {
 	return names
 }
 
+// migrationFiles returns "ENGINE/FILE SHA-256" for each migration, because a released one must not change.
+func migrationFiles(t *testing.T, v version, _ []string) (names []string) {
+	dir := os.DirFS(filepath.Join(try(v.tree()).or(t), "migrations"))
+	for _, file := range try(fs.Glob(dir, "*/*.sql")).or(t) {
+		names = append(names, fmt.Sprintf("%s %x", file, sha256.Sum256(try(fs.ReadFile(dir, file)).or(t))))
+	}
+	return names
+}
+
 func typeScriptExports(t *testing.T, v version, _ []string) []string {
 	check(t, nodeModules())
 	return lines(try(output(".", "node", "testdata/exports.mjs", filepath.Join(try(v.tree()).or(t), "web/sdk"))).or(t))
@@ -169,7 +181,9 @@ func TestReleasedConfigurationFileIsAccepted(t *testing.T) {
 	eachRelease(t, 0, func(t *testing.T, r *release) {
 		file := filepath.Join(t.TempDir(), "config.yaml")
 		check(t, copyFile(file, r.file("interfaces/config.yaml")))
-		check(t, accepts(t, r.version, file))
+		if r.runsPrograms() {
+			check(t, accepts(t, r.version, file))
+		}
 		check(t, accepts(t, current, file))
 
 		replaceInFile(t, file, "{address:", "{vanished:")

@@ -37,7 +37,7 @@ func (g *gateway) runPython(t *testing.T, v version, program string) {
 // that release. testdata/old_gateway.py has what works without calls.
 func TestPythonSDKWorksWithTheReleasedGateway(t *testing.T) {
 	slow(t)
-	eachRelease(t, 0, func(t *testing.T, r *release) {
+	eachProgram(t, 0, func(t *testing.T, r *release) {
 		program := "old_gateway.py"
 		if r.has(calls) {
 			program = "old_client.py"
@@ -55,7 +55,8 @@ func pythonNames(t *testing.T, v version, wanted []string) []string {
 
 // adapterNames is pythonNames for the adapters and aether.testing, which import other packages.
 func adapterNames(t *testing.T, v version, wanted []string) []string {
-	cmd := exec.CommandContext(t.Context(), try(frameworkPython()).or(t), "testdata/python_names.py", "aether.langgraph", "aether.pydantic_ai", "aether.testing")
+	cmd := exec.CommandContext(t.Context(), try(frameworkPython()).or(t), "testdata/python_names.py",
+		"aether.langgraph", "aether.openai_agents", "aether.pydantic_ai", "aether.testing")
 	cmd.Env, cmd.Stdin = []string{pythonPath(t, v)}, strings.NewReader(strings.Join(wanted, "\n"))
 	return lines(try(run(cmd)).or(t))
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // feature is something that not every release has.
@@ -26,6 +27,8 @@ const (
 	journals
 	// sideBySide: the release serves during and after the migrations of later ones.
 	sideBySide
+	// strictHandlers: strict handlers, their versions, held calls, and the adapter of the OpenAI Agents SDK.
+	strictHandlers
 )
 
 // releases lists every release, oldest first.
@@ -34,6 +37,7 @@ var releases = []*release{
 	newRelease("0.2.0", "c7019b13bb2a80251cd54798af2eb3a1c8a937d7", storedPools|calls|pythonSDK),
 	newRelease("0.3.0", "6a4096a426398583c88555a564ecf794d47af9cb", storedPools|calls|pythonSDK|applications),
 	newRelease("0.4.0", "9f88d0d96bdc1d1dcdc91b6d6492a65c41f64875", storedPools|calls|pythonSDK|applications|journals|sideBySide),
+	newRelease("0.5.0", "f1d728070c65c5026233b80bf7fefc3080d73c07", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers),
 }
 
 // newest is the release whose files -update records. Those of the others never change.
@@ -47,14 +51,21 @@ const releaseVariable = "COMPAT_RELEASE_DIR"
 // source and of its gateway.
 type version struct {
 	tree, gateway func() (string, error)
-	// shop builds testdata/shop with its SDKs.
-	shop func() (shopCommands, error)
+	// shop and depot build those directories of testdata with its SDKs.
+	shop, depot func() (shopCommands, error)
 }
 
 var current = version{
 	tree:    func() (string, error) { return root, nil },
 	gateway: testservices.BuildGateway,
-	shop:    sync.OnceValues(func() (shopCommands, error) { return buildShop(root, "./test/compat/testdata/shop", "current") }),
+	shop:    currentApplication("shop"),
+	depot:   currentApplication("depot"),
+}
+
+func currentApplication(name string) func() (shopCommands, error) {
+	return sync.OnceValues(func() (shopCommands, error) {
+		return buildApplication(name, root, "./test/compat/testdata/"+name, "current")
+	})
 }
 
 type release struct {
@@ -81,7 +92,7 @@ func newRelease(name, commit string, features feature) *release {
 	}
 	r.gateway = inTree(func(tree string) (string, error) { return build(tree, "./cmd/gateway", "gateway-"+name) })
 	r.client = inTree(r.buildClient)
-	r.shop = sync.OnceValues(r.buildShop)
+	r.shop, r.depot = r.application("shop"), r.application("depot")
 	r.goAPI = inTree(func(tree string) (string, error) { return exportGoAPI(tree, filepath.Join(scratch, "public-"+name)) })
 	return r
 }
@@ -102,6 +113,27 @@ func eachRelease(t *testing.T, with feature, test func(t *testing.T, r *release)
 			})
 		}
 	}
+}
+
+// runsPrograms reports whether this tier builds and runs the release's gateway and SDKs. CI has time for
+// those of the first and the newest release.
+func (r *release) runsPrograms() bool { return r == releases[0] || r == newest() || testtier.Long() }
+
+// needPrograms skips a test unless this tier runs the release's programs.
+func (r *release) needPrograms(t *testing.T) {
+	t.Helper()
+	if !r.runsPrograms() {
+		testtier.OnlyLong(t, "the programs of the first and the newest release")
+	}
+}
+
+// eachProgram is [eachRelease] for a test that runs the programs of a release.
+func eachProgram(t *testing.T, with feature, test func(t *testing.T, r *release)) {
+	t.Helper()
+	eachRelease(t, with, func(t *testing.T, r *release) {
+		r.needPrograms(t)
+		test(t, r)
+	})
 }
 
 func (r *release) extract() (string, error) {
@@ -144,15 +176,18 @@ func (r *release) buildClient(tree string) (string, error) {
 	return build(tree, "./oldclient", "client-"+r.name, "-tags="+tags)
 }
 
-func (r *release) buildShop() (shopCommands, error) {
-	tree, err := r.tree()
-	if err != nil {
-		return nil, err
-	}
-	if err := copyPaths(tree, "testdata", "shop"); err != nil {
-		return nil, err
-	}
-	return buildShop(tree, "./shop", r.name)
+// application returns a function that builds a directory of testdata with the release's SDKs, once.
+func (r *release) application(name string) func() (shopCommands, error) {
+	return sync.OnceValues(func() (shopCommands, error) {
+		tree, err := r.tree()
+		if err != nil {
+			return nil, err
+		}
+		if err := copyPaths(tree, "testdata", name); err != nil {
+			return nil, err
+		}
+		return buildApplication(name, tree, "./"+name, r.name)
+	})
 }
 
 func TestMissingHistoryIsExplained(t *testing.T) {

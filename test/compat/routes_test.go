@@ -54,6 +54,7 @@ func releasedRoutes(t *testing.T, g *gateway, v version) []string {
 		"calls POST", "calls/1 GET", "calls/1/events GET", "calls/1/questions/1 POST", "calls/1/messages POST", "calls/1/cancel POST",
 		"agents GET", "questions GET", "conversations GET", "conversations/1 GET", "conversations/1 PATCH", "conversations/1 DELETE",
 		"schedules GET", "schedules/1 GET", "schedules/1 PUT", "schedules/1 DELETE", "openai/models GET", "openai/chat/completions POST",
+		"schedules/1/run POST", "openai/models/carded GET",
 	} {
 		names = append(names, "http API "+apiPath+"/"+route)
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// This file builds and runs the programs in testdata/shop with the SDKs of any version.
+// This file builds and runs the programs in testdata/shop and testdata/depot with the SDKs of any version.
 
 // The agents of the shop are named for their SDK or adapter.
 var (
@@ -30,16 +30,18 @@ var frameworkPython = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	python := strings.TrimSpace(path)
-	_, err = run(testservices.Command(os.TempDir(), nil, python, "-c", "import langgraph.prebuilt, pydantic_ai"))
+	_, err = run(testservices.Command(os.TempDir(), nil, python, "-c", "import agents, langgraph.prebuilt, pydantic_ai"))
 	return python, err
 })
 
-// shopCommands are the command lines of the shop, by SDK.
+// shopCommands are the command lines of an application, by SDK.
 type shopCommands map[string][]string
 
-// buildShop builds the shop with the SDKs of a tree. pkg is the shop's Go package in that tree.
-func buildShop(tree, pkg, name string) (shopCommands, error) {
-	program, err := build(tree, pkg, "shop-"+name)
+// buildApplication builds a directory of testdata with the SDKs of a tree. pkg is its Go package in that
+// tree, and versionName distinguishes the programs from those of other trees.
+func buildApplication(application, tree, pkg, versionName string) (shopCommands, error) {
+	name, source := application+"-"+versionName, filepath.Join("testdata", application, application)
+	program, err := build(tree, pkg, name)
 	if err != nil {
 		return nil, err
 	}
@@ -47,11 +49,11 @@ func buildShop(tree, pkg, name string) (shopCommands, error) {
 	if err != nil {
 		return nil, err
 	}
-	script, err := filepath.Abs("testdata/shop/shop.py")
+	script, err := filepath.Abs(source + ".py")
 	if err != nil {
 		return nil, err
 	}
-	bundled, err := bundle(tree, "testdata/shop/shop.ts", filepath.Join(scratch, "shop-"+name+".mjs"))
+	bundled, err := bundle(tree, source+".ts", filepath.Join(scratch, name+".mjs"))
 	return shopCommands{"go": {program}, "python": {python, script}, "typescript": {node, bundled}}, err
 }
 

@@ -38,7 +38,7 @@ func (r *release) needsMigration(t *testing.T) bool {
 
 func TestUpgradeKeepsPendingJobs(t *testing.T) {
 	slow(t)
-	eachRelease(t, 0, upgradeWithPendingJobs)
+	eachProgram(t, 0, upgradeWithPendingJobs)
 }
 
 // upgradeWithPendingJobs sends one gateway of the release SIGTERM and the other SIGKILL, each
