@@ -38,7 +38,7 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	if err := p.checkRequirements(set); err != nil {
 		return m, err
 	}
-	all := p.applyRules(set, &m)
+	ofKind := p.applyRules(set, &m)
 	if c.Kind == "" {
 		// Another product's claim of the same name does not make a token invalid.
 		c.Kind = set.value(p.o.Claims.Kind)
@@ -49,9 +49,16 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	if err := allowKind(p.o.Kinds, c.Kind); err != nil {
 		return m, err
 	}
-	p.addWorkspaces(set, &m)
-	if all || c.Kind == KindOperator {
+	// A viewer reads the calls of all users, so what lets every employee into a workspace must not count for it.
+	switch {
+	case c.Kind == KindOperator, slices.Contains(c.Workspaces, AllWorkspaces):
 		c.Workspaces = []string{AllWorkspaces}
+	case c.Kind != KindViewer:
+		c.Workspaces = sortedSet(slices.Concat(c.Workspaces, p.o.Workspaces, p.claimedWorkspaces(set, &m)))
+	case ofKind != nil:
+		c.Workspaces = sortedSet(slices.Clone(ofKind.Workspaces))
+	default:
+		c.Workspaces = sortedSet(p.claimedWorkspaces(set, &m))
 	}
 	c.Roles = sortedSet(append(c.Roles, set.values(p.o.Claims.Roles)...))
 	switch c.Kind {
@@ -85,8 +92,8 @@ func (p *Provider) registered(set claimSet) (c Claims, err error) {
 	return c, cmp.Or(errs[:]...)
 }
 
-// applyRules adds what the matching rules grant. It reports whether one grants all workspaces.
-func (p *Provider) applyRules(set claimSet, m *Mapping) (all bool) {
+// applyRules adds what the matching rules grant. It returns the rule that has set the kind, or nil.
+func (p *Provider) applyRules(set claimSet, m *Mapping) (ofKind *Rule) {
 	c := &m.Claims
 	for i := range p.o.Rules {
 		r := &p.o.Rules[i]
@@ -95,16 +102,16 @@ func (p *Provider) applyRules(set claimSet, m *Mapping) (all bool) {
 		}
 		if r.Kind != "" {
 			c.Kind, c.Impl, c.Spec = r.Kind, r.Impl, r.Spec
+			ofKind = r
 		}
 		m.Rules = append(m.Rules, i+1)
 		c.Workspaces, c.Roles = append(c.Workspaces, r.Workspaces...), append(c.Roles, r.Roles...)
 	}
-	return slices.Contains(c.Workspaces, AllWorkspaces)
+	return ofKind
 }
 
-// addWorkspaces adds the provider's workspaces and those that the token names.
-func (p *Provider) addWorkspaces(set claimSet, m *Mapping) {
-	names := append(m.Claims.Workspaces, p.o.Workspaces...)
+// claimedWorkspaces returns the workspaces that the token names, and adds the claim's other values to m.Ignored.
+func (p *Provider) claimedWorkspaces(set claimSet, m *Mapping) (names []string) {
 	for _, value := range set.values(p.o.Claims.Workspaces) {
 		if name, ok := strings.CutPrefix(value, p.o.WorkspacePrefix); ok && address.ValidWorkspace(name) == nil {
 			names = append(names, name)
@@ -112,7 +119,7 @@ func (p *Provider) addWorkspaces(set claimSet, m *Mapping) {
 			m.Ignored = append(m.Ignored, value)
 		}
 	}
-	m.Claims.Workspaces = sortedSet(names)
+	return names
 }
 
 // user returns the user id of a token.

@@ -27,7 +27,7 @@ type ProviderOptions struct {
 	Claims        ClaimNames
 	// WorkspacePrefix selects the values of the workspaces claim, and is removed from them.
 	WorkspacePrefix string
-	// Workspaces are granted to every token.
+	// Workspaces are granted to every token but a viewer's.
 	Workspaces []string
 	// Require rejects the tokens that do not meet it.
 	Require Conditions

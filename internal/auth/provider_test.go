@@ -123,6 +123,17 @@ var ruled = ProviderOptions{
 	},
 }
 
+// staffed gives all staff workspaces in each of the three ways, and has viewers.
+var staffed = ProviderOptions{
+	Kinds: []string{KindUser, KindViewer}, Workspaces: []string{"demo2"}, Claims: ClaimNames{Workspaces: "teams", Kind: "kind"},
+	Rules: []Rule{
+		{When: Conditions{"groups": {"*"}}, Workspaces: []string{"before"}, Roles: []string{"staff"}},
+		{When: Conditions{"groups": {"desk"}}, Kind: KindViewer, Workspaces: []string{"demo"}},
+		{When: Conditions{"groups": {"trainees"}}, Kind: KindViewer},
+		{When: Conditions{"groups": {"*"}}, Workspaces: []string{"after"}},
+	},
+}
+
 func TestMapping(t *testing.T) {
 	t.Parallel()
 	groups := ProviderOptions{Claims: ClaimNames{Workspaces: "groups", Roles: "roles"}}
@@ -159,6 +170,11 @@ func TestMapping(t *testing.T) {
 		"a kind claim beside rules": {o: ruled, payload: `"kind": "operator", "": "operator"`, want: "user jo all "},
 		"half a condition":          {o: ruled, payload: `"groups": ["admins", "team-a"], "scope": "openid administer"`, want: "user jo all,teams member"},
 		"the first kind":            {o: ruled, payload: `"groups": "admins", "scope": "openid admin", "bot": true`, want: "operator  * "},
+		"a viewer by a rule":        {o: staffed, payload: `"groups": "desk", "teams": "own"`, want: "viewer  demo staff"},
+		"a viewer of nothing":       {o: staffed, payload: `"groups": "trainees", "teams": "own"`, err: ErrClaims},
+		"a viewer by a claim":       {o: staffed, payload: `"kind": "viewer", "groups": "g", "teams": "own"`, want: "viewer  own staff"},
+		"a claim without workspace": {o: staffed, payload: `"kind": "viewer", "groups": "g"`, err: ErrClaims},
+		"a user beside viewers":     {o: staffed, payload: `"groups": "g", "teams": "own"`, want: "user jo after,before,demo2,own staff"},
 		"all workspaces":            {o: ruled, payload: `"groups": "bots", "bot": true, "impl": "other"`, want: "service bot * "},
 	} {
 		m, err := mapper(t, tt.o).Map([]byte(`{"aud": "api", "sub": "jo", ` + tt.payload + `}`))
