@@ -177,7 +177,7 @@ func (c *backlogPurgeCmd) Run(p *program) error {
 
 type backlogReplayCmd struct {
 	From  *uint64 `placeholder:"POSITION" help:"Redeliver from this position."`
-	Since string  `placeholder:"DURATION" help:"Redeliver the messages sent within this duration, such as 1h."`
+	Since string  `placeholder:"WHEN" help:"Redeliver the messages sent after this time: a duration before now, such as 1h, or a time such as 2026-01-31T14:00:00Z."`
 	backlogAddress
 }
 
@@ -188,7 +188,7 @@ func (c *backlogReplayCmd) Run(p *program) error {
 	request := &adminv1.ReplayMailRequest{Address: c.Identity}
 	switch {
 	case (c.From != nil) == (c.Since != ""):
-		return usagef("specify exactly one of --from POSITION and --since DURATION")
+		return usagef("specify exactly one of --from POSITION and --since WHEN")
 	case c.From != nil:
 		request.Start = &adminv1.ReplayMailRequest_FromPosition{FromPosition: *c.From}
 	default:

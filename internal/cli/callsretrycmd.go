@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
@@ -75,21 +74,6 @@ func (c *callsRetryCmd) request() (*adminv1.RetryCallsRequest, error) {
 		r.ErrorContains = *c.Error
 	}
 	return r, cmp.Or(err, sinceErr, untilErr)
-}
-
-// timeFlag converts a time or a duration before now to Unix milliseconds, and nil to 0.
-func timeFlag(name string, text *string) (int64, error) {
-	if text == nil {
-		return 0, nil
-	}
-	if at, err := time.Parse(time.RFC3339, *text); err == nil {
-		return max(at.UnixMilli(), 1), nil
-	}
-	ms, err := sinceFlag(*text)
-	if err != nil || ms == 0 {
-		return 0, usagef("%s: %q is neither a duration such as 90m nor a time such as 2026-01-31T14:00:00Z", name, *text)
-	}
-	return ms, nil
 }
 
 // Run retries calls, and prints the result for each.

@@ -7,12 +7,11 @@ import (
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
-	"github.com/aether-gateway/gateway/internal/config"
 )
 
 type messageStatusCmd struct {
 	MessageID string `arg:"" name:"message-id" help:"The message id, from a receipt or a message."`
-	Since     string `placeholder:"DURATION" help:"Search the log this far back, for every message with the id. By default the gateway searches its memory, and then the whole log."`
+	Since     string `placeholder:"WHEN" help:"Search the log back to this time or by this duration, for every message with the id. By default the gateway searches its memory, and then the whole log."`
 	outputFlag
 	adminFlags
 }
@@ -62,15 +61,3 @@ func (c *messageStatusCmd) Run(p *program) error {
 
 // logTimeout is the minimum timeout of a command that reads the log.
 const logTimeout = 60 * time.Second
-
-// sinceFlag converts --since to Unix milliseconds; 0 means none.
-func sinceFlag(text string) (int64, error) {
-	if text == "" {
-		return 0, nil
-	}
-	d, err := config.ParseDuration(text)
-	if err != nil || d <= 0 {
-		return 0, usagef("--since: %q is not a positive duration", text)
-	}
-	return time.Now().Add(-d).UnixMilli(), nil
-}

@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -69,20 +68,6 @@ func warnOfMissingWorkspace(ctx context.Context, p *program, o *operator, name s
 	if err == nil && !slices.ContainsFunc(all, func(w *adminv1.Workspace) bool { return w.GetName() == name }) {
 		fmt.Fprintf(p.stderr, "gateway: warning: the workspace %.64q does not exist\n", name)
 	}
-}
-
-// dayFlag parses a date, a time or a duration before now, and returns Unix milliseconds; 0 for "".
-func dayFlag(name, text string) (int64, error) {
-	for _, layout := range []string{time.DateOnly, time.RFC3339} {
-		if at, err := time.Parse(layout, text); err == nil {
-			return at.UnixMilli(), nil
-		}
-	}
-	ms, err := sinceFlag(text)
-	if err != nil {
-		return 0, usagef("%s: %q is neither a date such as 2026-01-31 nor a duration such as 7d", name, text)
-	}
-	return ms, nil
 }
 
 // sumDays returns one row for each name, in order.

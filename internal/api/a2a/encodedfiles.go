@@ -43,7 +43,7 @@ func acceptAnyBase64(r *http.Request, isREST, isLegacy bool) {
 	}
 	body, _ := io.ReadAll(r.Body) // the frontend has read it into memory
 	if mayHaveOtherBase64(body, path[len(path)-1]) {
-		body = standardise(body, path)
+		body = standardise(body, path, func(text string) (any, error) { return media.DecodeBase64(text) })
 	}
 	r.Body = &unread{body}
 }
@@ -68,13 +68,13 @@ func mayHaveOtherBase64(body []byte, member string) bool {
 	}
 }
 
-// standardise converts the base64 at a path. It leaves malformed values for the library to report.
-func standardise(value json.RawMessage, path []string) json.RawMessage {
+// standardise converts the strings at a path. It leaves malformed values for the library to report.
+func standardise(value json.RawMessage, path []string, convert func(string) (any, error)) json.RawMessage {
 	var converted any
 	switch {
 	case len(path) == 0:
 		text := decoded[string](value)
-		data, err := media.DecodeBase64(text)
+		data, err := convert(text)
 		if err != nil || text == "" {
 			return value
 		}
@@ -85,7 +85,7 @@ func standardise(value json.RawMessage, path []string) json.RawMessage {
 			return value
 		}
 		for i := range items {
-			items[i] = standardise(items[i], path[1:])
+			items[i] = standardise(items[i], path[1:], convert)
 		}
 		converted = items
 	default:
@@ -93,7 +93,7 @@ func standardise(value json.RawMessage, path []string) json.RawMessage {
 		if members[path[0]] == nil {
 			return value
 		}
-		members[path[0]] = standardise(members[path[0]], path[1:])
+		members[path[0]] = standardise(members[path[0]], path[1:], convert)
 		converted = members
 	}
 	var encoded bytes.Buffer

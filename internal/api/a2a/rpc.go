@@ -6,10 +6,14 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
+
+	"github.com/aether-gateway/gateway/internal/base/isotime"
 )
 
 // rpcHead has the members of a JSON-RPC request that the library does not pass on as they are.
@@ -17,19 +21,37 @@ type rpcHead struct {
 	ID     json.RawMessage `json:"id"`
 	Method string          `json:"method"`
 	Params *struct {
-		Status string `json:"status"`
+		Status string          `json:"status"`
+		After  json.RawMessage `json:"statusTimestampAfter"`
 	} `json:"params"`
 }
 
 // readHead returns the head of a request. The library reports a malformed one. readHead adds the
-// optional member params, which the library requires.
+// optional member params, which the library requires, and converts [afterParam].
 func readHead(r *http.Request) (head rpcHead) {
 	body, _ := io.ReadAll(r.Body) // the frontend has read it into memory
 	if json.Unmarshal(body, &head) == nil && head.Method != "" && head.Params == nil {
 		body = append(body[:bytes.LastIndexByte(body, '}')], `,"params":{}}`...)
 	}
+	if head.Params != nil && head.Params.After != nil {
+		body = standardise(body, []string{"params", afterParam}, func(text string) (any, error) { return isotime.Parse(text, nil) })
+	}
 	r.Body = &unread{body}
 	return head
+}
+
+// afterParam is the time in a list's filter. The library takes it only in RFC 3339.
+const afterParam = "statusTimestampAfter"
+
+// withStandardTime returns the query of a URL with [afterParam] in that form. The library reports a malformed time.
+func withStandardTime(u *url.URL) string {
+	query := u.Query()
+	after, err := isotime.Parse(query.Get(afterParam), nil)
+	if err != nil {
+		return u.RawQuery
+	}
+	query.Set(afterParam, after.UTC().Format(time.RFC3339Nano))
+	return query.Encode()
 }
 
 // unread is a body that frees its memory at its end, because the response may last for long.

@@ -2,6 +2,7 @@ package a2a_test
 
 import (
 	"net/http"
+	"net/url"
 	"slices"
 	"testing"
 
@@ -59,4 +60,14 @@ func TestParamsAreOptionalAndAStatusMustBeKnown(t *testing.T) {
 	s.expect("unspecified", request{body: rpc("ListTasks", `{"status":"TASK_STATE_UNSPECIFIED"}`)}, http.StatusOK, `"tasks"`)
 	s.expect("JSON-RPC", request{body: rpc("ListTasks", `{"status":"done"}`)}, http.StatusOK, "-32602")
 	s.expect("HTTP+JSON", request{method: "GET", path: a2atest.Path + "tasks?status=done"}, http.StatusBadRequest, "not a task state")
+}
+
+func TestAListTakesEveryFormOfATime(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	for _, at := range []string{"2999-01-31T09:00:00+0100", "2999-W05-4T09Z"} {
+		s.expect(at, request{body: rpc("ListTasks", `{"statusTimestampAfter":"`+at+`"}`)}, http.StatusOK, `"totalSize":0`)
+		s.expect(at, request{method: "GET", path: a2atest.Path + "tasks?statusTimestampAfter=" + url.QueryEscape(at)}, http.StatusOK, `"totalSize":0`)
+	}
+	s.expect("no offset", request{method: "GET", path: a2atest.Path + "tasks?statusTimestampAfter=2999-01-31T09:00"}, http.StatusBadRequest, "INVALID_ARGUMENT")
 }

@@ -78,6 +78,8 @@ func TestAScheduleStoresOrdinarySpellingsInThePlainForm(t *testing.T) {
 	put(`"every":3600.0`).Want(200, "every=3600")
 	put(`"at":"2999-01-31 09:00:00.250000+02:00"`).Want(200, "at=2999-01-31T07:00:00.25Z")
 	put(`"at":"2999-01-31 09:00:00","timezone":"Asia/Tokyo"`).Want(200, "at=2999-01-31T00:00:00Z", "timezone=")
+	put(`"at":"2999-01-31T09:00:00+0100"`).Want(200, "at=2999-01-31T08:00:00Z")
+	put(`"at":"2999-01-31T09:00","timezone":"Asia/Tokyo"`).Want(200, "at=2999-01-31T00:00:00Z")
 	put(`"at":"2999-01-31 09:00:00"`).Want(400, "error.field=at")
 }
 

@@ -2,6 +2,7 @@ package schedule
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	cron "github.com/netresearch/go-cron"
 
+	"github.com/aether-gateway/gateway/internal/base/isotime"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -50,13 +52,15 @@ func ParseTiming(expression, at, timezone string, every int64) (Timing, error) {
 		}
 		return t, nil
 	}
-	at = strings.Replace(at, " ", "T", 1)
-	moment, err := time.Parse(time.RFC3339, at)
-	if err != nil && timezone != "" {
-		moment, err = time.ParseInLocation("2006-01-02T15:04:05", at, zone)
+	if timezone == "" {
+		zone = nil
 	}
-	if err != nil || moment.UTC().Year() > 9999 {
-		return t, wireerr.InvalidField("at", "it must be a time such as 2030-01-31T09:00:00Z; one without an offset needs timezone")
+	moment, err := isotime.Parse(at, zone)
+	switch {
+	case errors.Is(err, isotime.ErrNoOffset):
+		return t, wireerr.InvalidField("at", "%v; add one, or set timezone", err)
+	case err != nil || moment.UTC().Year() > 9999:
+		return t, wireerr.InvalidField("at", "%v", isotime.ErrInvalid)
 	}
 	t.AtMS = max(moment.UnixMilli(), 1)
 	return t, nil
