@@ -10,6 +10,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"log/slog"
 	"mime"
 	"net/http"
@@ -112,6 +113,10 @@ func (x *agentRequest) Write(p []byte) (int, error) {
 	if x.replaced {
 		return len(p), nil
 	}
+	if string(p) == httpapi.KeepAliveComment { // the library gives each event a random id
+		_, err := io.WriteString(x.ResponseWriter, httpapi.KeepAliveClearingID)
+		return len(p), err
+	}
 	// The library writes the data of an event at once. A stream holds no task after its first event.
 	if bytes.HasPrefix(p, []byte("data:")) && x.snapshot.Swap(false) {
 		defer x.caller.Release()
@@ -158,7 +163,7 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request, target address
 		writeError(w, false, http.StatusBadRequest, a2a.NewError(a2a.ErrVersionNotSupported, fmt.Sprintf("HTTP+JSON is not served in version %.16q; %s", version, versionHint)))
 	case rest != "":
 		path, _ := url.PathUnescape("/" + rest) // the server has parsed it before
-		r.URL = &url.URL{Path: path, RawPath: "/" + rest, RawQuery: r.URL.RawQuery}
+		r.URL = &url.URL{Path: path, RawPath: "/" + rest, RawQuery: withStandardTime(r.URL)}
 		x.badStatus = checkStatus(r.URL.Query().Get("status"))
 		s.rest.ServeHTTP(x, r)
 	case version == a2av0.Version:

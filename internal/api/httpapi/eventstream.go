@@ -11,11 +11,23 @@ import (
 // EventStreamType is the media type of server-sent events.
 const EventStreamType = "text/event-stream"
 
-// EventStream writes server-sent events, and a comment every [KeepAlive]. A write that fails ends the
+// The keep-alives of event streams. Each ends with a blank line, or a client that splits the stream there would
+// drop the next event as part of a comment. Once an event has had an id, httpx-sse yields an event at every blank line.
+const (
+	// KeepAliveComment is for a stream that has had no id.
+	KeepAliveComment = ": keep-alive\n\n"
+	// KeepAliveClearingID is for a protocol that allows no further events. It clears the reader's last id.
+	KeepAliveClearingID = ": keep-alive\nid:\n\n"
+	// keepAliveEvent leaves the last id, from which an EventSource continues.
+	keepAliveEvent = "event: keep-alive\ndata: {}\n\n"
+)
+
+// EventStream writes server-sent events, and a keep-alive every [KeepAlive]. A write that fails ends the
 // request's context, so its methods return no errors.
 type EventStream struct {
-	mu sync.Mutex
-	w  http.ResponseWriter
+	mu     sync.Mutex
+	w      http.ResponseWriter
+	filler string // the next keep-alive
 
 	closed    chan struct{}
 	keepAlive sync.WaitGroup
@@ -25,7 +37,7 @@ type EventStream struct {
 func NewEventStream(w http.ResponseWriter) *EventStream {
 	setContentType(w.Header(), EventStreamType+"; charset=utf-8")
 	w.Header().Set("X-Accel-Buffering", "no") // nginx would hold the events back
-	s := &EventStream{w: w, closed: make(chan struct{})}
+	s := &EventStream{w: w, filler: KeepAliveComment, closed: make(chan struct{})}
 	s.flush()
 	s.keepAlive.Go(func() {
 		tick := time.NewTicker(KeepAlive)
@@ -35,7 +47,7 @@ func NewEventStream(w http.ResponseWriter) *EventStream {
 			case <-s.closed:
 				return
 			case <-tick.C:
-				s.SendText(": keep-alive\n") // after a blank line, httpx-sse would yield an empty event
+				s.sendKeepAlive()
 			}
 		}
 	})
@@ -53,6 +65,7 @@ func (s *EventStream) Send(name, id string, data any) {
 	_ = encodeJSON(s.w, data)
 	if id != "" { // it follows the data, so that a reader who has the id of a cut event also has its data
 		fmt.Fprintf(s.w, "id: %s\n", id)
+		s.filler = keepAliveEvent
 	}
 	fmt.Fprintln(s.w)
 	s.flush()
@@ -66,9 +79,16 @@ func (s *EventStream) SendText(lines string) {
 	s.flush()
 }
 
+func (s *EventStream) sendKeepAlive() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	fmt.Fprint(s.w, s.filler)
+	s.flush()
+}
+
 func (s *EventStream) flush() { _ = http.NewResponseController(s.w).Flush() }
 
-// Close ends the comments.
+// Close ends the keep-alives.
 func (s *EventStream) Close() {
 	close(s.closed)
 	s.keepAlive.Wait()

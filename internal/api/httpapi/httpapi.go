@@ -31,7 +31,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// KeepAlive is how often a silent event stream sends a comment.
+// KeepAlive is how often a silent event stream sends a keep-alive.
 const KeepAlive = 15 * time.Second
 
 // Options configure a [Frontend].

@@ -32,7 +32,7 @@ type earlyStream struct {
 }
 
 // fillers are the keep-alives of each media type.
-var fillers = map[string]string{eventsType: ": keep-alive\n\n", jsonType: "\n"}
+var fillers = map[string]string{eventsType: httpapi.KeepAliveComment, jsonType: "\n"}
 
 // bodyKind is how a response continues a stream that has begun.
 type bodyKind int

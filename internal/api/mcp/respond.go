@@ -77,7 +77,7 @@ func copyEvents(ctx context.Context, w http.ResponseWriter, request []byte, even
 			case <-done:
 				return
 			case <-tick.C:
-				out.insert([]byte(": keep-alive\n"))
+				out.insert([]byte(httpapi.KeepAliveClearingID)) // MCP clients resume from the last id that was not empty
 			}
 		}
 	})
