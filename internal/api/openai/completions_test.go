@@ -91,11 +91,26 @@ func TestAStreamHasTheSameMessageAsAWholeResponse(t *testing.T) {
 	}
 }
 
-func TestLangChainJSGetsAFailureThatItDoesNotRetry(t *testing.T) {
+func TestEachClientGetsAFailureThatItDoesNotRetry(t *testing.T) {
 	t.Parallel()
 	ann := start(t).Serve().User("ann")
-	for userAgent, status := range map[string]int{"langchainjs-openai/1.0.0 (node/v20; linux; x64)": 400, "OpenAI/JS 6.0.0": 424} {
-		ann.With("User-Agent", userAgent).Post(completions, chat("fail")).Want(status, "error.code=call_failed", "error.message=out of ink")
+	for _, c := range []struct {
+		header, value string
+		status        int
+		typeInStream  string
+	}{
+		{"User-Agent", "langchainjs-openai/1.0.0 (node/v20; linux; x64)", 400, "agent_error"},
+		{"User-Agent", "OpenAI/JS 5.12.2", 400, "agent_error"}, // also @langchain/openai 0.6
+		{"X-Stainless-Lang", "js", 400, "agent_error"},
+		{"User-Agent", "ai/6.0.0 ai-sdk/provider-utils/4.0.0 runtime/node.js/20", 424, "invalid_request_error"},
+		{"User-Agent", "OpenAI/Python 2.0.0", 424, "agent_error"},
+	} {
+		client := ann.With(c.header, c.value)
+		client.Post(completions, chat("fail")).Want(c.status, "error.code=call_failed", "error.message=out of ink")
+		last := client.Post(completions, streamed(chat("fail"))).Until("error.message")
+		if last.At("error.type") != c.typeInStream || last.At("error.code") != "call_failed" {
+			t.Errorf("%s: the stream ends with %s", c.value, last.JSON)
+		}
 	}
 }
 

@@ -57,7 +57,7 @@ func complete(w http.ResponseWriter, r *http.Request) error {
 	c.caller.Release()
 	w.Header().Set(callHeader, c.callID)
 	if c.stream {
-		c.respondInChunks(r.Context(), w)
+		c.respondInChunks(r.Context(), w, failureType(r))
 	} else {
 		c.respondWhole(r.Context(), w, failureStatus(r))
 	}
@@ -70,12 +70,22 @@ func (c *completion) emptyResponse(object string) response {
 }
 
 // failureStatus returns a status after which the client does not repeat its request, which could run the agent again.
-// All clients repeat it after a 5xx, and LangChain.js also after 424.
+// All clients repeat it after a 5xx, and LangChain.js also after 424. Before its version 1, LangChain.js sends only
+// the headers of OpenAI's JavaScript SDK.
 func failureStatus(r *http.Request) int {
-	if strings.Contains(r.UserAgent(), "langchainjs") {
+	if r.Header.Get("X-Stainless-Lang") == "js" || strings.Contains(r.UserAgent(), "OpenAI/JS") || strings.Contains(r.UserAgent(), "langchainjs") {
 		return http.StatusBadRequest
 	}
 	return http.StatusFailedDependency
+}
+
+// failureType does the same for a stream. It returns the type of its error, or "" for the error's own. The AI SDK
+// derives a status from the type of an error that precedes all output, and takes an unknown one for 500.
+func failureType(r *http.Request) string {
+	if strings.Contains(r.UserAgent(), "ai-sdk/") {
+		return invalidRequest
+	}
+	return ""
 }
 
 // respondWhole reports each error with errorStatus.
@@ -140,9 +150,13 @@ func statusOf(call *httpapi.Call) *aetherv1.StoredEvent {
 }
 
 // respondInChunks never ends quietly, because clients would take half an answer for a whole one.
-func (c *completion) respondInChunks(ctx context.Context, w http.ResponseWriter) {
+func (c *completion) respondInChunks(ctx context.Context, w http.ResponseWriter, errorType string) {
 	stream := httpapi.NewEventStream(w)
 	defer stream.Close()
+	fail := func(f failure) {
+		f.Error.Type = cmp.Or(errorType, f.Error.Type)
+		stream.Send("", "", f)
+	}
 	chunk := c.emptyResponse("chat.completion.chunk")
 	sendChunk := func(choices []choice) {
 		chunk.Choices = choices
@@ -156,13 +170,13 @@ func (c *completion) respondInChunks(ctx context.Context, w http.ResponseWriter)
 	a.send(delta{Role: "assistant", Content: c.results})
 	status, err := c.follow(ctx, a)
 	if err != nil {
-		stream.Send("", "", failureOf(wireerr.From(err)))
+		fail(failureOf(wireerr.From(err)))
 		c.stopAfterHangUp(ctx)
 		return
 	}
 	failed := a.finish(status)
 	if failed != nil {
-		stream.Send("", "", failed)
+		fail(*failed)
 		return
 	}
 	sendChunk([]choice{{Delta: &delta{}, FinishReason: new("stop")}})

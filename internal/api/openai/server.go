@@ -86,8 +86,11 @@ type errorDetail struct {
 	Param   string `json:"param,omitempty"`
 }
 
+// invalidRequest is the type of an error that a repeated request would get again.
+const invalidRequest = "invalid_request_error"
+
 func failureOf(e *wireerr.Error) failure {
-	kind := "invalid_request_error"
+	kind := invalidRequest
 	if entry, _ := wireerr.Lookup(e.Code); entry.Fault == wireerr.Server {
 		kind = "server_error"
 	}
