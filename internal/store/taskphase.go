@@ -21,7 +21,7 @@ func (t *Task) Phase() TaskPhase {
 		return ""
 	case queued && t.Attempt == 1 && t.StartedAt.IsZero():
 		return PhaseSubmitted
-	case t.State == TaskWaitingInput && t.PausedAt.IsZero():
+	case t.State == TaskWaitingInput && !t.Paused():
 		return PhaseAsking
 	}
 	return PhaseWorking

@@ -1,9 +1,12 @@
 package store
 
+// Paused reports whether a pause has suspended the task. Its state is then that of a question.
+func (t *Task) Paused() bool { return !t.PausedAt.IsZero() }
+
 // Status returns the name of the status event for a task's state. The tries of a held call do not change it.
 func (t *Task) Status() string {
 	switch {
-	case !t.PausedAt.IsZero():
+	case t.Paused():
 		return StatusPaused
 	case t.Held():
 		return string(TaskHibernated)

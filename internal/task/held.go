@@ -2,20 +2,11 @@ package task
 
 import (
 	"context"
-	"errors"
 	"slices"
-	"time"
 
-	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
-)
-
-// [Service.Continue] waits this long for a handler that is trying the call, and asks at this interval.
-const (
-	maxTryWait = 4 * time.Second
-	tryPoll    = 100 * time.Millisecond
 )
 
 // prepareHold completes the operation with which a worker holds a call.
@@ -25,7 +16,7 @@ func (s *Service) prepareHold(ctx context.Context, c *Caller, t *store.Task, in 
 	return err
 }
 
-// endHold precedes each write of a worker. A strict handler writes nothing until it fits the journal.
+// endHold precedes each write of a worker that has a record or output. A strict handler writes nothing until it fits the journal.
 func (s *Service) endHold(ctx context.Context, c *Caller, r turnRequest) error {
 	if t := s.dispatcher.Held(r.GetTaskId()); t == nil || !t.Held() {
 		return nil
@@ -41,7 +32,7 @@ func (s *Service) Continue(ctx context.Context, id string, missing []string, ver
 		return rejected
 	}
 	u := update{input: always(machine.Forgive{}), record: &store.JournalRecord{}}
-	// The call has no worker at this revision, so neither its report nor its journal can change before the write.
+	// A worker changes the call's revision before it changes the report or the journal, so the write then fails.
 	u.events = func(t *store.Task) ([]store.TaskEvent, error) {
 		stored, err := s.o.Store.LastHold(ctx, id)
 		if err != nil {
@@ -53,10 +44,6 @@ func (s *Service) Continue(ctx context.Context, id string, missing []string, ver
 		*u.record, err = s.journals.Forgiving(ctx, t, missing, version)
 		return nil, err
 	}
-	for waited := time.Duration(0); ; waited += tryPoll {
-		_, err := s.update(ctx, id, u)
-		if !errors.Is(err, machine.ErrBeingTried) || waited >= maxTryWait || !delay.Sleep(ctx, tryPoll) {
-			return s.rejection(err)
-		}
-	}
+	_, err := s.update(ctx, id, u)
+	return s.rejection(err)
 }

@@ -107,6 +107,54 @@ func TestHoldEndsWithAnyProgress(t *testing.T) {
 	}
 }
 
+// confirm is the empty append with which every SDK asks whether it still has a turn that has lasted a second.
+func (r *run) confirm() *wireerr.Error {
+	_, err := r.x.Node.Tasks.Append(r.t.Context(), &r.x.Caller, &aetherv1.AppendTaskEvents{TaskId: r.id, Turn: r.turn})
+	return err
+}
+
+func TestSlowHandlersDoNotEndAHold(t *testing.T) {
+	onStage(t, func(s *stage) {
+		first := s.strictRun(s.strictWorker(s.a))
+		first.hold()
+		notice, second := s.read(first.id).last, s.strictWorker(s.a)
+		tries := 0
+		for end := time.Now().Add(10 * time.Minute); time.Now().Before(end); time.Sleep(time.Second) {
+			call, _, err := s.Store.Task(s.t.Context(), first.id)
+			if err != nil || call.State != store.TaskAssigned {
+				continue
+			}
+			r := s.begin(map[string]*tasktest.Session{first.x.Identity: first.x, second.Identity: second}[call.AssignedTo])
+			r.openJournal(0, nil)
+			time.Sleep(1100 * time.Millisecond)
+			s.wantCode(r.confirm(), "")
+			r.hold()
+			tries++
+		}
+		// The new handler tries at once, and then one follows each backoff of 10 to 160 s.
+		if added := s.read(first.id).last.Seq - notice.Seq; tries != 6 || added != 0 {
+			s.t.Errorf("ten minutes had %d tries and %d events, want 6 and none", tries, added)
+		}
+	})
+}
+
+func TestContinueTakesTheCallFromAHandlerThatTriesIt(t *testing.T) {
+	onStage(t, func(s *stage) {
+		r := s.strictRun(s.strictWorker(s.a))
+		r.hold()
+		trying := s.begin(r.x)
+		trying.openJournal(0, nil)
+		s.wantCode(trying.confirm(), "")
+		s.wantCode(s.b.Tasks.Continue(s.t.Context(), r.id, []string{"step:charge#0"}, 2), "")
+		next := s.begin(r.x)
+		s.wantCode(trying.confirm(), wireerr.TurnEnded)
+		trying.writeJournal(trying.frameOf(2, stepChange("ship")), wireerr.TurnEnded)
+		if records := next.openJournal(1, digestOf(1)).GetRecords(); len(records) != 1 || s.wantState(r.id, store.TaskRunning).Attempt != 1 {
+			s.t.Errorf("the next turn reads %v, or has cost an attempt", records)
+		}
+	})
+}
+
 func TestSameHandlerGetsAHeldCallAfterABackoff(t *testing.T) {
 	onStage(t, func(s *stage) {
 		r := s.strictRun(s.strictWorker(s.a))
@@ -198,10 +246,7 @@ func TestContinueForgivesOnlyWhatTheOperatorHasSeen(t *testing.T) {
 		s.wantCode(s.b.Tasks.Continue(s.t.Context(), r.id, seen, 2), wireerr.InvalidArgument)
 		r.hold()
 		s.wantCode(s.b.Tasks.Continue(s.t.Context(), r.id, []string{"step:ship#0"}, 2), wireerr.InvalidArgument)
-		r = s.begin(r.x)
-		s.wantCode(s.b.Tasks.Continue(s.t.Context(), r.id, seen, 2), wireerr.Unavailable)
 		wantVersion(3)
-		r.hold()
 		s.wantCode(s.b.Tasks.Continue(s.t.Context(), r.id, seen, 2), "")
 		wantVersion(2)
 		records := s.begin(r.x).openJournal(1, digestOf(1)).GetRecords()

@@ -30,8 +30,10 @@ func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendT
 	if err := taskevent.CheckOutput(r.GetEvents(), s.o.Router.MaxPayload()); err != nil {
 		return 0, err
 	}
-	if err := s.endHold(ctx, c, r); err != nil {
-		return 0, s.rejection(err)
+	if len(r.GetEvents()) > 0 { // with an empty append, any handler only asks whether it still has its turn
+		if err := s.endHold(ctx, c, r); err != nil {
+			return 0, s.rejection(err)
+		}
 	}
 	if err := s.attachOutput(ctx, c, r); err != nil {
 		return 0, s.rejection(err)

@@ -94,7 +94,7 @@ func callOf(c *httpapi.Call) *call {
 	t := &c.Task
 	shown := &call{
 		ID: t.ID, To: c.Target.String(), ContextID: t.ContextID, QueueReason: c.QueueReason, Metadata: c.Metadata,
-		State: stateOf(task.Status(t.State), !t.PausedAt.IsZero(), t.Reason), CreatedAt: t.CreatedAt.UTC(), EndedAt: t.EndedAt.UTC(),
+		State: stateOf(task.Status(t.State), t.Paused(), t.Reason), CreatedAt: t.CreatedAt.UTC(), EndedAt: t.EndedAt.UTC(),
 	}
 	shown.Question, shown.Held = questionOf(c.Question()), t.Held()
 	shown.Output = outputOf(slices.DeleteFunc(transcript.Plain(c.Events), isTurnBoundary), c.Links)

@@ -25,4 +25,25 @@
 // The holder of a task is the session that has it at the moment: its worker, or the orchestrator
 // while that launches the worker. Step gives a deadline to every task whose holder is absent, so no
 // input can strand a task.
+//
+// # States that have no column
+//
+// Older releases must read the same rows, so these states are encoded in columns that have another main purpose.
+// Ask for a state only with its predicate. Give a new state its own column, or an explicit message.
+//
+//	state                       encoding                                        predicate
+//	held                        "held:" begins Missed, and Wait is empty or     store.Task.Held
+//	                            has the key "held"
+//	paused                      waiting_input with PausedAt                     store.Task.Paused
+//	retried under a late step   queued with AssignedTo                          AwaitsLingering
+//	ended under a late step     ended, not completed, with AssignedTo           MayLinger
+//	parked                      a flag or a callback in Wait                    Parked
+//	blocked by its thread       Gate; DueAt keeps it out of the queues          store.Task.Blocked
+//	past its backoff            queued without DueAt                            ready
+//	suspected of crashes        Replay.Losses                                   store.Task.Suspect
+//	a clean-up                  a detached child with AfterEnd in Spec          IsCleanup
+//	a launch without a session  running without HolderSession                   untracked
+//
+// A status event has only the wait of a hold, for which the predicate is [Wait.IsHold]. Queries repeat
+// [store.Task.Held] as isOnHold in package tables. The report on a hold is the failure of [store.HoldAttempt].
 package machine

@@ -51,7 +51,7 @@ func (c *Change) Effects() Effects {
 	add(ArrangeThread, c.changesThread())
 	add(NotifyCreator, moved && Notifiable(after))
 	add(StopWorker, c.hadWorker() && before.AssignedTo != after.Creator &&
-		(after.State == store.TaskCancelled || before.PausedAt.IsZero() && !after.PausedAt.IsZero()))
+		(after.State == store.TaskCancelled || !before.Paused() && after.Paused()))
 	add(WakeDependents, after.IsCall() && !after.State.Over() && moved && (before.Phase() == store.PhaseAsking || after.Phase() == store.PhaseAsking))
 	add(WakeDependents, Parked(after) && !Parked(before))
 	if moved && after.State.Over() {

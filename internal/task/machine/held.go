@@ -83,6 +83,21 @@ func splitHolds(missed string) (holds int, marks []string) {
 	return holds, strings.Fields(words)
 }
 
+func joinHolds(holds int, marks []string) string {
+	return strings.Join(append([]string{store.HeldPrefix + strconv.Itoa(holds)}, marks...), " ")
+}
+
+// avoid adds a word to [store.Task.Missed]. At the bound it drops the oldest, but never the sign of a hold.
+func (c *Change) avoid(word string) {
+	t := &c.Task
+	if !t.Held() {
+		t.Missed = appendWord(t.Missed, word, maxMissed)
+		return
+	}
+	holds, marks := splitHolds(t.Missed)
+	t.Missed = joinHolds(holds, strings.Fields(appendWord(strings.Join(marks, " "), word, maxMarks)))
+}
+
 // IsHold reports whether a wait, which may be nil, is that of a held call.
 func (w *Wait) IsHold() bool {
 	return w != nil && w.Ordered && w.Key == heldKey && w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION)
@@ -108,7 +123,8 @@ func (c *Change) hold(o *Operation) error {
 		return err
 	}
 	holds, marks := splitHolds(c.Task.Missed)
-	c.Task.Missed = store.HeldPrefix + strconv.Itoa(holds+1) + " " + appendWord(strings.Join(marks, " "), o.Handler, maxMarks)
+	c.Task.Missed = joinHolds(holds+1, marks)
+	c.avoid(o.Handler)
 
 	sent := o.Request.GetWaitSpec().GetHold()
 	cause, err := json.Marshal(HoldReport{
@@ -183,22 +199,20 @@ func (in PostponeOffer) apply(c *Change) error {
 	return nil
 }
 
-// ErrBeingTried rejects [Forgive] while the call has a worker.
-var ErrBeingTried = wireerr.New(wireerr.Unavailable, "a handler is trying the call; repeat the request")
-
 // Forgive accompanies an operator's record in the journal of a held call. Every handler may then try the call again.
+// A handler that is trying it has read the journal without that record, so its turn ends.
 type Forgive struct{}
 
 func (Forgive) apply(c *Change) error {
-	switch t := c.Before; {
-	case !t.Held():
+	if t := c.Before; !t.Held() {
 		return wireerr.New(wireerr.InvalidArgument, "the call is not held: it is %s", StateText(t.State))
-	case t.AssignedTo != "":
-		return ErrBeingTried
 	}
-	c.Task.Missed = store.HeldPrefix + "0"
-	if c.Task.State != store.TaskHibernated {
-		return nil
+	c.Task.Missed = joinHolds(0, nil)
+	switch c.Task.State {
+	case store.TaskHibernated:
+		return c.move(Resume, HeldReason)
+	case store.TaskRunning:
+		return c.move(Interrupt, HeldReason)
 	}
-	return c.move(Resume, HeldReason)
+	return nil
 }

@@ -152,7 +152,7 @@ func (c *Change) loseOrchestrator(in SessionEnded) error {
 // failLaunch fails an attempt and adds the holder to Missed. If the holder is an orchestrator, the
 // next attempt prefers another one.
 func (c *Change) failLaunch(why string) error {
-	c.Task.Missed = appendWord(c.Task.Missed, c.Task.Holder, maxMissed)
+	c.avoid(c.Task.Holder)
 	return c.failAttempt(why)
 }
 
@@ -172,12 +172,16 @@ func (c *Change) expireLaunch(worker Presence) error {
 	case t.DisconnectedAt.IsZero():
 		t.DueAt = time.Time{}
 		return nil
-	case t.HolderSession == "": // only presence saw this worker, or it cancelled its stream; assume a clean end
+	case untracked(t): // assume a clean end
 		c.extra |= CheckBacklog
 		return c.move(Complete, "")
 	}
 	return c.failLaunch("the worker disconnected and did not reconnect")
 }
+
+// untracked reports whether no session will report the end of a running launch's worker: only presence has seen
+// that worker, or it has cancelled its stream.
+func untracked(t *store.Task) bool { return t.State == store.TaskRunning && t.HolderSession == "" }
 
 // runUnconfirmed marks a launch as running because its identity is online, although no session has
 // arrived. No session will report the end either, so the deadline repeats until the identity is

@@ -1,8 +1,8 @@
 package machine
 
 import (
+	"cmp"
 	"errors"
-	"fmt"
 	"math/rand/v2"
 	"reflect"
 	"testing"
@@ -14,8 +14,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-const creator, worker, orchestrator, stranger = "ag::w::boss::1", "ag::w::echo::1", "orc::test::1", "ag::w::stranger::1"
-
 func TestEveryOperationDeclaresItsPermission(t *testing.T) {
 	t.Parallel()
 	for number := range aetherv1.TaskOperation_OpType_name {
@@ -26,62 +24,71 @@ func TestEveryOperationDeclaresItsPermission(t *testing.T) {
 	}
 }
 
-func oneOf[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
-
-// anyInput returns a random input, whether or not it fits the task.
-func anyInput(r *rand.Rand, t *store.Task, now time.Time) Input {
-	holder := func(identity string) Holder {
-		return Holder{Identity: identity, Session: fmt.Sprint(identity, r.IntN(2)), Gateway: "g", Instance: oneOf(r, "", "p1", "p2")}
-	}
-	presence := oneOf(r, Unknown, Offline, Online)
-	wait := &Wait{Reason: oneOf[int32](r, 1, 2, 3, 4), TimeoutMS: oneOf(r, 0, now.UnixMilli()+5000), DependsOn: oneOf(r, nil, []string{"other"})}
-	operation := &Operation{
-		By:      Actor{Holder: holder(oneOf(r, creator, worker, worker, orchestrator, stranger)), Principal: &acl.Principal{Kind: acl.Agent, Workspace: "w"}},
-		Request: &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OpType(r.IntN(9)), OperationId: fmt.Sprint(r.IntN(50)), Final: r.IntN(8) == 0}, Wait: wait,
-	}
-	return oneOf[Input](r, operation, operation, operation,
-		AssignWorker{To: holder(worker)}, AssignOrchestrator{To: holder(orchestrator), TokenHash: "hash", Profile: "p"},
-		Arrived{Worker: holder(worker), TokenAttempt: oneOf(r, 0, t.Attempt)}, Reconnected{holder(oneOf(r, worker, orchestrator))},
-		SessionEnded{Session: t.HolderSession, Clean: r.IntN(2) == 0, Holder: presence}, Undelivered{Session: t.HolderSession},
-		Deadline{Rev: t.Rev, Worker: presence}, Progress{Identity: worker}, DependenciesRead{}, Command{Event: Retry},
-		DependenciesRead{Open: 1, ParkedAt: []time.Time{oneOf(r, now, time.Time{})}})
-}
-
 // Whatever happens in whatever order, an open task can move on, and its effects announce that.
+// The test also fails for an input of the package that has changed no task.
 func TestNoInputStrandsATask(t *testing.T) {
 	t.Parallel()
-	r := rand.New(rand.NewPCG(1, 2))
+	d := &dice{Rand: rand.New(rand.NewPCG(1, 2))}
 	m := &Machine{
-		Grace: time.Minute, StartDeadline: time.Minute, Retention: time.Hour, Random: r.Float64,
+		Grace: time.Minute, StartDeadline: time.Minute, Retention: time.Hour, Random: d.Float64,
 		Decide: func(*acl.Principal, address.Address) acl.Decision { return acl.Decision{Allowed: true} },
 	}
-	for range 300 {
-		now := time.UnixMilli(1_000_000)
-		x := oneOf(r, store.Task{Mode: store.TaskTargeted}, store.Task{Mode: store.TaskTargeted, Owner: creator},
-			store.Task{Mode: store.TaskTargeted, Launch: worker}, store.Task{Mode: store.TaskStart, Launch: worker})
-		x.Workspace, x.Creator, x.Target, x.State, x.Attempt, x.MaxAttempts = "w", creator, worker, store.TaskQueued, 1, 3
+	applied := map[string]bool{"Obsolete": true} // it exists to change nothing
+	step := func(x *store.Task, in Input) {
+		before := *x
+		c, err := m.Step(x, in, d.now)
+		if !reflect.DeepEqual(*x, before) {
+			t.Fatalf("%T modified the task that it was given", in)
+		}
+		if op, ok := in.(*Operation); ok && op.By.Identity == stranger && (err == nil || errors.Is(err, ErrUnchanged)) {
+			t.Fatalf("a stranger's %v succeeded", op.Request)
+		}
+		if err != nil {
+			return
+		}
+		if why := cmp.Or(violation(c), holdViolation(c, in)); why != "" {
+			t.Fatalf("after %T%+v %s:\n%+v\n%+v", in, in, why, before, c.Task)
+		}
+		applied[reflect.Indirect(reflect.ValueOf(in)).Type().Name()] = true
+		*x = c.Task
+		x.Rev++
+	}
+	for range 1500 {
+		d.now = time.UnixMilli(1_000_000)
+		x, first := d.newTask()
+		if first != nil {
+			step(&x, first)
+		}
+		x.Rev = 1
 		for range 100 {
-			now = now.Add(time.Second)
-			in, before := anyInput(r, &x, now), x
-			if _, deadline := in.(Deadline); deadline && x.DueAt.IsZero() {
-				continue
+			d.now = d.now.Add(time.Second)
+			if d.IntN(100) == 0 {
+				d.now = d.now.Add(m.Retention)
 			}
-			c, err := m.Step(&x, in, now)
-			if !reflect.DeepEqual(x, before) {
-				t.Fatalf("%T modified the task that it was given", in)
-			}
-			if op, ok := in.(*Operation); ok && op.By.Identity == stranger && (err == nil || errors.Is(err, ErrUnchanged)) {
-				t.Fatalf("a stranger's %v succeeded", op.Request)
-			}
-			if err != nil {
-				continue
-			}
-			x = c.Task
-			if why := violation(c); why != "" {
-				t.Fatalf("after %T%+v %s:\n%+v\n%+v", in, in, why, before, x)
-			}
+			step(&x, d.anyInput(&x))
 		}
 	}
+	for _, name := range declaredInputs(t) {
+		if !applied[name] {
+			t.Errorf("%s has changed no task; add it to anyInput or newTask", name)
+		}
+	}
+}
+
+// holdViolation checks that a hold lasts until the call ends or its handler gets further.
+func holdViolation(c *Change, in Input) string {
+	_, fits := in.(Fits)
+	if o, ok := in.(*Operation); ok {
+		waits := o.Wait != nil && !o.Wait.IsHold()
+		fits = waits || o.Request.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL
+	}
+	switch t := &c.Task; {
+	case c.Before.Held() && !t.Held() && !t.State.Over() && !fits:
+		return "the hold has ended"
+	case t.Held() && t.State == store.TaskHibernated && t.DueAt.IsZero():
+		return "the held call has no backoff"
+	}
+	return ""
 }
 
 func violation(c *Change) string {
@@ -99,6 +106,16 @@ func violation(c *Change) string {
 		return "the launch has no start deadline"
 	case !t.State.Over() && t.State != store.TaskQueued && !Suspended(t.State) && t.HolderGateway == "" && t.DueAt.IsZero():
 		return "the task has neither a holder nor a deadline"
+	case Suspended(t.State) && t.Wait == "" && !t.Paused():
+		return "the task does not name what it waits for"
+	case Suspended(t.State) && t.DueAt.IsZero() && !wakeAt(t, c.now).IsZero():
+		return "nothing ends the wait at its time"
+	case t.State == store.TaskQueued && (t.Blocked() || AwaitsLingering(t)) && t.DueAt.IsZero():
+		return "the call is in its queue, although it must wait"
+	case t.State == store.TaskQueued && t.Blocked() && !c.Before.Blocked() && !effects.Has(ArrangeThread):
+		return "nothing admits the blocked call"
+	case t.State == store.TaskRunning && t.Replay.Required && !t.Replay.Resumable:
+		return "a plain handler runs a resumable call"
 	}
 	return ""
 }

@@ -175,7 +175,7 @@ func (c *Change) reject(o *Operation, has Role, why string) error {
 	case has&Manager == 0 && t.Launch != "" && !o.By.is(t.Target):
 		return c.failLaunch(cmp.Or(why, "the orchestrator declined to launch it"))
 	case has&Manager == 0 && t.Mode == store.TaskPool:
-		t.Missed = appendWord(t.Missed, o.By.Identity, maxMissed)
+		c.avoid(o.By.Identity)
 		return c.move(Requeue, why)
 	}
 	return c.move(Reject, why)

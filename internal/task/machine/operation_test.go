@@ -1,11 +1,14 @@
 package machine
 
 import (
+	"strings"
 	"testing"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -50,4 +53,16 @@ func TestRequestsOfACaller(t *testing.T) {
 		{name: "not after its grant has ended", state: store.TaskFailed, given: given(underAGrant), input: request(byCaller, opRetry), wantCode: wireerr.GrantInvalid},
 		{name: "nor one that came by A2A", state: store.TaskFailed, given: given(byA2A), input: request(byCaller, opRetry), wantErr: ErrFinal},
 	})
+}
+
+func TestRejectionsDoNotEndAHold(t *testing.T) {
+	t.Parallel()
+	m := &Machine{Decide: func(*acl.Principal, address.Address) acl.Decision { return acl.Decision{Allowed: true} }}
+	call := store.Task{Mode: store.TaskPool, State: store.TaskAssigned, Workspace: "w", Implementation: "shop", Owner: byCaller.Identity, AssignedTo: byWorker.Identity}
+	call.Missed = store.HeldPrefix + "9" + strings.Repeat(" mark", maxMarks)
+	withoutTurn := func(r *aetherv1.TaskOperation) { r.Turn = 0 }
+	c, err := m.Step(&call, request(byWorker, aetherv1.TaskOperation_OP_TYPE_REJECT, withoutTurn), ruleTime)
+	if err != nil || !c.Task.Held() || !strings.HasSuffix(c.Task.Missed, byWorker.Identity) {
+		t.Fatalf("got %+v, %v; want a held call that avoids the worker", c, err)
+	}
 }
