@@ -1,12 +1,14 @@
 """`aether.testing`. The guide docs/build/testing.md is tested too."""
 
 import asyncio
+import time
 import types
 import uuid
 
 import pytest
 
 import aether
+from aether._journal.run import Run
 from aether.testing import STOP, ArgumentChanged, CallHeld, RunsDiffer, agent_tester
 
 __all__ = ["agent_tester"]
@@ -181,6 +183,22 @@ def test_script_posts_callbacks_and_sends_messages(agent_tester):
     assert (outcome.json, round(outcome.skipped / DAY)) == (["hi", "expired", {"a": 1}], 1)
     with pytest.raises(AssertionError, match="'payment', which `callbacks` lacks"):
         agent_tester.call(checkout, callbacks={"payment": {"a": 1}})
+
+
+def test_thread_may_return_before_a_replay_drops_its_last_time_limit(agent_tester, monkeypatch):
+    hand = Run.hand
+
+    def lose_the_race(run, operation, *, abandoned):
+        if not (abandoned and run.replay and not run.closed):
+            hand(run, operation, abandoned=abandoned)
+
+    def handle(call):
+        body = call.callback("payment").wait(timeout=DAY)
+        time.sleep(0.05)  # The first run stores that it has left the time limit.
+        return body.json()
+
+    monkeypatch.setattr(Run, "hand", lose_the_race)
+    assert agent_tester.call(handle, callbacks={"payment": {"a": 1}}).json == {"a": 1}
 
 
 def test_options_of_a_strict_handler(agent_tester):

@@ -312,7 +312,7 @@ class Run:
         if self.ends_early() or self.is_outdated:  # As with `Drop`. The journal stays as it is.
             await self.work.finish(completing=False)
             return
-        if self.replay and self.replay.expected(quiet=True) is None:
+        if self.replay and self._expected_at_end(self.replay) is None:
             self.go_live()
         elif self.replay and completing:  # An error amid a replay must not cost the order.
             self._diverge("returns early")
@@ -323,6 +323,15 @@ class Run:
             self.transcript.settle()
         if not completing or self.transcript.diverged:
             await self.log.prepare_end()
+
+    def _expected_at_end(self, replay: Replay) -> Entry | None:
+        """A handler's thread can return before `advance` drops the time limits that it has left."""
+        while (entry := replay.expected(quiet=True)) and entry.kind == ABANDON:
+            limit = self.open.get(entry.id) if type_of(entry.id) == "timeout" else None
+            if limit is None or not limit.cancelled:
+                break
+            self.hand(limit, abandoned=True)
+        return entry
 
     async def replays_end(self) -> bool:
         """Whether a handler under test runs once more, as after a crash before its completion."""
