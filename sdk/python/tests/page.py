@@ -26,6 +26,8 @@ RUNNABLE = re.compile(r"bin/gateway|\.venv/bin/python|\b(node|kill)\b")
 INSTALLATION = re.compile(r"^.*(pip install|npm ci).*\n", re.M)
 # Whether `gateway call` prints this line depends on how fast the agent starts.
 QUEUED = "gateway: the call is queued;"
+# `gateway connect` prints this to its standard error, and a waiting message may overtake it.
+CONNECTED = "connected as "
 DEFAULT_HTTP = "127.0.0.1:8080"
 SECOND_USERS = {"alice": "bert", "ann": "eve"}
 FIRST_USER = re.compile(rf"\b({'|'.join(SECOND_USERS)})\b")
@@ -129,7 +131,8 @@ class Reader:
             command, _, shown = exchange.partition("\n")
             shell.type(f"{{ {self._with_real_ids(command)}\n}} 2>&1\n")
             output = await shell.wait()
-            printed = "\n".join(line for line in lines(output) if not line.startswith(QUEUED))
+            kept = [line for line in lines(output) if not line.startswith(QUEUED)]
+            printed = "\n".join(sorted(kept, key=lambda line: not line.startswith(CONNECTED)))
             for example, real in zip(UUID.findall(shown), UUID.findall(printed), strict=False):
                 self._real_ids.setdefault(example, real)
             pattern = re.escape(self._with_real_ids(shown).rstrip()).replace("…", ".*")
