@@ -32,7 +32,7 @@ const (
 	AgentCard_PROTOCOL_UNSPECIFIED AgentCard_Protocol = 0
 	// The card belongs to the address. The agent gets whole A2A messages as payloads.
 	AgentCard_PROTOCOL_A2A AgentCard_Protocol = 1
-	// The card belongs to the address. The agent serves MCP over the HTTP proxy, and no calls.
+	// The card belongs to the address. The agent serves MCP over the HTTP proxy. Its calls are tool calls.
 	AgentCard_PROTOCOL_MCP AgentCard_Protocol = 2
 )
 

@@ -1285,6 +1285,9 @@ type CallAssignment struct {
 	// The KVOperation.user_id for keys about the caller at the root of the tree: a user's id, or an
 	// opaque name for an end user or another principal. A person's erasure and export cover them.
 	KeyOwner string `protobuf:"bytes,190,opt,name=key_owner,json=keyOwner,proto3" json:"key_owner,omitempty"`
+	// The verified caller at the root of the tree: a user's id, an end user such as sv::web#ann, or the
+	// name of another principal. The first two are valid in Question.approvers.
+	RootCaller string `protobuf:"bytes,300,opt,name=root_caller,json=rootCaller,proto3" json:"root_caller,omitempty"`
 	// The gateway's clock, by which the timers of a resumable call are due; in Unix ms.
 	NowMs int64 `protobuf:"varint,210,opt,name=now_ms,json=nowMs,proto3" json:"now_ms,omitempty"`
 	// How the parent of a call with CallParent.after_end has ended.
@@ -1433,6 +1436,13 @@ func (x *CallAssignment) GetFiles() []*FileRef {
 func (x *CallAssignment) GetKeyOwner() string {
 	if x != nil {
 		return x.KeyOwner
+	}
+	return ""
+}
+
+func (x *CallAssignment) GetRootCaller() string {
+	if x != nil {
+		return x.RootCaller
 	}
 	return ""
 }
@@ -4588,7 +4598,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
 	"\x0eDecisionsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xdd\x05\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xff\x05\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4606,7 +4616,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tparent_id\x18\x93\x01 \x01(\tR\bparentId\x12.\n" +
 	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x12)\n" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x12\x1c\n" +
-	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\x12\x16\n" +
+	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\x12 \n" +
+	"\vroot_caller\x18\xac\x02 \x01(\tR\n" +
+	"rootCaller\x12\x16\n" +
 	"\x06now_ms\x18\xd2\x01 \x01(\x03R\x05nowMs\x12;\n" +
 	"\rparent_status\x18\xd3\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\fparentStatus\x12\x1a\n" +
 	"\bkey_seed\x18\xd4\x01 \x01(\tR\akeySeed\x12\"\n" +

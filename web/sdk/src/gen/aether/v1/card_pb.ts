@@ -118,7 +118,7 @@ export enum AgentCard_Protocol {
   A2A = 1,
 
   /**
-   * The card belongs to the address. The agent serves MCP over the HTTP proxy, and no calls.
+   * The card belongs to the address. The agent serves MCP over the HTTP proxy. Its calls are tool calls.
    *
    * @generated from enum value: PROTOCOL_MCP = 2;
    */
