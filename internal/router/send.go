@@ -227,6 +227,7 @@ func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
 		Source: s.source, Payload: msg.GetPayload(), Type: int32(msg.GetMessageType()),
 		Metadata: msg.GetMetadata(), Subject: msg.GetSubject(), MessageID: msg.GetMessageId(),
 		Topic: to.String(), Origin: s.r.origin, TimestampMS: s.r.nowMS(),
+		AgentScoped: msg.GetAgentScopedId(), Hops: msg.GetHops(),
 	}
 	grant, err := s.admit(to, &e, msg)
 	if err != nil {

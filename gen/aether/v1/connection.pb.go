@@ -1518,9 +1518,11 @@ type ConnectionAck struct {
 	MarksErrors bool `protobuf:"varint,130,opt,name=marks_errors,json=marksErrors,proto3" json:"marks_errors,omitempty"`
 	// Set if the gateway accepts InitConnection.liveness. It authorises Pulse for this session.
 	// Never logged.
-	PulseTicket   string `protobuf:"bytes,160,opt,name=pulse_ticket,json=pulseTicket,proto3" json:"pulse_ticket,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	PulseTicket string `protobuf:"bytes,160,opt,name=pulse_ticket,json=pulseTicket,proto3" json:"pulse_ticket,omitempty"`
+	// The gateway understands SendMessage.agent_scoped_id and SendMessage.hops.
+	AgentScopedIds bool `protobuf:"varint,270,opt,name=agent_scoped_ids,json=agentScopedIds,proto3" json:"agent_scoped_ids,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *ConnectionAck) Reset() {
@@ -1677,6 +1679,13 @@ func (x *ConnectionAck) GetPulseTicket() string {
 		return x.PulseTicket
 	}
 	return ""
+}
+
+func (x *ConnectionAck) GetAgentScopedIds() bool {
+	if x != nil {
+		return x.AgentScopedIds
+	}
+	return false
 }
 
 // ConfigSnapshot is the second frame for agents and tasks. Fields 1 and 4 hold the
@@ -2435,7 +2444,7 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\vTopicFilter\x12!\n" +
 	"\ftopic_prefix\x18\x01 \x01(\tR\vtopicPrefix\x12\x1a\n" +
 	"\bsubjects\x18\x02 \x03(\tR\bsubjects\x12\x12\n" +
-	"\x04fair\x18\x03 \x01(\bR\x04fair\"\xaa\x06\n" +
+	"\x04fair\x18\x03 \x01(\bR\x04fair\"\xd5\x06\n" +
 	"\rConnectionAck\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\tR\tsessionId\x12\x18\n" +
@@ -2457,7 +2466,8 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\n" +
 	"public_url\x18n \x01(\tR\tpublicUrl\x12\"\n" +
 	"\fmarks_errors\x18\x82\x01 \x01(\bR\vmarksErrors\x12\"\n" +
-	"\fpulse_ticket\x18\xa0\x01 \x01(\tR\vpulseTicketJ\x04\bh\x10i\"\x8e\x06\n" +
+	"\fpulse_ticket\x18\xa0\x01 \x01(\tR\vpulseTicket\x12)\n" +
+	"\x10agent_scoped_ids\x18\x8e\x02 \x01(\bR\x0eagentScopedIdsJ\x04\bh\x10i\"\x8e\x06\n" +
 	"\x0eConfigSnapshot\x125\n" +
 	"\x02kv\x18\x01 \x03(\v2!.aether.v1.ConfigSnapshot.KvEntryB\x02\x18\x01R\x02kv\x12H\n" +
 	"\tglobal_kv\x18\x02 \x03(\v2'.aether.v1.ConfigSnapshot.GlobalKvEntryB\x02\x18\x01R\bglobalKv\x12M\n" +

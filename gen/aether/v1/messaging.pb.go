@@ -424,7 +424,13 @@ type SendMessage struct {
 	Sequence uint64 `protobuf:"varint,107,opt,name=sequence,proto3" json:"sequence,omitempty"`
 	// Extension urn:aether:flow. The "throttled_from" that this send resumes. The client
 	// sets it on the first send after a pause, so that it can abandon the throttled one.
-	ResumesFrom   uint64 `protobuf:"varint,108,opt,name=resumes_from,json=resumesFrom,proto3" json:"resumes_from,omitempty"`
+	ResumesFrom uint64 `protobuf:"varint,108,opt,name=resumes_from,json=resumesFrom,proto3" json:"resumes_from,omitempty"`
+	// message_id belongs to the agent and not to the process: all members of the sender's pool share
+	// it, and the first message with the id counts, whatever a later one contains. It needs a
+	// message_id, ConnectionAck.agent_scoped_ids and a finalised database.
+	AgentScopedId bool `protobuf:"varint,270,opt,name=agent_scoped_id,json=agentScopedId,proto3" json:"agent_scoped_id,omitempty"`
+	// How many handlers in a row have sent a message to cause this one, including its own sender.
+	Hops          uint32 `protobuf:"varint,271,opt,name=hops,proto3" json:"hops,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -553,6 +559,20 @@ func (x *SendMessage) GetSequence() uint64 {
 func (x *SendMessage) GetResumesFrom() uint64 {
 	if x != nil {
 		return x.ResumesFrom
+	}
+	return 0
+}
+
+func (x *SendMessage) GetAgentScopedId() bool {
+	if x != nil {
+		return x.AgentScopedId
+	}
+	return false
+}
+
+func (x *SendMessage) GetHops() uint32 {
+	if x != nil {
+		return x.Hops
 	}
 	return 0
 }
@@ -820,8 +840,11 @@ type IncomingMessage struct {
 	Position *uint64 `protobuf:"varint,107,opt,name=position,proto3,oneof" json:"position,omitempty"`
 	// The number of earlier attempts that failed by a nack or a crash.
 	FailedAttempts uint32 `protobuf:"varint,108,opt,name=failed_attempts,json=failedAttempts,proto3" json:"failed_attempts,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Equal for all copies of one message, and for no message of another agent. If it is empty, the
+	// key is source_topic, topic and message_id, joined by spaces.
+	Key           string `protobuf:"bytes,270,opt,name=key,proto3" json:"key,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *IncomingMessage) Reset() {
@@ -952,6 +975,13 @@ func (x *IncomingMessage) GetFailedAttempts() uint32 {
 	return 0
 }
 
+func (x *IncomingMessage) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
 // MessageEnvelope is a message as stored in the log. The gateway sets all fields that do not come
 // from SendMessage.
 type MessageEnvelope struct {
@@ -989,7 +1019,10 @@ type MessageEnvelope struct {
 	// misses the message is notified.
 	ExpiresByRetention bool `protobuf:"varint,111,opt,name=expires_by_retention,json=expiresByRetention,proto3" json:"expires_by_retention,omitempty"`
 	// The pool had no consumers when the gateway accepted the message; workers skip it.
-	NoConsumers   bool `protobuf:"varint,112,opt,name=no_consumers,json=noConsumers,proto3" json:"no_consumers,omitempty"`
+	NoConsumers bool `protobuf:"varint,112,opt,name=no_consumers,json=noConsumers,proto3" json:"no_consumers,omitempty"`
+	// See SendMessage.
+	AgentScopedId bool   `protobuf:"varint,270,opt,name=agent_scoped_id,json=agentScopedId,proto3" json:"agent_scoped_id,omitempty"`
+	Hops          uint32 `protobuf:"varint,271,opt,name=hops,proto3" json:"hops,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1162,6 +1195,20 @@ func (x *MessageEnvelope) GetNoConsumers() bool {
 		return x.NoConsumers
 	}
 	return false
+}
+
+func (x *MessageEnvelope) GetAgentScopedId() bool {
+	if x != nil {
+		return x.AgentScopedId
+	}
+	return false
+}
+
+func (x *MessageEnvelope) GetHops() uint32 {
+	if x != nil {
+		return x.Hops
+	}
+	return 0
 }
 
 // Metric is the payload of a METRIC message.
@@ -1792,7 +1839,7 @@ var File_aether_v1_messaging_proto protoreflect.FileDescriptor
 
 const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\n" +
-	"\x19aether/v1/messaging.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\"\xf0\x04\n" +
+	"\x19aether/v1/messaging.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\"\xae\x05\n" +
 	"\vSendMessage\x12!\n" +
 	"\ftarget_topic\x18\x01 \x01(\tR\vtargetTopic\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1810,7 +1857,9 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\vawait_reply\x18j \x01(\bR\n" +
 	"awaitReply\x12\x1a\n" +
 	"\bsequence\x18k \x01(\x04R\bsequence\x12!\n" +
-	"\fresumes_from\x18l \x01(\x04R\vresumesFrom\x1a;\n" +
+	"\fresumes_from\x18l \x01(\x04R\vresumesFrom\x12'\n" +
+	"\x0fagent_scoped_id\x18\x8e\x02 \x01(\bR\ragentScopedId\x12\x13\n" +
+	"\x04hops\x18\x8f\x02 \x01(\rR\x04hops\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"U\n" +
@@ -1840,7 +1889,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\rSTATUS_STORED\x10\x01\x12\x10\n" +
 	"\fSTATUS_ACKED\x10\x02\x12\x11\n" +
 	"\rSTATUS_NACKED\x10\x03\x12\x14\n" +
-	"\x10STATUS_TIMED_OUT\x10\x04\"\xfb\x04\n" +
+	"\x10STATUS_TIMED_OUT\x10\x04\"\x8e\x05\n" +
 	"\x0fIncomingMessage\x12!\n" +
 	"\fsource_topic\x18\x01 \x01(\tR\vsourceTopic\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1857,11 +1906,12 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\asubject\x18i \x01(\tR\asubject\x12D\n" +
 	"\bmetadata\x18j \x03(\v2(.aether.v1.IncomingMessage.MetadataEntryR\bmetadata\x12\x1f\n" +
 	"\bposition\x18k \x01(\x04H\x00R\bposition\x88\x01\x01\x12'\n" +
-	"\x0ffailed_attempts\x18l \x01(\rR\x0efailedAttempts\x1a;\n" +
+	"\x0ffailed_attempts\x18l \x01(\rR\x0efailedAttempts\x12\x11\n" +
+	"\x03key\x18\x8e\x02 \x01(\tR\x03key\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\v\n" +
-	"\t_position\"\xbd\a\n" +
+	"\t_position\"\xfb\a\n" +
 	"\x0fMessageEnvelope\x12\x16\n" +
 	"\x06source\x18\x01 \x01(\tR\x06source\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1884,7 +1934,9 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\btracking\x18m \x01(\x0e2\x17.aether.v1.TrackingModeR\btracking\x12(\n" +
 	"\x10tracked_until_ms\x18n \x01(\x03R\x0etrackedUntilMs\x120\n" +
 	"\x14expires_by_retention\x18o \x01(\bR\x12expiresByRetention\x12!\n" +
-	"\fno_consumers\x18p \x01(\bR\vnoConsumers\x1a;\n" +
+	"\fno_consumers\x18p \x01(\bR\vnoConsumers\x12'\n" +
+	"\x0fagent_scoped_id\x18\x8e\x02 \x01(\bR\ragentScopedId\x12\x13\n" +
+	"\x04hops\x18\x8f\x02 \x01(\rR\x04hops\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"R\n" +

@@ -65,7 +65,7 @@ func (q *Queue) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id stri
 	}
 	e := envelope.Envelope{
 		Source: m.GetSource(), Payload: m.GetPayload(), Type: int32(m.GetMessageType()), Metadata: m.GetMetadata(), MessageID: id,
-		Workspace: m.GetWorkspace(), Subject: m.GetSubject(),
+		Workspace: m.GetWorkspace(), Subject: m.GetSubject(), AgentScoped: m.GetAgentScopedId(), Hops: m.GetHops(),
 	}
 	if m.GetOnBehalfSubject() != nil {
 		e.OnBehalf, err = proto.Marshal(m.GetOnBehalfSubject())

@@ -22,11 +22,13 @@ var seed = maphash.MakeSeed()
 
 // KeyOf returns the key of a message that is being sent.
 func KeyOf(e *envelope.Envelope) Key {
-	return newKey(maphash.String(seed, e.Source), maphash.String(seed, e.Topic), maphash.String(seed, e.MessageID), e.Era)
+	owner := envelope.IDOwner(e.Source, e.AgentScoped)
+	return newKey(maphash.String(seed, owner), maphash.String(seed, e.Topic), maphash.String(seed, e.MessageID), e.Era)
 }
 
 func keyOfView(v *envelope.View) Key {
-	return newKey(maphash.Bytes(seed, v.Source), maphash.Bytes(seed, v.Topic), maphash.Bytes(seed, v.MessageID), v.Era)
+	owner := envelope.IDOwner(v.Source, v.AgentScoped)
+	return newKey(maphash.Bytes(seed, owner), maphash.Bytes(seed, v.Topic), maphash.Bytes(seed, v.MessageID), v.Era)
 }
 
 // newKey includes the generation, so that a recreated workspace may reuse ids.
@@ -34,12 +36,24 @@ func newKey(source, address, id uint64, generation uint32) Key {
 	return Key{source ^ bits.RotateLeft64(address*0x9e3779b97f4a7c15, 29), id + uint64(generation)}
 }
 
+// anyContents is the digest of every message with an agent-scoped id. The process that repeats such
+// a send computes the payload again, and may get another one. The first message counts.
+const anyContents = 0
+
 // DigestOf returns a hash of a message's contents. It is valid only in this process.
 func DigestOf(e *envelope.Envelope) uint64 {
+	if e.AgentScoped {
+		return anyContents
+	}
 	return digest(e.Payload, e.Type, []byte(e.Subject), e.OnBehalf)
 }
 
-func digestOfView(v *envelope.View) uint64 { return digest(v.Payload, v.Type, v.Subject, v.OnBehalf) }
+func digestOfView(v *envelope.View) uint64 {
+	if v.AgentScoped {
+		return anyContents
+	}
+	return digest(v.Payload, v.Type, v.Subject, v.OnBehalf)
+}
 
 func digest(payload []byte, kind int32, subject, onBehalf []byte) uint64 {
 	sum := maphash.Bytes(seed, payload) ^ maphash.Bytes(seed, subject)*3 ^ uint64(kind)*0x9e3779b97f4a7c15

@@ -153,7 +153,7 @@ func (f *Forwarder) derive(route *topology.Route, principal *acl.Principal, v *e
 	metadata[metaSource], metadata[metaHops], metadata[metaRoute] = source, strconv.Itoa(hops+1), route.Name
 	return &envelope.Envelope{
 		Payload: v.Payload, Type: v.Type, Metadata: metadata, Workspace: route.To.Workspace(), MessageID: messageID(route.Name, v),
-		Subject: string(v.Subject), ExpiresAtMS: v.ExpiresAtMS, ByRetention: v.ByRetention,
+		Subject: string(v.Subject), ExpiresAtMS: v.ExpiresAtMS, ByRetention: v.ByRetention, AgentScoped: v.AgentScoped, Hops: v.Hops,
 	}, nil
 }
 
@@ -161,7 +161,7 @@ func (f *Forwarder) derive(route *topology.Route, principal *acl.Principal, v *e
 func messageID(route string, v *envelope.View) string {
 	h := sha256.New()
 	var length []byte
-	for _, part := range [][]byte{[]byte(route), v.Source, v.Topic, v.MessageID} {
+	for _, part := range [][]byte{[]byte(route), envelope.IDOwner(v.Source, v.AgentScoped), v.Topic, v.MessageID} {
 		length = strconv.AppendInt(length[:0], int64(len(part)), 10)
 		h.Write(append(length, ':'))
 		h.Write(part)

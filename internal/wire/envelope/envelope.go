@@ -48,6 +48,8 @@ const (
 	fieldUntil       = 110
 	fieldRetention   = 111
 	fieldNoConsumers = 112
+	fieldAgentScoped = 270
+	fieldHops        = 271
 )
 
 // ReplayOf is the metadata key that marks an operator's replay. Its value is the id of the
@@ -88,6 +90,10 @@ type Envelope struct {
 	ByRetention bool
 	// NoConsumers marks a message for a pool that had no consumers; workers skip it.
 	NoConsumers bool
+	// AgentScoped means that the message id belongs to the source's agent; see [IDOwner].
+	AgentScoped bool
+	// Hops counts the handlers in a row that have sent a message to cause this one.
+	Hops uint32
 	// Tracking is the aether.v1.TrackingMode of a tracked send, or 0. UntilMS is its deadline.
 	Tracking uint8
 	UntilMS  int64
@@ -129,6 +135,10 @@ func (e *Envelope) Append(dst []byte) []byte {
 	if e.NoConsumers {
 		dst = appendVarint(dst, fieldNoConsumers, 1)
 	}
+	if e.AgentScoped {
+		dst = appendVarint(dst, fieldAgentScoped, 1)
+	}
+	dst = appendVarint(dst, fieldHops, uint64(e.Hops))
 	return dst
 }
 
@@ -145,6 +155,8 @@ type View struct {
 	Drawn       bool
 	ByRetention bool
 	NoConsumers bool
+	AgentScoped bool
+	Hops        uint32
 	// Replayed marks an operator's replay of an earlier message.
 	Replayed bool
 	Tracking uint8
@@ -254,6 +266,10 @@ func (v *View) setVarint(field uint32, val uint64) {
 		v.ByRetention = val != 0
 	case fieldNoConsumers:
 		v.NoConsumers = val != 0
+	case fieldAgentScoped:
+		v.AgentScoped = val != 0
+	case fieldHops:
+		v.Hops = uint32(val)
 	case fieldUntil:
 		v.UntilMS = int64(val)
 	}

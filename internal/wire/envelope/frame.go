@@ -20,6 +20,7 @@ const (
 	frameMetadata    = 106
 	framePosition    = 107
 	frameFailed      = 108
+	frameKey         = 270
 )
 
 // Delivery holds the fields of a frame that do not come from the envelope.
@@ -57,7 +58,8 @@ func (v *View) AppendFrame(dst []byte, d Delivery) []byte {
 	if d.Known {
 		dst = protowire.AppendVarint(appendTag(dst, framePosition, varintType), d.Position)
 	}
-	return appendVarint(dst, frameFailed, uint64(d.Failed))
+	dst = appendVarint(dst, frameFailed, uint64(d.Failed))
+	return appendBytes(dst, frameKey, v.explicitKey())
 }
 
 // FrameSize returns the number of bytes that AppendFrame appends.
@@ -77,6 +79,7 @@ func (v *View) messageSize(d Delivery) int {
 		sizeVarint(frameDeliveryID, d.ID) +
 		sizeBytes(frameSubject, v.Subject) +
 		sizeVarint(frameFailed, uint64(d.Failed)) +
+		sizeBytes(frameKey, v.explicitKey()) +
 		v.metadataSize
 	if d.Redelivered || v.Replayed {
 		n += sizeVarint(frameRedelivered, 1)

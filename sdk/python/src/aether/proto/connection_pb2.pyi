@@ -96,7 +96,8 @@ class ConfigSnapshot(_message.Message):
     def __init__(self, kv: _Optional[_Mapping[str, bytes]] = ..., global_kv: _Optional[_Mapping[str, bytes]] = ..., task_context: _Optional[_Mapping[str, str]] = ..., workspace_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., global_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., truncated: bool = ...) -> None: ...
 
 class ConnectionAck(_message.Message):
-    __slots__ = ["assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "initial_connection_unix_ms", "marks_errors", "max_payload_bytes", "negotiated_extensions", "public_url", "pulse_ticket", "reconnection_count", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id"]
+    __slots__ = ["agent_scoped_ids", "assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "initial_connection_unix_ms", "marks_errors", "max_payload_bytes", "negotiated_extensions", "public_url", "pulse_ticket", "reconnection_count", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id"]
+    AGENT_SCOPED_IDS_FIELD_NUMBER: _ClassVar[int]
     ASSIGNED_ID_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
     CREDENTIAL_EXPIRES_AT_MS_FIELD_NUMBER: _ClassVar[int]
@@ -115,6 +116,7 @@ class ConnectionAck(_message.Message):
     SERVER_SUPPORTED_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
     SERVER_VERSION_FIELD_NUMBER: _ClassVar[int]
     SESSION_ID_FIELD_NUMBER: _ClassVar[int]
+    agent_scoped_ids: bool
     assigned_id: str
     batch: bool
     credential_expires_at_ms: int
@@ -133,7 +135,7 @@ class ConnectionAck(_message.Message):
     server_supported_extensions: _containers.RepeatedScalarFieldContainer[str]
     server_version: str
     session_id: str
-    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ..., public_url: _Optional[str] = ..., marks_errors: bool = ..., pulse_ticket: _Optional[str] = ...) -> None: ...
+    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ..., public_url: _Optional[str] = ..., marks_errors: bool = ..., pulse_ticket: _Optional[str] = ..., agent_scoped_ids: bool = ...) -> None: ...
 
 class ConnectionStatusRequest(_message.Message):
     __slots__ = ["principal", "request_id"]

@@ -85,7 +85,7 @@ class HistoryGap(_message.Message):
     def __init__(self, topic: _Optional[str] = ..., first_missing: _Optional[int] = ..., first_available: _Optional[int] = ..., reason: _Optional[_Union[HistoryGap.Reason, str]] = ..., dropped: _Optional[int] = ..., dropped_bytes: _Optional[int] = ...) -> None: ...
 
 class IncomingMessage(_message.Message):
-    __slots__ = ["delivery_id", "failed_attempts", "message_id", "message_type", "metadata", "on_behalf_subject", "payload", "position", "redelivered", "source_topic", "subject", "timestamp_ms", "topic", "workspace"]
+    __slots__ = ["delivery_id", "failed_attempts", "key", "message_id", "message_type", "metadata", "on_behalf_subject", "payload", "position", "redelivered", "source_topic", "subject", "timestamp_ms", "topic", "workspace"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -95,6 +95,7 @@ class IncomingMessage(_message.Message):
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     DELIVERY_ID_FIELD_NUMBER: _ClassVar[int]
     FAILED_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
+    KEY_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_ID_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_TYPE_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
@@ -109,6 +110,7 @@ class IncomingMessage(_message.Message):
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     delivery_id: int
     failed_attempts: int
+    key: str
     message_id: str
     message_type: MessageType
     metadata: _containers.ScalarMap[str, str]
@@ -121,10 +123,10 @@ class IncomingMessage(_message.Message):
     timestamp_ms: int
     topic: str
     workspace: str
-    def __init__(self, source_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., timestamp_ms: _Optional[int] = ..., topic: _Optional[str] = ..., delivery_id: _Optional[int] = ..., redelivered: bool = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., position: _Optional[int] = ..., failed_attempts: _Optional[int] = ...) -> None: ...
+    def __init__(self, source_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., timestamp_ms: _Optional[int] = ..., topic: _Optional[str] = ..., delivery_id: _Optional[int] = ..., redelivered: bool = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., position: _Optional[int] = ..., failed_attempts: _Optional[int] = ..., key: _Optional[str] = ...) -> None: ...
 
 class MessageEnvelope(_message.Message):
-    __slots__ = ["expires_at_ms", "expires_by_retention", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "payload", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
+    __slots__ = ["agent_scoped_id", "expires_at_ms", "expires_by_retention", "hops", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "payload", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     class MetadataEntry(_message.Message):
@@ -134,8 +136,10 @@ class MessageEnvelope(_message.Message):
         key: str
         value: str
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    AGENT_SCOPED_ID_FIELD_NUMBER: _ClassVar[int]
     EXPIRES_AT_MS_FIELD_NUMBER: _ClassVar[int]
     EXPIRES_BY_RETENTION_FIELD_NUMBER: _ClassVar[int]
+    HOPS_FIELD_NUMBER: _ClassVar[int]
     KIND_DEAD_LETTER: MessageEnvelope.Kind
     KIND_FIELD_NUMBER: _ClassVar[int]
     KIND_MARKER: MessageEnvelope.Kind
@@ -158,8 +162,10 @@ class MessageEnvelope(_message.Message):
     TRACKING_FIELD_NUMBER: _ClassVar[int]
     WORKSPACE_ERA_FIELD_NUMBER: _ClassVar[int]
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
+    agent_scoped_id: bool
     expires_at_ms: int
     expires_by_retention: bool
+    hops: int
     kind: MessageEnvelope.Kind
     message_id: str
     message_id_drawn: bool
@@ -178,7 +184,7 @@ class MessageEnvelope(_message.Message):
     tracking: TrackingMode
     workspace: str
     workspace_era: int
-    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ...) -> None: ...
+    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ...) -> None: ...
 
 class MessageStatus(_message.Message):
     __slots__ = ["deliveries", "message_id", "reason", "request_id", "state", "stored_at_ms", "topic"]
@@ -256,7 +262,7 @@ class Nack(_message.Message):
     def __init__(self, delivery_id: _Optional[int] = ..., reason: _Optional[str] = ..., requeue: bool = ..., retry_after_ms: _Optional[int] = ...) -> None: ...
 
 class SendMessage(_message.Message):
-    __slots__ = ["app_workspace", "authorization", "await_reply", "message_id", "message_type", "metadata", "payload", "request_id", "resumes_from", "sequence", "subject", "target_topic", "tracking", "ttl_ms"]
+    __slots__ = ["agent_scoped_id", "app_workspace", "authorization", "await_reply", "hops", "message_id", "message_type", "metadata", "payload", "request_id", "resumes_from", "sequence", "subject", "target_topic", "tracking", "ttl_ms"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -264,9 +270,11 @@ class SendMessage(_message.Message):
         key: str
         value: str
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    AGENT_SCOPED_ID_FIELD_NUMBER: _ClassVar[int]
     APP_WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     AUTHORIZATION_FIELD_NUMBER: _ClassVar[int]
     AWAIT_REPLY_FIELD_NUMBER: _ClassVar[int]
+    HOPS_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_ID_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_TYPE_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
@@ -278,9 +286,11 @@ class SendMessage(_message.Message):
     TARGET_TOPIC_FIELD_NUMBER: _ClassVar[int]
     TRACKING_FIELD_NUMBER: _ClassVar[int]
     TTL_MS_FIELD_NUMBER: _ClassVar[int]
+    agent_scoped_id: bool
     app_workspace: str
     authorization: _authority_pb2.AuthorizationContext
     await_reply: bool
+    hops: int
     message_id: str
     message_type: MessageType
     metadata: _containers.ScalarMap[str, str]
@@ -292,7 +302,7 @@ class SendMessage(_message.Message):
     target_topic: str
     tracking: Tracking
     ttl_ms: int
-    def __init__(self, target_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., app_workspace: _Optional[str] = ..., message_id: _Optional[str] = ..., request_id: _Optional[str] = ..., tracking: _Optional[_Union[Tracking, _Mapping]] = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., ttl_ms: _Optional[int] = ..., await_reply: bool = ..., sequence: _Optional[int] = ..., resumes_from: _Optional[int] = ...) -> None: ...
+    def __init__(self, target_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., app_workspace: _Optional[str] = ..., message_id: _Optional[str] = ..., request_id: _Optional[str] = ..., tracking: _Optional[_Union[Tracking, _Mapping]] = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., ttl_ms: _Optional[int] = ..., await_reply: bool = ..., sequence: _Optional[int] = ..., resumes_from: _Optional[int] = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ...) -> None: ...
 
 class SendReceipt(_message.Message):
     __slots__ = ["acked", "calls_only", "duplicate", "eligible", "message_id", "no_consumers", "reason", "request_id", "status"]

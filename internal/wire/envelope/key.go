@@ -1,0 +1,31 @@
+package envelope
+
+import "github.com/aether-gateway/gateway/internal/wire/address"
+
+// IDOwner returns the name within which a message id is unique: the source, or for an agent-scoped
+// id the source's agent. It does not allocate.
+func IDOwner[T string | []byte](source T, agentScoped bool) T {
+	if agentScoped {
+		return address.WithoutTaskID(source)
+	}
+	return source
+}
+
+// Key returns the text that the SDKs call message.key. It is the same for every copy of a message,
+// including an operator's replay. No other agent can produce it, because no address has a space.
+// It can have more than 1,000 bytes.
+func (v *View) Key() string {
+	id := v.MessageID
+	if v.Replayed {
+		id, _ = v.Meta(ReplayOf)
+	}
+	return string(IDOwner(v.Source, v.AgentScoped)) + " " + string(v.Topic) + " " + string(id)
+}
+
+// explicitKey returns the key for a frame, or "" if the receiver can derive it from other fields.
+func (v *View) explicitKey() string {
+	if v.AgentScoped || v.Replayed {
+		return v.Key()
+	}
+	return ""
+}
