@@ -43,6 +43,7 @@ const (
 	CodeOutOfRange       Code = "ERR_OUT_OF_RANGE"
 	CodeConversationBusy Code = "ERR_CONVERSATION_BUSY"
 	CodeCallLimit        Code = "ERR_CALL_LIMIT"
+	CodeBudgetExceeded   Code = "ERR_BUDGET_EXCEEDED"
 	CodeNotImplemented   Code = "ERR_NOT_IMPLEMENTED"
 
 	codeKV Code = "KV_ERROR"

@@ -40,6 +40,7 @@ const (
 	StaleQuestion         Code = "ERR_STALE_QUESTION"
 	ConversationBusy      Code = "ERR_CONVERSATION_BUSY"
 	CallLimit             Code = "ERR_CALL_LIMIT"
+	BudgetExceeded        Code = "ERR_BUDGET_EXCEEDED"
 )
 
 // Fault says who has to change something for the request to succeed.
@@ -201,6 +202,10 @@ var table = []Entry{
 	{
 		CallLimit, false, false, Policy, codes.ResourceExhausted,
 		"A call has reached the limit of its steps or its state, or a tree that of its depth or size. The gateway stored nothing. The message names the limit.",
+	},
+	{
+		BudgetExceeded, false, false, Policy, codes.ResourceExhausted,
+		"A call or its caller has used up a budget of model tokens. The gateway stored nothing. For a daily budget, the message has the time from which new calls are accepted.",
 	},
 }
 

@@ -3744,7 +3744,7 @@ type Rule struct {
 	Effect string `protobuf:"bytes,2,opt,name=effect,proto3" json:"effect,omitempty"`
 	// A pattern over identities, such as us::alice::* or ag::w::*::*.
 	Principal string `protobuf:"bytes,3,opt,name=principal,proto3" json:"principal,omitempty"`
-	// send, observe, kv:read, kv:write, task:manage, grant:issue or status:read.
+	// send, call, observe, kv:read, kv:write, task:manage, grant:issue or status:read.
 	Action string `protobuf:"bytes,4,opt,name=action,proto3" json:"action,omitempty"`
 	// A pattern over addresses.
 	Address string `protobuf:"bytes,5,opt,name=address,proto3" json:"address,omitempty"`
@@ -4220,7 +4220,7 @@ func (x *RemoveRuleResponse) GetRule() *Rule {
 // ExplainSendRequest describes a hypothetical send. The sender may be offline.
 type ExplainSendRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Such as us::alice::cli.
+	// Such as us::alice::cli, or an end user such as sv::web#ann.
 	Identity string `protobuf:"bytes,1,opt,name=identity,proto3" json:"identity,omitempty"`
 	Address  string `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"`
 	// The workspaces of its credential; for a user, the first is the current workspace. Agents and
@@ -4297,8 +4297,10 @@ type ExplainSendResponse struct {
 	// The source of that workspace: identity, request, session or address. Empty if it is unknown;
 	// the decision may then differ by workspace.
 	WorkspaceFrom string `protobuf:"bytes,7,opt,name=workspace_from,json=workspaceFrom,proto3" json:"workspace_from,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// The principal may not reach the agent directly, but another agent may call it for this user or end user.
+	AllowedThroughAgents bool `protobuf:"varint,8,opt,name=allowed_through_agents,json=allowedThroughAgents,proto3" json:"allowed_through_agents,omitempty"`
+	unknownFields        protoimpl.UnknownFields
+	sizeCache            protoimpl.SizeCache
 }
 
 func (x *ExplainSendResponse) Reset() {
@@ -4378,6 +4380,13 @@ func (x *ExplainSendResponse) GetWorkspaceFrom() string {
 		return x.WorkspaceFrom
 	}
 	return ""
+}
+
+func (x *ExplainSendResponse) GetAllowedThroughAgents() bool {
+	if x != nil {
+		return x.AllowedThroughAgents
+	}
+	return false
 }
 
 // ListAuditRequest selects records; empty fields match all.
@@ -5986,7 +5995,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x1e\n" +
 	"\n" +
 	"workspaces\x18\x03 \x03(\tR\n" +
-	"workspaces\"\x9f\x02\n" +
+	"workspaces\"\xd5\x02\n" +
 	"\x13ExplainSendResponse\x12\x18\n" +
 	"\aallowed\x18\x01 \x01(\bR\aallowed\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x122\n" +
@@ -5994,7 +6003,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x14reason_without_rules\x18\x04 \x01(\tR\x12reasonWithoutRules\x12+\n" +
 	"\x05rules\x18\x05 \x03(\v2\x15.aether.admin.v1.RuleR\x05rules\x12\x1c\n" +
 	"\tworkspace\x18\x06 \x01(\tR\tworkspace\x12%\n" +
-	"\x0eworkspace_from\x18\a \x01(\tR\rworkspaceFrom\"\x93\x01\n" +
+	"\x0eworkspace_from\x18\a \x01(\tR\rworkspaceFrom\x124\n" +
+	"\x16allowed_through_agents\x18\b \x01(\bR\x14allowedThroughAgents\"\x93\x01\n" +
 	"\x10ListAuditRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x14\n" +
 	"\x05actor\x18\x02 \x01(\tR\x05actor\x12\x19\n" +

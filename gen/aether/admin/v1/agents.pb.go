@@ -473,12 +473,16 @@ type AgentControl struct {
 	// Callers read it in the queue reason.
 	PauseReason string `protobuf:"bytes,3,opt,name=pause_reason,json=pauseReason,proto3" json:"pause_reason,omitempty"`
 	// The most calls that run at once, in all and for each root caller; 0 means no limit.
-	Running       int32  `protobuf:"varint,4,opt,name=running,proto3" json:"running,omitempty"`
-	PerCaller     int32  `protobuf:"varint,5,opt,name=per_caller,json=perCaller,proto3" json:"per_caller,omitempty"`
-	UpdatedBy     string `protobuf:"bytes,6,opt,name=updated_by,json=updatedBy,proto3" json:"updated_by,omitempty"`
-	UpdatedAtMs   int64  `protobuf:"varint,7,opt,name=updated_at_ms,json=updatedAtMs,proto3" json:"updated_at_ms,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Running     int32  `protobuf:"varint,4,opt,name=running,proto3" json:"running,omitempty"`
+	PerCaller   int32  `protobuf:"varint,5,opt,name=per_caller,json=perCaller,proto3" json:"per_caller,omitempty"`
+	UpdatedBy   string `protobuf:"bytes,6,opt,name=updated_by,json=updatedBy,proto3" json:"updated_by,omitempty"`
+	UpdatedAtMs int64  `protobuf:"varint,7,opt,name=updated_at_ms,json=updatedAtMs,proto3" json:"updated_at_ms,omitempty"`
+	// The budgets, in model tokens; 0 means none. They count a root call to the address and all calls that
+	// are made for it: for each root call, and for each caller and UTC day.
+	TokensPerCall      int64 `protobuf:"varint,8,opt,name=tokens_per_call,json=tokensPerCall,proto3" json:"tokens_per_call,omitempty"`
+	TokensPerCallerDay int64 `protobuf:"varint,9,opt,name=tokens_per_caller_day,json=tokensPerCallerDay,proto3" json:"tokens_per_caller_day,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *AgentControl) Reset() {
@@ -560,17 +564,33 @@ func (x *AgentControl) GetUpdatedAtMs() int64 {
 	return 0
 }
 
+func (x *AgentControl) GetTokensPerCall() int64 {
+	if x != nil {
+		return x.TokensPerCall
+	}
+	return 0
+}
+
+func (x *AgentControl) GetTokensPerCallerDay() int64 {
+	if x != nil {
+		return x.TokensPerCallerDay
+	}
+	return 0
+}
+
 // ControlAgentRequest changes the fields that are set; see AgentControl.
 type ControlAgentRequest struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Address string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
 	Paused  *bool                  `protobuf:"varint,2,opt,name=paused,proto3,oneof" json:"paused,omitempty"`
 	// With paused; at most 256 bytes.
-	PauseReason   string `protobuf:"bytes,3,opt,name=pause_reason,json=pauseReason,proto3" json:"pause_reason,omitempty"`
-	Running       *int32 `protobuf:"varint,4,opt,name=running,proto3,oneof" json:"running,omitempty"`
-	PerCaller     *int32 `protobuf:"varint,5,opt,name=per_caller,json=perCaller,proto3,oneof" json:"per_caller,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	PauseReason        string `protobuf:"bytes,3,opt,name=pause_reason,json=pauseReason,proto3" json:"pause_reason,omitempty"`
+	Running            *int32 `protobuf:"varint,4,opt,name=running,proto3,oneof" json:"running,omitempty"`
+	PerCaller          *int32 `protobuf:"varint,5,opt,name=per_caller,json=perCaller,proto3,oneof" json:"per_caller,omitempty"`
+	TokensPerCall      *int64 `protobuf:"varint,6,opt,name=tokens_per_call,json=tokensPerCall,proto3,oneof" json:"tokens_per_call,omitempty"`
+	TokensPerCallerDay *int64 `protobuf:"varint,7,opt,name=tokens_per_caller_day,json=tokensPerCallerDay,proto3,oneof" json:"tokens_per_caller_day,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *ControlAgentRequest) Reset() {
@@ -634,6 +654,20 @@ func (x *ControlAgentRequest) GetRunning() int32 {
 func (x *ControlAgentRequest) GetPerCaller() int32 {
 	if x != nil && x.PerCaller != nil {
 		return *x.PerCaller
+	}
+	return 0
+}
+
+func (x *ControlAgentRequest) GetTokensPerCall() int64 {
+	if x != nil && x.TokensPerCall != nil {
+		return *x.TokensPerCall
+	}
+	return 0
+}
+
+func (x *ControlAgentRequest) GetTokensPerCallerDay() int64 {
+	if x != nil && x.TokensPerCallerDay != nil {
+		return *x.TokensPerCallerDay
 	}
 	return 0
 }
@@ -818,7 +852,7 @@ const file_aether_admin_v1_agents_proto_rawDesc = "" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12&\n" +
 	"\x0eimplementation\x18\x02 \x01(\tR\x0eimplementation\x12\x1c\n" +
 	"\tspecifier\x18\x03 \x01(\tR\tspecifier\"\x14\n" +
-	"\x12RemoveCardResponse\"\xdf\x01\n" +
+	"\x12RemoveCardResponse\"\xba\x02\n" +
 	"\fAgentControl\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x16\n" +
 	"\x06paused\x18\x02 \x01(\bR\x06paused\x12!\n" +
@@ -828,18 +862,24 @@ const file_aether_admin_v1_agents_proto_rawDesc = "" +
 	"per_caller\x18\x05 \x01(\x05R\tperCaller\x12\x1d\n" +
 	"\n" +
 	"updated_by\x18\x06 \x01(\tR\tupdatedBy\x12\"\n" +
-	"\rupdated_at_ms\x18\a \x01(\x03R\vupdatedAtMs\"\xd8\x01\n" +
+	"\rupdated_at_ms\x18\a \x01(\x03R\vupdatedAtMs\x12&\n" +
+	"\x0ftokens_per_call\x18\b \x01(\x03R\rtokensPerCall\x121\n" +
+	"\x15tokens_per_caller_day\x18\t \x01(\x03R\x12tokensPerCallerDay\"\xeb\x02\n" +
 	"\x13ControlAgentRequest\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1b\n" +
 	"\x06paused\x18\x02 \x01(\bH\x00R\x06paused\x88\x01\x01\x12!\n" +
 	"\fpause_reason\x18\x03 \x01(\tR\vpauseReason\x12\x1d\n" +
 	"\arunning\x18\x04 \x01(\x05H\x01R\arunning\x88\x01\x01\x12\"\n" +
 	"\n" +
-	"per_caller\x18\x05 \x01(\x05H\x02R\tperCaller\x88\x01\x01B\t\n" +
+	"per_caller\x18\x05 \x01(\x05H\x02R\tperCaller\x88\x01\x01\x12+\n" +
+	"\x0ftokens_per_call\x18\x06 \x01(\x03H\x03R\rtokensPerCall\x88\x01\x01\x126\n" +
+	"\x15tokens_per_caller_day\x18\a \x01(\x03H\x04R\x12tokensPerCallerDay\x88\x01\x01B\t\n" +
 	"\a_pausedB\n" +
 	"\n" +
 	"\b_runningB\r\n" +
-	"\v_per_caller\"i\n" +
+	"\v_per_callerB\x12\n" +
+	"\x10_tokens_per_callB\x18\n" +
+	"\x16_tokens_per_caller_day\"i\n" +
 	"\x14ControlAgentResponse\x127\n" +
 	"\acontrol\x18\x01 \x01(\v2\x1d.aether.admin.v1.AgentControlR\acontrol\x12\x18\n" +
 	"\aunknown\x18\x02 \x01(\bR\aunknown\"8\n" +

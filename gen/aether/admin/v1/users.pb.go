@@ -394,7 +394,7 @@ func (x *RemainingData) GetUntil() string {
 // ListUsageRequest asks for a page of daily totals. A call counts on the UTC day of its creation.
 type ListUsageRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// workspace, user or agent.
+	// workspace, user, agent or model.
 	By string `protobuf:"bytes,1,opt,name=by,proto3" json:"by,omitempty"`
 	// Times on the first and the last day; 0 is no bound.
 	SinceMs int64 `protobuf:"varint,2,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
@@ -538,7 +538,7 @@ type Usage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// YYYY-MM-DD.
 	Day string `protobuf:"bytes,1,opt,name=day,proto3" json:"day,omitempty"`
-	// A workspace, a Call.caller, or WORKSPACE/IMPLEMENTATION. Erased users share the name (erased).
+	// A workspace, a Call.caller, WORKSPACE/IMPLEMENTATION or a model. Erased users share the name (erased).
 	Name  string `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Calls int64  `protobuf:"varint,3,opt,name=calls,proto3" json:"calls,omitempty"`
 	// Requests, events, steps, state and files.

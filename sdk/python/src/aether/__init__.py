@@ -44,6 +44,7 @@ from ._worker.call import Call, NeedsInput
 from ._worker.server import ServeOptions
 from .errors import (
     AetherError,
+    BudgetExceeded,
     CallCancelled,
     CallFailed,
     CallLimit,
@@ -79,6 +80,7 @@ __all__ = [
     "USAGE",
     "AetherError",
     "Answer",
+    "BudgetExceeded",
     "Call",
     "CallCancelled",
     "CallFailed",

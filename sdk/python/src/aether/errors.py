@@ -188,6 +188,12 @@ class CallLimit(AetherError):
     codes = ("ERR_CALL_LIMIT",)
 
 
+class BudgetExceeded(AetherError):
+    """A call or its caller has used up a budget of model tokens. The message names the budget."""
+
+    codes = ("ERR_BUDGET_EXCEEDED",)
+
+
 class StepFailed(AetherError):
     """A step's function raised an exception, in this turn or an earlier one.
 

@@ -208,7 +208,7 @@ export const RemainingDataSchema: GenMessage<RemainingData> = /*@__PURE__*/
  */
 export type ListUsageRequest = Message<"aether.admin.v1.ListUsageRequest"> & {
   /**
-   * workspace, user or agent.
+   * workspace, user, agent or model.
    *
    * @generated from field: string by = 1;
    */
@@ -291,7 +291,7 @@ export type Usage = Message<"aether.admin.v1.Usage"> & {
   day: string;
 
   /**
-   * A workspace, a Call.caller, or WORKSPACE/IMPLEMENTATION. Erased users share the name (erased).
+   * A workspace, a Call.caller, WORKSPACE/IMPLEMENTATION or a model. Erased users share the name (erased).
    *
    * @generated from field: string name = 2;
    */
