@@ -44,6 +44,10 @@ type CallSelection struct {
 	Skip              []string
 	// SkipCallers omits the calls of these root callers, at the same cost.
 	SkipCallers []string
+	// SkipVersions omits the calls that need the ordered journal and have one of these versions, at the same
+	// cost. OnlyVersion omits all but such calls of one version.
+	SkipVersions []int32
+	OnlyVersion  *int32
 }
 
 // CallHeads is the front of a queue.

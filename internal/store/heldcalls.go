@@ -19,10 +19,16 @@ func (t *Task) Held() bool {
 	return strings.HasPrefix(t.Missed, HeldPrefix) && (t.Wait == "" || strings.Contains(t.Wait, `"key":"held"`))
 }
 
+// ShowsHold reports whether the caller of a call sees a hold: its own, or that of a descendant. A question goes first.
+func (t *Task) ShowsHold() bool {
+	return t.Held() || t.HeldBelow && !t.State.Over() && t.State != TaskWaitingInput && t.State != TaskWaitingAuthority
+}
+
 // HeldCall has the fields of a hibernated, held [Task] that decide which handlers should try it.
 type HeldCall struct {
 	ID, Target, Missed string
 	ChangedMS          int64
+	Version            int32
 }
 
 // HeldCalls reads the calls that are [Task.Held]. A pool includes the calls to its single agents.

@@ -72,6 +72,8 @@ type EventDetail struct {
 	Unread      bool `json:"unread,omitempty"`
 	// Wait is the [Task.Wait] of a status, if readers or the journal need it.
 	Wait string `json:"wait,omitempty"`
+	// HeldBelow marks the status of a call that has a held descendant.
+	HeldBelow bool `json:"held_below,omitempty"`
 	// Files describes the event's files, in the encoding of package file.
 	Files string `json:"files,omitempty"`
 }

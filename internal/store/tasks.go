@@ -87,7 +87,13 @@ type Replay struct {
 	Steps, Losses int32
 	// Repeated is the size of the output that was repeated without counting against the call's limit.
 	Repeated int64
+	// Version is that of the handler that began the call. It is 0 if that was not strict, and may be 0 if
+	// release 0.5.0 took part. An ordered journal has the version too, and corrects this copy.
+	Version int32
 }
+
+// AnyVersion is the [Replay.Version] of a call that has stored nothing, so that its next handler begins it again.
+const AnyVersion = -1
 
 // NeedsJournal reports whether only an SDK with the ordered journal may continue the call. No other can read kept state.
 func (r Replay) NeedsJournal() bool { return r.Required && (r.Journal || r.KeepsState) }
@@ -159,6 +165,12 @@ type Task struct {
 	// spaces. The next assignment avoids them. For a call, see also [Task.Held].
 	Missed string
 	Replay Replay
+	// Polling reports that a call only repeats a step that asks for a later try; see [Task.Polls].
+	Polling bool
+	// HeldBelow reports that a child of the call [Task.ShowsHold].
+	HeldBelow bool
+	// Spared is set for a clean-up whose parent was deleted, as a JSON object of package machine.
+	Spared string
 	// Gate is set only for a call with a ContextID.
 	Gate Gate
 	// DeadlineAt is when a call fails unless it has ended, or zero.
@@ -248,6 +260,8 @@ type TaskFilter struct {
 	RootIDs []string `json:",omitempty"`
 	// Held matches the calls that are [Task.Held].
 	Held bool `json:",omitempty"`
+	// ShowsHold matches, among open calls, those for which [Task.ShowsHold] is true.
+	ShowsHold bool `json:",omitempty"`
 	// Terms matches the calls whose [CallWords] have all of them. A search with terms counts only its page.
 	Terms []string `json:",omitempty"`
 	// NotReplaced omits the calls that have left their conversation.

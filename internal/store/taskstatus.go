@@ -3,12 +3,18 @@ package store
 // Paused reports whether a pause has suspended the task. Its state is then that of a question.
 func (t *Task) Paused() bool { return !t.PausedAt.IsZero() }
 
-// Status returns the name of the status event for a task's state. The tries of a held call do not change it.
+// Polls reports whether a call sleeps between two polls of a step, or makes the next one. It checks the
+// state, because release 0.5.0 does not reset Polling.
+func (t *Task) Polls() bool {
+	return t.Polling && (t.State == TaskHibernated || t.State == TaskQueued || t.State == TaskAssigned || t.State == TaskRunning)
+}
+
+// Status returns the name of the status event for a task's state. Polls and the tries of a held call do not change it.
 func (t *Task) Status() string {
 	switch {
 	case t.Paused():
 		return StatusPaused
-	case t.Held():
+	case t.Held(), t.Polls():
 		return string(TaskHibernated)
 	case t.State == TaskAssigned, t.State == TaskStarting:
 		return string(TaskQueued)
@@ -57,6 +63,7 @@ func (t *Task) event(kind TaskEventKind, name, reason string) TaskEvent {
 	if kind == EventStatus && t.State != TaskQueued {
 		e.Detail.Wait = t.StatusWait
 	}
+	e.Detail.HeldBelow = kind == EventStatus && t.HeldBelow && t.ShowsHold()
 	e.Bytes = e.Size() - int64(len(name))
 	return e
 }

@@ -116,7 +116,7 @@ func (x SubscribeTaskEvents_Until) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SubscribeTaskEvents_Until.Descriptor instead.
 func (SubscribeTaskEvents_Until) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{5, 0}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{6, 0}
 }
 
 // End is why the subscription has ended. A terminal STATUS event alone does not end it, because
@@ -182,7 +182,7 @@ func (x TaskEventBatch_End) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskEventBatch_End.Descriptor instead.
 func (TaskEventBatch_End) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{8, 0}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{9, 0}
 }
 
 // ServeCalls sets how many calls the gateway assigns to this session at once. The gateway assigns
@@ -215,7 +215,9 @@ type ServeCalls struct {
 	Messages bool `protobuf:"varint,230,opt,name=messages,proto3" json:"messages,omitempty"`
 	// A random text that changes when the client serves another handler. The gateway offers a held call
 	// to the handlers that have not held it; see WaitSpec.hold.
-	HandlerId     string `protobuf:"bytes,240,opt,name=handler_id,json=handlerId,proto3" json:"handler_id,omitempty"`
+	HandlerId string `protobuf:"bytes,240,opt,name=handler_id,json=handlerId,proto3" json:"handler_id,omitempty"`
+	// Extension urn:aether:deploys. With resumable and journal. Without it, the worker gets calls of all versions.
+	Versions      *HandlerVersions `protobuf:"bytes,290,opt,name=versions,proto3" json:"versions,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -320,6 +322,68 @@ func (x *ServeCalls) GetHandlerId() string {
 	return ""
 }
 
+func (x *ServeCalls) GetVersions() *HandlerVersions {
+	if x != nil {
+		return x.Versions
+	}
+	return nil
+}
+
+// HandlerVersions says which calls a handler takes: those from oldest up to current, or up to 1 if that is 0.
+type HandlerVersions struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The version of the calls that the handler begins; 0 if it is not strict.
+	Current int32 `protobuf:"varint,1,opt,name=current,proto3" json:"current,omitempty"`
+	// At most current. A new call goes to the highest oldest that has a free slot.
+	Oldest        int32 `protobuf:"varint,2,opt,name=oldest,proto3" json:"oldest,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HandlerVersions) Reset() {
+	*x = HandlerVersions{}
+	mi := &file_aether_v1_call_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HandlerVersions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HandlerVersions) ProtoMessage() {}
+
+func (x *HandlerVersions) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_call_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HandlerVersions.ProtoReflect.Descriptor instead.
+func (*HandlerVersions) Descriptor() ([]byte, []int) {
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *HandlerVersions) GetCurrent() int32 {
+	if x != nil {
+		return x.Current
+	}
+	return 0
+}
+
+func (x *HandlerVersions) GetOldest() int32 {
+	if x != nil {
+		return x.Oldest
+	}
+	return 0
+}
+
 // ServeCallsResponse confirms a ServeCalls.
 type ServeCallsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -330,7 +394,7 @@ type ServeCallsResponse struct {
 
 func (x *ServeCallsResponse) Reset() {
 	*x = ServeCallsResponse{}
-	mi := &file_aether_v1_call_proto_msgTypes[1]
+	mi := &file_aether_v1_call_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -342,7 +406,7 @@ func (x *ServeCallsResponse) String() string {
 func (*ServeCallsResponse) ProtoMessage() {}
 
 func (x *ServeCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[1]
+	mi := &file_aether_v1_call_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -355,7 +419,7 @@ func (x *ServeCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ServeCallsResponse.ProtoReflect.Descriptor instead.
 func (*ServeCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{1}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *ServeCallsResponse) GetRequestId() string {
@@ -378,7 +442,7 @@ type TurnEnded struct {
 
 func (x *TurnEnded) Reset() {
 	*x = TurnEnded{}
-	mi := &file_aether_v1_call_proto_msgTypes[2]
+	mi := &file_aether_v1_call_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -390,7 +454,7 @@ func (x *TurnEnded) String() string {
 func (*TurnEnded) ProtoMessage() {}
 
 func (x *TurnEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[2]
+	mi := &file_aether_v1_call_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -403,7 +467,7 @@ func (x *TurnEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TurnEnded.ProtoReflect.Descriptor instead.
 func (*TurnEnded) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{2}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *TurnEnded) GetTaskId() string {
@@ -449,7 +513,7 @@ type AppendTaskEvents struct {
 
 func (x *AppendTaskEvents) Reset() {
 	*x = AppendTaskEvents{}
-	mi := &file_aether_v1_call_proto_msgTypes[3]
+	mi := &file_aether_v1_call_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -461,7 +525,7 @@ func (x *AppendTaskEvents) String() string {
 func (*AppendTaskEvents) ProtoMessage() {}
 
 func (x *AppendTaskEvents) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[3]
+	mi := &file_aether_v1_call_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -474,7 +538,7 @@ func (x *AppendTaskEvents) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AppendTaskEvents.ProtoReflect.Descriptor instead.
 func (*AppendTaskEvents) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{3}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *AppendTaskEvents) GetRequestId() string {
@@ -526,7 +590,7 @@ type AppendTaskEventsResponse struct {
 
 func (x *AppendTaskEventsResponse) Reset() {
 	*x = AppendTaskEventsResponse{}
-	mi := &file_aether_v1_call_proto_msgTypes[4]
+	mi := &file_aether_v1_call_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -538,7 +602,7 @@ func (x *AppendTaskEventsResponse) String() string {
 func (*AppendTaskEventsResponse) ProtoMessage() {}
 
 func (x *AppendTaskEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[4]
+	mi := &file_aether_v1_call_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -551,7 +615,7 @@ func (x *AppendTaskEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AppendTaskEventsResponse.ProtoReflect.Descriptor instead.
 func (*AppendTaskEventsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{4}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *AppendTaskEventsResponse) GetRequestId() string {
@@ -621,7 +685,7 @@ type SubscribeTaskEvents struct {
 
 func (x *SubscribeTaskEvents) Reset() {
 	*x = SubscribeTaskEvents{}
-	mi := &file_aether_v1_call_proto_msgTypes[5]
+	mi := &file_aether_v1_call_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -633,7 +697,7 @@ func (x *SubscribeTaskEvents) String() string {
 func (*SubscribeTaskEvents) ProtoMessage() {}
 
 func (x *SubscribeTaskEvents) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[5]
+	mi := &file_aether_v1_call_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -646,7 +710,7 @@ func (x *SubscribeTaskEvents) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribeTaskEvents.ProtoReflect.Descriptor instead.
 func (*SubscribeTaskEvents) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *SubscribeTaskEvents) GetRequestId() string {
@@ -754,7 +818,7 @@ type SubscribeTaskEventsResponse struct {
 
 func (x *SubscribeTaskEventsResponse) Reset() {
 	*x = SubscribeTaskEventsResponse{}
-	mi := &file_aether_v1_call_proto_msgTypes[6]
+	mi := &file_aether_v1_call_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -766,7 +830,7 @@ func (x *SubscribeTaskEventsResponse) String() string {
 func (*SubscribeTaskEventsResponse) ProtoMessage() {}
 
 func (x *SubscribeTaskEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[6]
+	mi := &file_aether_v1_call_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -779,7 +843,7 @@ func (x *SubscribeTaskEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribeTaskEventsResponse.ProtoReflect.Descriptor instead.
 func (*SubscribeTaskEventsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *SubscribeTaskEventsResponse) GetRequestId() string {
@@ -814,7 +878,7 @@ type UnsubscribeTaskEvents struct {
 
 func (x *UnsubscribeTaskEvents) Reset() {
 	*x = UnsubscribeTaskEvents{}
-	mi := &file_aether_v1_call_proto_msgTypes[7]
+	mi := &file_aether_v1_call_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -826,7 +890,7 @@ func (x *UnsubscribeTaskEvents) String() string {
 func (*UnsubscribeTaskEvents) ProtoMessage() {}
 
 func (x *UnsubscribeTaskEvents) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[7]
+	mi := &file_aether_v1_call_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -839,7 +903,7 @@ func (x *UnsubscribeTaskEvents) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnsubscribeTaskEvents.ProtoReflect.Descriptor instead.
 func (*UnsubscribeTaskEvents) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *UnsubscribeTaskEvents) GetSubscriptionId() string {
@@ -875,7 +939,7 @@ type TaskEventBatch struct {
 
 func (x *TaskEventBatch) Reset() {
 	*x = TaskEventBatch{}
-	mi := &file_aether_v1_call_proto_msgTypes[8]
+	mi := &file_aether_v1_call_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -887,7 +951,7 @@ func (x *TaskEventBatch) String() string {
 func (*TaskEventBatch) ProtoMessage() {}
 
 func (x *TaskEventBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[8]
+	mi := &file_aether_v1_call_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -900,7 +964,7 @@ func (x *TaskEventBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskEventBatch.ProtoReflect.Descriptor instead.
 func (*TaskEventBatch) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *TaskEventBatch) GetSubscriptionId() string {
@@ -992,7 +1056,7 @@ type ConversationQuery struct {
 
 func (x *ConversationQuery) Reset() {
 	*x = ConversationQuery{}
-	mi := &file_aether_v1_call_proto_msgTypes[9]
+	mi := &file_aether_v1_call_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1004,7 +1068,7 @@ func (x *ConversationQuery) String() string {
 func (*ConversationQuery) ProtoMessage() {}
 
 func (x *ConversationQuery) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[9]
+	mi := &file_aether_v1_call_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1017,7 +1081,7 @@ func (x *ConversationQuery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationQuery.ProtoReflect.Descriptor instead.
 func (*ConversationQuery) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ConversationQuery) GetRequestId() string {
@@ -1082,7 +1146,7 @@ type ConversationResponse struct {
 
 func (x *ConversationResponse) Reset() {
 	*x = ConversationResponse{}
-	mi := &file_aether_v1_call_proto_msgTypes[10]
+	mi := &file_aether_v1_call_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1094,7 +1158,7 @@ func (x *ConversationResponse) String() string {
 func (*ConversationResponse) ProtoMessage() {}
 
 func (x *ConversationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[10]
+	mi := &file_aether_v1_call_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1107,7 +1171,7 @@ func (x *ConversationResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationResponse.ProtoReflect.Descriptor instead.
 func (*ConversationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ConversationResponse) GetRequestId() string {
@@ -1150,7 +1214,7 @@ type ConversationEntry struct {
 
 func (x *ConversationEntry) Reset() {
 	*x = ConversationEntry{}
-	mi := &file_aether_v1_call_proto_msgTypes[11]
+	mi := &file_aether_v1_call_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1162,7 +1226,7 @@ func (x *ConversationEntry) String() string {
 func (*ConversationEntry) ProtoMessage() {}
 
 func (x *ConversationEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_call_proto_msgTypes[11]
+	mi := &file_aether_v1_call_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1175,7 +1239,7 @@ func (x *ConversationEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationEntry.ProtoReflect.Descriptor instead.
 func (*ConversationEntry) Descriptor() ([]byte, []int) {
-	return file_aether_v1_call_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_call_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ConversationEntry) GetTask() *TaskInfo {
@@ -1217,7 +1281,7 @@ var File_aether_v1_call_proto protoreflect.FileDescriptor
 
 const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/live.proto\x1a\x14aether/v1/task.proto\"\xd8\x02\n" +
+	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/live.proto\x1a\x14aether/v1/task.proto\"\x91\x03\n" +
 	"\n" +
 	"ServeCalls\x12\x1d\n" +
 	"\n" +
@@ -1232,7 +1296,11 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"keep_state\x18\xd3\x01 \x01(\bR\tkeepState\x12\x1b\n" +
 	"\bmessages\x18\xe6\x01 \x01(\bR\bmessages\x12\x1e\n" +
 	"\n" +
-	"handler_id\x18\xf0\x01 \x01(\tR\thandlerId\"3\n" +
+	"handler_id\x18\xf0\x01 \x01(\tR\thandlerId\x127\n" +
+	"\bversions\x18\xa2\x02 \x01(\v2\x1a.aether.v1.HandlerVersionsR\bversions\"C\n" +
+	"\x0fHandlerVersions\x12\x18\n" +
+	"\acurrent\x18\x01 \x01(\x05R\acurrent\x12\x16\n" +
+	"\x06oldest\x18\x02 \x01(\x05R\x06oldest\"3\n" +
 	"\x12ServeCallsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\"8\n" +
@@ -1333,47 +1401,49 @@ func file_aether_v1_call_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_call_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_aether_v1_call_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
+var file_aether_v1_call_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_aether_v1_call_proto_goTypes = []any{
 	(SubscribeTaskEvents_Until)(0),      // 0: aether.v1.SubscribeTaskEvents.Until
 	(TaskEventBatch_End)(0),             // 1: aether.v1.TaskEventBatch.End
 	(*ServeCalls)(nil),                  // 2: aether.v1.ServeCalls
-	(*ServeCallsResponse)(nil),          // 3: aether.v1.ServeCallsResponse
-	(*TurnEnded)(nil),                   // 4: aether.v1.TurnEnded
-	(*AppendTaskEvents)(nil),            // 5: aether.v1.AppendTaskEvents
-	(*AppendTaskEventsResponse)(nil),    // 6: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEvents)(nil),         // 7: aether.v1.SubscribeTaskEvents
-	(*SubscribeTaskEventsResponse)(nil), // 8: aether.v1.SubscribeTaskEventsResponse
-	(*UnsubscribeTaskEvents)(nil),       // 9: aether.v1.UnsubscribeTaskEvents
-	(*TaskEventBatch)(nil),              // 10: aether.v1.TaskEventBatch
-	(*ConversationQuery)(nil),           // 11: aether.v1.ConversationQuery
-	(*ConversationResponse)(nil),        // 12: aether.v1.ConversationResponse
-	(*ConversationEntry)(nil),           // 13: aether.v1.ConversationEntry
-	(WhenBusy)(0),                       // 14: aether.v1.WhenBusy
-	(*StoredEvent)(nil),                 // 15: aether.v1.StoredEvent
-	(Audience)(0),                       // 16: aether.v1.Audience
-	(*LivePosition)(nil),                // 17: aether.v1.LivePosition
-	(*TaskInfo)(nil),                    // 18: aether.v1.TaskInfo
+	(*HandlerVersions)(nil),             // 3: aether.v1.HandlerVersions
+	(*ServeCallsResponse)(nil),          // 4: aether.v1.ServeCallsResponse
+	(*TurnEnded)(nil),                   // 5: aether.v1.TurnEnded
+	(*AppendTaskEvents)(nil),            // 6: aether.v1.AppendTaskEvents
+	(*AppendTaskEventsResponse)(nil),    // 7: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEvents)(nil),         // 8: aether.v1.SubscribeTaskEvents
+	(*SubscribeTaskEventsResponse)(nil), // 9: aether.v1.SubscribeTaskEventsResponse
+	(*UnsubscribeTaskEvents)(nil),       // 10: aether.v1.UnsubscribeTaskEvents
+	(*TaskEventBatch)(nil),              // 11: aether.v1.TaskEventBatch
+	(*ConversationQuery)(nil),           // 12: aether.v1.ConversationQuery
+	(*ConversationResponse)(nil),        // 13: aether.v1.ConversationResponse
+	(*ConversationEntry)(nil),           // 14: aether.v1.ConversationEntry
+	(WhenBusy)(0),                       // 15: aether.v1.WhenBusy
+	(*StoredEvent)(nil),                 // 16: aether.v1.StoredEvent
+	(Audience)(0),                       // 17: aether.v1.Audience
+	(*LivePosition)(nil),                // 18: aether.v1.LivePosition
+	(*TaskInfo)(nil),                    // 19: aether.v1.TaskInfo
 }
 var file_aether_v1_call_proto_depIdxs = []int32{
-	14, // 0: aether.v1.ServeCalls.when_busy:type_name -> aether.v1.WhenBusy
-	15, // 1: aether.v1.AppendTaskEvents.events:type_name -> aether.v1.StoredEvent
-	16, // 2: aether.v1.AppendTaskEventsResponse.audience:type_name -> aether.v1.Audience
-	0,  // 3: aether.v1.SubscribeTaskEvents.until:type_name -> aether.v1.SubscribeTaskEvents.Until
-	17, // 4: aether.v1.SubscribeTaskEvents.position:type_name -> aether.v1.LivePosition
-	18, // 5: aether.v1.SubscribeTaskEventsResponse.task:type_name -> aether.v1.TaskInfo
-	15, // 6: aether.v1.TaskEventBatch.events:type_name -> aether.v1.StoredEvent
-	1,  // 7: aether.v1.TaskEventBatch.end:type_name -> aether.v1.TaskEventBatch.End
-	15, // 8: aether.v1.TaskEventBatch.status:type_name -> aether.v1.StoredEvent
-	13, // 9: aether.v1.ConversationResponse.entries:type_name -> aether.v1.ConversationEntry
-	18, // 10: aether.v1.ConversationEntry.task:type_name -> aether.v1.TaskInfo
-	15, // 11: aether.v1.ConversationEntry.request:type_name -> aether.v1.StoredEvent
-	15, // 12: aether.v1.ConversationEntry.events:type_name -> aether.v1.StoredEvent
-	13, // [13:13] is the sub-list for method output_type
-	13, // [13:13] is the sub-list for method input_type
-	13, // [13:13] is the sub-list for extension type_name
-	13, // [13:13] is the sub-list for extension extendee
-	0,  // [0:13] is the sub-list for field type_name
+	15, // 0: aether.v1.ServeCalls.when_busy:type_name -> aether.v1.WhenBusy
+	3,  // 1: aether.v1.ServeCalls.versions:type_name -> aether.v1.HandlerVersions
+	16, // 2: aether.v1.AppendTaskEvents.events:type_name -> aether.v1.StoredEvent
+	17, // 3: aether.v1.AppendTaskEventsResponse.audience:type_name -> aether.v1.Audience
+	0,  // 4: aether.v1.SubscribeTaskEvents.until:type_name -> aether.v1.SubscribeTaskEvents.Until
+	18, // 5: aether.v1.SubscribeTaskEvents.position:type_name -> aether.v1.LivePosition
+	19, // 6: aether.v1.SubscribeTaskEventsResponse.task:type_name -> aether.v1.TaskInfo
+	16, // 7: aether.v1.TaskEventBatch.events:type_name -> aether.v1.StoredEvent
+	1,  // 8: aether.v1.TaskEventBatch.end:type_name -> aether.v1.TaskEventBatch.End
+	16, // 9: aether.v1.TaskEventBatch.status:type_name -> aether.v1.StoredEvent
+	14, // 10: aether.v1.ConversationResponse.entries:type_name -> aether.v1.ConversationEntry
+	19, // 11: aether.v1.ConversationEntry.task:type_name -> aether.v1.TaskInfo
+	16, // 12: aether.v1.ConversationEntry.request:type_name -> aether.v1.StoredEvent
+	16, // 13: aether.v1.ConversationEntry.events:type_name -> aether.v1.StoredEvent
+	14, // [14:14] is the sub-list for method output_type
+	14, // [14:14] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_call_proto_init() }
@@ -1389,7 +1459,7 @@ func file_aether_v1_call_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_call_proto_rawDesc), len(file_aether_v1_call_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   12,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

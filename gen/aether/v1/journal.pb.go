@@ -147,8 +147,10 @@ type JournalEntry struct {
 	// Of a BEGIN or an ABANDON: the handler had not been quiet since its last outcome.
 	Prompt bool `protobuf:"varint,12,opt,name=prompt,proto3" json:"prompt,omitempty"`
 	// Of a BEGIN, optional: a number that changes with the worker's code, and the turn of the run that has made it.
-	Build         uint32 `protobuf:"fixed32,13,opt,name=build,proto3" json:"build,omitempty"`
-	Turn          uint64 `protobuf:"varint,14,opt,name=turn,proto3" json:"turn,omitempty"`
+	Build uint32 `protobuf:"fixed32,13,opt,name=build,proto3" json:"build,omitempty"`
+	Turn  uint64 `protobuf:"varint,14,opt,name=turn,proto3" json:"turn,omitempty"`
+	// Of a question's BEGIN, optional: the key that the author has given it, for reports.
+	Key           string `protobuf:"bytes,15,opt,name=key,proto3" json:"key,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -279,6 +281,13 @@ func (x *JournalEntry) GetTurn() uint64 {
 		return x.Turn
 	}
 	return 0
+}
+
+func (x *JournalEntry) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
 }
 
 // JournalResult is how an operation ended.
@@ -1618,7 +1627,7 @@ var File_aether_v1_journal_proto protoreflect.FileDescriptor
 
 const file_aether_v1_journal_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/journal.proto\x12\taether.v1\x1a\x1baether/v1/application.proto\x1a\x14aether/v1/task.proto\"\xef\x04\n" +
+	"\x17aether/v1/journal.proto\x12\taether.v1\x1a\x1baether/v1/application.proto\x1a\x14aether/v1/task.proto\"\x81\x05\n" +
 	"\fJournalEntry\x120\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1c.aether.v1.JournalEntry.KindR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x17\n" +
@@ -1635,7 +1644,8 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\aattempt\x18\v \x01(\x05R\aattempt\x12\x16\n" +
 	"\x06prompt\x18\f \x01(\bR\x06prompt\x12\x14\n" +
 	"\x05build\x18\r \x01(\aR\x05build\x12\x12\n" +
-	"\x04turn\x18\x0e \x01(\x04R\x04turn\"\xc8\x01\n" +
+	"\x04turn\x18\x0e \x01(\x04R\x04turn\x12\x10\n" +
+	"\x03key\x18\x0f \x01(\tR\x03key\"\xc8\x01\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +

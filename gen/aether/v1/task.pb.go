@@ -1301,8 +1301,11 @@ type CallAssignment struct {
 	MaxSteps uint32 `protobuf:"varint,240,opt,name=max_steps,json=maxSteps,proto3" json:"max_steps,omitempty"`
 	// Of a resumable call: it may wait for a message; see WaitSpec.callbacks.
 	WakesForMessages bool `protobuf:"varint,241,opt,name=wakes_for_messages,json=wakesForMessages,proto3" json:"wakes_for_messages,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// The HandlerVersions.current of the handler that began the call, or 0. An ordered journal has the
+	// version too, and takes precedence.
+	Version       int32 `protobuf:"varint,290,opt,name=version,proto3" json:"version,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallAssignment) Reset() {
@@ -1489,6 +1492,13 @@ func (x *CallAssignment) GetWakesForMessages() bool {
 	return false
 }
 
+func (x *CallAssignment) GetVersion() int32 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
 // that writes an event sets only kind, name, media_type and data.
 type StoredEvent struct {
@@ -1539,7 +1549,7 @@ type StoredEvent struct {
 	// With interjected: no handler has read the message. A sender sets it, with TaskOperation.interject,
 	// if it knows that the worker does not subscribe to its own call.
 	Unread bool `protobuf:"varint,231,opt,name=unread,proto3" json:"unread,omitempty"`
-	// Of a STATUS event with HIBERNATED: the call waits for a handler that fits its journal.
+	// Of a STATUS event: the call or one of its children waits for a fix of its agent.
 	Held          bool `protobuf:"varint,240,opt,name=held,proto3" json:"held,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3021,7 +3031,7 @@ type TaskInfo struct {
 	EndUser           string `protobuf:"bytes,142,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
 	DeadlineAtMs      int64  `protobuf:"varint,143,opt,name=deadline_at_ms,json=deadlineAtMs,proto3" json:"deadline_at_ms,omitempty"`
 	ConversationScope string `protobuf:"bytes,160,opt,name=conversation_scope,json=conversationScope,proto3" json:"conversation_scope,omitempty"`
-	// The call waits for a handler that fits its journal. Its status changes while a handler tries it.
+	// The call or one of its children waits for a fix of its agent. Its status changes while a handler tries it.
 	Held          bool `protobuf:"varint,240,opt,name=held,proto3" json:"held,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3560,7 +3570,17 @@ type HoldReport struct {
 	// The worker sends the first 1,000.
 	Missing []string `protobuf:"bytes,3,rep,name=missing,proto3" json:"missing,omitempty"`
 	// The version of the handler, from 1.
-	Version       uint32 `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`
+	Version uint32 `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`
+	// No handler gets the call until an operator retries it, which begins a new attempt.
+	UntilRetry bool `protobuf:"varint,5,opt,name=until_retry,json=untilRetry,proto3" json:"until_retry,omitempty"`
+	// The journal ends with a failed or interrupted operation, so an operator's retry begins a new attempt.
+	// Without this and until_retry, a retry only offers the call to all handlers again.
+	HasFailure bool `protobuf:"varint,6,opt,name=has_failure,json=hasFailure,proto3" json:"has_failure,omitempty"`
+	// Describes the first new operation that the handler has begun before the journal's last one.
+	// It is empty if there is none, and absent if the SDK does not report that.
+	Inserted *string `protobuf:"bytes,7,opt,name=inserted,proto3,oneof" json:"inserted,omitempty"`
+	// The JournalEntry.key of those missing operations that have one, by id.
+	Keys          map[string]string `protobuf:"bytes,8,rep,name=keys,proto3" json:"keys,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3621,6 +3641,34 @@ func (x *HoldReport) GetVersion() uint32 {
 		return x.Version
 	}
 	return 0
+}
+
+func (x *HoldReport) GetUntilRetry() bool {
+	if x != nil {
+		return x.UntilRetry
+	}
+	return false
+}
+
+func (x *HoldReport) GetHasFailure() bool {
+	if x != nil {
+		return x.HasFailure
+	}
+	return false
+}
+
+func (x *HoldReport) GetInserted() string {
+	if x != nil && x.Inserted != nil {
+		return *x.Inserted
+	}
+	return ""
+}
+
+func (x *HoldReport) GetKeys() map[string]string {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
 }
 
 // HibernationDescriptor is what a task needs to wake up again.
@@ -4598,7 +4646,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
 	"\x0eDecisionsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xff\x05\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x9a\x06\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4624,7 +4672,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\bkey_seed\x18\xd4\x01 \x01(\tR\akeySeed\x12\"\n" +
 	"\fmax_attempts\x18\xd5\x01 \x01(\x05R\vmaxAttempts\x12\x1c\n" +
 	"\tmax_steps\x18\xf0\x01 \x01(\rR\bmaxSteps\x12-\n" +
-	"\x12wakes_for_messages\x18\xf1\x01 \x01(\bR\x10wakesForMessages\"\xb7\x06\n" +
+	"\x12wakes_for_messages\x18\xf1\x01 \x01(\bR\x10wakesForMessages\x12\x19\n" +
+	"\aversion\x18\xa2\x02 \x01(\x05R\aversion\"\xb7\x06\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4899,13 +4948,23 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
 	"\x0eCallbacksEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x01\"\x80\x01\n" +
+	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x01\"\xde\x02\n" +
 	"\n" +
 	"HoldReport\x12 \n" +
 	"\vdescription\x18\x01 \x01(\tR\vdescription\x12\x1c\n" +
 	"\ttraceback\x18\x02 \x01(\tR\ttraceback\x12\x18\n" +
 	"\amissing\x18\x03 \x03(\tR\amissing\x12\x18\n" +
-	"\aversion\x18\x04 \x01(\rR\aversion\"\xc1\x01\n" +
+	"\aversion\x18\x04 \x01(\rR\aversion\x12\x1f\n" +
+	"\vuntil_retry\x18\x05 \x01(\bR\n" +
+	"untilRetry\x12\x1f\n" +
+	"\vhas_failure\x18\x06 \x01(\bR\n" +
+	"hasFailure\x12\x1f\n" +
+	"\binserted\x18\a \x01(\tH\x00R\binserted\x88\x01\x01\x123\n" +
+	"\x04keys\x18\b \x03(\v2\x1f.aether.v1.HoldReport.KeysEntryR\x04keys\x1a7\n" +
+	"\tKeysEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\v\n" +
+	"\t_inserted\"\xc1\x01\n" +
 	"\x15HibernationDescriptor\x12%\n" +
 	"\x0echeckpoint_key\x18\x01 \x01(\tR\rcheckpointKey\x12*\n" +
 	"\x11resume_session_id\x18\x02 \x01(\tR\x0fresumeSessionId\x12(\n" +
@@ -5046,7 +5105,7 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 12)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 42)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 43)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -5100,19 +5159,20 @@ var file_aether_v1_task_proto_goTypes = []any{
 	nil,                                       // 49: aether.v1.TaskInfo.MetadataEntry
 	nil,                                       // 50: aether.v1.WaitSpec.InputMatchEntry
 	nil,                                       // 51: aether.v1.WaitSpec.CallbacksEntry
-	nil,                                       // 52: aether.v1.TaskProgressEvent.MetadataEntry
-	nil,                                       // 53: aether.v1.RunningTasks.TurnsEntry
-	(*AuthorizationContext)(nil),              // 54: aether.v1.AuthorizationContext
-	(*FileRef)(nil),                           // 55: aether.v1.FileRef
-	(*LivePosition)(nil),                      // 56: aether.v1.LivePosition
-	(*PrincipalRef)(nil),                      // 57: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 58: aether.v1.AuthorityRequestEvent
+	nil,                                       // 52: aether.v1.HoldReport.KeysEntry
+	nil,                                       // 53: aether.v1.TaskProgressEvent.MetadataEntry
+	nil,                                       // 54: aether.v1.RunningTasks.TurnsEntry
+	(*AuthorizationContext)(nil),              // 55: aether.v1.AuthorizationContext
+	(*FileRef)(nil),                           // 56: aether.v1.FileRef
+	(*LivePosition)(nil),                      // 57: aether.v1.LivePosition
+	(*PrincipalRef)(nil),                      // 58: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 59: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
 	44, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
 	45, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	54, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	55, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
 	19, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
@@ -5120,18 +5180,18 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	13, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
 	14, // 9: aether.v1.CallRequest.parent:type_name -> aether.v1.CallParent
 	6,  // 10: aether.v1.CallRequest.when_busy:type_name -> aether.v1.WhenBusy
-	55, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
+	56, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
 	43, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
 	7,  // 13: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
 	46, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
 	17, // 15: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
-	55, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
+	56, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
 	3,  // 17: aether.v1.CallAssignment.parent_status:type_name -> aether.v1.TaskStatus
 	8,  // 18: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
 	3,  // 19: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
 	15, // 20: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
-	55, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
-	56, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
+	56, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
+	57, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
 	4,  // 23: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
 	3,  // 24: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
 	47, // 25: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
@@ -5146,7 +5206,7 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	1,  // 34: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
 	1,  // 35: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
 	3,  // 36: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	57, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	58, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
 	2,  // 38: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
 	2,  // 39: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
 	28, // 40: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
@@ -5168,23 +5228,24 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	15, // 56: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
 	51, // 57: aether.v1.WaitSpec.callbacks:type_name -> aether.v1.WaitSpec.CallbacksEntry
 	30, // 58: aether.v1.WaitSpec.hold:type_name -> aether.v1.HoldReport
-	31, // 59: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 60: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	36, // 61: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	37, // 62: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	38, // 63: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	39, // 64: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 65: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 66: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	52, // 67: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 68: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	58, // 69: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	53, // 70: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	71, // [71:71] is the sub-list for method output_type
-	71, // [71:71] is the sub-list for method input_type
-	71, // [71:71] is the sub-list for extension type_name
-	71, // [71:71] is the sub-list for extension extendee
-	0,  // [0:71] is the sub-list for field type_name
+	52, // 59: aether.v1.HoldReport.keys:type_name -> aether.v1.HoldReport.KeysEntry
+	31, // 60: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 61: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	36, // 62: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	37, // 63: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	38, // 64: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	39, // 65: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 66: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 67: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	53, // 68: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 69: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	59, // 70: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	54, // 71: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	72, // [72:72] is the sub-list for method output_type
+	72, // [72:72] is the sub-list for method input_type
+	72, // [72:72] is the sub-list for extension type_name
+	72, // [72:72] is the sub-list for extension extendee
+	0,  // [0:72] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -5195,6 +5256,7 @@ func file_aether_v1_task_proto_init() {
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_file_proto_init()
 	file_aether_v1_live_proto_init()
+	file_aether_v1_task_proto_msgTypes[18].OneofWrappers = []any{}
 	file_aether_v1_task_proto_msgTypes[23].OneofWrappers = []any{
 		(*TaskEvent_StatusChanged)(nil),
 		(*TaskEvent_Progress)(nil),
@@ -5207,7 +5269,7 @@ func file_aether_v1_task_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
 			NumEnums:      12,
-			NumMessages:   42,
+			NumMessages:   43,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

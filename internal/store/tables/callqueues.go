@@ -34,6 +34,8 @@ const (
 			select p.id from callers cross join tasks p where p.id in (` + callsOfCaller + ` limit ` + callsEach + `)
 			union all ` + lowerCall + `)`
 
+	needsNoJournal = `(needs_resumable = 0 or needs_journal + keeps_state = 0)`
+
 	idleCalls = `select count(*) from (select 1 from tasks where workspace = $1 and root_caller = $2
 		and ended_at = 0 and owner <> '' and state <> 'assigned' and state <> 'running' limit $3) as counted`
 )
@@ -69,7 +71,13 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 		q.where = append(q.where, "needs_resumable = 0")
 	}
 	if s.NoJournals {
-		q.where = append(q.where, "(needs_resumable = 0 or needs_journal + keeps_state = 0)")
+		q.where = append(q.where, needsNoJournal)
+	}
+	for _, version := range s.SkipVersions {
+		q.where = append(q.where, "("+needsNoJournal+" or version <> "+q.arg(version)+")")
+	}
+	if s.OnlyVersion != nil {
+		q.where = append(q.where, "not "+needsNoJournal, "version = "+q.arg(*s.OnlyVersion))
 	}
 	if s.NoSuspects {
 		q.where = append(q.where, "losses < "+strconv.Itoa(store.SuspectLosses))

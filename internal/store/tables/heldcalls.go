@@ -12,7 +12,7 @@ const (
 	isOnHold   = `substr(missed, 1, 5) = 'held:' and (wait = '' or wait like '%"key":"held"%')`
 	heldInPool = ` from tasks where ` + isOnHold + ` and workspace = $1 and implementation = $2`
 
-	selectHeldCalls = `select id, target, missed, changed_at` + heldInPool + ` and state = 'hibernated' and (changed_at, id) > ($3, $4)
+	selectHeldCalls = `select id, target, missed, changed_at, version` + heldInPool + ` and state = 'hibernated' and (changed_at, id) > ($3, $4)
 		order by changed_at, id limit $5`
 	countHeldCalls    = `select count(*) from (select 1` + heldInPool + ` and state = 'hibernated' limit $3) as counted`
 	countOfferedCalls = `select count(*)` + heldInPool + ` and state in ('queued', 'assigned', 'running') and changed_at >= $3`
@@ -30,7 +30,7 @@ func (t *Tables) HeldPools(ctx context.Context, after store.Pool, limit int) ([]
 func (t *Tables) HeldCalls(ctx context.Context, pool store.Pool, after store.HeldCall, limit int) ([]store.HeldCall, error) {
 	args := []any{pool.Workspace, pool.Implementation, after.ChangedMS, after.ID, max(limit, 1)}
 	return readRows(ctx, t, "list held calls", selectHeldCalls, args, func(c *store.HeldCall) []any {
-		return []any{&c.ID, &c.Target, &c.Missed, &c.ChangedMS}
+		return []any{&c.ID, &c.Target, &c.Missed, &c.ChangedMS, &c.Version}
 	})
 }
 

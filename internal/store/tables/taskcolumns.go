@@ -29,8 +29,8 @@ const (
 	mutable = true
 )
 
-// taskColumns are in the order of the PostgreSQL type task_insert. A migration appends a new column to that
-// type, and a mutable one also to task_update.
+// taskColumns are in the order of the PostgreSQL type task_insert_v2. A new column goes to the end of that
+// type, and a mutable one also of task_update_v2. A released type cannot change; see docs/internals/migrations.md.
 var taskColumns = []taskColumn{
 	{"id", fixed, func(t *taskRow) any { return &t.ID }},
 	{"task_type", fixed, func(t *taskRow) any { return &t.Type }},
@@ -101,6 +101,10 @@ var taskColumns = []taskColumn{
 	{"gate", mutable, func(t *taskRow) any { return (*string)(&t.Gate) }},
 	{"needs_journal", mutable, func(t *taskRow) any { return &t.Replay.Journal }},
 	{"keeps_state", mutable, func(t *taskRow) any { return &t.Replay.KeepsState }},
+	{"version", mutable, func(t *taskRow) any { return &t.Replay.Version }},
+	{"polling", mutable, func(t *taskRow) any { return &t.Polling }},
+	{"held_below", mutable, func(t *taskRow) any { return &t.HeldBelow }},
+	{"spared", mutable, func(t *taskRow) any { return &t.Spared }},
 }
 
 // readColumns omit the payload, which may be large.
@@ -111,14 +115,11 @@ var readColumns = append(
 	taskColumn{parentState, fixed, func(t *taskRow) any { return &t.parent }},
 )
 
-// updateColumns are in the order of the type task_update: id, rev and the mutable columns, of which
-// max_attempts follows write_id.
-var updateColumns = func() []taskColumn {
-	all := columnsWhere(func(c taskColumn) bool { return c.mutable })
-	after := slices.IndexFunc(all, func(c taskColumn) bool { return c.name == "write_id" }) + 1
-	key := columnsWhere(func(c taskColumn) bool { return c.name == "id" || c.name == "rev" })
-	return slices.Concat(key, all[1:after], all[:1], all[after:])
-}()
+// updateColumns are in the order of the type task_update_v2: id, rev and the mutable columns.
+var updateColumns = slices.Concat(
+	columnsWhere(func(c taskColumn) bool { return c.name == "id" || c.name == "rev" }),
+	columnsWhere(func(c taskColumn) bool { return c.mutable }),
+)
 
 func columnsWhere(keep func(taskColumn) bool) []taskColumn {
 	return slices.DeleteFunc(slices.Clone(taskColumns), func(c taskColumn) bool { return !keep(c) })

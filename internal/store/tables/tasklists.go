@@ -205,6 +205,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.ContextID != "" {
 		q.where = append(q.where, "context_id <> ''")
 	}
+	if f.ShowsHold {
+		q.where = append(q.where, "("+isOnHold+" or held_below = 1 and state not in ('waiting_input', 'waiting_authority'))")
+	}
 	if f.Held {
 		q.where = append(q.where, isOnHold)
 	}

@@ -23,12 +23,12 @@ var (
 // updateTasksFrom returns PostgreSQL's update of the tasks in a parameter.
 func updateTasksFrom(parameter string) string {
 	return `update tasks t set ` + listed(updateColumns[2:], "%[1]s = u.%[1]s", 0) + `, rev = u.rev + 1
-		from unnest(` + parameter + `::task_update[]) as u where t.id = u.id and t.rev = u.rev`
+		from unnest(` + parameter + `::task_update_v2[]) as u where t.id = u.id and t.rev = u.rev`
 }
 
 var insertTasks = &Bulk{
 	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing`,
-	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert[]) on conflict do nothing returning id`,
+	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v2[]) on conflict do nothing returning id`,
 	Echo: true,
 }
 
@@ -36,7 +36,7 @@ var updateTasks = &Bulk{Row: updateTaskRow, Rows: updateTaskRows + ` returning t
 
 // updateLaunches skips an update that would create a second active launch of an identity.
 var updateLaunches = &Bulk{
-	Row: updateTaskRow + ` and not exists (select 1 from tasks o where o.launch = $9 and o.launch <> '' and o.ended_at = 0 and o.id <> $1)
+	Row: updateTaskRow + ` and not exists (select 1 from tasks o where o.launch = $10 and o.launch <> '' and o.ended_at = 0 and o.id <> $1)
 		returning id`,
 	Rows: updateTaskRows + ` and not exists (select 1 from tasks o where o.launch = u.launch and o.launch <> '' and o.ended_at = 0 and o.id <> u.id)
 		returning t.id`,

@@ -490,16 +490,21 @@ func (x *Call) GetHold() *CallHold {
 
 // CallHold is the report of the last handler that has held a call; see aether.v1.HoldReport.
 type CallHold struct {
-	state          protoimpl.MessageState `protogen:"open.v1"`
-	AtMs           int64                  `protobuf:"varint,1,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
-	Worker         string                 `protobuf:"bytes,2,opt,name=worker,proto3" json:"worker,omitempty"`
-	Description    string                 `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"`
-	Traceback      string                 `protobuf:"bytes,4,opt,name=traceback,proto3" json:"traceback,omitempty"`
-	Missing        []string               `protobuf:"bytes,5,rep,name=missing,proto3" json:"missing,omitempty"`
-	MissingCount   int32                  `protobuf:"varint,6,opt,name=missing_count,json=missingCount,proto3" json:"missing_count,omitempty"`
-	HandlerVersion uint32                 `protobuf:"varint,7,opt,name=handler_version,json=handlerVersion,proto3" json:"handler_version,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	state protoimpl.MessageState `protogen:"open.v1"`
+	AtMs  int64                  `protobuf:"varint,1,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	// Empty if the gateway has held the call, because no handler takes its version.
+	Worker         string   `protobuf:"bytes,2,opt,name=worker,proto3" json:"worker,omitempty"`
+	Description    string   `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"`
+	Traceback      string   `protobuf:"bytes,4,opt,name=traceback,proto3" json:"traceback,omitempty"`
+	Missing        []string `protobuf:"bytes,5,rep,name=missing,proto3" json:"missing,omitempty"`
+	MissingCount   int32    `protobuf:"varint,6,opt,name=missing_count,json=missingCount,proto3" json:"missing_count,omitempty"`
+	HandlerVersion uint32   `protobuf:"varint,7,opt,name=handler_version,json=handlerVersion,proto3" json:"handler_version,omitempty"`
+	UntilRetry     bool     `protobuf:"varint,8,opt,name=until_retry,json=untilRetry,proto3" json:"until_retry,omitempty"`
+	Inserted       *string  `protobuf:"bytes,9,opt,name=inserted,proto3,oneof" json:"inserted,omitempty"`
+	// As missing, with the key of each question in place of its digest.
+	MissingNames  []string `protobuf:"bytes,10,rep,name=missing_names,json=missingNames,proto3" json:"missing_names,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallHold) Reset() {
@@ -579,6 +584,27 @@ func (x *CallHold) GetHandlerVersion() uint32 {
 		return x.HandlerVersion
 	}
 	return 0
+}
+
+func (x *CallHold) GetUntilRetry() bool {
+	if x != nil {
+		return x.UntilRetry
+	}
+	return false
+}
+
+func (x *CallHold) GetInserted() string {
+	if x != nil && x.Inserted != nil {
+		return *x.Inserted
+	}
+	return ""
+}
+
+func (x *CallHold) GetMissingNames() []string {
+	if x != nil {
+		return x.MissingNames
+	}
+	return nil
 }
 
 // ContinueCallRequest lets a held call go on without the operations of its CallHold.missing, and lowers
@@ -1759,7 +1785,7 @@ func (x *CallFailure) GetTraceback() string {
 	return ""
 }
 
-// RetryCallsRequest retries a page of the failed root calls that match a filter.
+// RetryCallsRequest retries a page of the failed root calls and held calls that match a filter.
 type RetryCallsRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Filter *CallFilter            `protobuf:"bytes,1,opt,name=filter,proto3" json:"filter,omitempty"`
@@ -2353,7 +2379,7 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x11failed_descendant\x18\x1b \x01(\v2\x15.aether.admin.v1.CallR\x10failedDescendant\x12-\n" +
 	"\x04hold\x18\x1e \x01(\v2\x19.aether.admin.v1.CallHoldR\x04holdB\n" +
 	"\n" +
-	"\b_version\"\xdf\x01\n" +
+	"\b_version\"\xd3\x02\n" +
 	"\bCallHold\x12\x13\n" +
 	"\x05at_ms\x18\x01 \x01(\x03R\x04atMs\x12\x16\n" +
 	"\x06worker\x18\x02 \x01(\tR\x06worker\x12 \n" +
@@ -2361,7 +2387,13 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\ttraceback\x18\x04 \x01(\tR\ttraceback\x12\x18\n" +
 	"\amissing\x18\x05 \x03(\tR\amissing\x12#\n" +
 	"\rmissing_count\x18\x06 \x01(\x05R\fmissingCount\x12'\n" +
-	"\x0fhandler_version\x18\a \x01(\rR\x0ehandlerVersion\"q\n" +
+	"\x0fhandler_version\x18\a \x01(\rR\x0ehandlerVersion\x12\x1f\n" +
+	"\vuntil_retry\x18\b \x01(\bR\n" +
+	"untilRetry\x12\x1f\n" +
+	"\binserted\x18\t \x01(\tH\x00R\binserted\x88\x01\x01\x12#\n" +
+	"\rmissing_names\x18\n" +
+	" \x03(\tR\fmissingNamesB\v\n" +
+	"\t_inserted\"q\n" +
 	"\x13ContinueCallRequest\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x18\n" +
 	"\amissing\x18\x02 \x03(\tR\amissing\x12'\n" +
@@ -2572,6 +2604,7 @@ func file_aether_admin_v1_calls_proto_init() {
 		return
 	}
 	file_aether_admin_v1_calls_proto_msgTypes[1].OneofWrappers = []any{}
+	file_aether_admin_v1_calls_proto_msgTypes[2].OneofWrappers = []any{}
 	file_aether_admin_v1_calls_proto_msgTypes[9].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

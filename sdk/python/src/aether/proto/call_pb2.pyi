@@ -74,8 +74,16 @@ class ConversationResponse(_message.Message):
     request_id: str
     def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[ConversationEntry, _Mapping]]] = ..., next_page_token: _Optional[str] = ...) -> None: ...
 
+class HandlerVersions(_message.Message):
+    __slots__ = ["current", "oldest"]
+    CURRENT_FIELD_NUMBER: _ClassVar[int]
+    OLDEST_FIELD_NUMBER: _ClassVar[int]
+    current: int
+    oldest: int
+    def __init__(self, current: _Optional[int] = ..., oldest: _Optional[int] = ...) -> None: ...
+
 class ServeCalls(_message.Message):
-    __slots__ = ["concurrency", "handler_id", "journal", "keep_state", "lingering", "max_attempts", "messages", "request_id", "resumable", "when_busy"]
+    __slots__ = ["concurrency", "handler_id", "journal", "keep_state", "lingering", "max_attempts", "messages", "request_id", "resumable", "versions", "when_busy"]
     CONCURRENCY_FIELD_NUMBER: _ClassVar[int]
     HANDLER_ID_FIELD_NUMBER: _ClassVar[int]
     JOURNAL_FIELD_NUMBER: _ClassVar[int]
@@ -85,6 +93,7 @@ class ServeCalls(_message.Message):
     MESSAGES_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     RESUMABLE_FIELD_NUMBER: _ClassVar[int]
+    VERSIONS_FIELD_NUMBER: _ClassVar[int]
     WHEN_BUSY_FIELD_NUMBER: _ClassVar[int]
     concurrency: int
     handler_id: str
@@ -95,8 +104,9 @@ class ServeCalls(_message.Message):
     messages: bool
     request_id: str
     resumable: bool
+    versions: HandlerVersions
     when_busy: _task_pb2.WhenBusy
-    def __init__(self, request_id: _Optional[str] = ..., concurrency: _Optional[int] = ..., max_attempts: _Optional[int] = ..., lingering: _Optional[int] = ..., resumable: bool = ..., when_busy: _Optional[_Union[_task_pb2.WhenBusy, str]] = ..., journal: bool = ..., keep_state: bool = ..., messages: bool = ..., handler_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., concurrency: _Optional[int] = ..., max_attempts: _Optional[int] = ..., lingering: _Optional[int] = ..., resumable: bool = ..., when_busy: _Optional[_Union[_task_pb2.WhenBusy, str]] = ..., journal: bool = ..., keep_state: bool = ..., messages: bool = ..., handler_id: _Optional[str] = ..., versions: _Optional[_Union[HandlerVersions, _Mapping]] = ...) -> None: ...
 
 class ServeCallsResponse(_message.Message):
     __slots__ = ["request_id"]

@@ -58,7 +58,7 @@ class JournalChange(_message.Message):
     def __init__(self, record: _Optional[_Union[JournalRecord, _Mapping]] = ..., steps: _Optional[_Iterable[_Union[_application_pb2.CallStep, _Mapping]]] = ..., state: _Optional[_Iterable[_Union[JournalChange.StateChange, _Mapping]]] = ..., showing: _Optional[str] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ...) -> None: ...
 
 class JournalEntry(_message.Message):
-    __slots__ = ["at_ms", "attempt", "build", "cause", "duration_ms", "id", "kind", "label", "output", "position", "prompt", "result", "turn", "wait_ms"]
+    __slots__ = ["at_ms", "attempt", "build", "cause", "duration_ms", "id", "key", "kind", "label", "output", "position", "prompt", "result", "turn", "wait_ms"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
@@ -67,6 +67,7 @@ class JournalEntry(_message.Message):
     CAUSE_FIELD_NUMBER: _ClassVar[int]
     DURATION_MS_FIELD_NUMBER: _ClassVar[int]
     ID_FIELD_NUMBER: _ClassVar[int]
+    KEY_FIELD_NUMBER: _ClassVar[int]
     KIND_ABANDON: JournalEntry.Kind
     KIND_BEGIN: JournalEntry.Kind
     KIND_CUT: JournalEntry.Kind
@@ -93,6 +94,7 @@ class JournalEntry(_message.Message):
     cause: int
     duration_ms: int
     id: str
+    key: str
     kind: JournalEntry.Kind
     label: str
     output: OutputMark
@@ -101,7 +103,7 @@ class JournalEntry(_message.Message):
     result: JournalResult
     turn: int
     wait_ms: int
-    def __init__(self, kind: _Optional[_Union[JournalEntry.Kind, str]] = ..., id: _Optional[str] = ..., wait_ms: _Optional[int] = ..., at_ms: _Optional[int] = ..., duration_ms: _Optional[int] = ..., cause: _Optional[int] = ..., position: _Optional[int] = ..., output: _Optional[_Union[OutputMark, _Mapping]] = ..., label: _Optional[str] = ..., result: _Optional[_Union[JournalResult, _Mapping]] = ..., attempt: _Optional[int] = ..., prompt: bool = ..., build: _Optional[int] = ..., turn: _Optional[int] = ...) -> None: ...
+    def __init__(self, kind: _Optional[_Union[JournalEntry.Kind, str]] = ..., id: _Optional[str] = ..., wait_ms: _Optional[int] = ..., at_ms: _Optional[int] = ..., duration_ms: _Optional[int] = ..., cause: _Optional[int] = ..., position: _Optional[int] = ..., output: _Optional[_Union[OutputMark, _Mapping]] = ..., label: _Optional[str] = ..., result: _Optional[_Union[JournalResult, _Mapping]] = ..., attempt: _Optional[int] = ..., prompt: bool = ..., build: _Optional[int] = ..., turn: _Optional[int] = ..., key: _Optional[str] = ...) -> None: ...
 
 class JournalError(_message.Message):
     __slots__ = ["code", "details", "message", "retry_after_ms", "retryable"]

@@ -48,7 +48,7 @@ WHEN_BUSY_REJECT: WhenBusy
 WHEN_BUSY_UNSPECIFIED: WhenBusy
 
 class CallAssignment(_message.Message):
-    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "key_owner", "key_seed", "max_attempts", "max_steps", "media_type", "now_ms", "parent_id", "parent_status", "replay", "resumable", "root_caller", "traceparent", "user", "wakes_for_messages"]
+    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "key_owner", "key_seed", "max_attempts", "max_steps", "media_type", "now_ms", "parent_id", "parent_status", "replay", "resumable", "root_caller", "traceparent", "user", "version", "wakes_for_messages"]
     BORROWED_FIELD_NUMBER: _ClassVar[int]
     CALLER_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -70,6 +70,7 @@ class CallAssignment(_message.Message):
     ROOT_CALLER_FIELD_NUMBER: _ClassVar[int]
     TRACEPARENT_FIELD_NUMBER: _ClassVar[int]
     USER_FIELD_NUMBER: _ClassVar[int]
+    VERSION_FIELD_NUMBER: _ClassVar[int]
     WAKES_FOR_MESSAGES_FIELD_NUMBER: _ClassVar[int]
     borrowed: bool
     caller: str
@@ -92,8 +93,9 @@ class CallAssignment(_message.Message):
     root_caller: str
     traceparent: str
     user: str
+    version: int
     wakes_for_messages: bool
-    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ..., root_caller: _Optional[str] = ..., now_ms: _Optional[int] = ..., parent_status: _Optional[_Union[TaskStatus, str]] = ..., key_seed: _Optional[str] = ..., max_attempts: _Optional[int] = ..., max_steps: _Optional[int] = ..., wakes_for_messages: bool = ...) -> None: ...
+    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ..., root_caller: _Optional[str] = ..., now_ms: _Optional[int] = ..., parent_status: _Optional[_Union[TaskStatus, str]] = ..., key_seed: _Optional[str] = ..., max_attempts: _Optional[int] = ..., max_steps: _Optional[int] = ..., wakes_for_messages: bool = ..., version: _Optional[int] = ...) -> None: ...
 
 class CallParent(_message.Message):
     __slots__ = ["after_end", "link", "ordinal", "task_id", "turn"]
@@ -253,16 +255,31 @@ class HibernationDescriptor(_message.Message):
     def __init__(self, checkpoint_key: _Optional[str] = ..., resume_session_id: _Optional[str] = ..., wake_event_types: _Optional[_Iterable[str]] = ..., escalation_policy: _Optional[str] = ...) -> None: ...
 
 class HoldReport(_message.Message):
-    __slots__ = ["description", "missing", "traceback", "version"]
+    __slots__ = ["description", "has_failure", "inserted", "keys", "missing", "traceback", "until_retry", "version"]
+    class KeysEntry(_message.Message):
+        __slots__ = ["key", "value"]
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     DESCRIPTION_FIELD_NUMBER: _ClassVar[int]
+    HAS_FAILURE_FIELD_NUMBER: _ClassVar[int]
+    INSERTED_FIELD_NUMBER: _ClassVar[int]
+    KEYS_FIELD_NUMBER: _ClassVar[int]
     MISSING_FIELD_NUMBER: _ClassVar[int]
     TRACEBACK_FIELD_NUMBER: _ClassVar[int]
+    UNTIL_RETRY_FIELD_NUMBER: _ClassVar[int]
     VERSION_FIELD_NUMBER: _ClassVar[int]
     description: str
+    has_failure: bool
+    inserted: str
+    keys: _containers.ScalarMap[str, str]
     missing: _containers.RepeatedScalarFieldContainer[str]
     traceback: str
+    until_retry: bool
     version: int
-    def __init__(self, description: _Optional[str] = ..., traceback: _Optional[str] = ..., missing: _Optional[_Iterable[str]] = ..., version: _Optional[int] = ...) -> None: ...
+    def __init__(self, description: _Optional[str] = ..., traceback: _Optional[str] = ..., missing: _Optional[_Iterable[str]] = ..., version: _Optional[int] = ..., until_retry: bool = ..., has_failure: bool = ..., inserted: _Optional[str] = ..., keys: _Optional[_Mapping[str, str]] = ...) -> None: ...
 
 class Question(_message.Message):
     __slots__ = ["approvers", "choices", "data", "decisions", "media_type"]

@@ -59,7 +59,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/call.proto.
  */
 export const file_aether_v1_call: GenFile = /*@__PURE__*/
-  fileDesc("ChRhZXRoZXIvdjEvY2FsbC5wcm90bxIJYWV0aGVyLnYxIuoBCgpTZXJ2ZUNhbGxzEhIKCnJlcXVlc3RfaWQYASABKAkSEwoLY29uY3VycmVuY3kYAiABKA0SFAoMbWF4X2F0dGVtcHRzGAMgASgNEhEKCWxpbmdlcmluZxgEIAEoDRISCglyZXN1bWFibGUYjAEgASgIEicKCXdoZW5fYnVzeRiNASABKA4yEy5hZXRoZXIudjEuV2hlbkJ1c3kSEAoHam91cm5hbBjSASABKAgSEwoKa2VlcF9zdGF0ZRjTASABKAgSEQoIbWVzc2FnZXMY5gEgASgIEhMKCmhhbmRsZXJfaWQY8AEgASgJIigKElNlcnZlQ2FsbHNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJIioKCVR1cm5FbmRlZBIPCgd0YXNrX2lkGAEgASgJEgwKBHR1cm4YAiABKAQifQoQQXBwZW5kVGFza0V2ZW50cxISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIOCgZvZmZzZXQYBCABKAQSJgoGZXZlbnRzGAUgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50ImgKGEFwcGVuZFRhc2tFdmVudHNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEhAKCGxhc3Rfc2VxGAIgASgEEiYKCGF1ZGllbmNlGKoBIAEoDjITLmFldGhlci52MS5BdWRpZW5jZSKXAwoTU3Vic2NyaWJlVGFza0V2ZW50cxISCgpyZXF1ZXN0X2lkGAEgASgJEhcKD3N1YnNjcmlwdGlvbl9pZBgCIAEoCRIPCgd0YXNrX2lkGAMgASgJEhEKCWFmdGVyX3NlcRgEIAEoBBIzCgV1bnRpbBgFIAEoDjIkLmFldGhlci52MS5TdWJzY3JpYmVUYXNrRXZlbnRzLlVudGlsEhEKCW1heF9ieXRlcxgGIAEoBBITCgtza2lwX291dHB1dBgHIAEoCBIRCglvbWl0X3Rhc2sYCCABKAgSEQoIZW5kX3VzZXIYjAEgASgJEg0KBGxpdmUYqgEgASgIEioKCHBvc2l0aW9uGKsBIAEoCzIXLmFldGhlci52MS5MaXZlUG9zaXRpb24SFAoLYWZ0ZXJfYXRfbXMYyAEgASgDEhYKDWV4cGxhaW5fcXVldWUYyQEgASgIIkMKBVVudGlsEhUKEVVOVElMX1VOU1BFQ0lGSUVEEAASEQoNVU5USUxfV0FJVElORxABEhAKDFVOVElMX1NUT1JFRBACImYKG1N1YnNjcmliZVRhc2tFdmVudHNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEiEKBHRhc2sYAiABKAsyEy5hZXRoZXIudjEuVGFza0luZm8SEAoIbGFzdF9zZXEYAyABKAQiMAoVVW5zdWJzY3JpYmVUYXNrRXZlbnRzEhcKD3N1YnNjcmlwdGlvbl9pZBgBIAEoCSL8AgoOVGFza0V2ZW50QmF0Y2gSFwoPc3Vic2NyaXB0aW9uX2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSJgoGZXZlbnRzGAMgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EioKA2VuZBgEIAEoDjIdLmFldGhlci52MS5UYXNrRXZlbnRCYXRjaC5FbmQSJgoGc3RhdHVzGAUgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EhIKCmVycm9yX2NvZGUYBiABKAkSFQoNZXJyb3JfbWVzc2FnZRgHIAEoCRIUCgxxdWV1ZV9yZWFzb24YCCABKAkSFgoOdGFyZ2V0X3Vua25vd24YCSABKAgiawoDRW5kEhMKD0VORF9VTlNQRUNJRklFRBAAEhAKDEVORF9URVJNSU5BTBABEg8KC0VORF9XQUlUSU5HEAISDgoKRU5EX1NUT1JFRBADEg0KCUVORF9MSU1JVBAEEg0KCUVORF9FUlJPUhAFIpUBChFDb252ZXJzYXRpb25RdWVyeRISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCmNvbnRleHRfaWQYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg8KB3Rhc2tfaWQYBCABKAkSDQoFbGltaXQYBSABKA0SEgoKcGFnZV90b2tlbhgGIAEoCRIRCghlbmRfdXNlchiMASABKAkicgoUQ29udmVyc2F0aW9uUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRItCgdlbnRyaWVzGAIgAygLMhwuYWV0aGVyLnYxLkNvbnZlcnNhdGlvbkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgDIAEoCSKsAQoRQ29udmVyc2F0aW9uRW50cnkSIQoEdGFzaxgBIAEoCzITLmFldGhlci52MS5UYXNrSW5mbxInCgdyZXF1ZXN0GAIgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EiYKBmV2ZW50cxgDIAMoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIQCghsYXN0X3NlcRgEIAEoBBIRCgl0cnVuY2F0ZWQYBSABKAhCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_live, file_aether_v1_task]);
+  fileDesc("ChRhZXRoZXIvdjEvY2FsbC5wcm90bxIJYWV0aGVyLnYxIpkCCgpTZXJ2ZUNhbGxzEhIKCnJlcXVlc3RfaWQYASABKAkSEwoLY29uY3VycmVuY3kYAiABKA0SFAoMbWF4X2F0dGVtcHRzGAMgASgNEhEKCWxpbmdlcmluZxgEIAEoDRISCglyZXN1bWFibGUYjAEgASgIEicKCXdoZW5fYnVzeRiNASABKA4yEy5hZXRoZXIudjEuV2hlbkJ1c3kSEAoHam91cm5hbBjSASABKAgSEwoKa2VlcF9zdGF0ZRjTASABKAgSEQoIbWVzc2FnZXMY5gEgASgIEhMKCmhhbmRsZXJfaWQY8AEgASgJEi0KCHZlcnNpb25zGKICIAEoCzIaLmFldGhlci52MS5IYW5kbGVyVmVyc2lvbnMiMgoPSGFuZGxlclZlcnNpb25zEg8KB2N1cnJlbnQYASABKAUSDgoGb2xkZXN0GAIgASgFIigKElNlcnZlQ2FsbHNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJIioKCVR1cm5FbmRlZBIPCgd0YXNrX2lkGAEgASgJEgwKBHR1cm4YAiABKAQifQoQQXBwZW5kVGFza0V2ZW50cxISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIOCgZvZmZzZXQYBCABKAQSJgoGZXZlbnRzGAUgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50ImgKGEFwcGVuZFRhc2tFdmVudHNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEhAKCGxhc3Rfc2VxGAIgASgEEiYKCGF1ZGllbmNlGKoBIAEoDjITLmFldGhlci52MS5BdWRpZW5jZSKXAwoTU3Vic2NyaWJlVGFza0V2ZW50cxISCgpyZXF1ZXN0X2lkGAEgASgJEhcKD3N1YnNjcmlwdGlvbl9pZBgCIAEoCRIPCgd0YXNrX2lkGAMgASgJEhEKCWFmdGVyX3NlcRgEIAEoBBIzCgV1bnRpbBgFIAEoDjIkLmFldGhlci52MS5TdWJzY3JpYmVUYXNrRXZlbnRzLlVudGlsEhEKCW1heF9ieXRlcxgGIAEoBBITCgtza2lwX291dHB1dBgHIAEoCBIRCglvbWl0X3Rhc2sYCCABKAgSEQoIZW5kX3VzZXIYjAEgASgJEg0KBGxpdmUYqgEgASgIEioKCHBvc2l0aW9uGKsBIAEoCzIXLmFldGhlci52MS5MaXZlUG9zaXRpb24SFAoLYWZ0ZXJfYXRfbXMYyAEgASgDEhYKDWV4cGxhaW5fcXVldWUYyQEgASgIIkMKBVVudGlsEhUKEVVOVElMX1VOU1BFQ0lGSUVEEAASEQoNVU5USUxfV0FJVElORxABEhAKDFVOVElMX1NUT1JFRBACImYKG1N1YnNjcmliZVRhc2tFdmVudHNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEiEKBHRhc2sYAiABKAsyEy5hZXRoZXIudjEuVGFza0luZm8SEAoIbGFzdF9zZXEYAyABKAQiMAoVVW5zdWJzY3JpYmVUYXNrRXZlbnRzEhcKD3N1YnNjcmlwdGlvbl9pZBgBIAEoCSL8AgoOVGFza0V2ZW50QmF0Y2gSFwoPc3Vic2NyaXB0aW9uX2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSJgoGZXZlbnRzGAMgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EioKA2VuZBgEIAEoDjIdLmFldGhlci52MS5UYXNrRXZlbnRCYXRjaC5FbmQSJgoGc3RhdHVzGAUgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EhIKCmVycm9yX2NvZGUYBiABKAkSFQoNZXJyb3JfbWVzc2FnZRgHIAEoCRIUCgxxdWV1ZV9yZWFzb24YCCABKAkSFgoOdGFyZ2V0X3Vua25vd24YCSABKAgiawoDRW5kEhMKD0VORF9VTlNQRUNJRklFRBAAEhAKDEVORF9URVJNSU5BTBABEg8KC0VORF9XQUlUSU5HEAISDgoKRU5EX1NUT1JFRBADEg0KCUVORF9MSU1JVBAEEg0KCUVORF9FUlJPUhAFIpUBChFDb252ZXJzYXRpb25RdWVyeRISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCmNvbnRleHRfaWQYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg8KB3Rhc2tfaWQYBCABKAkSDQoFbGltaXQYBSABKA0SEgoKcGFnZV90b2tlbhgGIAEoCRIRCghlbmRfdXNlchiMASABKAkicgoUQ29udmVyc2F0aW9uUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRItCgdlbnRyaWVzGAIgAygLMhwuYWV0aGVyLnYxLkNvbnZlcnNhdGlvbkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgDIAEoCSKsAQoRQ29udmVyc2F0aW9uRW50cnkSIQoEdGFzaxgBIAEoCzITLmFldGhlci52MS5UYXNrSW5mbxInCgdyZXF1ZXN0GAIgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EiYKBmV2ZW50cxgDIAMoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIQCghsYXN0X3NlcRgEIAEoBBIRCgl0cnVuY2F0ZWQYBSABKAhCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_live, file_aether_v1_task]);
 
 /**
  * ServeCalls sets how many calls the gateway assigns to this session at once. The gateway assigns
@@ -143,6 +143,13 @@ export type ServeCalls = Message<"aether.v1.ServeCalls"> & {
    * @generated from field: string handler_id = 240;
    */
   handlerId: string;
+
+  /**
+   * Extension urn:aether:deploys. With resumable and journal. Without it, the worker gets calls of all versions.
+   *
+   * @generated from field: aether.v1.HandlerVersions versions = 290;
+   */
+  versions?: HandlerVersions | undefined;
 };
 
 /**
@@ -151,6 +158,34 @@ export type ServeCalls = Message<"aether.v1.ServeCalls"> & {
  */
 export const ServeCallsSchema: GenMessage<ServeCalls> = /*@__PURE__*/
   messageDesc(file_aether_v1_call, 0);
+
+/**
+ * HandlerVersions says which calls a handler takes: those from oldest up to current, or up to 1 if that is 0.
+ *
+ * @generated from message aether.v1.HandlerVersions
+ */
+export type HandlerVersions = Message<"aether.v1.HandlerVersions"> & {
+  /**
+   * The version of the calls that the handler begins; 0 if it is not strict.
+   *
+   * @generated from field: int32 current = 1;
+   */
+  current: number;
+
+  /**
+   * At most current. A new call goes to the highest oldest that has a free slot.
+   *
+   * @generated from field: int32 oldest = 2;
+   */
+  oldest: number;
+};
+
+/**
+ * Describes the message aether.v1.HandlerVersions.
+ * Use `create(HandlerVersionsSchema)` to create a new message.
+ */
+export const HandlerVersionsSchema: GenMessage<HandlerVersions> = /*@__PURE__*/
+  messageDesc(file_aether_v1_call, 1);
 
 /**
  * ServeCallsResponse confirms a ServeCalls.
@@ -169,7 +204,7 @@ export type ServeCallsResponse = Message<"aether.v1.ServeCallsResponse"> & {
  * Use `create(ServeCallsResponseSchema)` to create a new message.
  */
 export const ServeCallsResponseSchema: GenMessage<ServeCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 1);
+  messageDesc(file_aether_v1_call, 2);
 
 /**
  * TurnEnded notifies a worker that it no longer holds a call, for example after a CANCEL. It may
@@ -196,7 +231,7 @@ export type TurnEnded = Message<"aether.v1.TurnEnded"> & {
  * Use `create(TurnEndedSchema)` to create a new message.
  */
 export const TurnEndedSchema: GenMessage<TurnEnded> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 2);
+  messageDesc(file_aether_v1_call, 3);
 
 /**
  * AppendTaskEvents stores output of a running task, all or nothing.
@@ -253,7 +288,7 @@ export type AppendTaskEvents = Message<"aether.v1.AppendTaskEvents"> & {
  * Use `create(AppendTaskEventsSchema)` to create a new message.
  */
 export const AppendTaskEventsSchema: GenMessage<AppendTaskEvents> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 3);
+  messageDesc(file_aether_v1_call, 4);
 
 /**
  * AppendTaskEventsResponse confirms that the events are durable.
@@ -286,7 +321,7 @@ export type AppendTaskEventsResponse = Message<"aether.v1.AppendTaskEventsRespon
  * Use `create(AppendTaskEventsResponseSchema)` to create a new message.
  */
 export const AppendTaskEventsResponseSchema: GenMessage<AppendTaskEventsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 4);
+  messageDesc(file_aether_v1_call, 5);
 
 /**
  * SubscribeTaskEvents streams the stored events of a task and then new ones, in order, each once.
@@ -399,7 +434,7 @@ export type SubscribeTaskEvents = Message<"aether.v1.SubscribeTaskEvents"> & {
  * Use `create(SubscribeTaskEventsSchema)` to create a new message.
  */
 export const SubscribeTaskEventsSchema: GenMessage<SubscribeTaskEvents> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 5);
+  messageDesc(file_aether_v1_call, 6);
 
 /**
  * Until selects when the subscription ends.
@@ -433,7 +468,7 @@ export enum SubscribeTaskEvents_Until {
  * Describes the enum aether.v1.SubscribeTaskEvents.Until.
  */
 export const SubscribeTaskEvents_UntilSchema: GenEnum<SubscribeTaskEvents_Until> = /*@__PURE__*/
-  enumDesc(file_aether_v1_call, 5, 0);
+  enumDesc(file_aether_v1_call, 6, 0);
 
 /**
  * SubscribeTaskEventsResponse confirms a subscription.
@@ -466,7 +501,7 @@ export type SubscribeTaskEventsResponse = Message<"aether.v1.SubscribeTaskEvents
  * Use `create(SubscribeTaskEventsResponseSchema)` to create a new message.
  */
 export const SubscribeTaskEventsResponseSchema: GenMessage<SubscribeTaskEventsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 6);
+  messageDesc(file_aether_v1_call, 7);
 
 /**
  * UnsubscribeTaskEvents ends a subscription. It has no response, and an unknown id is no error.
@@ -486,7 +521,7 @@ export type UnsubscribeTaskEvents = Message<"aether.v1.UnsubscribeTaskEvents"> &
  * Use `create(UnsubscribeTaskEventsSchema)` to create a new message.
  */
 export const UnsubscribeTaskEventsSchema: GenMessage<UnsubscribeTaskEvents> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 7);
+  messageDesc(file_aether_v1_call, 8);
 
 /**
  * TaskEventBatch carries the next events of a subscription. Browsers get it on the stream.
@@ -557,7 +592,7 @@ export type TaskEventBatch = Message<"aether.v1.TaskEventBatch"> & {
  * Use `create(TaskEventBatchSchema)` to create a new message.
  */
 export const TaskEventBatchSchema: GenMessage<TaskEventBatch> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 8);
+  messageDesc(file_aether_v1_call, 9);
 
 /**
  * End is why the subscription has ended. A terminal STATUS event alone does not end it, because
@@ -613,7 +648,7 @@ export enum TaskEventBatch_End {
  * Describes the enum aether.v1.TaskEventBatch.End.
  */
 export const TaskEventBatch_EndSchema: GenEnum<TaskEventBatch_End> = /*@__PURE__*/
-  enumDesc(file_aether_v1_call, 8, 0);
+  enumDesc(file_aether_v1_call, 9, 0);
 
 /**
  * ConversationQuery lists a conversation, newest call first. A conversation is the calls with one
@@ -678,7 +713,7 @@ export type ConversationQuery = Message<"aether.v1.ConversationQuery"> & {
  * Use `create(ConversationQuerySchema)` to create a new message.
  */
 export const ConversationQuerySchema: GenMessage<ConversationQuery> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 9);
+  messageDesc(file_aether_v1_call, 10);
 
 /**
  * ConversationResponse is a page of a conversation.
@@ -709,7 +744,7 @@ export type ConversationResponse = Message<"aether.v1.ConversationResponse"> & {
  * Use `create(ConversationResponseSchema)` to create a new message.
  */
 export const ConversationResponseSchema: GenMessage<ConversationResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 10);
+  messageDesc(file_aether_v1_call, 11);
 
 /**
  * ConversationEntry is one call of a conversation.
@@ -757,5 +792,5 @@ export type ConversationEntry = Message<"aether.v1.ConversationEntry"> & {
  * Use `create(ConversationEntrySchema)` to create a new message.
  */
 export const ConversationEntrySchema: GenMessage<ConversationEntry> = /*@__PURE__*/
-  messageDesc(file_aether_v1_call, 11);
+  messageDesc(file_aether_v1_call, 12);
 

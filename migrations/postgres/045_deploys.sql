@@ -1,0 +1,35 @@
+-- +goose Up
+-- The columns are described with store.Task. A column with a constant default rewrites no row.
+alter table tasks add column version bigint not null default 0;
+alter table tasks add column polling bigint not null default 0;
+alter table tasks add column held_below bigint not null default 0;
+alter table tasks add column spared text not null default '';
+
+-- Release 0.5.0 sends task_insert and task_update by position, so these replace them.
+create type task_insert_v2 as (
+	id text, task_type text, workspace text, creator text, target text, implementation text, mode text, parent_id text, root_id text,
+	context_id text, correlation_id text, idempotency_key text, class bigint, priority bigint, max_attempts bigint, authority_mode text,
+	subject_type text, subject_id text, root_subject_type text, root_subject_id text, grant_id text, root_grant_id text, parent_grant_id text,
+	spec text, created_at bigint, owner text, state text, attempt bigint, assigned_to text, holder text, holder_session text,
+	holder_gateway text, launch text, token_hash text, profile text, reason text, wait text, resume_to text, missed text, changed_at bigint,
+	started_at bigint, ended_at bigint, disconnected_at bigint, paused_at bigint, due_at bigint, holder_instance text, operations text,
+	turn bigint, rev bigint, told bigint, write_id text, payload bytea, tree_id text, link text, root_caller text, conversation_owner text,
+	resumable bigint, needs_resumable bigint, plain bigint, steps bigint, losses bigint, repeated_bytes bigint, deadline_at bigint,
+	parent_attempt bigint, kept bigint, precedence bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint, polling bigint,
+	held_below bigint, spared text
+);
+create type task_update_v2 as (
+	id text, rev bigint, max_attempts bigint, state text, attempt bigint, assigned_to text, holder text, holder_session text,
+	holder_gateway text, launch text, token_hash text, profile text, reason text, wait text, resume_to text, missed text, changed_at bigint,
+	started_at bigint, ended_at bigint, disconnected_at bigint, paused_at bigint, due_at bigint, holder_instance text, operations text,
+	turn bigint, told bigint, write_id text, resumable bigint, needs_resumable bigint, plain bigint, steps bigint, losses bigint,
+	repeated_bytes bigint, deadline_at bigint, parent_attempt bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint,
+	polling bigint, held_below bigint, spared text
+);
+
+-- +goose Down
+drop type task_insert_v2, task_update_v2;
+alter table tasks drop column spared;
+alter table tasks drop column held_below;
+alter table tasks drop column polling;
+alter table tasks drop column version;
