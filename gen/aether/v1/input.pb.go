@@ -183,7 +183,10 @@ type ReadInput struct {
 	// The name of the callback. Empty selects the messages.
 	Callback string `protobuf:"bytes,4,opt,name=callback,proto3" json:"callback,omitempty"`
 	// How many entries of the list the handler has got.
-	After         uint32 `protobuf:"varint,5,opt,name=after,proto3" json:"after,omitempty"`
+	After uint32 `protobuf:"varint,5,opt,name=after,proto3" json:"after,omitempty"`
+	// The worker sets JournalResult.joined. Without that, a read of the messages of a call whose trigger has
+	// when_busy "join" is ERR_NOT_IMPLEMENTED.
+	Joins         bool `protobuf:"varint,260,opt,name=joins,proto3" json:"joins,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -251,6 +254,13 @@ func (x *ReadInput) GetAfter() uint32 {
 		return x.After
 	}
 	return 0
+}
+
+func (x *ReadInput) GetJoins() bool {
+	if x != nil {
+		return x.Joins
+	}
+	return false
 }
 
 // InputPage answers a ReadInput.
@@ -411,14 +421,15 @@ const file_aether_v1_input_proto_rawDesc = "" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x10\n" +
 	"\x03url\x18\x02 \x01(\tR\x03url\x12\x18\n" +
-	"\arepeats\x18\x03 \x01(\bR\arepeats\"\x89\x01\n" +
+	"\arepeats\x18\x03 \x01(\bR\arepeats\"\xa0\x01\n" +
 	"\tReadInput\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12\x1a\n" +
 	"\bcallback\x18\x04 \x01(\tR\bcallback\x12\x14\n" +
-	"\x05after\x18\x05 \x01(\rR\x05after\"Z\n" +
+	"\x05after\x18\x05 \x01(\rR\x05after\x12\x15\n" +
+	"\x05joins\x18\x84\x02 \x01(\bR\x05joins\"Z\n" +
 	"\tInputPage\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12.\n" +

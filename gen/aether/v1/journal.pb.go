@@ -312,7 +312,10 @@ type JournalResult struct {
 	// An encoded IncludedChanges, for the changes of the state that are stored with this result.
 	Included []byte `protobuf:"bytes,10,opt,name=included,proto3" json:"included,omitempty"`
 	// Of a get or a put, optional: a checksum of the handler's changes of that key so far.
-	History       uint32 `protobuf:"fixed32,11,opt,name=history,proto3" json:"history,omitempty"`
+	History uint32 `protobuf:"fixed32,11,opt,name=history,proto3" json:"history,omitempty"`
+	// Of the END of a read of messages: each StoredEvent.call_id of its page, in order. The write completes those
+	// calls, so the worker stores it before its own call completes.
+	Joined        []string `protobuf:"bytes,260,rep,name=joined,proto3" json:"joined,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -422,6 +425,13 @@ func (x *JournalResult) GetHistory() uint32 {
 		return x.History
 	}
 	return 0
+}
+
+func (x *JournalResult) GetJoined() []string {
+	if x != nil {
+		return x.Joined
+	}
+	return nil
 }
 
 // IncludedChanges are changes of the state by running steps, which another branch has followed with a
@@ -1662,7 +1672,7 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\tKIND_PART\x10\t\x12\x0f\n" +
 	"\vKIND_REOPEN\x10\n" +
 	"\x12\f\n" +
-	"\bKIND_TRY\x10\v\"\xab\x02\n" +
+	"\bKIND_TRY\x10\v\"\xc4\x02\n" +
 	"\rJournalResult\x12\x12\n" +
 	"\x04data\x18\x01 \x01(\fR\x04data\x12\x16\n" +
 	"\x06failed\x18\x02 \x01(\bR\x06failed\x12-\n" +
@@ -1675,7 +1685,8 @@ const file_aether_v1_journal_proto_rawDesc = "" +
 	"\x04last\x18\t \x01(\bR\x04last\x12\x1a\n" +
 	"\bincluded\x18\n" +
 	" \x01(\fR\bincluded\x12\x18\n" +
-	"\ahistory\x18\v \x01(\aR\ahistory\"\xee\x02\n" +
+	"\ahistory\x18\v \x01(\aR\ahistory\x12\x17\n" +
+	"\x06joined\x18\x84\x02 \x03(\tR\x06joined\"\xee\x02\n" +
 	"\x0fIncludedChanges\x124\n" +
 	"\x04keys\x18\x01 \x03(\v2 .aether.v1.IncludedChanges.OfKeyR\x04keys\x1a\x9d\x01\n" +
 	"\x06Access\x128\n" +

@@ -402,6 +402,9 @@ const (
 	WhenBusy_WHEN_BUSY_INTERRUPT WhenBusy = 3
 	// ERR_CONVERSATION_BUSY.
 	WhenBusy_WHEN_BUSY_REJECT WhenBusy = 4
+	// As QUEUE, but once the call has begun, the later calls also wait while it sleeps, asks or is held.
+	// It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.6.0.
+	WhenBusy_WHEN_BUSY_EXCLUSIVE WhenBusy = 5
 )
 
 // Enum value maps for WhenBusy.
@@ -412,6 +415,7 @@ var (
 		2: "WHEN_BUSY_QUEUE",
 		3: "WHEN_BUSY_INTERRUPT",
 		4: "WHEN_BUSY_REJECT",
+		5: "WHEN_BUSY_EXCLUSIVE",
 	}
 	WhenBusy_value = map[string]int32{
 		"WHEN_BUSY_UNSPECIFIED": 0,
@@ -419,6 +423,7 @@ var (
 		"WHEN_BUSY_QUEUE":       2,
 		"WHEN_BUSY_INTERRUPT":   3,
 		"WHEN_BUSY_REJECT":      4,
+		"WHEN_BUSY_EXCLUSIVE":   5,
 	}
 )
 
@@ -569,7 +574,7 @@ func (x StoredEvent_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use StoredEvent_Kind.Descriptor instead.
 func (StoredEvent_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{5, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{6, 0}
 }
 
 // OpType selects the query.
@@ -619,7 +624,7 @@ func (x TaskQuery_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskQuery_OpType.Descriptor instead.
 func (TaskQuery_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{10, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{11, 0}
 }
 
 // OpType selects the transition.
@@ -690,7 +695,7 @@ func (x TaskOperation_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskOperation_OpType.Descriptor instead.
 func (TaskOperation_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{13, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{14, 0}
 }
 
 // OpType selects the operation.
@@ -740,7 +745,7 @@ func (x TaskSubscriptionOperation_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskSubscriptionOperation_OpType.Descriptor instead.
 func (TaskSubscriptionOperation_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{21, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{22, 0}
 }
 
 // CreateTaskRequest creates a task. The gateway responds if request_id is set.
@@ -1163,6 +1168,69 @@ func (x *CallParent) GetAfterEnd() bool {
 	return false
 }
 
+// CallTrigger describes the event from which a trigger has made a call. Only the gateway sets it.
+type CallTrigger struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The trigger's name in the configuration.
+	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// The verified sender of the event, and its subject.
+	Source        string `protobuf:"bytes,2,opt,name=source,proto3" json:"source,omitempty"`
+	Subject       string `protobuf:"bytes,3,opt,name=subject,proto3" json:"subject,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallTrigger) Reset() {
+	*x = CallTrigger{}
+	mi := &file_aether_v1_task_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallTrigger) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallTrigger) ProtoMessage() {}
+
+func (x *CallTrigger) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallTrigger.ProtoReflect.Descriptor instead.
+func (*CallTrigger) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *CallTrigger) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *CallTrigger) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
+func (x *CallTrigger) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
 // Question is what a question has beside its text.
 type Question struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1187,7 +1255,7 @@ type Question struct {
 
 func (x *Question) Reset() {
 	*x = Question{}
-	mi := &file_aether_v1_task_proto_msgTypes[3]
+	mi := &file_aether_v1_task_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1199,7 +1267,7 @@ func (x *Question) String() string {
 func (*Question) ProtoMessage() {}
 
 func (x *Question) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[3]
+	mi := &file_aether_v1_task_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1212,7 +1280,7 @@ func (x *Question) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Question.ProtoReflect.Descriptor instead.
 func (*Question) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{3}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Question) GetMediaType() string {
@@ -1303,14 +1371,18 @@ type CallAssignment struct {
 	WakesForMessages bool `protobuf:"varint,241,opt,name=wakes_for_messages,json=wakesForMessages,proto3" json:"wakes_for_messages,omitempty"`
 	// The HandlerVersions.current of the handler that began the call, or 0. An ordered journal has the
 	// version too, and takes precedence.
-	Version       int32 `protobuf:"varint,290,opt,name=version,proto3" json:"version,omitempty"`
+	Version int32 `protobuf:"varint,290,opt,name=version,proto3" json:"version,omitempty"`
+	// Set if a trigger has made the call.
+	Trigger *CallTrigger `protobuf:"bytes,260,opt,name=trigger,proto3" json:"trigger,omitempty"`
+	// The hops of the event that has started the call or one of its ancestors, or 0.
+	Hops          uint32 `protobuf:"varint,261,opt,name=hops,proto3" json:"hops,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallAssignment) Reset() {
 	*x = CallAssignment{}
-	mi := &file_aether_v1_task_proto_msgTypes[4]
+	mi := &file_aether_v1_task_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1322,7 +1394,7 @@ func (x *CallAssignment) String() string {
 func (*CallAssignment) ProtoMessage() {}
 
 func (x *CallAssignment) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[4]
+	mi := &file_aether_v1_task_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1335,7 +1407,7 @@ func (x *CallAssignment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallAssignment.ProtoReflect.Descriptor instead.
 func (*CallAssignment) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{4}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *CallAssignment) GetCaller() string {
@@ -1499,6 +1571,20 @@ func (x *CallAssignment) GetVersion() int32 {
 	return 0
 }
 
+func (x *CallAssignment) GetTrigger() *CallTrigger {
+	if x != nil {
+		return x.Trigger
+	}
+	return nil
+}
+
+func (x *CallAssignment) GetHops() uint32 {
+	if x != nil {
+		return x.Hops
+	}
+	return 0
+}
+
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
 // that writes an event sets only kind, name, media_type and data.
 type StoredEvent struct {
@@ -1550,14 +1636,18 @@ type StoredEvent struct {
 	// if it knows that the worker does not subscribe to its own call.
 	Unread bool `protobuf:"varint,231,opt,name=unread,proto3" json:"unread,omitempty"`
 	// Of a STATUS event: the call or one of its children waits for a fix of its agent.
-	Held          bool `protobuf:"varint,240,opt,name=held,proto3" json:"held,omitempty"`
+	Held bool `protobuf:"varint,240,opt,name=held,proto3" json:"held,omitempty"`
+	// Of a message in an InputPage: it is the event of a trigger with when_busy "join", and call_id is the
+	// queued call that has it. The write of the journal that gives it to the handler completes that call.
+	Trigger       *CallTrigger `protobuf:"bytes,260,opt,name=trigger,proto3" json:"trigger,omitempty"`
+	CallId        string       `protobuf:"bytes,261,opt,name=call_id,json=callId,proto3" json:"call_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StoredEvent) Reset() {
 	*x = StoredEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[5]
+	mi := &file_aether_v1_task_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1569,7 +1659,7 @@ func (x *StoredEvent) String() string {
 func (*StoredEvent) ProtoMessage() {}
 
 func (x *StoredEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[5]
+	mi := &file_aether_v1_task_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1582,7 +1672,7 @@ func (x *StoredEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredEvent.ProtoReflect.Descriptor instead.
 func (*StoredEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *StoredEvent) GetSeq() uint64 {
@@ -1746,6 +1836,20 @@ func (x *StoredEvent) GetHeld() bool {
 	return false
 }
 
+func (x *StoredEvent) GetTrigger() *CallTrigger {
+	if x != nil {
+		return x.Trigger
+	}
+	return nil
+}
+
+func (x *StoredEvent) GetCallId() string {
+	if x != nil {
+		return x.CallId
+	}
+	return ""
+}
+
 // CreateTaskResponse answers a CreateTaskRequest.
 type CreateTaskResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -1768,7 +1872,7 @@ type CreateTaskResponse struct {
 
 func (x *CreateTaskResponse) Reset() {
 	*x = CreateTaskResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[6]
+	mi := &file_aether_v1_task_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1780,7 +1884,7 @@ func (x *CreateTaskResponse) String() string {
 func (*CreateTaskResponse) ProtoMessage() {}
 
 func (x *CreateTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[6]
+	mi := &file_aether_v1_task_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1793,7 +1897,7 @@ func (x *CreateTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTaskResponse.ProtoReflect.Descriptor instead.
 func (*CreateTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *CreateTaskResponse) GetSuccess() bool {
@@ -1885,7 +1989,7 @@ type RetryPolicy struct {
 
 func (x *RetryPolicy) Reset() {
 	*x = RetryPolicy{}
-	mi := &file_aether_v1_task_proto_msgTypes[7]
+	mi := &file_aether_v1_task_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1897,7 +2001,7 @@ func (x *RetryPolicy) String() string {
 func (*RetryPolicy) ProtoMessage() {}
 
 func (x *RetryPolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[7]
+	mi := &file_aether_v1_task_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1910,7 +2014,7 @@ func (x *RetryPolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryPolicy.ProtoReflect.Descriptor instead.
 func (*RetryPolicy) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *RetryPolicy) GetMaxAttempts() int32 {
@@ -1982,7 +2086,7 @@ type TaskCompletionEvent struct {
 
 func (x *TaskCompletionEvent) Reset() {
 	*x = TaskCompletionEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[8]
+	mi := &file_aether_v1_task_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1994,7 +2098,7 @@ func (x *TaskCompletionEvent) String() string {
 func (*TaskCompletionEvent) ProtoMessage() {}
 
 func (x *TaskCompletionEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[8]
+	mi := &file_aether_v1_task_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2007,7 +2111,7 @@ func (x *TaskCompletionEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskCompletionEvent.ProtoReflect.Descriptor instead.
 func (*TaskCompletionEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *TaskCompletionEvent) GetEnabled() bool {
@@ -2070,7 +2174,7 @@ type TaskAssignment struct {
 
 func (x *TaskAssignment) Reset() {
 	*x = TaskAssignment{}
-	mi := &file_aether_v1_task_proto_msgTypes[9]
+	mi := &file_aether_v1_task_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2082,7 +2186,7 @@ func (x *TaskAssignment) String() string {
 func (*TaskAssignment) ProtoMessage() {}
 
 func (x *TaskAssignment) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[9]
+	mi := &file_aether_v1_task_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2095,7 +2199,7 @@ func (x *TaskAssignment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskAssignment.ProtoReflect.Descriptor instead.
 func (*TaskAssignment) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *TaskAssignment) GetTaskId() string {
@@ -2244,7 +2348,7 @@ type TaskQuery struct {
 
 func (x *TaskQuery) Reset() {
 	*x = TaskQuery{}
-	mi := &file_aether_v1_task_proto_msgTypes[10]
+	mi := &file_aether_v1_task_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2256,7 +2360,7 @@ func (x *TaskQuery) String() string {
 func (*TaskQuery) ProtoMessage() {}
 
 func (x *TaskQuery) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[10]
+	mi := &file_aether_v1_task_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2269,7 +2373,7 @@ func (x *TaskQuery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuery.ProtoReflect.Descriptor instead.
 func (*TaskQuery) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *TaskQuery) GetOp() TaskQuery_OpType {
@@ -2338,7 +2442,7 @@ type TaskFilter struct {
 
 func (x *TaskFilter) Reset() {
 	*x = TaskFilter{}
-	mi := &file_aether_v1_task_proto_msgTypes[11]
+	mi := &file_aether_v1_task_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2350,7 +2454,7 @@ func (x *TaskFilter) String() string {
 func (*TaskFilter) ProtoMessage() {}
 
 func (x *TaskFilter) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[11]
+	mi := &file_aether_v1_task_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2363,7 +2467,7 @@ func (x *TaskFilter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFilter.ProtoReflect.Descriptor instead.
 func (*TaskFilter) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *TaskFilter) GetStatus() TaskStatus {
@@ -2558,7 +2662,7 @@ type TaskQueryResponse struct {
 
 func (x *TaskQueryResponse) Reset() {
 	*x = TaskQueryResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[12]
+	mi := &file_aether_v1_task_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2570,7 +2674,7 @@ func (x *TaskQueryResponse) String() string {
 func (*TaskQueryResponse) ProtoMessage() {}
 
 func (x *TaskQueryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[12]
+	mi := &file_aether_v1_task_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2583,7 +2687,7 @@ func (x *TaskQueryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQueryResponse.ProtoReflect.Descriptor instead.
 func (*TaskQueryResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *TaskQueryResponse) GetSuccess() bool {
@@ -2694,7 +2798,7 @@ type TaskOperation struct {
 
 func (x *TaskOperation) Reset() {
 	*x = TaskOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[13]
+	mi := &file_aether_v1_task_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2706,7 +2810,7 @@ func (x *TaskOperation) String() string {
 func (*TaskOperation) ProtoMessage() {}
 
 func (x *TaskOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[13]
+	mi := &file_aether_v1_task_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2719,7 +2823,7 @@ func (x *TaskOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskOperation.ProtoReflect.Descriptor instead.
 func (*TaskOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *TaskOperation) GetOp() TaskOperation_OpType {
@@ -2861,7 +2965,7 @@ type HandlerFailure struct {
 
 func (x *HandlerFailure) Reset() {
 	*x = HandlerFailure{}
-	mi := &file_aether_v1_task_proto_msgTypes[14]
+	mi := &file_aether_v1_task_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2873,7 +2977,7 @@ func (x *HandlerFailure) String() string {
 func (*HandlerFailure) ProtoMessage() {}
 
 func (x *HandlerFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[14]
+	mi := &file_aether_v1_task_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2886,7 +2990,7 @@ func (x *HandlerFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandlerFailure.ProtoReflect.Descriptor instead.
 func (*HandlerFailure) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{14}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *HandlerFailure) GetTraceback() string {
@@ -2917,7 +3021,7 @@ type TaskOperationResponse struct {
 
 func (x *TaskOperationResponse) Reset() {
 	*x = TaskOperationResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[15]
+	mi := &file_aether_v1_task_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2929,7 +3033,7 @@ func (x *TaskOperationResponse) String() string {
 func (*TaskOperationResponse) ProtoMessage() {}
 
 func (x *TaskOperationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[15]
+	mi := &file_aether_v1_task_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2942,7 +3046,7 @@ func (x *TaskOperationResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskOperationResponse.ProtoReflect.Descriptor instead.
 func (*TaskOperationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{15}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *TaskOperationResponse) GetSuccess() bool {
@@ -3032,14 +3136,16 @@ type TaskInfo struct {
 	DeadlineAtMs      int64  `protobuf:"varint,143,opt,name=deadline_at_ms,json=deadlineAtMs,proto3" json:"deadline_at_ms,omitempty"`
 	ConversationScope string `protobuf:"bytes,160,opt,name=conversation_scope,json=conversationScope,proto3" json:"conversation_scope,omitempty"`
 	// The call or one of its children waits for a fix of its agent. Its status changes while a handler tries it.
-	Held          bool `protobuf:"varint,240,opt,name=held,proto3" json:"held,omitempty"`
+	Held bool `protobuf:"varint,240,opt,name=held,proto3" json:"held,omitempty"`
+	// As in CallAssignment.
+	Trigger       *CallTrigger `protobuf:"bytes,260,opt,name=trigger,proto3" json:"trigger,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskInfo) Reset() {
 	*x = TaskInfo{}
-	mi := &file_aether_v1_task_proto_msgTypes[16]
+	mi := &file_aether_v1_task_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3051,7 +3157,7 @@ func (x *TaskInfo) String() string {
 func (*TaskInfo) ProtoMessage() {}
 
 func (x *TaskInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[16]
+	mi := &file_aether_v1_task_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3064,7 +3170,7 @@ func (x *TaskInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskInfo.ProtoReflect.Descriptor instead.
 func (*TaskInfo) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{16}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *TaskInfo) GetTaskId() string {
@@ -3361,6 +3467,13 @@ func (x *TaskInfo) GetHeld() bool {
 	return false
 }
 
+func (x *TaskInfo) GetTrigger() *CallTrigger {
+	if x != nil {
+		return x.Trigger
+	}
+	return nil
+}
+
 // WaitSpec is what a task waits for, and for how long.
 type WaitSpec struct {
 	state              protoimpl.MessageState `protogen:"open.v1"`
@@ -3406,7 +3519,7 @@ type WaitSpec struct {
 
 func (x *WaitSpec) Reset() {
 	*x = WaitSpec{}
-	mi := &file_aether_v1_task_proto_msgTypes[17]
+	mi := &file_aether_v1_task_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3418,7 +3531,7 @@ func (x *WaitSpec) String() string {
 func (*WaitSpec) ProtoMessage() {}
 
 func (x *WaitSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[17]
+	mi := &file_aether_v1_task_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3431,7 +3544,7 @@ func (x *WaitSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WaitSpec.ProtoReflect.Descriptor instead.
 func (*WaitSpec) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{17}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *WaitSpec) GetReason() WaitReason {
@@ -3587,7 +3700,7 @@ type HoldReport struct {
 
 func (x *HoldReport) Reset() {
 	*x = HoldReport{}
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3599,7 +3712,7 @@ func (x *HoldReport) String() string {
 func (*HoldReport) ProtoMessage() {}
 
 func (x *HoldReport) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3612,7 +3725,7 @@ func (x *HoldReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HoldReport.ProtoReflect.Descriptor instead.
 func (*HoldReport) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *HoldReport) GetDescription() string {
@@ -3684,7 +3797,7 @@ type HibernationDescriptor struct {
 
 func (x *HibernationDescriptor) Reset() {
 	*x = HibernationDescriptor{}
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3696,7 +3809,7 @@ func (x *HibernationDescriptor) String() string {
 func (*HibernationDescriptor) ProtoMessage() {}
 
 func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3709,7 +3822,7 @@ func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HibernationDescriptor.ProtoReflect.Descriptor instead.
 func (*HibernationDescriptor) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *HibernationDescriptor) GetCheckpointKey() string {
@@ -3751,7 +3864,7 @@ type TaskHibernated struct {
 
 func (x *TaskHibernated) Reset() {
 	*x = TaskHibernated{}
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3763,7 +3876,7 @@ func (x *TaskHibernated) String() string {
 func (*TaskHibernated) ProtoMessage() {}
 
 func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3776,7 +3889,7 @@ func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskHibernated.ProtoReflect.Descriptor instead.
 func (*TaskHibernated) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *TaskHibernated) GetTaskId() string {
@@ -3809,7 +3922,7 @@ type TaskSubscriptionOperation struct {
 
 func (x *TaskSubscriptionOperation) Reset() {
 	*x = TaskSubscriptionOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3821,7 +3934,7 @@ func (x *TaskSubscriptionOperation) String() string {
 func (*TaskSubscriptionOperation) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3834,7 +3947,7 @@ func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskSubscriptionOperation.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *TaskSubscriptionOperation) GetOp() TaskSubscriptionOperation_OpType {
@@ -3893,7 +4006,7 @@ type TaskSubscriptionOperationResponse struct {
 
 func (x *TaskSubscriptionOperationResponse) Reset() {
 	*x = TaskSubscriptionOperationResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3905,7 +4018,7 @@ func (x *TaskSubscriptionOperationResponse) String() string {
 func (*TaskSubscriptionOperationResponse) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3918,7 +4031,7 @@ func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use TaskSubscriptionOperationResponse.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *TaskSubscriptionOperationResponse) GetSuccess() bool {
@@ -3979,7 +4092,7 @@ type TaskEvent struct {
 
 func (x *TaskEvent) Reset() {
 	*x = TaskEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[23]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3991,7 +4104,7 @@ func (x *TaskEvent) String() string {
 func (*TaskEvent) ProtoMessage() {}
 
 func (x *TaskEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[23]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4004,7 +4117,7 @@ func (x *TaskEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskEvent.ProtoReflect.Descriptor instead.
 func (*TaskEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{23}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *TaskEvent) GetTaskId() string {
@@ -4125,7 +4238,7 @@ type TaskStatusChangedEvent struct {
 
 func (x *TaskStatusChangedEvent) Reset() {
 	*x = TaskStatusChangedEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4137,7 +4250,7 @@ func (x *TaskStatusChangedEvent) String() string {
 func (*TaskStatusChangedEvent) ProtoMessage() {}
 
 func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4150,7 +4263,7 @@ func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskStatusChangedEvent.ProtoReflect.Descriptor instead.
 func (*TaskStatusChangedEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *TaskStatusChangedEvent) GetFromStatus() TaskStatus {
@@ -4188,7 +4301,7 @@ type TaskProgressEvent struct {
 
 func (x *TaskProgressEvent) Reset() {
 	*x = TaskProgressEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4200,7 +4313,7 @@ func (x *TaskProgressEvent) String() string {
 func (*TaskProgressEvent) ProtoMessage() {}
 
 func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4213,7 +4326,7 @@ func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskProgressEvent.ProtoReflect.Descriptor instead.
 func (*TaskProgressEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *TaskProgressEvent) GetState() string {
@@ -4256,7 +4369,7 @@ type TaskChildLifecycleEvent struct {
 
 func (x *TaskChildLifecycleEvent) Reset() {
 	*x = TaskChildLifecycleEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[26]
+	mi := &file_aether_v1_task_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4268,7 +4381,7 @@ func (x *TaskChildLifecycleEvent) String() string {
 func (*TaskChildLifecycleEvent) ProtoMessage() {}
 
 func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[26]
+	mi := &file_aether_v1_task_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4281,7 +4394,7 @@ func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskChildLifecycleEvent.ProtoReflect.Descriptor instead.
 func (*TaskChildLifecycleEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{26}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *TaskChildLifecycleEvent) GetChildTaskId() string {
@@ -4315,7 +4428,7 @@ type TaskAuthorityRequestEventRelay struct {
 
 func (x *TaskAuthorityRequestEventRelay) Reset() {
 	*x = TaskAuthorityRequestEventRelay{}
-	mi := &file_aether_v1_task_proto_msgTypes[27]
+	mi := &file_aether_v1_task_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4327,7 +4440,7 @@ func (x *TaskAuthorityRequestEventRelay) String() string {
 func (*TaskAuthorityRequestEventRelay) ProtoMessage() {}
 
 func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[27]
+	mi := &file_aether_v1_task_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4340,7 +4453,7 @@ func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskAuthorityRequestEventRelay.ProtoReflect.Descriptor instead.
 func (*TaskAuthorityRequestEventRelay) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{27}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *TaskAuthorityRequestEventRelay) GetEvent() *AuthorityRequestEvent {
@@ -4364,7 +4477,7 @@ type RunningTasks struct {
 
 func (x *RunningTasks) Reset() {
 	*x = RunningTasks{}
-	mi := &file_aether_v1_task_proto_msgTypes[28]
+	mi := &file_aether_v1_task_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4376,7 +4489,7 @@ func (x *RunningTasks) String() string {
 func (*RunningTasks) ProtoMessage() {}
 
 func (x *RunningTasks) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[28]
+	mi := &file_aether_v1_task_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4389,7 +4502,7 @@ func (x *RunningTasks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningTasks.ProtoReflect.Descriptor instead.
 func (*RunningTasks) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{28}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *RunningTasks) GetTurns() map[string]uint64 {
@@ -4410,7 +4523,7 @@ type WorkflowOperation struct {
 
 func (x *WorkflowOperation) Reset() {
 	*x = WorkflowOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[29]
+	mi := &file_aether_v1_task_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4422,7 +4535,7 @@ func (x *WorkflowOperation) String() string {
 func (*WorkflowOperation) ProtoMessage() {}
 
 func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[29]
+	mi := &file_aether_v1_task_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4435,7 +4548,7 @@ func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowOperation.ProtoReflect.Descriptor instead.
 func (*WorkflowOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{29}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *WorkflowOperation) GetRequestId() string {
@@ -4457,7 +4570,7 @@ type WorkflowResponse struct {
 
 func (x *WorkflowResponse) Reset() {
 	*x = WorkflowResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[30]
+	mi := &file_aether_v1_task_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4469,7 +4582,7 @@ func (x *WorkflowResponse) String() string {
 func (*WorkflowResponse) ProtoMessage() {}
 
 func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[30]
+	mi := &file_aether_v1_task_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4482,7 +4595,7 @@ func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowResponse.ProtoReflect.Descriptor instead.
 func (*WorkflowResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{30}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *WorkflowResponse) GetSuccess() bool {
@@ -4519,7 +4632,7 @@ type CallSubscription struct {
 
 func (x *CallSubscription) Reset() {
 	*x = CallSubscription{}
-	mi := &file_aether_v1_task_proto_msgTypes[31]
+	mi := &file_aether_v1_task_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4531,7 +4644,7 @@ func (x *CallSubscription) String() string {
 func (*CallSubscription) ProtoMessage() {}
 
 func (x *CallSubscription) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[31]
+	mi := &file_aether_v1_task_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4544,7 +4657,7 @@ func (x *CallSubscription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallSubscription.ProtoReflect.Descriptor instead.
 func (*CallSubscription) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{31}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *CallSubscription) GetSubscriptionId() string {
@@ -4636,7 +4749,11 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x10LINK_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
 	"LINK_CHILD\x10\x01\x12\x11\n" +
-	"\rLINK_DETACHED\x10\x02\"\xf5\x01\n" +
+	"\rLINK_DETACHED\x10\x02\"S\n" +
+	"\vCallTrigger\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
+	"\x06source\x18\x02 \x01(\tR\x06source\x12\x18\n" +
+	"\asubject\x18\x03 \x01(\tR\asubject\"\xf5\x01\n" +
 	"\bQuestion\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x01 \x01(\tR\tmediaType\x12\x12\n" +
@@ -4646,7 +4763,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
 	"\x0eDecisionsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x9a\x06\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xe2\x06\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4673,7 +4790,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\fmax_attempts\x18\xd5\x01 \x01(\x05R\vmaxAttempts\x12\x1c\n" +
 	"\tmax_steps\x18\xf0\x01 \x01(\rR\bmaxSteps\x12-\n" +
 	"\x12wakes_for_messages\x18\xf1\x01 \x01(\bR\x10wakesForMessages\x12\x19\n" +
-	"\aversion\x18\xa2\x02 \x01(\x05R\aversion\"\xb7\x06\n" +
+	"\aversion\x18\xa2\x02 \x01(\x05R\aversion\x121\n" +
+	"\atrigger\x18\x84\x02 \x01(\v2\x16.aether.v1.CallTriggerR\atrigger\x12\x13\n" +
+	"\x04hops\x18\x85\x02 \x01(\rR\x04hops\"\x84\a\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4700,7 +4819,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\bdecision\x18\xbf\x01 \x01(\tR\bdecision\x12!\n" +
 	"\vinterjected\x18\xe6\x01 \x01(\bR\vinterjected\x12\x17\n" +
 	"\x06unread\x18\xe7\x01 \x01(\bR\x06unread\x12\x13\n" +
-	"\x04held\x18\xf0\x01 \x01(\bR\x04held\"k\n" +
+	"\x04held\x18\xf0\x01 \x01(\bR\x04held\x121\n" +
+	"\atrigger\x18\x84\x02 \x01(\v2\x16.aether.v1.CallTriggerR\atrigger\x12\x18\n" +
+	"\acall_id\x18\x85\x02 \x01(\tR\x06callId\"k\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vKIND_STATUS\x10\x01\x12\r\n" +
@@ -4865,7 +4986,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\xf3\f\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\xa6\r\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -4917,7 +5038,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\bend_user\x18\x8e\x01 \x01(\tR\aendUser\x12%\n" +
 	"\x0edeadline_at_ms\x18\x8f\x01 \x01(\x03R\fdeadlineAtMs\x12.\n" +
 	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x12\x13\n" +
-	"\x04held\x18\xf0\x01 \x01(\bR\x04held\x1a;\n" +
+	"\x04held\x18\xf0\x01 \x01(\bR\x04held\x121\n" +
+	"\atrigger\x18\x84\x02 \x01(\v2\x16.aether.v1.CallTriggerR\atrigger\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x87\a\n" +
@@ -5084,13 +5206,14 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x11WAIT_REASON_INPUT\x10\x01\x12\x19\n" +
 	"\x15WAIT_REASON_AUTHORITY\x10\x02\x12\x1a\n" +
 	"\x16WAIT_REASON_DEPENDENCY\x10\x03\x12\x1b\n" +
-	"\x17WAIT_REASON_HIBERNATION\x10\x04*\x81\x01\n" +
+	"\x17WAIT_REASON_HIBERNATION\x10\x04*\x9a\x01\n" +
 	"\bWhenBusy\x12\x19\n" +
 	"\x15WHEN_BUSY_UNSPECIFIED\x10\x00\x12\x16\n" +
 	"\x12WHEN_BUSY_PARALLEL\x10\x01\x12\x13\n" +
 	"\x0fWHEN_BUSY_QUEUE\x10\x02\x12\x17\n" +
 	"\x13WHEN_BUSY_INTERRUPT\x10\x03\x12\x14\n" +
-	"\x10WHEN_BUSY_REJECT\x10\x04B:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
+	"\x10WHEN_BUSY_REJECT\x10\x04\x12\x17\n" +
+	"\x13WHEN_BUSY_EXCLUSIVE\x10\x05B:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
 
 var (
 	file_aether_v1_task_proto_rawDescOnce sync.Once
@@ -5105,7 +5228,7 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 12)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 43)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 44)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -5122,130 +5245,134 @@ var file_aether_v1_task_proto_goTypes = []any{
 	(*CreateTaskRequest)(nil),                 // 12: aether.v1.CreateTaskRequest
 	(*CallRequest)(nil),                       // 13: aether.v1.CallRequest
 	(*CallParent)(nil),                        // 14: aether.v1.CallParent
-	(*Question)(nil),                          // 15: aether.v1.Question
-	(*CallAssignment)(nil),                    // 16: aether.v1.CallAssignment
-	(*StoredEvent)(nil),                       // 17: aether.v1.StoredEvent
-	(*CreateTaskResponse)(nil),                // 18: aether.v1.CreateTaskResponse
-	(*RetryPolicy)(nil),                       // 19: aether.v1.RetryPolicy
-	(*TaskCompletionEvent)(nil),               // 20: aether.v1.TaskCompletionEvent
-	(*TaskAssignment)(nil),                    // 21: aether.v1.TaskAssignment
-	(*TaskQuery)(nil),                         // 22: aether.v1.TaskQuery
-	(*TaskFilter)(nil),                        // 23: aether.v1.TaskFilter
-	(*TaskQueryResponse)(nil),                 // 24: aether.v1.TaskQueryResponse
-	(*TaskOperation)(nil),                     // 25: aether.v1.TaskOperation
-	(*HandlerFailure)(nil),                    // 26: aether.v1.HandlerFailure
-	(*TaskOperationResponse)(nil),             // 27: aether.v1.TaskOperationResponse
-	(*TaskInfo)(nil),                          // 28: aether.v1.TaskInfo
-	(*WaitSpec)(nil),                          // 29: aether.v1.WaitSpec
-	(*HoldReport)(nil),                        // 30: aether.v1.HoldReport
-	(*HibernationDescriptor)(nil),             // 31: aether.v1.HibernationDescriptor
-	(*TaskHibernated)(nil),                    // 32: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperation)(nil),         // 33: aether.v1.TaskSubscriptionOperation
-	(*TaskSubscriptionOperationResponse)(nil), // 34: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 35: aether.v1.TaskEvent
-	(*TaskStatusChangedEvent)(nil),            // 36: aether.v1.TaskStatusChangedEvent
-	(*TaskProgressEvent)(nil),                 // 37: aether.v1.TaskProgressEvent
-	(*TaskChildLifecycleEvent)(nil),           // 38: aether.v1.TaskChildLifecycleEvent
-	(*TaskAuthorityRequestEventRelay)(nil),    // 39: aether.v1.TaskAuthorityRequestEventRelay
-	(*RunningTasks)(nil),                      // 40: aether.v1.RunningTasks
-	(*WorkflowOperation)(nil),                 // 41: aether.v1.WorkflowOperation
-	(*WorkflowResponse)(nil),                  // 42: aether.v1.WorkflowResponse
-	(*CallSubscription)(nil),                  // 43: aether.v1.CallSubscription
-	nil,                                       // 44: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	nil,                                       // 45: aether.v1.CreateTaskRequest.MetadataEntry
-	nil,                                       // 46: aether.v1.Question.DecisionsEntry
-	nil,                                       // 47: aether.v1.TaskAssignment.MetadataEntry
-	nil,                                       // 48: aether.v1.TaskAssignment.LaunchParamsEntry
-	nil,                                       // 49: aether.v1.TaskInfo.MetadataEntry
-	nil,                                       // 50: aether.v1.WaitSpec.InputMatchEntry
-	nil,                                       // 51: aether.v1.WaitSpec.CallbacksEntry
-	nil,                                       // 52: aether.v1.HoldReport.KeysEntry
-	nil,                                       // 53: aether.v1.TaskProgressEvent.MetadataEntry
-	nil,                                       // 54: aether.v1.RunningTasks.TurnsEntry
-	(*AuthorizationContext)(nil),              // 55: aether.v1.AuthorizationContext
-	(*FileRef)(nil),                           // 56: aether.v1.FileRef
-	(*LivePosition)(nil),                      // 57: aether.v1.LivePosition
-	(*PrincipalRef)(nil),                      // 58: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 59: aether.v1.AuthorityRequestEvent
+	(*CallTrigger)(nil),                       // 15: aether.v1.CallTrigger
+	(*Question)(nil),                          // 16: aether.v1.Question
+	(*CallAssignment)(nil),                    // 17: aether.v1.CallAssignment
+	(*StoredEvent)(nil),                       // 18: aether.v1.StoredEvent
+	(*CreateTaskResponse)(nil),                // 19: aether.v1.CreateTaskResponse
+	(*RetryPolicy)(nil),                       // 20: aether.v1.RetryPolicy
+	(*TaskCompletionEvent)(nil),               // 21: aether.v1.TaskCompletionEvent
+	(*TaskAssignment)(nil),                    // 22: aether.v1.TaskAssignment
+	(*TaskQuery)(nil),                         // 23: aether.v1.TaskQuery
+	(*TaskFilter)(nil),                        // 24: aether.v1.TaskFilter
+	(*TaskQueryResponse)(nil),                 // 25: aether.v1.TaskQueryResponse
+	(*TaskOperation)(nil),                     // 26: aether.v1.TaskOperation
+	(*HandlerFailure)(nil),                    // 27: aether.v1.HandlerFailure
+	(*TaskOperationResponse)(nil),             // 28: aether.v1.TaskOperationResponse
+	(*TaskInfo)(nil),                          // 29: aether.v1.TaskInfo
+	(*WaitSpec)(nil),                          // 30: aether.v1.WaitSpec
+	(*HoldReport)(nil),                        // 31: aether.v1.HoldReport
+	(*HibernationDescriptor)(nil),             // 32: aether.v1.HibernationDescriptor
+	(*TaskHibernated)(nil),                    // 33: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperation)(nil),         // 34: aether.v1.TaskSubscriptionOperation
+	(*TaskSubscriptionOperationResponse)(nil), // 35: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 36: aether.v1.TaskEvent
+	(*TaskStatusChangedEvent)(nil),            // 37: aether.v1.TaskStatusChangedEvent
+	(*TaskProgressEvent)(nil),                 // 38: aether.v1.TaskProgressEvent
+	(*TaskChildLifecycleEvent)(nil),           // 39: aether.v1.TaskChildLifecycleEvent
+	(*TaskAuthorityRequestEventRelay)(nil),    // 40: aether.v1.TaskAuthorityRequestEventRelay
+	(*RunningTasks)(nil),                      // 41: aether.v1.RunningTasks
+	(*WorkflowOperation)(nil),                 // 42: aether.v1.WorkflowOperation
+	(*WorkflowResponse)(nil),                  // 43: aether.v1.WorkflowResponse
+	(*CallSubscription)(nil),                  // 44: aether.v1.CallSubscription
+	nil,                                       // 45: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	nil,                                       // 46: aether.v1.CreateTaskRequest.MetadataEntry
+	nil,                                       // 47: aether.v1.Question.DecisionsEntry
+	nil,                                       // 48: aether.v1.TaskAssignment.MetadataEntry
+	nil,                                       // 49: aether.v1.TaskAssignment.LaunchParamsEntry
+	nil,                                       // 50: aether.v1.TaskInfo.MetadataEntry
+	nil,                                       // 51: aether.v1.WaitSpec.InputMatchEntry
+	nil,                                       // 52: aether.v1.WaitSpec.CallbacksEntry
+	nil,                                       // 53: aether.v1.HoldReport.KeysEntry
+	nil,                                       // 54: aether.v1.TaskProgressEvent.MetadataEntry
+	nil,                                       // 55: aether.v1.RunningTasks.TurnsEntry
+	(*AuthorizationContext)(nil),              // 56: aether.v1.AuthorizationContext
+	(*FileRef)(nil),                           // 57: aether.v1.FileRef
+	(*LivePosition)(nil),                      // 58: aether.v1.LivePosition
+	(*PrincipalRef)(nil),                      // 59: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 60: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
-	44, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	45, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	55, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	45, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	46, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
+	56, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
-	19, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
+	20, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
-	20, // 7: aether.v1.CreateTaskRequest.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	21, // 7: aether.v1.CreateTaskRequest.completion_event:type_name -> aether.v1.TaskCompletionEvent
 	13, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
 	14, // 9: aether.v1.CallRequest.parent:type_name -> aether.v1.CallParent
 	6,  // 10: aether.v1.CallRequest.when_busy:type_name -> aether.v1.WhenBusy
-	56, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
-	43, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
+	57, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
+	44, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
 	7,  // 13: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
-	46, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
-	17, // 15: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
-	56, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
+	47, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
+	18, // 15: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
+	57, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
 	3,  // 17: aether.v1.CallAssignment.parent_status:type_name -> aether.v1.TaskStatus
-	8,  // 18: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
-	3,  // 19: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
-	15, // 20: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
-	56, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
-	57, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
-	4,  // 23: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
-	3,  // 24: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	47, // 25: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	48, // 26: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
-	1,  // 27: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
-	3,  // 28: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
-	16, // 29: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
-	9,  // 30: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
-	23, // 31: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
-	3,  // 32: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
-	3,  // 33: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
-	1,  // 34: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
-	1,  // 35: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
-	3,  // 36: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	58, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
-	2,  // 38: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
-	2,  // 39: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
-	28, // 40: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
-	28, // 41: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
-	10, // 42: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
-	29, // 43: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
-	17, // 44: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
-	26, // 45: aether.v1.TaskOperation.failure:type_name -> aether.v1.HandlerFailure
-	28, // 46: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
-	3,  // 47: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	49, // 48: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
-	1,  // 49: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
-	29, // 50: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
-	2,  // 51: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
-	20, // 52: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	5,  // 53: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	50, // 54: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	31, // 55: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	15, // 56: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
-	51, // 57: aether.v1.WaitSpec.callbacks:type_name -> aether.v1.WaitSpec.CallbacksEntry
-	30, // 58: aether.v1.WaitSpec.hold:type_name -> aether.v1.HoldReport
-	52, // 59: aether.v1.HoldReport.keys:type_name -> aether.v1.HoldReport.KeysEntry
-	31, // 60: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 61: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	36, // 62: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	37, // 63: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	38, // 64: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	39, // 65: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 66: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 67: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	53, // 68: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 69: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	59, // 70: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	54, // 71: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	72, // [72:72] is the sub-list for method output_type
-	72, // [72:72] is the sub-list for method input_type
-	72, // [72:72] is the sub-list for extension type_name
-	72, // [72:72] is the sub-list for extension extendee
-	0,  // [0:72] is the sub-list for field type_name
+	15, // 18: aether.v1.CallAssignment.trigger:type_name -> aether.v1.CallTrigger
+	8,  // 19: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
+	3,  // 20: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
+	16, // 21: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
+	57, // 22: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
+	58, // 23: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
+	15, // 24: aether.v1.StoredEvent.trigger:type_name -> aether.v1.CallTrigger
+	4,  // 25: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
+	3,  // 26: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
+	48, // 27: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	49, // 28: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	1,  // 29: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
+	3,  // 30: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
+	17, // 31: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
+	9,  // 32: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
+	24, // 33: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
+	3,  // 34: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
+	3,  // 35: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
+	1,  // 36: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
+	1,  // 37: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
+	3,  // 38: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
+	59, // 39: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	2,  // 40: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
+	2,  // 41: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
+	29, // 42: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
+	29, // 43: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
+	10, // 44: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
+	30, // 45: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
+	18, // 46: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
+	27, // 47: aether.v1.TaskOperation.failure:type_name -> aether.v1.HandlerFailure
+	29, // 48: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
+	3,  // 49: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
+	50, // 50: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	1,  // 51: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
+	30, // 52: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
+	2,  // 53: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
+	21, // 54: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	15, // 55: aether.v1.TaskInfo.trigger:type_name -> aether.v1.CallTrigger
+	5,  // 56: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	51, // 57: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	32, // 58: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	16, // 59: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
+	52, // 60: aether.v1.WaitSpec.callbacks:type_name -> aether.v1.WaitSpec.CallbacksEntry
+	31, // 61: aether.v1.WaitSpec.hold:type_name -> aether.v1.HoldReport
+	53, // 62: aether.v1.HoldReport.keys:type_name -> aether.v1.HoldReport.KeysEntry
+	32, // 63: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 64: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	37, // 65: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	38, // 66: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	39, // 67: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	40, // 68: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 69: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 70: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	54, // 71: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 72: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	60, // 73: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	55, // 74: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	75, // [75:75] is the sub-list for method output_type
+	75, // [75:75] is the sub-list for method input_type
+	75, // [75:75] is the sub-list for extension type_name
+	75, // [75:75] is the sub-list for extension extendee
+	0,  // [0:75] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -5256,8 +5383,8 @@ func file_aether_v1_task_proto_init() {
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_file_proto_init()
 	file_aether_v1_live_proto_init()
-	file_aether_v1_task_proto_msgTypes[18].OneofWrappers = []any{}
-	file_aether_v1_task_proto_msgTypes[23].OneofWrappers = []any{
+	file_aether_v1_task_proto_msgTypes[19].OneofWrappers = []any{}
+	file_aether_v1_task_proto_msgTypes[24].OneofWrappers = []any{
 		(*TaskEvent_StatusChanged)(nil),
 		(*TaskEvent_Progress)(nil),
 		(*TaskEvent_ChildLifecycle)(nil),
@@ -5269,7 +5396,7 @@ func file_aether_v1_task_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
 			NumEnums:      12,
-			NumMessages:   43,
+			NumMessages:   44,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

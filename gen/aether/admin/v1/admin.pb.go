@@ -1752,7 +1752,8 @@ type DeadLetter struct {
 	// Its position in the dead-letter queue, which identifies it.
 	Position uint64 `protobuf:"varint,1,opt,name=position,proto3" json:"position,omitempty"`
 	// rejected: its receiver nacked every attempt; unfinished: workers nacked every attempt;
-	// unclaimed: no worker claimed it in time; crashed: its consumers died while they handled it.
+	// unclaimed: no worker claimed it in time; crashed: its consumers died while they handled it;
+	// trigger: the trigger in failed_by cannot make a call of it.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
 	// The number of failed attempts.
 	Attempts int32 `protobuf:"varint,3,opt,name=attempts,proto3" json:"attempts,omitempty"`
@@ -1852,7 +1853,7 @@ type ListDeadLettersRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// A prefix of their address.
 	Prefix string `protobuf:"bytes,1,opt,name=prefix,proto3" json:"prefix,omitempty"`
-	// rejected, unfinished, unclaimed or crashed.
+	// rejected, unfinished, unclaimed, crashed or trigger.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
 	// At most 500, which is also the default.
 	PageSize  int32  `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
@@ -5661,7 +5662,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1baether/admin/v1/users.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1eaether/admin/v1/triggers.proto\x1a\x1baether/admin/v1/users.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"\x7f\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -6129,7 +6130,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xcb,\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xa8-\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6151,7 +6152,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x10PurgeDeadLetters\x12(.aether.admin.v1.PurgeDeadLettersRequest\x1a).aether.admin.v1.PurgeDeadLettersResponse\x12R\n" +
 	"\tListPools\x12!.aether.admin.v1.ListPoolsRequest\x1a\".aether.admin.v1.ListPoolsResponse\x12U\n" +
 	"\n" +
-	"DeletePool\x12\".aether.admin.v1.DeletePoolRequest\x1a#.aether.admin.v1.DeletePoolResponse\x12^\n" +
+	"DeletePool\x12\".aether.admin.v1.DeletePoolRequest\x1a#.aether.admin.v1.DeletePoolResponse\x12[\n" +
+	"\fListTriggers\x12$.aether.admin.v1.ListTriggersRequest\x1a%.aether.admin.v1.ListTriggersResponse\x12^\n" +
 	"\rListSchedules\x12%.aether.admin.v1.ListSchedulesRequest\x1a&.aether.admin.v1.ListSchedulesResponse\x12a\n" +
 	"\x0eDeleteSchedule\x12&.aether.admin.v1.DeleteScheduleRequest\x1a'.aether.admin.v1.DeleteScheduleResponse\x12R\n" +
 	"\tCreateKey\x12!.aether.admin.v1.CreateKeyRequest\x1a\".aether.admin.v1.CreateKeyResponse\x12O\n" +
@@ -6306,66 +6308,68 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*TotalsRequest)(nil),                  // 82: aether.admin.v1.TotalsRequest
 	(*ListPoolsRequest)(nil),               // 83: aether.admin.v1.ListPoolsRequest
 	(*DeletePoolRequest)(nil),              // 84: aether.admin.v1.DeletePoolRequest
-	(*ListSchedulesRequest)(nil),           // 85: aether.admin.v1.ListSchedulesRequest
-	(*DeleteScheduleRequest)(nil),          // 86: aether.admin.v1.DeleteScheduleRequest
-	(*RegisterImplementationRequest)(nil),  // 87: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 88: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 89: aether.admin.v1.RemoveImplementationRequest
-	(*ListAgentsRequest)(nil),              // 90: aether.admin.v1.ListAgentsRequest
-	(*PutCardRequest)(nil),                 // 91: aether.admin.v1.PutCardRequest
-	(*RemoveCardRequest)(nil),              // 92: aether.admin.v1.RemoveCardRequest
-	(*ControlAgentRequest)(nil),            // 93: aether.admin.v1.ControlAgentRequest
-	(*ListAgentControlsRequest)(nil),       // 94: aether.admin.v1.ListAgentControlsRequest
-	(*ListGrantsRequest)(nil),              // 95: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 96: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 97: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 98: aether.admin.v1.ListTaskQueuesRequest
-	(*ListCallsRequest)(nil),               // 99: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 100: aether.admin.v1.CancelCallsRequest
-	(*RetryCallsRequest)(nil),              // 101: aether.admin.v1.RetryCallsRequest
-	(*GetTranscriptRequest)(nil),           // 102: aether.admin.v1.GetTranscriptRequest
-	(*ContinueCallRequest)(nil),            // 103: aether.admin.v1.ContinueCallRequest
-	(*ListCallFailuresRequest)(nil),        // 104: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallStepsRequest)(nil),           // 105: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 106: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 107: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 108: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 109: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 110: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 111: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 112: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 113: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 114: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 115: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 116: aether.admin.v1.DeletePoolResponse
-	(*ListSchedulesResponse)(nil),          // 117: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 118: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 119: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 120: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 121: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 122: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 123: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 124: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 125: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 126: aether.admin.v1.ListAgentControlsResponse
-	(*ListGrantsResponse)(nil),             // 127: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 128: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 129: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 130: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 131: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 132: aether.admin.v1.CancelCallsResponse
-	(*RetryCallsResponse)(nil),             // 133: aether.admin.v1.RetryCallsResponse
-	(*GetTranscriptResponse)(nil),          // 134: aether.admin.v1.GetTranscriptResponse
-	(*ContinueCallResponse)(nil),           // 135: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 136: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 137: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 138: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 139: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 140: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 141: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 142: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 143: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 144: aether.admin.v1.OpenConsoleResponse
+	(*ListTriggersRequest)(nil),            // 85: aether.admin.v1.ListTriggersRequest
+	(*ListSchedulesRequest)(nil),           // 86: aether.admin.v1.ListSchedulesRequest
+	(*DeleteScheduleRequest)(nil),          // 87: aether.admin.v1.DeleteScheduleRequest
+	(*RegisterImplementationRequest)(nil),  // 88: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 89: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 90: aether.admin.v1.RemoveImplementationRequest
+	(*ListAgentsRequest)(nil),              // 91: aether.admin.v1.ListAgentsRequest
+	(*PutCardRequest)(nil),                 // 92: aether.admin.v1.PutCardRequest
+	(*RemoveCardRequest)(nil),              // 93: aether.admin.v1.RemoveCardRequest
+	(*ControlAgentRequest)(nil),            // 94: aether.admin.v1.ControlAgentRequest
+	(*ListAgentControlsRequest)(nil),       // 95: aether.admin.v1.ListAgentControlsRequest
+	(*ListGrantsRequest)(nil),              // 96: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 97: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 98: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 99: aether.admin.v1.ListTaskQueuesRequest
+	(*ListCallsRequest)(nil),               // 100: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 101: aether.admin.v1.CancelCallsRequest
+	(*RetryCallsRequest)(nil),              // 102: aether.admin.v1.RetryCallsRequest
+	(*GetTranscriptRequest)(nil),           // 103: aether.admin.v1.GetTranscriptRequest
+	(*ContinueCallRequest)(nil),            // 104: aether.admin.v1.ContinueCallRequest
+	(*ListCallFailuresRequest)(nil),        // 105: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 106: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 107: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 108: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 109: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 110: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 111: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 112: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 113: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 114: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 115: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 116: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 117: aether.admin.v1.DeletePoolResponse
+	(*ListTriggersResponse)(nil),           // 118: aether.admin.v1.ListTriggersResponse
+	(*ListSchedulesResponse)(nil),          // 119: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 120: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 121: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 122: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 123: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 124: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 125: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 126: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 127: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 128: aether.admin.v1.ListAgentControlsResponse
+	(*ListGrantsResponse)(nil),             // 129: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 130: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 131: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 132: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 133: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 134: aether.admin.v1.CancelCallsResponse
+	(*RetryCallsResponse)(nil),             // 135: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 136: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 137: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 138: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 139: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 140: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 141: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 142: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 143: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 144: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 145: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 146: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6420,117 +6424,119 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	30,  // 49: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
 	83,  // 50: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
 	84,  // 51: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	85,  // 52: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
-	86,  // 53: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
-	33,  // 54: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	35,  // 55: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	37,  // 56: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	39,  // 57: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	43,  // 58: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	45,  // 59: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	47,  // 60: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	50,  // 61: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	52,  // 62: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	55,  // 63: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	58,  // 64: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	60,  // 65: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	62,  // 66: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	87,  // 67: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	88,  // 68: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	89,  // 69: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	90,  // 70: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
-	91,  // 71: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
-	92,  // 72: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	93,  // 73: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
-	94,  // 74: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
-	64,  // 75: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	95,  // 76: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	96,  // 77: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	97,  // 78: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	68,  // 79: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	98,  // 80: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	70,  // 81: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	73,  // 82: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	75,  // 83: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	99,  // 84: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	100, // 85: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	101, // 86: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	102, // 87: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
-	103, // 88: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	104, // 89: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	105, // 90: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	106, // 91: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	107, // 92: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	108, // 93: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	109, // 94: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	110, // 95: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	111, // 96: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	112, // 97: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 98: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 99: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 100: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 101: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 102: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	113, // 103: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	114, // 104: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 105: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 106: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 107: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 108: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 109: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 110: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 111: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 112: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	115, // 113: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	116, // 114: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	117, // 115: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	118, // 116: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 117: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 118: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 119: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 120: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 121: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 122: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 123: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 124: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 125: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 126: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 127: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 128: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 129: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	119, // 130: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	120, // 131: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	121, // 132: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	122, // 133: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	123, // 134: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	124, // 135: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	125, // 136: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	126, // 137: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	65,  // 138: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	127, // 139: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	128, // 140: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	129, // 141: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 142: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	130, // 143: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 144: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 145: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 146: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	131, // 147: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	132, // 148: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	133, // 149: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	134, // 150: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	135, // 151: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	136, // 152: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	137, // 153: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	138, // 154: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	139, // 155: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	140, // 156: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	141, // 157: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	142, // 158: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	143, // 159: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	144, // 160: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	98,  // [98:161] is the sub-list for method output_type
-	35,  // [35:98] is the sub-list for method input_type
+	85,  // 52: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
+	86,  // 53: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
+	87,  // 54: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
+	33,  // 55: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	35,  // 56: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	37,  // 57: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	39,  // 58: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	43,  // 59: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	45,  // 60: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	47,  // 61: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	50,  // 62: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	52,  // 63: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	55,  // 64: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	58,  // 65: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	60,  // 66: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	62,  // 67: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	88,  // 68: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	89,  // 69: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	90,  // 70: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	91,  // 71: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	92,  // 72: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	93,  // 73: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	94,  // 74: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
+	95,  // 75: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
+	64,  // 76: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	96,  // 77: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	97,  // 78: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	98,  // 79: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 80: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	99,  // 81: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 82: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 83: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	75,  // 84: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	100, // 85: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	101, // 86: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	102, // 87: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	103, // 88: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	104, // 89: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	105, // 90: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	106, // 91: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	107, // 92: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	108, // 93: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	109, // 94: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	110, // 95: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	111, // 96: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	112, // 97: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	113, // 98: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 99: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 100: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 101: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 102: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 103: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	114, // 104: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	115, // 105: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 106: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 107: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 108: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 109: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 110: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 111: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 112: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 113: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	116, // 114: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	117, // 115: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	118, // 116: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	119, // 117: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	120, // 118: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 119: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 120: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 121: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 122: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 123: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 124: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 125: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 126: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 127: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 128: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 129: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 130: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 131: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	121, // 132: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	122, // 133: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	123, // 134: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	124, // 135: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	125, // 136: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	126, // 137: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	127, // 138: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	128, // 139: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 140: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	129, // 141: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	130, // 142: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	131, // 143: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 144: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	132, // 145: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 146: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 147: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 148: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	133, // 149: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	134, // 150: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	135, // 151: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	136, // 152: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	137, // 153: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	138, // 154: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	139, // 155: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	140, // 156: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	141, // 157: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	142, // 158: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	143, // 159: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	144, // 160: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	145, // 161: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	146, // 162: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	99,  // [99:163] is the sub-list for method output_type
+	35,  // [35:99] is the sub-list for method input_type
 	35,  // [35:35] is the sub-list for extension type_name
 	35,  // [35:35] is the sub-list for extension extendee
 	0,   // [0:35] is the sub-list for field type_name
@@ -6549,6 +6555,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	file_aether_admin_v1_pools_proto_init()
 	file_aether_admin_v1_schedules_proto_init()
 	file_aether_admin_v1_totals_proto_init()
+	file_aether_admin_v1_triggers_proto_init()
 	file_aether_admin_v1_users_proto_init()
 	file_aether_admin_v1_admin_proto_msgTypes[19].OneofWrappers = []any{
 		(*SkipMailRequest_Count)(nil),

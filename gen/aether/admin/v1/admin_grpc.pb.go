@@ -42,6 +42,7 @@ const (
 	Admin_PurgeDeadLetters_FullMethodName       = "/aether.admin.v1.Admin/PurgeDeadLetters"
 	Admin_ListPools_FullMethodName              = "/aether.admin.v1.Admin/ListPools"
 	Admin_DeletePool_FullMethodName             = "/aether.admin.v1.Admin/DeletePool"
+	Admin_ListTriggers_FullMethodName           = "/aether.admin.v1.Admin/ListTriggers"
 	Admin_ListSchedules_FullMethodName          = "/aether.admin.v1.Admin/ListSchedules"
 	Admin_DeleteSchedule_FullMethodName         = "/aether.admin.v1.Admin/DeleteSchedule"
 	Admin_CreateKey_FullMethodName              = "/aether.admin.v1.Admin/CreateKey"
@@ -141,6 +142,8 @@ type AdminClient interface {
 	// DeletePool drops a pool's pending jobs and ends its durability. NOT_FOUND: there is
 	// no such pool.
 	DeletePool(ctx context.Context, in *DeletePoolRequest, opts ...grpc.CallOption) (*DeletePoolResponse, error)
+	// ListTriggers lists the triggers of this gateway's configuration, with their progress.
+	ListTriggers(ctx context.Context, in *ListTriggersRequest, opts ...grpc.CallOption) (*ListTriggersResponse, error)
 	// ListSchedules lists the schedules of all callers.
 	ListSchedules(ctx context.Context, in *ListSchedulesRequest, opts ...grpc.CallOption) (*ListSchedulesResponse, error)
 	// DeleteSchedule deletes a schedule. Its calls continue. NOT_FOUND: there is no such schedule.
@@ -425,6 +428,16 @@ func (c *adminClient) DeletePool(ctx context.Context, in *DeletePoolRequest, opt
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(DeletePoolResponse)
 	err := c.cc.Invoke(ctx, Admin_DeletePool_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ListTriggers(ctx context.Context, in *ListTriggersRequest, opts ...grpc.CallOption) (*ListTriggersResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListTriggersResponse)
+	err := c.cc.Invoke(ctx, Admin_ListTriggers_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -960,6 +973,8 @@ type AdminServer interface {
 	// DeletePool drops a pool's pending jobs and ends its durability. NOT_FOUND: there is
 	// no such pool.
 	DeletePool(context.Context, *DeletePoolRequest) (*DeletePoolResponse, error)
+	// ListTriggers lists the triggers of this gateway's configuration, with their progress.
+	ListTriggers(context.Context, *ListTriggersRequest) (*ListTriggersResponse, error)
 	// ListSchedules lists the schedules of all callers.
 	ListSchedules(context.Context, *ListSchedulesRequest) (*ListSchedulesResponse, error)
 	// DeleteSchedule deletes a schedule. Its calls continue. NOT_FOUND: there is no such schedule.
@@ -1121,6 +1136,9 @@ func (UnimplementedAdminServer) ListPools(context.Context, *ListPoolsRequest) (*
 }
 func (UnimplementedAdminServer) DeletePool(context.Context, *DeletePoolRequest) (*DeletePoolResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DeletePool not implemented")
+}
+func (UnimplementedAdminServer) ListTriggers(context.Context, *ListTriggersRequest) (*ListTriggersResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListTriggers not implemented")
 }
 func (UnimplementedAdminServer) ListSchedules(context.Context, *ListSchedulesRequest) (*ListSchedulesResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListSchedules not implemented")
@@ -1576,6 +1594,24 @@ func _Admin_DeletePool_Handler(srv interface{}, ctx context.Context, dec func(in
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(AdminServer).DeletePool(ctx, req.(*DeletePoolRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ListTriggers_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListTriggersRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListTriggers(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListTriggers_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListTriggers(ctx, req.(*ListTriggersRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -2464,6 +2500,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "DeletePool",
 			Handler:    _Admin_DeletePool_Handler,
+		},
+		{
+			MethodName: "ListTriggers",
+			Handler:    _Admin_ListTriggers_Handler,
 		},
 		{
 			MethodName: "ListSchedules",

@@ -14,7 +14,7 @@ _sym_db = _symbol_database.Default()
 from aether.proto import task_pb2 as aether_dot_v1_dot_task__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x15\x61\x65ther/v1/input.proto\x12\taether.v1\x1a\x14\x61\x65ther/v1/task.proto\"`\n\x0cOpenCallback\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x0c\n\x04name\x18\x04 \x01(\t\x12\x0f\n\x07repeats\x18\x05 \x01(\x08\"C\n\x0f\x43\x61llbackAddress\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0b\n\x03url\x18\x02 \x01(\t\x12\x0f\n\x07repeats\x18\x03 \x01(\x08\"_\n\tReadInput\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x10\n\x08\x63\x61llback\x18\x04 \x01(\t\x12\r\n\x05\x61\x66ter\x18\x05 \x01(\r\"G\n\tInputPage\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12&\n\x06inputs\x18\x02 \x03(\x0b\x32\x16.aether.v1.StoredEvent\"y\n\nSendToCall\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0b\n\x03key\x18\x03 \x01(\t\x12\'\n\x07message\x18\x04 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12\x10\n\x08\x65nd_user\x18\x05 \x01(\tB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x15\x61\x65ther/v1/input.proto\x12\taether.v1\x1a\x14\x61\x65ther/v1/task.proto\"`\n\x0cOpenCallback\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x0c\n\x04name\x18\x04 \x01(\t\x12\x0f\n\x07repeats\x18\x05 \x01(\x08\"C\n\x0f\x43\x61llbackAddress\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0b\n\x03url\x18\x02 \x01(\t\x12\x0f\n\x07repeats\x18\x03 \x01(\x08\"o\n\tReadInput\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x10\n\x08\x63\x61llback\x18\x04 \x01(\t\x12\r\n\x05\x61\x66ter\x18\x05 \x01(\r\x12\x0e\n\x05joins\x18\x84\x02 \x01(\x08\"G\n\tInputPage\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12&\n\x06inputs\x18\x02 \x03(\x0b\x32\x16.aether.v1.StoredEvent\"y\n\nSendToCall\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0b\n\x03key\x18\x03 \x01(\t\x12\'\n\x07message\x18\x04 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12\x10\n\x08\x65nd_user\x18\x05 \x01(\tB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'aether.proto.input_pb2', globals())
@@ -27,9 +27,9 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _CALLBACKADDRESS._serialized_start=156
   _CALLBACKADDRESS._serialized_end=223
   _READINPUT._serialized_start=225
-  _READINPUT._serialized_end=320
-  _INPUTPAGE._serialized_start=322
-  _INPUTPAGE._serialized_end=393
-  _SENDTOCALL._serialized_start=395
-  _SENDTOCALL._serialized_end=516
+  _READINPUT._serialized_end=336
+  _INPUTPAGE._serialized_start=338
+  _INPUTPAGE._serialized_end=409
+  _SENDTOCALL._serialized_start=411
+  _SENDTOCALL._serialized_end=532
 # @@protoc_insertion_point(module_scope)

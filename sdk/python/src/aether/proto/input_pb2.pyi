@@ -39,18 +39,20 @@ class OpenCallback(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., name: _Optional[str] = ..., repeats: bool = ...) -> None: ...
 
 class ReadInput(_message.Message):
-    __slots__ = ["after", "callback", "request_id", "task_id", "turn"]
+    __slots__ = ["after", "callback", "joins", "request_id", "task_id", "turn"]
     AFTER_FIELD_NUMBER: _ClassVar[int]
     CALLBACK_FIELD_NUMBER: _ClassVar[int]
+    JOINS_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
     after: int
     callback: str
+    joins: bool
     request_id: str
     task_id: str
     turn: int
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., callback: _Optional[str] = ..., after: _Optional[int] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., callback: _Optional[str] = ..., after: _Optional[int] = ..., joins: bool = ...) -> None: ...
 
 class SendToCall(_message.Message):
     __slots__ = ["end_user", "key", "message", "request_id", "task_id"]

@@ -161,7 +161,7 @@ class JournalRecord(_message.Message):
     def __init__(self, entries: _Optional[_Iterable[_Union[JournalEntry, _Mapping]]] = ..., late: _Optional[_Union[LateOutput, _Mapping]] = ...) -> None: ...
 
 class JournalResult(_message.Message):
-    __slots__ = ["at_ms", "data", "error", "failed", "first_seq", "history", "included", "last", "last_seq", "size", "wrote"]
+    __slots__ = ["at_ms", "data", "error", "failed", "first_seq", "history", "included", "joined", "last", "last_seq", "size", "wrote"]
     AT_MS_FIELD_NUMBER: _ClassVar[int]
     DATA_FIELD_NUMBER: _ClassVar[int]
     ERROR_FIELD_NUMBER: _ClassVar[int]
@@ -169,6 +169,7 @@ class JournalResult(_message.Message):
     FIRST_SEQ_FIELD_NUMBER: _ClassVar[int]
     HISTORY_FIELD_NUMBER: _ClassVar[int]
     INCLUDED_FIELD_NUMBER: _ClassVar[int]
+    JOINED_FIELD_NUMBER: _ClassVar[int]
     LAST_FIELD_NUMBER: _ClassVar[int]
     LAST_SEQ_FIELD_NUMBER: _ClassVar[int]
     SIZE_FIELD_NUMBER: _ClassVar[int]
@@ -180,11 +181,12 @@ class JournalResult(_message.Message):
     first_seq: int
     history: int
     included: bytes
+    joined: _containers.RepeatedScalarFieldContainer[str]
     last: bool
     last_seq: int
     size: int
     wrote: bool
-    def __init__(self, data: _Optional[bytes] = ..., failed: bool = ..., error: _Optional[_Union[JournalError, _Mapping]] = ..., at_ms: _Optional[int] = ..., wrote: bool = ..., size: _Optional[int] = ..., first_seq: _Optional[int] = ..., last_seq: _Optional[int] = ..., last: bool = ..., included: _Optional[bytes] = ..., history: _Optional[int] = ...) -> None: ...
+    def __init__(self, data: _Optional[bytes] = ..., failed: bool = ..., error: _Optional[_Union[JournalError, _Mapping]] = ..., at_ms: _Optional[int] = ..., wrote: bool = ..., size: _Optional[int] = ..., first_seq: _Optional[int] = ..., last_seq: _Optional[int] = ..., last: bool = ..., included: _Optional[bytes] = ..., history: _Optional[int] = ..., joined: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class LateOutput(_message.Message):
     __slots__ = ["events"]

@@ -41,6 +41,7 @@ WAIT_REASON_DEPENDENCY: WaitReason
 WAIT_REASON_HIBERNATION: WaitReason
 WAIT_REASON_INPUT: WaitReason
 WAIT_REASON_UNSPECIFIED: WaitReason
+WHEN_BUSY_EXCLUSIVE: WhenBusy
 WHEN_BUSY_INTERRUPT: WhenBusy
 WHEN_BUSY_PARALLEL: WhenBusy
 WHEN_BUSY_QUEUE: WhenBusy
@@ -48,7 +49,7 @@ WHEN_BUSY_REJECT: WhenBusy
 WHEN_BUSY_UNSPECIFIED: WhenBusy
 
 class CallAssignment(_message.Message):
-    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "key_owner", "key_seed", "max_attempts", "max_steps", "media_type", "now_ms", "parent_id", "parent_status", "replay", "resumable", "root_caller", "traceparent", "user", "version", "wakes_for_messages"]
+    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "hops", "input", "key_owner", "key_seed", "max_attempts", "max_steps", "media_type", "now_ms", "parent_id", "parent_status", "replay", "resumable", "root_caller", "traceparent", "trigger", "user", "version", "wakes_for_messages"]
     BORROWED_FIELD_NUMBER: _ClassVar[int]
     CALLER_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -56,6 +57,7 @@ class CallAssignment(_message.Message):
     DEADLINE_AT_MS_FIELD_NUMBER: _ClassVar[int]
     END_USER_FIELD_NUMBER: _ClassVar[int]
     FILES_FIELD_NUMBER: _ClassVar[int]
+    HOPS_FIELD_NUMBER: _ClassVar[int]
     INPUT_FIELD_NUMBER: _ClassVar[int]
     KEY_OWNER_FIELD_NUMBER: _ClassVar[int]
     KEY_SEED_FIELD_NUMBER: _ClassVar[int]
@@ -69,6 +71,7 @@ class CallAssignment(_message.Message):
     RESUMABLE_FIELD_NUMBER: _ClassVar[int]
     ROOT_CALLER_FIELD_NUMBER: _ClassVar[int]
     TRACEPARENT_FIELD_NUMBER: _ClassVar[int]
+    TRIGGER_FIELD_NUMBER: _ClassVar[int]
     USER_FIELD_NUMBER: _ClassVar[int]
     VERSION_FIELD_NUMBER: _ClassVar[int]
     WAKES_FOR_MESSAGES_FIELD_NUMBER: _ClassVar[int]
@@ -79,6 +82,7 @@ class CallAssignment(_message.Message):
     deadline_at_ms: int
     end_user: str
     files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
+    hops: int
     input: StoredEvent
     key_owner: str
     key_seed: str
@@ -92,10 +96,11 @@ class CallAssignment(_message.Message):
     resumable: bool
     root_caller: str
     traceparent: str
+    trigger: CallTrigger
     user: str
     version: int
     wakes_for_messages: bool
-    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ..., root_caller: _Optional[str] = ..., now_ms: _Optional[int] = ..., parent_status: _Optional[_Union[TaskStatus, str]] = ..., key_seed: _Optional[str] = ..., max_attempts: _Optional[int] = ..., max_steps: _Optional[int] = ..., wakes_for_messages: bool = ..., version: _Optional[int] = ...) -> None: ...
+    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ..., root_caller: _Optional[str] = ..., now_ms: _Optional[int] = ..., parent_status: _Optional[_Union[TaskStatus, str]] = ..., key_seed: _Optional[str] = ..., max_attempts: _Optional[int] = ..., max_steps: _Optional[int] = ..., wakes_for_messages: bool = ..., version: _Optional[int] = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ..., hops: _Optional[int] = ...) -> None: ...
 
 class CallParent(_message.Message):
     __slots__ = ["after_end", "link", "ordinal", "task_id", "turn"]
@@ -149,6 +154,16 @@ class CallSubscription(_message.Message):
     max_bytes: int
     subscription_id: str
     def __init__(self, subscription_id: _Optional[str] = ..., max_bytes: _Optional[int] = ..., live: bool = ..., explain_queue: bool = ...) -> None: ...
+
+class CallTrigger(_message.Message):
+    __slots__ = ["name", "source", "subject"]
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    SOURCE_FIELD_NUMBER: _ClassVar[int]
+    SUBJECT_FIELD_NUMBER: _ClassVar[int]
+    name: str
+    source: str
+    subject: str
+    def __init__(self, name: _Optional[str] = ..., source: _Optional[str] = ..., subject: _Optional[str] = ...) -> None: ...
 
 class CreateTaskRequest(_message.Message):
     __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "idempotency_key", "launch_param_overrides", "metadata", "payload", "priority", "request_id", "retry_policy", "root_task_id", "separate_launch", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "workspace"]
@@ -336,12 +351,13 @@ class RunningTasks(_message.Message):
     def __init__(self, turns: _Optional[_Mapping[str, int]] = ...) -> None: ...
 
 class StoredEvent(_message.Message):
-    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "decision", "files", "held", "interjected", "kind", "media_type", "name", "note", "origin_seq", "paused", "position", "question", "question_token", "seq", "status", "step", "unread"]
+    __slots__ = ["at_ms", "attempt", "by", "call_id", "child_id", "child_seq", "data", "decision", "files", "held", "interjected", "kind", "media_type", "name", "note", "origin_seq", "paused", "position", "question", "question_token", "seq", "status", "step", "trigger", "unread"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
     AT_MS_FIELD_NUMBER: _ClassVar[int]
     BY_FIELD_NUMBER: _ClassVar[int]
+    CALL_ID_FIELD_NUMBER: _ClassVar[int]
     CHILD_ID_FIELD_NUMBER: _ClassVar[int]
     CHILD_SEQ_FIELD_NUMBER: _ClassVar[int]
     DATA_FIELD_NUMBER: _ClassVar[int]
@@ -367,10 +383,12 @@ class StoredEvent(_message.Message):
     SEQ_FIELD_NUMBER: _ClassVar[int]
     STATUS_FIELD_NUMBER: _ClassVar[int]
     STEP_FIELD_NUMBER: _ClassVar[int]
+    TRIGGER_FIELD_NUMBER: _ClassVar[int]
     UNREAD_FIELD_NUMBER: _ClassVar[int]
     at_ms: int
     attempt: int
     by: str
+    call_id: str
     child_id: str
     child_seq: int
     data: bytes
@@ -390,8 +408,9 @@ class StoredEvent(_message.Message):
     seq: int
     status: TaskStatus
     step: str
+    trigger: CallTrigger
     unread: bool
-    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., question_token: _Optional[str] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., note: _Optional[str] = ..., decision: _Optional[str] = ..., interjected: bool = ..., unread: bool = ..., held: bool = ...) -> None: ...
+    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., question_token: _Optional[str] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., note: _Optional[str] = ..., decision: _Optional[str] = ..., interjected: bool = ..., unread: bool = ..., held: bool = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ..., call_id: _Optional[str] = ...) -> None: ...
 
 class TaskAssignment(_message.Message):
     __slots__ = ["assigned_at", "assigned_to", "attempt", "call", "checkpoint_key", "inherited", "launch_params", "metadata", "payload", "profile", "resume_session_id", "specifier", "status", "target_implementation", "task_class", "task_id", "task_type", "turn", "workspace"]
@@ -560,7 +579,7 @@ class TaskHibernated(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., descriptor: _Optional[_Union[HibernationDescriptor, _Mapping]] = ...) -> None: ...
 
 class TaskInfo(_message.Message):
-    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "held", "max_attempts", "metadata", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "turn", "user", "wait_spec", "workspace"]
+    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "held", "max_attempts", "metadata", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "trigger", "turn", "user", "wait_spec", "workspace"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -606,6 +625,7 @@ class TaskInfo(_message.Message):
     TASK_CLASS_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TASK_TYPE_FIELD_NUMBER: _ClassVar[int]
+    TRIGGER_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
     USER_FIELD_NUMBER: _ClassVar[int]
     WAIT_SPEC_FIELD_NUMBER: _ClassVar[int]
@@ -648,11 +668,12 @@ class TaskInfo(_message.Message):
     task_class: TaskClass
     task_id: str
     task_type: str
+    trigger: CallTrigger
     turn: int
     user: str
     wait_spec: WaitSpec
     workspace: str
-    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ..., held: bool = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ..., held: bool = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ...) -> None: ...
 
 class TaskOperation(_message.Message):
     __slots__ = ["attempt", "end_user", "events", "failure", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "question_token", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]

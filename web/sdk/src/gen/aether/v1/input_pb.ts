@@ -18,7 +18,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/input.proto.
  */
 export const file_aether_v1_input: GenFile = /*@__PURE__*/
-  fileDesc("ChVhZXRoZXIvdjEvaW5wdXQucHJvdG8SCWFldGhlci52MSJgCgxPcGVuQ2FsbGJhY2sSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSDAoEbmFtZRgEIAEoCRIPCgdyZXBlYXRzGAUgASgIIkMKD0NhbGxiYWNrQWRkcmVzcxISCgpyZXF1ZXN0X2lkGAEgASgJEgsKA3VybBgCIAEoCRIPCgdyZXBlYXRzGAMgASgIIl8KCVJlYWRJbnB1dBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIQCghjYWxsYmFjaxgEIAEoCRINCgVhZnRlchgFIAEoDSJHCglJbnB1dFBhZ2USEgoKcmVxdWVzdF9pZBgBIAEoCRImCgZpbnB1dHMYAiADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQieQoKU2VuZFRvQ2FsbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSCwoDa2V5GAMgASgJEicKB21lc3NhZ2UYBCABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSEAoIZW5kX3VzZXIYBSABKAlCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_task]);
+  fileDesc("ChVhZXRoZXIvdjEvaW5wdXQucHJvdG8SCWFldGhlci52MSJgCgxPcGVuQ2FsbGJhY2sSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSDAoEbmFtZRgEIAEoCRIPCgdyZXBlYXRzGAUgASgIIkMKD0NhbGxiYWNrQWRkcmVzcxISCgpyZXF1ZXN0X2lkGAEgASgJEgsKA3VybBgCIAEoCRIPCgdyZXBlYXRzGAMgASgIIm8KCVJlYWRJbnB1dBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIQCghjYWxsYmFjaxgEIAEoCRINCgVhZnRlchgFIAEoDRIOCgVqb2lucxiEAiABKAgiRwoJSW5wdXRQYWdlEhIKCnJlcXVlc3RfaWQYASABKAkSJgoGaW5wdXRzGAIgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50InkKClNlbmRUb0NhbGwSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgsKA2tleRgDIAEoCRInCgdtZXNzYWdlGAQgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EhAKCGVuZF91c2VyGAUgASgJQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM", [file_aether_v1_task]);
 
 /**
  * OpenCallback returns the URL of a callback, whose path depends only on the call, name and repeats. The
@@ -135,6 +135,14 @@ export type ReadInput = Message<"aether.v1.ReadInput"> & {
    * @generated from field: uint32 after = 5;
    */
   after: number;
+
+  /**
+   * The worker sets JournalResult.joined. Without that, a read of the messages of a call whose trigger has
+   * when_busy "join" is ERR_NOT_IMPLEMENTED.
+   *
+   * @generated from field: bool joins = 260;
+   */
+  joins: boolean;
 };
 
 /**
