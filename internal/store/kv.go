@@ -95,6 +95,8 @@ type KV interface {
 	// PurgeKV deletes an owner's keys in all scopes, and returns how many of them had not
 	// expired. It is safe to retry.
 	PurgeKV(ctx context.Context, owner string) (int64, error)
+	// PurgeKVIn is PurgeKV for the keys of one workspace, or with "" for those outside any.
+	PurgeKVIn(ctx context.Context, owner, workspace string) (int64, error)
 	// ExpireKV deletes up to some thousands of expired keys, and returns their number.
 	ExpireKV(ctx context.Context) (int64, error)
 	// CountKV returns the totals of an account.

@@ -716,7 +716,10 @@ type SendReceipt struct {
 	// receive the message.
 	NoConsumers bool `protobuf:"varint,8,opt,name=no_consumers,json=noConsumers,proto3" json:"no_consumers,omitempty"`
 	// The address is a pool whose connected members serve calls, and have never asked for a message.
-	CallsOnly     bool `protobuf:"varint,180,opt,name=calls_only,json=callsOnly,proto3" json:"calls_only,omitempty"`
+	CallsOnly bool `protobuf:"varint,180,opt,name=calls_only,json=callsOnly,proto3" json:"calls_only,omitempty"`
+	// Only for a tracked send with await_reply: it is NACKED and no receiver will get it again, so no
+	// reply will follow. A nack with requeue does not decide such a send.
+	Dropped       bool `protobuf:"varint,270,opt,name=dropped,proto3" json:"dropped,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -810,6 +813,13 @@ func (x *SendReceipt) GetNoConsumers() bool {
 func (x *SendReceipt) GetCallsOnly() bool {
 	if x != nil {
 		return x.CallsOnly
+	}
+	return false
+}
+
+func (x *SendReceipt) GetDropped() bool {
+	if x != nil {
+		return x.Dropped
 	}
 	return false
 }
@@ -1023,6 +1033,8 @@ type MessageEnvelope struct {
 	// See SendMessage.
 	AgentScopedId bool   `protobuf:"varint,270,opt,name=agent_scoped_id,json=agentScopedId,proto3" json:"agent_scoped_id,omitempty"`
 	Hops          uint32 `protobuf:"varint,271,opt,name=hops,proto3" json:"hops,omitempty"`
+	// Set only in a tracked send.
+	AwaitReply    bool `protobuf:"varint,272,opt,name=await_reply,json=awaitReply,proto3" json:"await_reply,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1209,6 +1221,13 @@ func (x *MessageEnvelope) GetHops() uint32 {
 		return x.Hops
 	}
 	return 0
+}
+
+func (x *MessageEnvelope) GetAwaitReply() bool {
+	if x != nil {
+		return x.AwaitReply
+	}
+	return false
 }
 
 // Metric is the payload of a METRIC message.
@@ -1870,7 +1889,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\bTracking\x12+\n" +
 	"\x04mode\x18\x01 \x01(\x0e2\x17.aether.v1.TrackingModeR\x04mode\x12\x1d\n" +
 	"\n" +
-	"timeout_ms\x18\x02 \x01(\x03R\ttimeoutMs\"\x9d\x03\n" +
+	"timeout_ms\x18\x02 \x01(\x03R\ttimeoutMs\"\xb8\x03\n" +
 	"\vSendReceipt\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1d\n" +
@@ -1883,7 +1902,8 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\beligible\x18\a \x01(\rR\beligible\x12!\n" +
 	"\fno_consumers\x18\b \x01(\bR\vnoConsumers\x12\x1e\n" +
 	"\n" +
-	"calls_only\x18\xb4\x01 \x01(\bR\tcallsOnly\"n\n" +
+	"calls_only\x18\xb4\x01 \x01(\bR\tcallsOnly\x12\x19\n" +
+	"\adropped\x18\x8e\x02 \x01(\bR\adropped\"n\n" +
 	"\x06Status\x12\x16\n" +
 	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rSTATUS_STORED\x10\x01\x12\x10\n" +
@@ -1911,7 +1931,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\v\n" +
-	"\t_position\"\xfb\a\n" +
+	"\t_position\"\x9d\b\n" +
 	"\x0fMessageEnvelope\x12\x16\n" +
 	"\x06source\x18\x01 \x01(\tR\x06source\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1936,7 +1956,9 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x14expires_by_retention\x18o \x01(\bR\x12expiresByRetention\x12!\n" +
 	"\fno_consumers\x18p \x01(\bR\vnoConsumers\x12'\n" +
 	"\x0fagent_scoped_id\x18\x8e\x02 \x01(\bR\ragentScopedId\x12\x13\n" +
-	"\x04hops\x18\x8f\x02 \x01(\rR\x04hops\x1a;\n" +
+	"\x04hops\x18\x8f\x02 \x01(\rR\x04hops\x12 \n" +
+	"\vawait_reply\x18\x90\x02 \x01(\bR\n" +
+	"awaitReply\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"R\n" +

@@ -139,6 +139,7 @@ func (e *engine) erase(s *tables.Tables) int {
 	}
 	e.succeeds(s.Files(ctx, store.FileQuery{DueBy: timeOfCall(0), Limit: 1000}))
 	e.tasks(s, filter{Modes: []store.TaskMode{store.TaskStart}, Type: "replica"})
+	e.succeeds(s.PurgeKVIn(ctx, store.KeyOwner(ann), ""))
 	e.succeeds(s.PurgeKV(ctx, store.KeyOwner(ann)))
 	e.must(s.ForgetCaller(ctx, ann))
 	e.succeeds(s.PurgeTaskEvents(ctx, math.MaxInt64)) // last, because its planner settings outlast it in the meter's transaction

@@ -11,6 +11,8 @@ import (
 const (
 	purgeKVOwner = `delete from kv where owner = $1 and owner <> '' and (` + kvColumns + `) in
 		(select ` + kvColumns + ` from kv where owner = $1 and owner <> '' limit $2) returning account, size, expires_at`
+	purgeKVOwnerIn = `delete from kv where owner = $1 and owner <> '' and (` + kvColumns + `) in
+		(select ` + kvColumns + ` from kv where owner = $1 and owner <> '' and workspace = $3 limit $2) returning account, size, expires_at`
 	purgeKVWorkspace = `delete from kv where workspace = $1 and (` + kvColumns + `) in
 		(select ` + kvColumns + ` from kv where workspace = $1 limit $2)
 		and exists (select 1 from workspaces where name = $1 and deleted_at is not null) returning account, size, expires_at`
@@ -35,13 +37,13 @@ func (t *Tables) skipLocked() string {
 
 // removeKV deletes up to kvBatch keys and subtracts them from their accounts. live counts those
 // that had not expired.
-func (t *Tables) removeKV(ctx context.Context, what, query string, arg any) (removed, live int64, err error) {
+func (t *Tables) removeKV(ctx context.Context, what, query string, arg any, more ...any) (removed, live int64, err error) {
 	now := t.now()
 	err = t.db.Transact(ctx, what, func(w Writer) error {
 		removed, live = 0, 0
 		type sum struct{ keys, bytes int64 }
 		accounts := map[string]sum{}
-		err := w.Query(query, []any{arg, kvBatch}, func(scan Scan) error {
+		err := w.Query(query, append([]any{arg, kvBatch}, more...), func(scan Scan) error {
 			var account string
 			var size int64
 			var expires *int64
@@ -78,9 +80,9 @@ func (t *Tables) removeKV(ctx context.Context, what, query string, arg any) (rem
 }
 
 // removeAllKV is removeKV until no key is left.
-func (t *Tables) removeAllKV(ctx context.Context, what, query string, arg any) (total, live int64, err error) {
+func (t *Tables) removeAllKV(ctx context.Context, what, query string, arg any, more ...any) (total, live int64, err error) {
 	for {
-		n, alive, err := t.removeKV(ctx, what, query, arg)
+		n, alive, err := t.removeKV(ctx, what, query, arg, more...)
 		total, live = total+n, live+alive
 		if err != nil || n < kvBatch {
 			return total, live, err
@@ -94,6 +96,15 @@ func (t *Tables) PurgeKV(ctx context.Context, owner string) (int64, error) {
 		return 0, err
 	}
 	_, live, err := t.removeAllKV(ctx, "purge the keys of an owner", purgeKVOwner, owner)
+	return live, err
+}
+
+// PurgeKVIn implements [store.KV].
+func (t *Tables) PurgeKVIn(ctx context.Context, owner, workspace string) (int64, error) {
+	if err := checkTexts(owner, workspace); err != nil {
+		return 0, err
+	}
+	_, live, err := t.removeAllKV(ctx, "purge the keys of an owner in a workspace", purgeKVOwnerIn, owner, workspace)
 	return live, err
 }
 

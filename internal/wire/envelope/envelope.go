@@ -50,6 +50,7 @@ const (
 	fieldNoConsumers = 112
 	fieldAgentScoped = 270
 	fieldHops        = 271
+	fieldAwaitReply  = 272
 )
 
 // ReplayOf is the metadata key that marks an operator's replay. Its value is the id of the
@@ -94,6 +95,8 @@ type Envelope struct {
 	AgentScoped bool
 	// Hops counts the handlers in a row that have sent a message to cause this one.
 	Hops uint32
+	// AwaitsReply marks a tracked request.
+	AwaitsReply bool
 	// Tracking is the aether.v1.TrackingMode of a tracked send, or 0. UntilMS is its deadline.
 	Tracking uint8
 	UntilMS  int64
@@ -139,6 +142,9 @@ func (e *Envelope) Append(dst []byte) []byte {
 		dst = appendVarint(dst, fieldAgentScoped, 1)
 	}
 	dst = appendVarint(dst, fieldHops, uint64(e.Hops))
+	if e.AwaitsReply {
+		dst = appendVarint(dst, fieldAwaitReply, 1)
+	}
 	return dst
 }
 
@@ -157,6 +163,7 @@ type View struct {
 	NoConsumers bool
 	AgentScoped bool
 	Hops        uint32
+	AwaitsReply bool
 	// Replayed marks an operator's replay of an earlier message.
 	Replayed bool
 	Tracking uint8
@@ -270,6 +277,8 @@ func (v *View) setVarint(field uint32, val uint64) {
 		v.AgentScoped = val != 0
 	case fieldHops:
 		v.Hops = uint32(val)
+	case fieldAwaitReply:
+		v.AwaitsReply = val != 0
 	case fieldUntil:
 		v.UntilMS = int64(val)
 	}

@@ -3,10 +3,10 @@ package envelope
 import "github.com/aether-gateway/gateway/internal/wire/address"
 
 // IDOwner returns the name within which a message id is unique: the source, or for an agent-scoped
-// id the source's agent. It does not allocate.
+// id the source's pool. It does not allocate.
 func IDOwner[T string | []byte](source T, agentScoped bool) T {
 	if agentScoped {
-		return address.WithoutTaskID(source)
+		return address.PoolPart(source)
 	}
 	return source
 }
@@ -19,7 +19,11 @@ func (v *View) Key() string {
 	if v.Replayed {
 		id, _ = v.Meta(ReplayOf)
 	}
-	return string(IDOwner(v.Source, v.AgentScoped)) + " " + string(v.Topic) + " " + string(id)
+	owner := string(IDOwner(v.Source, v.AgentScoped))
+	if len(owner) < len(v.Source) {
+		owner = address.PrefixTaskBroadcast.String() + owner
+	}
+	return owner + " " + string(v.Topic) + " " + string(id)
 }
 
 // explicitKey returns the key for a frame, or "" if the receiver can derive it from other fields.

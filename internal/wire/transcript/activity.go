@@ -11,13 +11,14 @@ const (
 	ToolCallType   = "application/vnd.aether.tool-call+json"
 	ToolResultType = "application/vnd.aether.tool-result+json"
 	UsageType      = "application/vnd.aether.usage+json"
+	ReportType     = "application/vnd.aether.report+json"
 )
 
-// isActivity reports whether an event is a tool call, a tool result or a token count.
+// isActivity reports whether an event is a tool call, a tool result, a token count or a report.
 // These describe the agent's work. A client would take them for a part of the answer.
 func isActivity(e *aetherv1.StoredEvent) bool {
 	switch e.GetMediaType() {
-	case ToolCallType, ToolResultType, UsageType:
+	case ToolCallType, ToolResultType, UsageType, ReportType:
 		return e.GetKind() == aetherv1.StoredEvent_KIND_DATA
 	}
 	return false

@@ -126,7 +126,7 @@ class IncomingMessage(_message.Message):
     def __init__(self, source_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., timestamp_ms: _Optional[int] = ..., topic: _Optional[str] = ..., delivery_id: _Optional[int] = ..., redelivered: bool = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., position: _Optional[int] = ..., failed_attempts: _Optional[int] = ..., key: _Optional[str] = ...) -> None: ...
 
 class MessageEnvelope(_message.Message):
-    __slots__ = ["agent_scoped_id", "expires_at_ms", "expires_by_retention", "hops", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "payload", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
+    __slots__ = ["agent_scoped_id", "await_reply", "expires_at_ms", "expires_by_retention", "hops", "kind", "message_id", "message_id_drawn", "message_type", "metadata", "no_consumers", "on_behalf_subject", "origin", "origin_seq", "payload", "source", "subject", "timestamp_ms", "topic", "tracked_until_ms", "tracking", "workspace", "workspace_era"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     class MetadataEntry(_message.Message):
@@ -137,6 +137,7 @@ class MessageEnvelope(_message.Message):
         value: str
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     AGENT_SCOPED_ID_FIELD_NUMBER: _ClassVar[int]
+    AWAIT_REPLY_FIELD_NUMBER: _ClassVar[int]
     EXPIRES_AT_MS_FIELD_NUMBER: _ClassVar[int]
     EXPIRES_BY_RETENTION_FIELD_NUMBER: _ClassVar[int]
     HOPS_FIELD_NUMBER: _ClassVar[int]
@@ -163,6 +164,7 @@ class MessageEnvelope(_message.Message):
     WORKSPACE_ERA_FIELD_NUMBER: _ClassVar[int]
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     agent_scoped_id: bool
+    await_reply: bool
     expires_at_ms: int
     expires_by_retention: bool
     hops: int
@@ -184,7 +186,7 @@ class MessageEnvelope(_message.Message):
     tracking: TrackingMode
     workspace: str
     workspace_era: int
-    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ...) -> None: ...
+    def __init__(self, source: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., timestamp_ms: _Optional[int] = ..., metadata: _Optional[_Mapping[str, str]] = ..., workspace: _Optional[str] = ..., on_behalf_subject: _Optional[_Union[_authority_pb2.PrincipalRef, _Mapping]] = ..., message_id: _Optional[str] = ..., subject: _Optional[str] = ..., topic: _Optional[str] = ..., origin: _Optional[int] = ..., origin_seq: _Optional[int] = ..., expires_at_ms: _Optional[int] = ..., kind: _Optional[_Union[MessageEnvelope.Kind, str]] = ..., message_id_drawn: bool = ..., workspace_era: _Optional[int] = ..., tracking: _Optional[_Union[TrackingMode, str]] = ..., tracked_until_ms: _Optional[int] = ..., expires_by_retention: bool = ..., no_consumers: bool = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ..., await_reply: bool = ...) -> None: ...
 
 class MessageStatus(_message.Message):
     __slots__ = ["deliveries", "message_id", "reason", "request_id", "state", "stored_at_ms", "topic"]
@@ -305,11 +307,12 @@ class SendMessage(_message.Message):
     def __init__(self, target_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., app_workspace: _Optional[str] = ..., message_id: _Optional[str] = ..., request_id: _Optional[str] = ..., tracking: _Optional[_Union[Tracking, _Mapping]] = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., ttl_ms: _Optional[int] = ..., await_reply: bool = ..., sequence: _Optional[int] = ..., resumes_from: _Optional[int] = ..., agent_scoped_id: bool = ..., hops: _Optional[int] = ...) -> None: ...
 
 class SendReceipt(_message.Message):
-    __slots__ = ["acked", "calls_only", "duplicate", "eligible", "message_id", "no_consumers", "reason", "request_id", "status"]
+    __slots__ = ["acked", "calls_only", "dropped", "duplicate", "eligible", "message_id", "no_consumers", "reason", "request_id", "status"]
     class Status(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ACKED_FIELD_NUMBER: _ClassVar[int]
     CALLS_ONLY_FIELD_NUMBER: _ClassVar[int]
+    DROPPED_FIELD_NUMBER: _ClassVar[int]
     DUPLICATE_FIELD_NUMBER: _ClassVar[int]
     ELIGIBLE_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_ID_FIELD_NUMBER: _ClassVar[int]
@@ -324,6 +327,7 @@ class SendReceipt(_message.Message):
     STATUS_UNSPECIFIED: SendReceipt.Status
     acked: int
     calls_only: bool
+    dropped: bool
     duplicate: bool
     eligible: int
     message_id: str
@@ -331,7 +335,7 @@ class SendReceipt(_message.Message):
     reason: str
     request_id: str
     status: SendReceipt.Status
-    def __init__(self, request_id: _Optional[str] = ..., message_id: _Optional[str] = ..., status: _Optional[_Union[SendReceipt.Status, str]] = ..., reason: _Optional[str] = ..., duplicate: bool = ..., acked: _Optional[int] = ..., eligible: _Optional[int] = ..., no_consumers: bool = ..., calls_only: bool = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., message_id: _Optional[str] = ..., status: _Optional[_Union[SendReceipt.Status, str]] = ..., reason: _Optional[str] = ..., duplicate: bool = ..., acked: _Optional[int] = ..., eligible: _Optional[int] = ..., no_consumers: bool = ..., calls_only: bool = ..., dropped: bool = ...) -> None: ...
 
 class Tracking(_message.Message):
     __slots__ = ["mode", "timeout_ms"]
