@@ -91,6 +91,7 @@ func TestKeyLifecycle(t *testing.T) {
 	if err != nil || id != made.ID || claims.Kind != auth.KindAgent || claims.Subject != "agent/echo/*" || claims.ExpiresAt.Sub(made.ExpiresAt).Abs() > time.Millisecond {
 		t.Fatalf("%s, %+v, %v", id, claims, err)
 	}
+	time.Sleep(time.Millisecond) // keys of the same millisecond are listed by their random ids
 	other, _, err := c.CreateKey(ctx, agentKey("other"))
 	check(t, err)
 	for what, wrong := range map[string]string{
