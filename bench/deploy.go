@@ -18,6 +18,12 @@ type deployment struct {
 	*site
 	system string
 	sdk    messaging
+	// withFeature is set for the system nameFeature, which otherwise is nameRabbitMQ.
+	withFeature bool
+	// userToken makes the Python caller a user, if it is set.
+	userToken string
+	// cleanups end the workload's clients, the last first.
+	cleanups []func()
 }
 
 // deploy starts a system. A gateway has no rate limits, the given settings, and
@@ -27,7 +33,11 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 	if err != nil {
 		return nil, err
 	}
-	d := &deployment{site: newSite(dir, s.options), system: system}
+	withFeature := system == nameFeature
+	if withFeature {
+		system = nameRabbitMQ
+	}
+	d := &deployment{site: newSite(dir, s.options), system: system, withFeature: withFeature}
 	d.self, d.token, d.key, d.binary, d.broker = s.self, s.token, s.key, s.binary, s.broker
 	defer func() {
 		if err != nil {
@@ -62,8 +72,13 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 	return d, nil
 }
 
-// close ends the deployment's servers, and removes their data.
-func (d *deployment) close() error { return errors.Join(d.stopServers(), os.RemoveAll(d.dir)) }
+// close ends the deployment's clients and servers, and removes their data.
+func (d *deployment) close() error {
+	for _, cleanup := range slices.Backward(d.cleanups) {
+		cleanup()
+	}
+	return errors.Join(d.stopServers(), os.RemoveAll(d.dir))
+}
 
 // startDurableServices starts the services with PostgreSQL's fsync on, which
 // package testservices turns off by default.

@@ -14,20 +14,25 @@ const (
 
 // durableWorks are the workloads of python/conversations.py: resumable calls to a pool, in conversations.
 var durableWorks = []pythonWork{
-	{"default-calls", "%d empty calls, 32 at a time", 1600, "call", []string{nameRestate, nameDBOS, nameClaim}, []float64{1.5, 1.5}},
-	{"default-latency", "an empty call, p50 of %d", 300, "call", []string{nameRestate, nameClaim}, []float64{1}},
-	{"default-steps", "%d calls of ten empty steps, 32 at a time", 480, "call", []string{nameRestate, nameDBOS}, []float64{2, 4}},
-	{"children", "a call with 100 children, p50 of %d", 15, "call", []string{nameRestate}, []float64{1.5}},
-	{"turn", "a LangGraph chat turn, p50 of %d", 60, "turn", []string{nameCheckpointer, nameGraph}, []float64{0.6}},
+	{"default-calls", "%d empty calls, 32 at a time", 480, "call", []string{nameRestate, nameDBOS, nameClaim}, []float64{1.5, 1.5}},
+	{"default-latency", "an empty call, p50 of %d", 75, "call", []string{nameRestate, nameClaim}, []float64{1}},
+	{"default-steps", "%d calls of ten empty steps, 32 at a time", 160, "call", []string{nameRestate, nameDBOS}, []float64{2, 4}},
+	{"children", "a call with 100 children, p50 of %d", 5, "call", []string{nameRestate}, []float64{1.5}},
+	{"turn", "a LangGraph chat turn, p50 of %d", 15, "turn", []string{nameCheckpointer, nameGraph}, []float64{0.6}},
 	manyTurns,
 }
 
-var manyTurns = pythonWork{"turns", "%d LangGraph chat turns, 16 at a time", 160, "turn", []string{nameCheckpointer, nameGraph}, []float64{1}}
+var manyTurns = pythonWork{"turns", "%d LangGraph chat turns, 16 at a time", 80, "turn", []string{nameCheckpointer, nameGraph}, []float64{1}}
 
 var durableNames = append(namesOf(durableWorks), cellFarTurns, cellEarlyTurn, cellLateTurn, cellPacedTurns, cellArgumentSteps, cellSleep, cellRest)
 
 func durableCells(o options) []cell {
-	return slices.Concat(pythonCells(o, durableWorks, nameRabbitMQ), chatScaleCells(o), realisticCells(o), []cell{restCell(o)})
+	var cells []cell
+	for _, w := range durableWorks {
+		w.size = shrunk(w.size, o.shrink)
+		cells = append(cells, inShortRounds(w.cell(o, nameRabbitMQ), w.prepare))
+	}
+	return slices.Concat(cells, chatScaleCells(o), realisticCells(o), []cell{restCell(o)})
 }
 
 const aboutDurable = "Resumable calls from Python to a pool on `serve`, five in each conversation. Every system syncs before it answers. " +

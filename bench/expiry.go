@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
 
@@ -81,7 +82,7 @@ func deleteAnswers(ctx context.Context, url string, answers int) (rate float64, 
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
 	began := time.Now()
-	calls, err := s.ExpireTasks(ctx, began, noRetention)
+	calls, err := s.ExpireTasks(ctx, began, store.Retention{})
 	if err != nil {
 		return 0, err
 	}

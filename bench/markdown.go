@@ -68,7 +68,7 @@ func (s *section) table(b *strings.Builder) (few bool) {
 			few, value = true, value+"\\*"
 		}
 		if w.Base > 0 {
-			base, times = w.Against+" "+amount(w.Base, w.Unit), quotient(w.Ratio)
+			base, times = w.Against+" "+amount(w.Base, w.Unit), w.ratioText()
 		}
 		if verdict == missed {
 			verdict = "**" + missed + "**"

@@ -74,7 +74,7 @@ func TestStage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Equal(st.ran, []string{"a", "b", "a", "b"}) || st.closed != 1 || r.Rounds["b"][1].First[0] != 2 {
+	if len(st.ran) != 4 || st.ran[0] == st.ran[1] || st.ran[2] == st.ran[3] || st.closed != 1 || r.Rounds["b"][1].First[0] != 2 {
 		t.Errorf("%v, closed %d times, %v", st.ran, st.closed, r.Rounds)
 	}
 
@@ -96,5 +96,21 @@ func TestRetention(t *testing.T) {
 	}
 	if usual, most := retention(o), retention(full); usual < 500<<20 || most < 1_000_000*256 || most > 10<<30 {
 		t.Errorf("%d, and %d with -full", usual, most)
+	}
+}
+
+func TestEachSystemBeginsSomeRounds(t *testing.T) {
+	t.Parallel()
+	st := &scripted{}
+	c := cell{Systems: []string{"a", "b"}, open: func(context.Context, *site, cell, int) (stage, error) { return st, nil }}
+	if _, err := (&site{}).measure(t.Context(), c, 64, io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	first := map[string]int{}
+	for round := range slices.Chunk(st.ran, 2) {
+		first[round[0]]++
+	}
+	if len(first) != 2 {
+		t.Errorf("the rounds began with %v", first)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -67,16 +68,20 @@ func namesOf(works []pythonWork) (names []string) {
 func pythonCells(o options, works []pythonWork, gateways ...string) (cells []cell) {
 	for _, w := range works {
 		w.size = shrunk(w.size, o.shrink)
-		c := cell{
-			Name: w.name, Title: fmt.Sprintf(w.title, w.size), Systems: slices.Concat(gateways, w.baselines),
-			Shrunk: o.shrink > 1, takes: deployTime + 4*time.Second,
-		}
+		c := w.cell(o, gateways...)
 		if !c.Shrunk {
 			c.leastRounds = versusRounds
 		}
 		cells = append(cells, isolated(c, w.measure))
 	}
 	return cells
+}
+
+func (w pythonWork) cell(o options, gateways ...string) cell {
+	return cell{
+		Name: w.name, Title: fmt.Sprintf(w.title, w.size), Systems: slices.Concat(gateways, w.baselines),
+		Shrunk: o.shrink > 1, takes: deployTime + 4*time.Second,
+	}
 }
 
 // pythonSetup locates the repository, and an interpreter with the packages of tools/python-bench.txt.
@@ -89,8 +94,17 @@ var installPython = sync.OnceValues(func() (p pythonSetup, err error) {
 	return p, err
 })
 
-// measure starts the workload's processes, and returns the caller's result.
+// measure starts the workload's processes, and returns the result of one round.
 func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error) {
+	round, err := w.prepare(ctx, d)
+	if err != nil {
+		return outcome{}, err
+	}
+	return round(ctx)
+}
+
+// prepare starts the workload's processes, which end with the deployment.
+func (w pythonWork) prepare(ctx context.Context, d *deployment) (roundFunc, error) {
 	library, addr, roles := d.system, "", []string{"agent", "caller"}
 	var cpu []process
 	switch d.system {
@@ -110,13 +124,24 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 	for _, role := range roles {
 		c, err := w.start(ctx, d, library, role, addr)
 		if err != nil {
-			return outcome{}, err
+			return nil, err
 		}
-		defer c.kill() // Restate's SDK ignores SIGTERM
+		d.cleanups = append(d.cleanups, c.kill) // Restate's SDK ignores SIGTERM
 		if role == "server" {
 			addr = c.addr
 		}
 		last, cpu = c, append(cpu, process{role, func() int { return c.pid }})
+	}
+	return func(ctx context.Context) (outcome, error) { return w.round(ctx, d, last, cpu) }, nil
+}
+
+// round lets the caller run the workload once. Its warm-up is not measured.
+func (w pythonWork) round(ctx context.Context, d *deployment, caller *child, cpu []process) (outcome, error) {
+	if err := syscall.Kill(caller.pid, syscall.SIGUSR1); err != nil {
+		return outcome{}, err
+	}
+	if _, err := caller.nextLine(ctx, pythonTimeout); err != nil {
+		return outcome{}, fmt.Errorf("the caller's warm-up: %w\n%s", err, tail(caller.log))
 	}
 	var result struct {
 		Nanoseconds time.Duration
@@ -124,9 +149,9 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 	}
 	before, machine := usageOf(slices.Concat(cpu, d.databaseProcesses())), machineTime()
 	_, err := d.stopwatch(ctx, d.system, w.name)(func() error {
-		line, err := last.nextLine(ctx, pythonTimeout)
+		line, err := caller.nextLine(ctx, pythonTimeout)
 		if err != nil {
-			return fmt.Errorf("the caller: %w\n%s", err, tail(last.log))
+			return fmt.Errorf("the caller: %w\n%s", err, tail(caller.log))
 		}
 		return json.Unmarshal([]byte(line), &result)
 	})
@@ -138,24 +163,18 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 	return outcome{Took: result.Nanoseconds, Messages: result.Count, CPU: used}, err
 }
 
-// start runs python/main.py. A caller has ended its warm-up when start returns.
+// start runs python/main.py.
 func (w pythonWork) start(ctx context.Context, d *deployment, library, role, addr string) (*child, error) {
 	p, err := installPython()
 	if err != nil {
 		return nil, fmt.Errorf("install the Python packages: %w", err)
 	}
-	ready := awaitReady
-	if role == "caller" {
-		ready = func(ctx context.Context, c *child) error {
-			_, err := c.nextLine(ctx, pythonTimeout)
-			return err
-		}
-	}
 	environ := []string{
 		"PYTHONPATH=" + filepath.Join(p.root, "sdk", "python", "src"),
 		"BENCH_ADDR=" + addr, "BENCH_AGENT=" + workspace + "/" + implementation, "AETHER_TOKEN=" + d.token,
+		"BENCH_USER_TOKEN=" + d.userToken,
 	}
-	return d.childUntil(ctx, ready, role, environ, p.interpreter, filepath.Join(p.root, "bench", "python", "main.py"), library, role, w.name, strconv.Itoa(w.size))
+	return d.child(ctx, role, environ, p.interpreter, filepath.Join(p.root, "bench", "python", "main.py"), library, role, w.name, strconv.Itoa(w.size))
 }
 
 const aboutPython = "The caller and the agent are two Python processes, with the Python SDK or with nats-py. The caller reads live output. " +
@@ -175,7 +194,8 @@ func (r *report) python(works []pythonWork) (rows []row) {
 			for _, baseline := range work.baselines {
 				ours, theirs := r.rounds(work.name, b.system, took), r.rounds(work.name, baseline, took)
 				w := compare(b.title+": "+c.Title, "µs", ours, baselineTitles[baseline], theirs)
-				w.Ratio, w.Cell, w.System = compare("", "", theirs, "", ours).Ratio, work.name, b.system
+				w.divide(theirs, ours)
+				w.Cell, w.System = work.name, b.system
 				own = append(own, w)
 			}
 			switch {
@@ -198,7 +218,7 @@ func (r *report) pythonCPU(work pythonWork, system string) (rows []row) {
 	add := func(what, baseline string, of func(*outcome) float64) {
 		ours, theirs := r.rounds(work.name, system, of), r.rounds(work.name, baseline, of)
 		w := compare("  CPU per "+work.unit+": "+what, "µs", ours, baselineTitles[baseline], theirs)
-		w.Ratio = compare("", "", theirs, "", ours).Ratio
+		w.divide(theirs, ours)
 		rows = append(rows, w)
 	}
 	for _, role := range pythonRoles {

@@ -35,7 +35,8 @@ func (r *report) realistic() []row {
 	against := func(measure, unit, cell, peer string, own, other func(*outcome) float64, target goal) row {
 		ours, theirs := r.rounds(cell, nameRabbitMQ, own), r.rounds(cell, peer, other)
 		w := compare(measure+r.cell(cell).Title, unit, ours, baselineTitles[peer], theirs)
-		w.Ratio, w.Target = compare("", "", theirs, "", ours).Ratio, r.cell(cell).judged(target)
+		w.divide(theirs, ours)
+		w.Target = r.cell(cell).judged(target)
 		return w
 	}
 	agent, caller := perMessage("agent"), perMessage("caller")

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-const aboutRelease = "The previous release runs the same workloads with its own gateway and SDKs, directly after the working tree in a round. " +
+const aboutRelease = "The previous release runs the same workloads with its own gateway and SDKs, in the same rounds as the working tree. " +
 	"Above 1 the working tree is better: it is faster, or needs less CPU time or memory. Only the rounds that both have run count."
 
 // floorRelease is the target of every figure against the previous release.
@@ -69,7 +69,7 @@ func (r *report) againstRelease() (rows []row) {
 			rounds := min(len(ours), len(theirs))
 			w := compare(fmt.Sprintf("`%s`: %s (rounds: %d)", c.Name, h.name, rounds), h.unit, ours[:rounds], releaseVersion, theirs)
 			if !strings.HasSuffix(h.unit, "/s") {
-				w.Ratio = compare("", "", theirs, "", ours).Ratio
+				w.divide(theirs, ours)
 			}
 			w.Target = c.judged(atLeast(floorRelease))
 			rows = append(rows, w)

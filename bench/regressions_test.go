@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"io"
-	"slices"
 	"testing"
 	"time"
 )
@@ -27,7 +26,7 @@ func TestSomeSystemsRunOnlyTheFirstRound(t *testing.T) {
 	}}
 	var r report
 	err := newSite(t.TempDir(), options{rounds: 2}).measureAll(t.Context(), cells, &r, io.Discard, func() error { return nil })
-	if err != nil || !slices.Equal(st.ran, []string{"a", "b", "a"}) {
+	if err != nil || len(st.ran) != 3 || st.ran[0] == st.ran[1] || st.ran[2] != "a" {
 		t.Errorf("error %v, ran %v", err, st.ran)
 	}
 }

@@ -46,6 +46,7 @@ func (r *report) sections() []section {
 		{"Default calls and chat turns", aboutDurable, r.python(durableWorks)},
 		{"Chat turns at scale", aboutChatScale, r.chatScale()},
 		{"Long chats, paced tokens, arguments and sleeps", aboutRealistic, r.realistic()},
+		{"Triggers, rules and budgets", aboutFeatures, r.featureCosts()},
 		{"Against the previous release", aboutRelease, r.againstRelease()},
 		{"Calls by HTTP", aboutRest, r.restCalls()},
 		{"Calls from Python", aboutPython, r.python(pythonWorks)},
@@ -142,7 +143,7 @@ func (r *report) text() string {
 		name, base, times := row.Measure, "", ""
 		if row.Base > 0 {
 			base = row.Against + " " + amount(row.Base, row.Unit)
-			times = quotient(row.Ratio)
+			times = row.ratioText()
 		}
 		if row.few() {
 			few, name = true, name+" *"

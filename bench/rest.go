@@ -29,7 +29,7 @@ func restCell(o options) cell {
 			err = whileServing(ctx, agent, tasksWindow, echoCall, func(ctx context.Context) (err error) {
 				o, err = d.alternateCalls(ctx, caller, calls)
 				return err
-			}, resumable...)
+			}, client.ServeResumable(), client.ServeStrict())
 			return o, err
 		}}
 		return pair.connected(ctx, d.system)

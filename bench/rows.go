@@ -21,6 +21,8 @@ type row struct {
 	Against string // the baseline
 	Base    float64
 	Ratio   float64
+	// Low and High are the ends of the ratio's interval. They are equal after one round.
+	Low, High float64
 	// Target bounds the figure.
 	Target  goal
 	Spread  float64
@@ -88,12 +90,26 @@ func (r *row) few() bool { return r.Samples > 0 && r.Samples < enough }
 // round.
 func compare(measure, unit string, values []float64, against string, base []float64) row {
 	r := row{Measure: measure, Unit: unit, Value: median(values), Against: against, Base: median(base), Spread: spread(values)}
+	r.divide(values, base)
+	return r
+}
+
+// divide sets the ratio and its interval from the rounds that both series have.
+func (r *row) divide(dividends, divisors []float64) {
 	var ratios []float64
-	for i := range min(len(values), len(base)) {
-		ratios = append(ratios, ratio(values[i], base[i]))
+	for i := range min(len(dividends), len(divisors)) {
+		ratios = append(ratios, ratio(dividends[i], divisors[i]))
 	}
 	r.Ratio = median(ratios)
-	return r
+	r.Low, r.High = medianInterval(ratios)
+}
+
+// ratioText writes the ratio, with its interval if it has one.
+func (r *row) ratioText() string {
+	if r.Low == r.High {
+		return quotient(r.Ratio)
+	}
+	return fmt.Sprintf("%s (%s to %s)", quotient(r.Ratio), quotient(r.Low), quotient(r.High))
 }
 
 // cell returns the named cell; it is zero if the run left it out.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"runtime/debug"
 	"slices"
 	"time"
@@ -79,7 +80,7 @@ func logVerdicts(log io.Writer, measured result) {
 		}
 		figure := amount(w.Value, w.Unit)
 		if w.Base > 0 {
-			figure += fmt.Sprintf("; %s %s; ratio %s", w.Against, amount(w.Base, w.Unit), quotient(w.Ratio))
+			figure += fmt.Sprintf("; %s %s; ratio %s", w.Against, amount(w.Base, w.Unit), w.ratioText())
 		}
 		fmt.Fprintf(log, "  %s: %s; target %s %s\n", w.name(), figure, w.Target, w.verdict())
 	}
@@ -95,8 +96,8 @@ func (s *site) openStage(ctx context.Context, c cell, rounds int) (stage, error)
 	}), nil
 }
 
-// measure runs the rounds of a cell, the systems taking turns. A system that fails takes no
-// further turn.
+// measure runs the rounds of a cell, in each of which the systems take turns in random order. So no system
+// always follows the same one. A system that fails takes no further turn.
 func (s *site) measure(ctx context.Context, c cell, rounds int, log io.Writer) (r result, err error) {
 	r = result{Cell: c, Rounds: map[string][]outcome{}}
 	rounds = c.turns(rounds)
@@ -113,7 +114,8 @@ func (s *site) measure(ctx context.Context, c cell, rounds int, log io.Writer) (
 	}
 	var failed []string
 	for round := range rounds {
-		for _, name := range c.Systems {
+		for _, i := range rand.Perm(len(c.Systems)) {
+			name := c.Systems[i]
 			if slices.Contains(failed, name) || round >= c.turnsOf(name, rounds) {
 				continue
 			}

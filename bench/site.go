@@ -28,7 +28,7 @@ const (
 var systemNames = []string{
 	nameRelay, nameRaw, nameRabbitMQ, nameEmbedded, nameRelayStream, nameRelaySQLite,
 	namePrepared, nameJetStream, nameJetStreamSync, nameRiver, nameLimit, nameClaim, nameDBOS, nameRestate, nameCheckpointer, nameGraph,
-	nameReverseProxy, nameHTTPJoin, nameHTTPTwo, nameHTTPTwoJoin, nameRelease,
+	nameReverseProxy, nameHTTPJoin, nameHTTPTwo, nameHTTPTwoJoin, nameFeature, nameRelease,
 }
 
 // site is all that a run of this program has started.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"math"
 	"slices"
 	"time"
 )
@@ -34,6 +35,28 @@ func median(values []float64) float64 {
 		return sorted[mid]
 	}
 	return (sorted[mid-1] + sorted[mid]) / 2
+}
+
+// medianInterval returns the two values between which the true median lies with a confidence of at
+// least 95%, whatever their distribution. Fewer than six values cannot give that confidence, so it
+// returns their range.
+func medianInterval(values []float64) (low, high float64) {
+	n := len(values)
+	if n == 0 {
+		return 0, 0
+	}
+	// The number of values below the true median has a binomial distribution.
+	dropped := 0
+	exactly := math.Pow(0.5, float64(n))
+	for atMost := exactly; dropped < n/2; dropped++ {
+		exactly *= float64(n-dropped) / float64(dropped+1)
+		atMost += exactly
+		if atMost > 0.025 {
+			break
+		}
+	}
+	sorted := slices.Sorted(slices.Values(values))
+	return sorted[dropped], sorted[n-1-dropped]
 }
 
 // spread is (highest − lowest) / median: how far the rounds are apart.

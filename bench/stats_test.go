@@ -68,3 +68,17 @@ func TestRatio(t *testing.T) {
 		t.Error("ratio is wrong")
 	}
 }
+
+// The ranks are those of the sign test at 5%.
+func TestMedianInterval(t *testing.T) {
+	t.Parallel()
+	for n, want := range map[int][2]float64{0: {0, 0}, 1: {1, 1}, 3: {1, 3}, 8: {1, 8}, 9: {2, 8}, 20: {6, 15}, 100: {40, 61}} {
+		var values []float64
+		for rank := n; rank > 0; rank-- {
+			values = append(values, float64(rank))
+		}
+		if low, high := medianInterval(values); low != want[0] || high != want[1] {
+			t.Errorf("%d values: ranks %g to %g, want %v", n, low, high, want)
+		}
+	}
+}

@@ -146,12 +146,12 @@ func (r *report) againstJetStream() []row {
 		add := func(backend, system, against, baseline string, target goal) {
 			ours, theirs := r.rounds(v.name, system, tookMillis), r.rounds(v.name, baseline, tookMillis)
 			w := compare(backend+": "+c.Title, "ms", ours, against, theirs)
-			w.Ratio = compare("", "", theirs, "", ours).Ratio
+			w.divide(theirs, ours)
 			w.Target, w.Cell, w.System = c.judged(target), v.name, system
 			rows = append(rows, w)
 			if v.returning != nil && len(ours) > 1 && len(theirs) > 1 {
 				first := compare("  the first round alone", "ms", ours[:1], against, theirs[:1])
-				first.Ratio = ratio(theirs[0], ours[0])
+				first.divide(theirs[:1], ours[:1])
 				rows = append(rows, first)
 			}
 		}
@@ -174,7 +174,7 @@ func (r *report) againstLimit(cell, system string) (rows []row) {
 	add := func(measure, unit string, of func(*outcome) float64) {
 		ours, theirs := r.rounds(cell, system, of), r.rounds(cell, limits[system], of)
 		w := compare(measure, unit, ours, "the limit", theirs)
-		w.Ratio = compare("", "", theirs, "", ours).Ratio
+		w.divide(theirs, ours)
 		rows = append(rows, w)
 	}
 	for _, role := range []string{"clients", "server", "broker"} {

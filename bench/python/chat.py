@@ -9,6 +9,7 @@ import conversations
 import workloads
 from langchain_core.language_models import BaseChatModel
 from langchain_core.messages import AIMessageChunk, BaseMessage
+from langchain_core.messages.ai import UsageMetadata
 from langchain_core.outputs import ChatGenerationChunk, ChatResult
 from langchain_core.tools import tool
 from langgraph.graph import MessagesState, StateGraph
@@ -17,6 +18,7 @@ from langgraph.prebuilt import ToolNode, tools_condition
 
 class ScriptedModel(BaseChatModel):
     paced: bool
+    reports_usage: bool
 
     @property
     def _llm_type(self) -> str:
@@ -28,6 +30,9 @@ class ScriptedModel(BaseChatModel):
     async def _astream(
         self, messages: list[BaseMessage], *_: Any, **__: Any
     ) -> AsyncIterator[ChatGenerationChunk]:
+        if self.reports_usage:
+            usage = UsageMetadata(input_tokens=100, output_tokens=20, total_tokens=120)
+            yield ChatGenerationChunk(message=AIMessageChunk("", usage_metadata=usage))
         if messages[-1].type == "human":
             request = {"name": "look_up", "args": "{}", "id": uuid.uuid4().hex, "index": 0}
             yield ChatGenerationChunk(message=AIMessageChunk("", tool_call_chunks=[request]))
@@ -47,7 +52,7 @@ async def look_up() -> str:
 
 
 def graph(cell: str = "turn") -> StateGraph[MessagesState]:
-    scripted = ScriptedModel(paced=cell == "paced-turns")
+    scripted = ScriptedModel(paced=cell == "paced-turns", reports_usage=cell == "guarded-turn")
 
     async def model(state: MessagesState) -> dict[str, list[BaseMessage]]:
         return {"messages": [await scripted.ainvoke(state["messages"])]}

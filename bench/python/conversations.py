@@ -13,13 +13,16 @@ CHILDREN = 100
 TURNS = 5
 TURNS_AT_ONCE = 16
 TURNS_AROUND = 20
-CHAT_CELLS = ("turn", "turns", "long-chat", "paced-turns")
+CHAT_CELLS = ("turn", "turns", "long-chat", "paced-turns", "guarded-turn")
 SLEEP = 0.2
 
 
 class Caller(Protocol):
     async def converse(self, conversation: str, request: str) -> str:
         """Returns the whole answer of a call in a conversation."""
+
+
+_warm: set[Caller] = set()
 
 
 def chat_tokens(turn: int) -> list[str]:
@@ -52,7 +55,9 @@ async def _measure(
             if answer != expected(turn):
                 raise ValueError(f"the answer of turn {turn} is {answer!r}")
 
-    await workloads.each(at_once, at_once, lambda _: converse(warm_up))
+    if caller not in _warm:
+        await workloads.each(at_once, at_once, lambda _: converse(warm_up))
+        _warm.add(caller)
     latencies.clear()
     print("begin", flush=True)
     began = time.monotonic_ns()
@@ -115,5 +120,6 @@ CELLS = {
     "default-steps": functools.partial(_measure, at_once=workloads.CALLS_AT_ONCE),
     "children": functools.partial(_measure, at_once=1, expected=lambda turn: str(turn) * CHILDREN),
     "turn": functools.partial(_measure, at_once=1, expected=_chat_answer),
+    "guarded-turn": functools.partial(_measure, at_once=1, expected=_chat_answer),
     "turns": functools.partial(_measure, at_once=TURNS_AT_ONCE, expected=_chat_answer),
 }

@@ -2,7 +2,6 @@
 
 import asyncio
 import contextlib
-import inspect
 import os
 from collections.abc import AsyncIterator
 
@@ -14,9 +13,7 @@ import aether
 _NAME = os.environ["BENCH_AGENT"]
 _TARGET = f"ag::{_NAME.replace('/', '::')}::agent"
 _POOL = f"tb::{_NAME.replace('/', '::')}"
-_RESUMABLE = {"resumable": True}
-if "strict" in inspect.signature(aether.Client.serve).parameters:  # The previous release lacks it.
-    _RESUMABLE["strict"] = True
+_RESUMABLE = {"resumable": True, "strict": True}
 
 
 class Caller:
@@ -38,7 +35,11 @@ class Caller:
 
 @contextlib.asynccontextmanager
 async def caller(addr: str, cell: str) -> AsyncIterator[Caller]:
-    async with aether.connect(addr=addr, agent=f"{_NAME}/caller") as client:
+    if token := os.environ["BENCH_USER_TOKEN"]:
+        connection = aether.connect(addr=addr, token=token)
+    else:
+        connection = aether.connect(addr=addr, agent=f"{_NAME}/caller")
+    async with connection as client:
         yield Caller(client)
 
 
