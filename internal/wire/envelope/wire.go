@@ -82,7 +82,7 @@ func appendVarint(dst []byte, field uint32, v uint64) []byte {
 }
 
 // sizeBytes returns how many bytes appendBytes appends.
-func sizeBytes(field uint32, b []byte) int {
+func sizeBytes[T string | []byte](field uint32, b T) int {
 	if len(b) == 0 {
 		return 0
 	}
