@@ -13,6 +13,7 @@ const (
 	ActionTaskManage
 	ActionGrantIssue
 	ActionStatusRead
+	ActionCall
 
 	actionEnd
 )
@@ -26,6 +27,7 @@ var actionNames = [actionEnd]string{
 	ActionTaskManage: "task:manage",
 	ActionGrantIssue: "grant:issue",
 	ActionStatusRead: "status:read",
+	ActionCall:       "call",
 }
 
 // Actions lists the actions. The caller owns the slice.

@@ -18,6 +18,10 @@ type Principal struct {
 	Workspace string
 	// Workspaces are those that the credential covers. A user may switch between them.
 	Workspaces WorkspaceSet
+	// EndUser is the person for whom a service makes the current request, or "".
+	EndUser string
+	// Represented marks the subject of a grant, for whom another principal makes the request.
+	Represented bool
 }
 
 // Name returns the identity string that rules match, or "" if none is assigned yet.

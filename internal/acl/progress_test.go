@@ -9,6 +9,10 @@ import (
 // denying denies sending to one address.
 type denying string
 
+func (denying) Unlisted(address.Address) bool { return false }
+
+func (denying) DecideCall(Person, address.Address) Decision { return Decision{Allowed: true} }
+
 func (d denying) Effect(_ *Principal, action Action, a address.Address) Effect {
 	if action == ActionSend && a.String() == string(d) {
 		return Deny

@@ -20,6 +20,9 @@ const (
 	ReasonWorkspace            // the sender cannot reach the address's workspace
 	ReasonNotMember            // the target user is in no workspace that the sender can reach
 	ReasonRule                 // a deny rule matches
+	ReasonUnlisted             // auth.user_agents does not list the agent
+	ReasonCallRule             // a deny rule with the action call matches
+	ReasonReserved             // the agent has allow rules with the action call, and none matches
 
 	reasonEnd
 )
@@ -34,6 +37,9 @@ var reasonTexts = [reasonEnd]string{
 	ReasonWorkspace:     "the address is in another workspace",
 	ReasonNotMember:     "the target user is not a member of any workspace that the sender can access",
 	ReasonRule:          "a rule denies it",
+	ReasonUnlisted:      "users may reach only the agents in auth.user_agents",
+	ReasonCallRule:      "a call rule denies this user the agent",
+	ReasonReserved:      "call rules allow the agent only to other users",
 }
 
 // String returns a generic description for logs.
@@ -70,6 +76,11 @@ func (d Decision) Message(p *Principal, a address.Address) string {
 		p = &Principal{}
 	}
 	switch d.Reason {
+	case ReasonUnlisted, ReasonCallRule, ReasonReserved:
+		if a.Prefix() == address.PrefixAllAgents {
+			return fmt.Sprintf("%s reaches every agent of the workspace: %s", a, d.Reason)
+		}
+		return fmt.Sprintf("%s: %s", a, d.Reason)
 	case ReasonKind:
 		text := fmt.Sprintf("%s may not send to %s (%s)", p.Kind.plural(), targetNames[a.Prefix()], a.Prefix())
 		if a.Prefix() == address.PrefixProgress {

@@ -8,20 +8,27 @@ type Rules interface {
 	// Effect returns the verdict on p performing the action on a. It returns Deny if it cannot
 	// evaluate the rules.
 	Effect(p *Principal, action Action, a address.Address) Effect
+	// Unlisted reports whether auth.user_agents keeps users from an address of agents.
+	Unlisted(a address.Address) bool
+	// DecideCall applies the rules with the action call to a person and an address of agents.
+	DecideCall(who Person, a address.Address) Decision
 }
 
 // refine applies the rules to the default decision. A deny rule always wins. An allow rule
-// lifts a denial only if that is openable.
+// lifts a denial only if that is openable. The call rules come last, so their denial means that
+// all other checks have passed.
 func refine(p *Principal, a address.Address, d Decision, m Members, rules Rules) Decision {
-	switch rules.Effect(p, ActionSend, a) {
-	case Deny:
+	effect := rules.Effect(p, ActionSend, a)
+	opened := effect == Allow && !d.Allowed && openable(p, a, d.Reason, m)
+	switch {
+	case effect == Deny:
 		return deny(ReasonRule)
-	case Allow:
-		if !d.Allowed && openable(p, a, d.Reason, m) {
-			return allow()
-		}
+	case !d.Allowed && !opened:
+		return d
+	case p.Kind == User && !p.Represented && effect != Allow && ReachesAgents(a) && rules.Unlisted(a):
+		return deny(ReasonUnlisted)
 	}
-	return d
+	return DecideFor(p.Person(), a, rules)
 }
 
 // openable reports whether an allow rule may lift a denial. A rule can open services, bridges,

@@ -9,6 +9,10 @@ import (
 // fixedEffect is a rule set that always has the same effect.
 type fixedEffect Effect
 
+func (fixedEffect) Unlisted(address.Address) bool { return false }
+
+func (fixedEffect) DecideCall(Person, address.Address) Decision { return Decision{Allowed: true} }
+
 func (r fixedEffect) Effect(*Principal, Action, address.Address) Effect { return Effect(r) }
 
 // barring is a membership list in which one user is barred from one workspace.

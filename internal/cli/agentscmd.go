@@ -18,7 +18,7 @@ type agentsCmd struct {
 	Remove   agentsRemoveCmd   `cmd:"" help:"Remove a card, so that the agent cannot be called over HTTP until it announces one again."`
 	Pause    agentsPauseCmd    `cmd:"" help:"Keep the calls to an address queued, on all gateways. Running calls continue."`
 	Resume   agentsResumeCmd   `cmd:"" help:"End a pause. The limits of the address stay."`
-	Limit    agentsLimitCmd    `cmd:"" help:"Limit the calls to an address that run at once, across all replicas and gateways."`
+	Limit    agentsLimitCmd    `cmd:"" help:"Limit the calls to an address that run at once, or the model tokens that they use, across all replicas and gateways."`
 	Controls agentsControlsCmd `cmd:"" help:"List the addresses that are paused or limited."`
 }
 

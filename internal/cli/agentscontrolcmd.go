@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -35,18 +36,28 @@ func (c *controlFlags) change(p *program, r *adminv1.ControlAgentRequest) error 
 }
 
 func printControls(p *program, output string, controls []*adminv1.AgentControl) error {
-	limit := func(n int32) string {
+	limit := func(n int64) string {
 		if n == 0 {
 			return "unlimited"
 		}
-		return strconv.Itoa(int(n))
+		return strconv.FormatInt(n, 10)
 	}
-	return table(p, output, controls, []string{"ADDRESS", "STATE", "RUNNING", "PER CALLER", "REASON"}, func(c *adminv1.AgentControl) []string {
+	header := []string{"ADDRESS", "STATE", "RUNNING", "PER CALLER"}
+	hasBudget := func(c *adminv1.AgentControl) bool { return c.GetTokensPerCall() > 0 || c.GetTokensPerCallerDay() > 0 }
+	withBudgets := slices.ContainsFunc(controls, hasBudget)
+	if withBudgets {
+		header = append(header, "TOKENS PER CALL", "TOKENS PER CALLER DAY")
+	}
+	return table(p, output, controls, append(header, "REASON"), func(c *adminv1.AgentControl) []string {
 		state := "active"
 		if c.GetPaused() {
 			state = "paused"
 		}
-		return []string{c.GetAddress(), state, limit(c.GetRunning()), limit(c.GetPerCaller()), c.GetPauseReason()}
+		row := []string{c.GetAddress(), state, limit(int64(c.GetRunning())), limit(int64(c.GetPerCaller()))}
+		if withBudgets {
+			row = append(row, limit(c.GetTokensPerCall()), limit(c.GetTokensPerCallerDay()))
+		}
+		return append(row, c.GetPauseReason())
 	})
 }
 
@@ -68,14 +79,19 @@ func (c *agentsResumeCmd) Run(p *program) error {
 type agentsLimitCmd struct {
 	Running   *int32 `placeholder:"N" help:"The most calls that run at once; 0 removes this limit."`
 	PerCaller *int32 `placeholder:"N" help:"The same for each user, end user or other caller at the root of a tree."`
+
+	TokensPerCall      *int64 `placeholder:"N" help:"The budget of model tokens for a root call and all calls that are made for it; 0 removes it."`
+	TokensPerCallerDay *int64 `placeholder:"N" help:"The budget for all such calls of one caller on a UTC day; 0 removes it."`
 	controlFlags
 }
 
 func (c *agentsLimitCmd) Run(p *program) error {
-	if c.Running == nil && c.PerCaller == nil {
-		return usagef("specify --running, --per-caller or both; `%s agents controls` shows the limits", p.name())
+	if c.Running == nil && c.PerCaller == nil && c.TokensPerCall == nil && c.TokensPerCallerDay == nil {
+		return usagef("specify --running, --per-caller, --tokens-per-call or --tokens-per-caller-day; `%s agents controls` shows the limits", p.name())
 	}
-	return c.change(p, &adminv1.ControlAgentRequest{Running: c.Running, PerCaller: c.PerCaller})
+	return c.change(p, &adminv1.ControlAgentRequest{
+		Running: c.Running, PerCaller: c.PerCaller, TokensPerCall: c.TokensPerCall, TokensPerCallerDay: c.TokensPerCallerDay,
+	})
 }
 
 type agentsControlsCmd struct {

@@ -127,7 +127,11 @@ func (b *backend) openSQLite(ctx context.Context, cfg *config.Config, log *slog.
 
 // settle stores the settings that the store remembers.
 func (b *backend) settle(ctx context.Context, cfg *config.Config, log *slog.Logger) error {
-	err := settlePlacement(ctx, cfg, log, b.store)
+	err := checkUserAgents(ctx, cfg, b.store)
+	if err != nil {
+		return err
+	}
+	err = settlePlacement(ctx, cfg, log, b.store)
 	if err != nil {
 		return err
 	}

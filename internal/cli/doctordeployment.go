@@ -70,6 +70,7 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 			r.ok("the placement is that of the stored messages")
 		}
 	}
+	r.failed(checkUserAgents(ctx, cfg, s))
 	if x.retention {
 		examineRetention(ctx, r, cfg, s)
 	}

@@ -34,6 +34,9 @@ func examineConfig(r *report, cfg *config.Config, problems config.Problems) {
 	if !cfg.Tasks.HideErrors && !cfg.IsSet("tasks.hide_errors") {
 		r.add(levelWarning, "users get the text of a handler's exception, which can quote a secret", "set tasks.hide_errors to true, or to false if that is intended")
 	}
+	if cfg.Auth.UserAgents == nil {
+		r.add(levelWarning, allAgentsOpen, listUserAgents)
+	}
 	for _, path := range exposed(keyFiles(cfg)) {
 		r.add(levelWarning, exposedText(path), "")
 	}

@@ -21,6 +21,7 @@ type initCmd struct {
 	Dir       string   `arg:"" help:"The directory for gateway.yaml, signing.hs256 and the data."`
 	PublicURL string   `name:"public-url" required:"" placeholder:"URL" help:"The URL at which browsers and other systems reach the HTTP port, such as https://agents.example.com."`
 	Origin    []string `placeholder:"URL" help:"The origin of a web page that calls the gateway, such as https://app.example.com. Repeatable."`
+	UserAgent []string `placeholder:"NAME" help:"An agent that users may reach, such as shop::assistant; they are denied all others. Repeatable."`
 	DataDir   string   `placeholder:"DIR" help:"Use the existing data directory of a stopped gateway dev. Its API keys stay valid, and its tokens do not."`
 }
 
@@ -41,6 +42,9 @@ http:
   cors:
     # The web pages that may call the gateway.
     origins: [%s]
+
+# The agents that users may reach. Without this key, they reach all agents of their workspace.
+%s
 
 tasks:
   # Users do not see the text of a handler's exception, which can quote a secret.
@@ -119,6 +123,9 @@ func (c *initCmd) Run(p *program) error {
 	if c.DataDir != "" {
 		fmt.Fprintln(p.stdout, "The API keys of gateway dev stay valid. Its tokens do not: create new ones with the new key.")
 	}
+	if strings.Join(c.UserAgent, "") == "" {
+		fmt.Fprintf(p.stderr, "gateway: warning: %s; %s\n", allAgentsOpen, listUserAgents)
+	}
 	return sqlitefile.SyncDir(dir)
 }
 
@@ -129,6 +136,7 @@ func (c *initCmd) configuration(data, key string) (string, error) {
 	}
 	cfg, err := config.Load(config.Options{Mode: config.Serve, Flags: map[string]string{
 		"data_dir": data, "jwt.key_file": key, "http.public_url": c.PublicURL, "http.cors.origins": strings.Join(c.Origin, ","),
+		userAgentsKey: strings.Join(c.UserAgent, ","),
 	}})
 	if err != nil {
 		return "", err
@@ -137,7 +145,7 @@ func (c *initCmd) configuration(data, key string) (string, error) {
 	for i, origin := range cfg.HTTP.Origins {
 		origins[i] = strconv.Quote(string(origin))
 	}
-	return fmt.Sprintf(initialConfig, yamlScalar(data), yamlScalar(key), yamlScalar(cfg.HTTP.PublicURL), strings.Join(origins, ", ")), nil
+	return fmt.Sprintf(initialConfig, yamlScalar(data), yamlScalar(key), yamlScalar(cfg.HTTP.PublicURL), strings.Join(origins, ", "), userAgentsYAML(cfg.Auth.UserAgents)), nil
 }
 
 // prepareData creates the database, so that serve can take a missing one for a mistake. It does not migrate that of dev.

@@ -17,9 +17,9 @@ type ruleCmd struct {
 
 type ruleAddCmd struct {
 	Effect    string `arg:"" enum:"allow,deny" help:"allow or deny."`
-	Principal string `required:"" placeholder:"PATTERN" help:"A pattern for the identities that the rule applies to, such as 'us::alice::*' or 'ag::w::*::*'."`
+	Principal string `required:"" placeholder:"PATTERN" help:"A pattern for the identities that the rule applies to, such as 'us::alice::*' or 'ag::w::*::*'. A call rule takes a user, or an end user such as 'sv::web#ann'."`
 	Address   string `required:"" placeholder:"PATTERN" help:"A pattern for the addresses that the rule applies to, such as 'sv::billing::*'."`
-	Action    string `keyword:"" default:"send" placeholder:"ACTION" help:"send, observe, kv:read, kv:write, task:manage, grant:issue or status:read (default: send)."`
+	Action    string `keyword:"" default:"send" placeholder:"ACTION" help:"send, call, observe, kv:read, kv:write, task:manage, grant:issue or status:read (default: send). A call rule names a pool, and also covers the calls that other agents make for the user."`
 	Grammar   string `default:"strict" enum:"strict,subtree" help:"Pattern grammar: in strict, '*' is one segment; in subtree, a final '*' is one or more (default: strict)."`
 	Note      string `placeholder:"TEXT" help:"Why."`
 	outputFlag
@@ -85,7 +85,7 @@ func (c *ruleRemoveCmd) Run(p *program) error {
 }
 
 type ruleExplainCmd struct {
-	Identity  string   `arg:"" help:"The sender, such as us::alice::cli."`
+	Identity  string   `arg:"" help:"The sender, such as us::alice::cli, or an end user such as sv::web#ann."`
 	Address   string   `arg:"" help:"The target address."`
 	Workspace []string `sep:"none" placeholder:"W" help:"A workspace of the sender's credential, or '*' for all; for a user, the first is the current workspace (default: the session's workspace, else the address's)."`
 	outputFlag
@@ -110,6 +110,9 @@ func (c *ruleExplainCmd) Run(p *program) error {
 		fmt.Fprintf(p.stdout, "%s\n", verdict("", e.GetAllowed(), e.GetReason()))
 		if e.GetAllowed() != e.GetAllowedWithoutRules() {
 			fmt.Fprintf(p.stdout, "%s\n", verdict("without rules ", e.GetAllowedWithoutRules(), e.GetReasonWithoutRules()))
+		}
+		if e.GetAllowedThroughAgents() {
+			fmt.Fprintln(p.stdout, "other agents may call it for this user; a rule with --action call denies that too")
 		}
 		if len(e.GetRules()) == 0 {
 			fmt.Fprintln(p.stdout, "no rule matches")

@@ -14,7 +14,7 @@ import (
 )
 
 type usageCmd struct {
-	By        string `default:"workspace" enum:"workspace,user,agent" help:"Group by workspace, user or agent. A child call counts for the user at its root."`
+	By        string `default:"workspace" enum:"workspace,user,agent,model" help:"Group by workspace, user, agent or model. A child call counts for the user at its root."`
 	Since     string `default:"30d" placeholder:"WHEN" help:"The first UTC day: a date such as 2026-01-31, or a duration before now."`
 	Until     string `placeholder:"WHEN" help:"The last UTC day (default: today)."`
 	Workspace string `placeholder:"W" help:"Only calls in this workspace."`

@@ -46,6 +46,10 @@ func assign(k *Key, field, raw any) error {
 		}
 		*to = files
 		return nil
+	case *AgentPatterns:
+		patterns, err := parseAgentPatterns(raw)
+		*to = patterns
+		return err
 	case *Names:
 		items, err := list(raw)
 		*to = keywords(items)

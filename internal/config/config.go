@@ -80,6 +80,7 @@ type Config struct {
 		Certificates []CertificateEntry
 		// FailureRate is per second and address, 0 for no limit.
 		FailureRate int64
+		UserAgents  AgentPatterns
 	}
 	TLS struct {
 		CertFile, KeyFile, ClientCA string

@@ -44,6 +44,8 @@ func (c *Config) text(k *Key) string {
 			shown[i] = RedactURL(s)
 		}
 		return strings.Join(shown, ",")
+	case *AgentPatterns:
+		return v.text()
 	case *Names:
 		return strings.Join(*v, ",")
 	case *[]Provider:

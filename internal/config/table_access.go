@@ -68,6 +68,12 @@ var accessKeys = []Key{
 		field: func(c *Config) any { return &c.Auth.Certificates },
 	},
 	{
+		Name: "auth.user_agents", Type: TypeNames,
+		Doc: "The agents that users may reach, such as `[shop::assistant]`; `*` stands for a workspace or an implementation. The gateway denies users all other " +
+			"agents, and broadcasts to agents. `[]` lists none. Without this key, a user can reach every agent of the workspace. See [security.md](../operate/security.md#which-agents-users-may-reach).",
+		field: func(c *Config) any { return &c.Auth.UserAgents },
+	},
+	{
 		Name: "auth.failure_rate", Type: TypeInt, Default: "5", Min: 0, Max: 1_000_000,
 		Doc: "Rate limit on failed authentications per second and IP address (per /64 for IPv6), with a burst of twenty times that. Above " +
 			"it, failed attempts get a retry-later error; valid credentials still connect. 0 is no limit.",

@@ -68,6 +68,8 @@ type Options struct {
 	AutoCreate bool
 	// MaxRules bounds the access rules.
 	MaxRules int
+	// UserAgents lists the agents that users may reach, as auth.user_agents does; nil means all.
+	UserAgents []string
 	// StartAttempts bounds the attempts of one launch, and StartBudgets the launches per minute.
 	StartAttempts int32
 	StartBudgets  orchestrator.Budgets
@@ -248,7 +250,7 @@ func New(o Options) *Gateway {
 	o.Pools.Grace = cmp.Or(o.Pools.Grace, o.TaskGrace)
 	g.Router = router.New(router.Options{
 		Driver: o.Driver, Placement: o.Placement, Store: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
-		Workspaces: o.Store, AutoCreate: o.AutoCreate,
+		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents,
 		Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals,
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,

@@ -46,7 +46,9 @@ type Options struct {
 	Rules store.Rules
 	// MaxRules bounds the access rules; default [policy.DefaultLimit].
 	MaxRules int
-	Logger   *slog.Logger
+	// UserAgents is [policy.UserAgents].
+	UserAgents []string
+	Logger     *slog.Logger
 	// Now is the wall clock; default [time.Now].
 	Now func() time.Time
 	// MaxPayload is the largest payload in bytes; default 1,000,000.

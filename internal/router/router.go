@@ -71,7 +71,7 @@ func New(o Options) *Router {
 	r.readiness = readiness{
 		fingerprint: o.Placement.Fingerprint(), pending: o.Placement.Count() + 1, ready: make(chan struct{}), misplaced: make(chan struct{}),
 	}
-	r.rules = policy.NewBook(o.Rules, o.MaxRules)
+	r.rules = policy.NewBook(o.Rules, o.MaxRules, o.UserAgents)
 	r.workspaces = workspace.New(workspace.Options{
 		Workspaces: o.Workspaces, Members: o.Members, AutoCreate: o.AutoCreate, Spawn: r.spawn, Now: r.now, Logger: r.log,
 	})

@@ -21,8 +21,10 @@ type AgentControl struct {
 	PauseReason string
 	// Running limits the calls that have a worker, and PerCaller those of each root caller; 0 is no limit.
 	Running, PerCaller int32
-	UpdatedBy          string
-	UpdatedMS          int64
+	// TokensPerCall and TokensPerCallerDay are budgets of model tokens; 0 is none. See [Budget].
+	TokensPerCall, TokensPerCallerDay int64
+	UpdatedBy                         string
+	UpdatedMS                         int64
 }
 
 // RunningCall is a call that has a worker.
@@ -33,6 +35,12 @@ func (t *Task) Pool() Pool { return Pool{t.Workspace, t.Implementation} }
 
 // Covers reports whether the control applies to the calls of its implementation with this [Task.Target].
 func (c *AgentControl) Covers(target string) bool { return c.Target == "" || c.Target == target }
+
+// HoldsBack reports whether the control can keep a queued call from running.
+func (c AgentControl) HoldsBack() bool { return c.Paused || c.Running > 0 || c.PerCaller > 0 }
+
+// HasBudget reports whether the control limits model tokens.
+func (c AgentControl) HasBudget() bool { return c.TokensPerCall > 0 || c.TokensPerCallerDay > 0 }
 
 // Blockers returns the calls that fill a limit for a root caller, or nil if that caller has room. The
 // exempt calls do not count.

@@ -1,9 +1,12 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 // UsageMediaType is the type of the data event with which a handler reports tokens.
@@ -30,6 +33,18 @@ func (e *TaskEvent) ReportedTokens() Tokens {
 	return n
 }
 
+// maxModelName bounds the name of a model in the totals, in bytes.
+const maxModelName = 256
+
+// ReportedModel returns the model of an event that has [TaskEvent.ReportedTokens].
+func (e *TaskEvent) ReportedModel() string {
+	var report struct {
+		Model string `json:"model"`
+	}
+	_ = json.Unmarshal(e.Data, &report) // the tokens count without a valid name too
+	return cmp.Or(diagnostic.Clean(report.Model, maxModelName), "unknown")
+}
+
 // Day is a UTC day, counted from 1970.
 type Day int64
 
@@ -51,12 +66,12 @@ const ScanTimeout = 5 * time.Minute
 // TotalsQuery selects the totals of one day.
 type TotalsQuery struct {
 	Day Day
-	// By is workspace, user or agent. Workspace is empty for all. After is the last name read.
+	// By is workspace, user, agent or model. Workspace is empty for all. After is the last name read.
 	By, Workspace, After string
 	Limit                int
 }
 
-// CallTotal sums the calls of one workspace, root caller or implementation.
+// CallTotal sums the calls of one workspace, root caller, implementation or model. A model has no bytes.
 type CallTotal struct {
 	Name         string
 	Calls, Bytes int64
@@ -97,7 +112,7 @@ type Reports interface {
 	NextDayWithCalls(ctx context.Context, from Day) (Day, error)
 	// ExpireCallTotals deletes the totals of the days that began before a time.
 	ExpireCallTotals(ctx context.Context, before time.Time) (int64, error)
-	// ForgetCaller moves the totals of a root caller's deleted calls to [ErasedCaller].
+	// ForgetCaller moves the totals of a root caller's deleted calls to [ErasedCaller], and deletes its sums in [Budgets].
 	ForgetCaller(ctx context.Context, caller string) error
 	// CallDigests returns the digests of calls by id.
 	CallDigests(ctx context.Context, ids []string) (map[string]CallDigest, error)

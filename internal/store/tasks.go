@@ -322,6 +322,7 @@ type Tasks interface {
 	HeldCalls
 	SearchIndex
 	AgentControls
+	Budgets
 	CallJournals
 	CallHistories
 	CallInputs

@@ -18,6 +18,12 @@ import (
 // serviceBan denies everything by and to services while it is true.
 type serviceBan struct{ atomic.Bool }
 
+func (*serviceBan) Unlisted(address.Address) bool { return false }
+
+func (*serviceBan) DecideCall(acl.Person, address.Address) acl.Decision {
+	return acl.Decision{Allowed: true}
+}
+
 func (b *serviceBan) Effect(p *acl.Principal, _ acl.Action, to address.Address) (effect acl.Effect) {
 	if b.Load() && (p.Kind == acl.Service || to.Prefix() == address.PrefixService) {
 		effect = acl.Deny

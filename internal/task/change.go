@@ -118,6 +118,9 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 		if err := s.checkNoCleanup(ctx, t); err != nil {
 			return nil, nil, err
 		}
+		if denied := s.permitCall(ctx, t); denied != nil {
+			return nil, nil, denied
+		}
 	}
 	if c.GrantCheck != nil && s.o.Grants != nil {
 		if denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck); denied != nil {

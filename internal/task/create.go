@@ -75,6 +75,9 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		}
 		defer done()
 	}
+	if err := s.permitNewCall(ctx, t); err != nil {
+		return err
+	}
 	if err := s.checkOpenLimit(ctx, t); err != nil {
 		return err
 	}

@@ -104,6 +104,12 @@ func TestInvalidRequestsNameTheirCause(t *testing.T) {
 // bossManages lets the boss manage every task.
 type bossManages struct{}
 
+func (bossManages) Unlisted(address.Address) bool { return false }
+
+func (bossManages) DecideCall(acl.Person, address.Address) acl.Decision {
+	return acl.Decision{Allowed: true}
+}
+
 func (bossManages) Effect(p *acl.Principal, action acl.Action, _ address.Address) (e acl.Effect) {
 	if action == acl.ActionTaskManage && p.Address.Implementation() == "boss" {
 		return acl.Allow

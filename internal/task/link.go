@@ -72,7 +72,8 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 	parent, rejected := s.heldParent(ctx, c, p, t.Workspace)
 	if rejected != nil {
 		if link == store.LinkPlain && rejected.Code != wireerr.Unavailable {
-			return nil, s.keepApart(ctx, c, p.GetTaskId(), t)
+			s.keepApart(c, parent, t)
+			return nil, nil
 		}
 		return nil, rejected
 	}
@@ -87,38 +88,44 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 		t.Parent = store.TaskParent{Worker: parent.AssignedTo, DeadlineAt: parent.DeadlineAt}
 		machine.StartTime(t, spec.DeadlineMS, s.o.Now())
 	}
+	spec.Inherit(t, parent)
 	t.Spec = spec.Encode()
 	s.actor(c).Own(t, parent)
 	return parent, nil
 }
 
-// keepApart applies [machine.Actor.KeepApart] to a plain call that gets no link.
-func (s *Service) keepApart(ctx context.Context, c *Caller, parentID string, t *store.Task) *wireerr.Error {
-	if t.ContextID == "" {
-		return nil
+// keepApart applies [machine.Actor.KeepApart] to a plain call that gets no link. parent may be nil.
+//
+// A handler can still run after the gateway has ended its turn, for example by Stop. Its calls must not
+// escape the user's rules and budget then.
+func (s *Service) keepApart(c *Caller, parent, t *store.Task) {
+	if parent == nil {
+		return
 	}
-	parent, found, err := s.o.Store.Task(ctx, parentID)
-	if found {
-		s.actor(c).KeepApart(t, &parent)
+	worker := s.actor(c)
+	worker.KeepApart(t, parent)
+	if parent.IsCall() && parent.State != store.TaskCompleted && parent.Workspace == t.Workspace && machine.Claimable(worker, parent) {
+		spec := machine.SpecOf(t)
+		spec.Inherit(t, parent)
+		t.Spec = spec.Encode()
 	}
-	return s.rejection(err)
 }
 
-// heldParent reads the parent of a new call in a workspace, and checks that the caller holds its turn.
+// heldParent reads the parent of a new call in a workspace, and checks that the caller holds its turn. If the
+// parent exists, it is also returned with an error.
 func (s *Service) heldParent(ctx context.Context, c *Caller, p *aetherv1.CallParent, workspace string) (*store.Task, *wireerr.Error) {
 	parent, err := s.read(ctx, p.GetTaskId())
-	if err == nil {
-		err = s.machine.MayCall(s.actor(c), &parent, p.GetTurn(), s.o.Now())
-	}
 	switch {
 	case errors.Is(err, store.ErrText):
 		return nil, machine.NoTask()
 	case err != nil:
 		return nil, s.rejection(err)
-	case parent.Workspace != workspace: // a link would take the user and the erasure out of the workspace
-		return nil, wireerr.New(wireerr.InvalidArgument, "a child must be in the workspace of its parent")
 	}
-	return &parent, nil
+	err = s.machine.MayCall(s.actor(c), &parent, p.GetTurn(), s.o.Now())
+	if err == nil && parent.Workspace != workspace { // a link would take the user and the erasure out of the workspace
+		err = wireerr.New(wireerr.InvalidArgument, "a child must be in the workspace of its parent")
+	}
+	return &parent, s.rejection(err)
 }
 
 // linkedParent returns the id of a call's checked parent, or "".

@@ -17,6 +17,12 @@ import (
 // managers lets users manage every task.
 type managers struct{}
 
+func (managers) Unlisted(address.Address) bool { return false }
+
+func (managers) DecideCall(acl.Person, address.Address) acl.Decision {
+	return acl.Decision{Allowed: true}
+}
+
 func (managers) Effect(p *acl.Principal, action acl.Action, _ address.Address) (e acl.Effect) {
 	if action == acl.ActionTaskManage && p.Kind == acl.User {
 		return acl.Allow

@@ -25,6 +25,9 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	if err := s.checkOpenLimit(ctx, &t); err != nil {
 		return nil, err
 	}
+	if err := s.permitCall(ctx, &t); err != nil {
+		return nil, err
+	}
 	next := store.Task{
 		Type: t.Type, Workspace: t.Workspace, Creator: t.Creator, Owner: t.Owner, Target: t.Target, Implementation: t.Implementation, Mode: t.Mode,
 		RootCaller: t.RootCaller, ConversationOwner: t.ConversationOwner,
@@ -42,6 +45,11 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 		defer done()
 	}
 	machine.StartTime(&next, machine.SpecOf(&t).DeadlineMS, s.o.Now())
+	err = s.initialise(&next)
+	if err != nil {
+		return nil, s.storeError(err)
+	}
+	s.openBudget(&next)
 	next, created, err := s.Create(ctx, next)
 	if err != nil {
 		return nil, s.storeError(err)

@@ -29,6 +29,8 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "repeat the notices to creators", Every: repairEvery, Elected: true, Run: s.renotifyAll},
 		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.conversations.Sweep},
 		{Name: "cancel the calls of removed users", Every: time.Second, Elected: true, Run: s.cancelCallsOfRemoved},
+		{Name: "enforce budgets", Every: budgetsEvery, Elected: true, Run: s.sweepBudgets},
+		{Name: "settle the charges of removed budgets", Every: time.Minute, Elected: true, Run: s.settleCharges},
 	}
 	for i := range jobs {
 		jobs[i].Timeout = storeTimeout

@@ -48,6 +48,7 @@ func compile(g store.Grant) (*entry, error) {
 		return nil, err
 	}
 	e.subject = *p
+	e.subject.Represented = true
 	if p.Kind == acl.User {
 		e.subject.Workspace, _ = e.workspaces.Only()
 	}

@@ -32,7 +32,9 @@ const OperationTaskCreate = "task:create"
 // operationNames lists the operations that a scope may name.
 var operationNames = func() (names []string) {
 	for _, a := range acl.Actions() {
-		names = append(names, a.String())
+		if a != acl.ActionCall { // under a grant, a call is the creation of a task
+			names = append(names, a.String())
+		}
 	}
 	return append(names, OperationTaskCreate)
 }()

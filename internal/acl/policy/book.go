@@ -15,8 +15,9 @@ import (
 // Book is a gateway's cache of the stored rules. It is safe for concurrent use. It denies
 // everything until its first load.
 type Book struct {
-	store store.Rules // nil means no rules
-	limit int
+	store      store.Rules // nil means no rules
+	limit      int
+	userAgents UserAgents
 
 	set atomic.Pointer[Set]
 
@@ -31,13 +32,13 @@ var _ acl.Rules = (*Book)(nil)
 
 // NewBook returns an unloaded cache. With a nil store, there are no rules and none can be
 // added. limit is the maximum number of rules; 0 means [DefaultLimit].
-func NewBook(s store.Rules, limit int) *Book {
+func NewBook(s store.Rules, limit int, userAgents UserAgents) *Book {
 	if limit <= 0 {
 		limit = DefaultLimit
 	}
-	b := &Book{store: s, limit: limit}
+	b := &Book{store: s, limit: limit, userAgents: userAgents}
 	if s == nil {
-		b.set.Store(&Set{})
+		b.set.Store(&Set{userAgents: userAgents})
 	}
 	return b
 }
@@ -52,6 +53,21 @@ func (b *Book) Effect(p *acl.Principal, action acl.Action, a address.Address) ac
 		return acl.Deny
 	}
 	return s.Effect(p, action, a)
+}
+
+// Unlisted implements [acl.Rules].
+func (b *Book) Unlisted(a address.Address) bool {
+	s := b.set.Load()
+	return s == nil || s.Unlisted(a)
+}
+
+// DecideCall implements [acl.Rules].
+func (b *Book) DecideCall(who acl.Person, a address.Address) acl.Decision {
+	s := b.set.Load()
+	if s == nil {
+		return acl.Decision{Reason: acl.ReasonRule}
+	}
+	return s.DecideCall(who, a)
 }
 
 // EffectOn is Effect for an identity string and a target that is not an address, such as a key.
@@ -130,7 +146,9 @@ func (b *Book) load(ctx context.Context, force bool) error {
 	if err != nil {
 		return err
 	}
-	b.set.Store(NewSet(rules))
+	set := NewSet(rules)
+	set.userAgents = b.userAgents
+	b.set.Store(set)
 	b.version, b.loaded = version, true
 	return nil
 }

@@ -76,7 +76,7 @@ func (m *memory) fail(err error) {
 func TestBookFailsClosed(t *testing.T) {
 	t.Parallel()
 	m := &memory{err: errors.New("store is down")}
-	b := NewBook(m, 0)
+	b := NewBook(m, 0, nil)
 	bridge, to := principalOf(t, testSenders[10]), parse(t, "ga::own")
 	denied := func() bool { return !acl.DecideWith(bridge, to, nil, b).Allowed }
 	if !denied() || b.Set() != nil {
@@ -89,7 +89,7 @@ func TestBookFailsClosed(t *testing.T) {
 	if err := b.Refresh(context.Background()); err != nil || denied() {
 		t.Errorf("an empty rule set denies a send: %v", err)
 	}
-	if NewBook(nil, 0).Set() == nil || NewBook(nil, 0).Refresh(context.Background()) != nil {
+	if NewBook(nil, 0, nil).Set() == nil || NewBook(nil, 0, nil).Refresh(context.Background()) != nil {
 		t.Error("a Book without a store is not loaded")
 	}
 }
@@ -98,7 +98,7 @@ func TestBookFollowsTheStore(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}
-	here, there := NewBook(m, 0), NewBook(m, 0)
+	here, there := NewBook(m, 0, nil), NewBook(m, 0, nil)
 	agent, to := principalOf(t, testSenders[0]), parse(t, "ga::own")
 	for _, b := range []*Book{here, there} {
 		if err := b.Refresh(ctx); err != nil {
@@ -157,7 +157,7 @@ func TestBookReadsOnlyWhatChanged(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}
-	b := NewBook(m, 0)
+	b := NewBook(m, 0, nil)
 	for range 5 {
 		if err := b.Refresh(ctx); err != nil {
 			t.Fatal(err)
@@ -178,7 +178,7 @@ func TestBookWithRulesThatDoNotCompile(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}
-	b := NewBook(m, 0)
+	b := NewBook(m, 0, nil)
 	if _, err := b.Add(ctx, rule("deny", "ag::own::*", "send", "ga::own", "subtree")); err != nil {
 		t.Fatal(err)
 	}
@@ -202,7 +202,7 @@ func TestBookRejectsInvalidChanges(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}
-	b := NewBook(m, 1)
+	b := NewBook(m, 1, nil)
 	var bad *InvalidError
 	if _, err := b.Add(ctx, rule("deny", "ag::own::::", "send", "ga::own", "strict")); !errors.As(err, &bad) || len(m.rules) != 0 {
 		t.Errorf("%v, %v", err, m.rules)
@@ -213,7 +213,7 @@ func TestBookRejectsInvalidChanges(t *testing.T) {
 	if _, err := b.Add(ctx, rule("deny", "ag::own::i::t", "send", "ga::own", "strict")); !errors.Is(err, store.ErrFull) {
 		t.Errorf("%v", err)
 	}
-	none := NewBook(nil, 0)
+	none := NewBook(nil, 0, nil)
 	if _, err := none.Add(ctx, rule("deny", "ag::own::i::s", "send", "ga::own", "strict")); !errors.Is(err, ErrNoStore) {
 		t.Errorf("%v", err)
 	}
@@ -228,7 +228,7 @@ func TestBookRejectsInvalidChanges(t *testing.T) {
 func TestBookLists(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	b := NewBook(&memory{}, 0)
+	b := NewBook(&memory{}, 0, nil)
 	for _, name := range strings.Fields("a b c d e") {
 		if _, err := b.Add(ctx, rule("deny", "wfe::"+name, "send", "ga::own", "strict")); err != nil {
 			t.Fatal(err)
@@ -255,12 +255,15 @@ func TestBookLists(t *testing.T) {
 func TestBookAllows(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
-	b := NewBook(&memory{}, 0)
+	b := NewBook(&memory{}, 0, nil)
 	agent, to := principalOf(t, testSenders[0]), parse(t, "tu::own::job::1")
 	if err := b.Refresh(ctx); err != nil {
 		t.Fatal(err)
 	}
 	for _, action := range acl.Actions() {
+		if action == acl.ActionCall {
+			continue // it names only people; see TestCallRules
+		}
 		if b.Allows(agent, action, to) {
 			t.Errorf("%s without a rule", action)
 		}

@@ -16,19 +16,25 @@ type Explanation struct {
 	// Before and BeforeText are the same without the rules.
 	Before     acl.Decision
 	BeforeText string
-	// Rules lists all matching rules by id, including overruled ones.
+	// ThroughAgents reports that the send is denied, but that an agent may call the address for this person.
+	ThroughAgents bool
+	// Rules lists all matching rules, including overruled ones: those for sends, and then those for calls.
 	Rules []*Rule
 }
 
 // Explain returns the decision on p sending to a, with the rules involved.
 func (s *Set) Explain(p *acl.Principal, a address.Address, m acl.Members) Explanation {
-	e := Explanation{Decision: acl.DecideWith(p, a, m, s), Before: acl.Decide(p, a, m)}
+	e := Explanation{Decision: acl.DecideWith(p, a, m, s), Before: acl.DecideWith(p, a, m, &Set{userAgents: s.userAgents})}
 	e.Text, e.BeforeText = e.Decision.Message(p, a), e.Before.Message(p, a)
 	target := a.String()
 	if a.IsMetricAny() && p.Workspace != "" {
 		target = "metric::" + p.Workspace
 	}
-	e.Rules = s.Matching(p.Name(), acl.ActionSend, target)
+	who := p.Person()
+	e.Rules = append(s.Matching(p.Name(), acl.ActionSend, target), s.callRulesFor(who, a)...)
+	oneHop := e.Decision.Reason == acl.ReasonRule || e.Decision.Reason == acl.ReasonUnlisted
+	isAgent := acl.ReachesAgents(a) && a.Prefix() != address.PrefixAllAgents
+	e.ThroughAgents = oneHop && isAgent && who != (acl.Person{}) && s.DecideCall(who, a).Allowed
 	return e
 }
 

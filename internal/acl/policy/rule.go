@@ -26,6 +26,7 @@ type Rule struct {
 	effect             acl.Effect
 	action             acl.Action
 	principal, address *subject.Pattern
+	agent              agent // only of a call rule
 }
 
 // InvalidError describes an invalid rule.
@@ -59,7 +60,14 @@ func Compile(r store.Rule) (*Rule, error) {
 		return nil, invalid("grammar", "is %.32q; expected strict or subtree", r.Grammar)
 	}
 	var err error
-	c.principal, err = pattern("principal", g, r.Principal, identityForms)
+	principal := r.Principal
+	if c.action == acl.ActionCall {
+		principal, err = c.parseCallRule()
+		if err != nil {
+			return nil, err
+		}
+	}
+	c.principal, err = pattern("principal", g, principal, identityForms)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +100,7 @@ func AddressPattern(field, text string) (*subject.Pattern, error) {
 // the other actions define their own target names.
 func onAddresses(a acl.Action) bool {
 	switch a {
-	case acl.ActionSend, acl.ActionObserve, acl.ActionStatusRead:
+	case acl.ActionSend, acl.ActionObserve, acl.ActionStatusRead, acl.ActionCall:
 		return true
 	}
 	return false

@@ -18,19 +18,25 @@ import (
 type Set struct {
 	rules   []*Rule
 	actions [256]*node // by action
+	// reserved has the pool of each call rule, and whether an allow rule is among those.
+	reserved   map[agent]bool
+	userAgents UserAgents
 }
 
 var _ acl.Rules = (*Set)(nil)
 
 // NewSet builds a set from compiled rules.
 func NewSet(rules []*Rule) *Set {
-	s := &Set{rules: rules}
+	s := &Set{rules: rules, reserved: map[agent]bool{}}
 	for _, r := range rules {
 		root := &s.actions[r.action]
 		if *root == nil {
 			*root = &node{}
 		}
 		(*root).add(r.address, r.principal, effectsOf(r.effect))
+		if r.action == acl.ActionCall {
+			s.reserved[r.agent] = s.reserved[r.agent] || r.effect == acl.Allow
+		}
 	}
 	return s
 }

@@ -35,6 +35,8 @@ const (
 	Covered = "covered"
 	// Bypass flags a deny rule that leaves open a pool, a pool's agents, or a user's other windows.
 	Bypass = "bypass"
+	// Reserves flags the first allow rule with the action call for an agent, which denies it to all other people.
+	Reserves = "reserves"
 )
 
 // maxWarningIDs is the maximum number of ids in a warning.
@@ -56,6 +58,11 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 		default:
 			list = append(list, Warning{Code: OpensNothing, Text: fmt.Sprintf("no rule can allow access to the address %q for senders such as %q", r.Address, r.Principal)})
 		}
+	}
+	reserves := func(x *Rule) bool { return x.effect == acl.Allow && x.action == acl.ActionCall }
+	reservedBefore := func(x *Rule) bool { return x.ID != r.ID && reserves(x) && x.address.Covers(r.address) }
+	if reserves(r) && !slices.ContainsFunc(others, reservedBefore) {
+		list = append(list, Warning{Code: Reserves, Text: r.Address + " is now denied to all users and end users whom no allow rule with the action call names"})
 	}
 	var conflicting, covered []int64
 	for _, o := range others {

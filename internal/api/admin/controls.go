@@ -24,6 +24,7 @@ func controlMessage(c *store.AgentControl) *adminv1.AgentControl {
 	return &adminv1.AgentControl{
 		Address: cmp.Or(c.Target, "tb::"+c.Workspace+"::"+c.Implementation), Paused: c.Paused, PauseReason: c.PauseReason,
 		Running: c.Running, PerCaller: c.PerCaller, UpdatedBy: c.UpdatedBy, UpdatedAtMs: c.UpdatedMS,
+		TokensPerCall: c.TokensPerCall, TokensPerCallerDay: c.TokensPerCallerDay,
 	}
 }
 
@@ -35,6 +36,8 @@ func controlledQueue(r *adminv1.ControlAgentRequest) (q store.CallQueue, err err
 		return q, status.Errorf(codes.InvalidArgument, "the address: %v", err)
 	case min(r.GetRunning(), r.GetPerCaller()) < 0 || max(r.GetRunning(), r.GetPerCaller()) > maxLimit:
 		return q, status.Errorf(codes.InvalidArgument, "a limit must be 1 to %d, or 0 for none", maxLimit)
+	case min(r.GetTokensPerCall(), r.GetTokensPerCallerDay()) < 0:
+		return q, status.Error(codes.InvalidArgument, "a budget must be a positive number of tokens, or 0 for none")
 	case len(r.GetPauseReason()) > machine.MaxText:
 		return q, status.Errorf(codes.InvalidArgument, "the reason has %d bytes; the limit is %d", len(r.GetPauseReason()), machine.MaxText)
 	case prefix == address.PrefixAgent, prefix == address.PrefixUniqueTask:
@@ -56,7 +59,11 @@ func (s *Service) ControlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 		action = "agent resume"
 	}
 	now := response.GetControl()
-	s.recordActionDetail(ctx, audit.Operate, action, r.GetAddress(), fmt.Sprintf("running %d, per caller %d", now.GetRunning(), now.GetPerCaller()), err)
+	detail := fmt.Sprintf("running %d, per caller %d", now.GetRunning(), now.GetPerCaller())
+	if r.TokensPerCall != nil || r.TokensPerCallerDay != nil {
+		detail += fmt.Sprintf(", tokens per call %d, tokens per caller and day %d", now.GetTokensPerCall(), now.GetTokensPerCallerDay())
+	}
+	s.recordActionDetail(ctx, audit.Operate, action, r.GetAddress(), detail, err)
 	return response, err
 }
 
@@ -68,6 +75,12 @@ func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 	q, err := controlledQueue(r)
 	if err != nil {
 		return nil, err
+	}
+	if r.GetTokensPerCall() > 0 || r.GetTokensPerCallerDay() > 0 {
+		err = s.requirePermissionsSchema(ctx, "a budget")
+		if err != nil {
+			return nil, err
+		}
 	}
 	known, err := s.o.Store.KnownWorker(ctx, dispatch.IdentitiesOf(q))
 	if err != nil {
@@ -83,6 +96,12 @@ func (s *Service) controlAgent(ctx context.Context, r *adminv1.ControlAgentReque
 		}
 		if r.PerCaller != nil {
 			c.PerCaller = r.GetPerCaller()
+		}
+		if r.TokensPerCall != nil {
+			c.TokensPerCall = r.GetTokensPerCall()
+		}
+		if r.TokensPerCallerDay != nil {
+			c.TokensPerCallerDay = r.GetTokensPerCallerDay()
 		}
 	})
 	if errors.Is(err, store.ErrFull) {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -27,13 +28,13 @@ const (
 
 // ExplainSend implements the service.
 func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest) (*adminv1.ExplainSendResponse, error) {
-	p, err := policy.PrincipalOf(r.GetIdentity(), r.GetWorkspaces()...)
-	if err != nil {
-		return nil, status.Error(codes.InvalidArgument, err.Error())
-	}
 	a, err := address.Parse(r.GetAddress())
 	if err != nil {
 		return nil, status.Errorf(codes.InvalidArgument, "the address: %v", err)
+	}
+	p, err := explainedPrincipal(r, a)
+	if err != nil {
+		return nil, status.Error(codes.InvalidArgument, err.Error())
 	}
 	set := s.o.Rules.Set()
 	if set == nil {
@@ -52,20 +53,43 @@ func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest
 	e := set.Explain(p, a, s.o.Members)
 	response.Allowed, response.Reason = e.Decision.Allowed, reason(p, e.Decision, e.Text)
 	response.AllowedWithoutRules, response.ReasonWithoutRules = e.Before.Allowed, reason(p, e.Before, e.BeforeText)
+	response.AllowedThroughAgents = e.ThroughAgents
 	for _, rule := range e.Rules {
 		response.Rules = append(response.Rules, ruleOf(rule.Rule))
 	}
 	if p.Kind == acl.User && p.Workspace != "" && s.o.Members.Barred(p.Address.UserID(), p.Workspace) {
 		out := fmt.Sprintf("user %q is not a member of workspace %q: an operator removed them", p.Address.UserID(), p.Workspace)
-		response.Allowed, response.Reason = false, out
+		response.Allowed, response.AllowedThroughAgents, response.Reason = false, false, out
 		response.AllowedWithoutRules, response.ReasonWithoutRules = false, out
 	}
 	if ws := cmp.Or(a.Workspace(), p.Workspace); ws != "" && !s.o.Spaces.Exists(ws) {
 		none := workspace.NotFoundText(ws)
-		response.Allowed, response.Reason = false, none
+		response.Allowed, response.AllowedThroughAgents, response.Reason = false, false, none
 		response.AllowedWithoutRules, response.ReasonWithoutRules = false, none
 	}
 	return response, nil
+}
+
+// explainedPrincipal returns the principal that a request names. An end user stands for a replica of its
+// service, whose credential by default covers the workspace of the address.
+func explainedPrincipal(r *adminv1.ExplainSendRequest, to address.Address) (*acl.Principal, error) {
+	who, workspaces := acl.PersonOf(r.GetIdentity()), r.GetWorkspaces()
+	if who.Service == "" {
+		return policy.PrincipalOf(r.GetIdentity(), workspaces...)
+	}
+	if len(workspaces) == 0 && to.Workspace() != "" {
+		workspaces = []string{to.Workspace()}
+	}
+	service, _, _ := strings.Cut(r.GetIdentity(), "#")
+	if service == "sv::"+who.Service {
+		service += "::replica"
+	}
+	p, err := policy.PrincipalOf(service, workspaces...)
+	if err != nil {
+		return nil, err
+	}
+	p.EndUser = who.Name
+	return p, nil
 }
 
 // reason is the text of a decision for an operator, with a hint about missing input.

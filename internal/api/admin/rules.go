@@ -9,6 +9,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -40,6 +41,12 @@ func (s *Service) AddRule(ctx context.Context, r *adminv1.AddRuleRequest) (*admi
 	if err := checkVisible("the principal", x.GetPrincipal(), "the address", x.GetAddress(), "the note", x.GetNote()); err != nil {
 		return nil, err
 	}
+	if x.GetAction() == acl.ActionCall.String() {
+		err := s.requirePermissionsSchema(ctx, "a rule with the action call")
+		if err != nil {
+			return nil, err
+		}
+	}
 	added, err := s.o.Rules.Add(ctx, store.Rule{
 		Effect: x.GetEffect(), Principal: x.GetPrincipal(), Action: x.GetAction(), Address: x.GetAddress(), Grammar: x.GetGrammar(),
 		CreatedBy: operatorOf(ctx).Name, Note: x.GetNote(),
@@ -56,6 +63,18 @@ func (s *Service) AddRule(ctx context.Context, r *adminv1.AddRuleRequest) (*admi
 		response.Warnings = append(response.Warnings, &adminv1.RuleWarning{Code: w.Code, Text: w.Text, RuleIds: w.Rules})
 	}
 	return response, nil
+}
+
+// requirePermissionsSchema rejects a feature while a gateway that would not enforce it can use the database.
+func (s *Service) requirePermissionsSchema(ctx context.Context, feature string) error {
+	err := s.o.Store.RequireFinal(ctx, store.PermissionsSchema, feature)
+	if notFinal, ok := errors.AsType[*store.NotFinalError](err); ok {
+		return status.Error(codes.FailedPrecondition, notFinal.Error())
+	}
+	if err != nil {
+		return s.storeError("read the schema version", err)
+	}
+	return nil
 }
 
 // ListRules implements the service.

@@ -52,8 +52,8 @@ func (s *Service) ListUsage(ctx context.Context, r *adminv1.ListUsageRequest) (*
 
 func (s *Service) usageOfDay(ctx context.Context, r *adminv1.ListUsageRequest) (*adminv1.ListUsageResponse, error) {
 	q := store.TotalsQuery{Day: store.DayOf(max(r.GetSinceMs(), 0)), By: r.GetBy(), Workspace: r.GetWorkspace(), Limit: maxUsagePage}
-	if !slices.Contains([]string{"workspace", "user", "agent"}, q.By) {
-		return nil, status.Errorf(codes.InvalidArgument, "unknown grouping %.32q; expected workspace, user or agent", q.By)
+	if !slices.Contains([]string{"workspace", "user", "agent", "model"}, q.By) {
+		return nil, status.Errorf(codes.InvalidArgument, "unknown grouping %.32q; expected workspace, user, agent or model", q.By)
 	}
 	if n := int(r.GetPageSize()); n > 0 {
 		q.Limit = min(n, q.Limit)

@@ -80,15 +80,16 @@ func (s *Services) admit(r *http.Request, workspace string) (*Caller, error) {
 	}
 	trace := propagation.MapCarrier{}
 	propagation.TraceContext{}.Inject(propagation.TraceContext{}.Extract(context.Background(), propagation.HeaderCarrier(r.Header)), trace)
-	c.Trace, c.task = trace, c.asTaskCaller(endUser)
+	c.Principal.EndUser = endUser
+	c.Trace, c.task = trace, c.asTaskCaller()
 	return c, nil
 }
 
-func (c *Caller) asTaskCaller(endUser string) *task.Caller {
+func (c *Caller) asTaskCaller() *task.Caller {
 	isReplica := c.credential.CoversReplicas()
 	return &task.Caller{
 		Identity: c.Identity, Session: uuid.NewString(), Principal: c.Principal, Implementation: c.credential.Impl,
-		HTTPService: c.Principal.Kind == acl.Service, Apps: isReplica, Replica: isReplica, EndUser: endUser, Files: true,
+		HTTPService: c.Principal.Kind == acl.Service, Apps: isReplica, Replica: isReplica, EndUser: c.Principal.EndUser, Files: true,
 	}
 }
 

@@ -26,7 +26,8 @@ func (s *Services) Readmit(x *schedule.Schedule) (*task.Caller, *wireerr.Error) 
 	if err != nil {
 		return nil, wireerr.New(wireerr.PermissionDenied, "%v", err)
 	}
-	return c.asTaskCaller(x.EndUser), c.check()
+	c.Principal.EndUser = x.EndUser
+	return c.asTaskCaller(), c.check()
 }
 
 // PutSchedule creates or replaces one of the caller's schedules. It sets the definition's Call and Credential.

@@ -123,9 +123,11 @@ func (s *Session) deliverTask(m *aetherv1.DownstreamMessage) bool {
 // taskCaller returns a snapshot of the session for a request to the task service. The caller holds
 // handling.
 func (s *Session) taskCaller(request proto.Message) *task.Caller {
+	principal := s.principal
+	principal.EndUser = endUserOf(request)
 	return &task.Caller{
-		Identity: s.identity, Session: s.id, Principal: s.principal, Implementation: s.claimedID.Implementation, Worker: s.worker,
-		Apps: s.negotiated(extensionApps), Replica: s.kind == acl.Service && s.claimedID.Replica, EndUser: endUserOf(request),
+		Identity: s.identity, Session: s.id, Principal: principal, Implementation: s.claimedID.Implementation, Worker: s.worker,
+		Apps: s.negotiated(extensionApps), Replica: s.kind == acl.Service && s.claimedID.Replica, EndUser: principal.EndUser,
 		Files: s.negotiated(extensionFiles),
 	}
 }

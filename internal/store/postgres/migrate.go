@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"fmt"
 	"log/slog"
 
 	"github.com/jackc/pgx/v5"
@@ -98,8 +99,26 @@ func Revert(ctx context.Context, url string, version int64, log *slog.Logger) er
 		if err := excludeGateways(ctx, conn, ErrGatewaysRunning); err != nil {
 			return err
 		}
+		if version < store.PermissionsSchema && versions.Applied >= store.PermissionsSchema {
+			err := checkNoPermissions(ctx, conn)
+			if err != nil {
+				return err
+			}
+		}
 		return migrateTo(ctx, conn, db, version, log)
 	})
+}
+
+// checkNoPermissions rejects a rollback to a release that would not enforce the stored call rules and budgets.
+func checkNoPermissions(ctx context.Context, conn *pgx.Conn) error {
+	var rules, budgets int
+	err := conn.QueryRow(ctx, `select (select count(*) from rules where action = 'call'),
+		(select count(*) from agent_controls where tokens_per_call > 0 or tokens_per_caller_day > 0)`).Scan(&rules, &budgets)
+	if err != nil || rules+budgets == 0 {
+		return err
+	}
+	return fmt.Errorf("releases before 0.6.0 cannot enforce the stored call rules (%d) and budgets (%d): "+
+		"start a gateway, and remove them with `gateway rule remove` and `gateway agents limit`", rules, budgets)
 }
 
 // withMigrationLock calls fn once its connection holds migrationKey. It returns a [store.SchemaError] if a

@@ -10,6 +10,7 @@ import (
 
 var reportTests = []test{
 	{"TotalsOutliveTheirCalls", totalsOutliveTheirCalls},
+	{"ChargesCountOnceAndOutliveTheirCalls", chargesCountOnceAndOutliveTheirCalls},
 	{"SearchEqualsList", searchEqualsList},
 	{"EndUsersMatchByWholeName", endUsersMatchByWholeName},
 }
@@ -43,7 +44,7 @@ func totalsOutliveTheirCalls(t *testing.T, b *fixture) {
 	}
 	want(b.s.DeleteTasks(ctx, []string{"first"}), "us::ann::")
 	want(b.s.ForgetCaller(ctx, "us::ann::"), store.ErasedCaller)
-	if n, err := b.s.ExpireCallTotals(ctx, (day + 1).Start()); n != 1 || err != nil {
+	if n, err := b.s.ExpireCallTotals(ctx, (day + 1).Start()); n != 2 || err != nil { // by caller and by model
 		t.Errorf("expired %d totals, %v", n, err)
 	}
 	if next, err := b.s.NextDayWithCalls(ctx, 0); next != day+3 || err != nil {

@@ -76,9 +76,8 @@ var insertRecordedEvents = &Bulk{
 }
 
 var addRecordedTokens = &Bulk{
-	Row: `insert into call_tokens (task_id, input_tokens, output_tokens) select $1, $2, $3 where ` + appendedBy("$1", "$4") + orAddTokens,
-	Rows: `insert into call_tokens (task_id, input_tokens, output_tokens) select * from unnest($1::text[], $2::bigint[], $3::bigint[]) as k (id)
-		where ` + appendedBy("k.id", "$4") + orAddTokens,
+	Row:  insertTokens + `select $1, $2, $3, $4 where ` + appendedBy("$1", "$5") + orAddTokens,
+	Rows: insertTokens + tokenRows + ` where ` + appendedBy("k.id", "$5") + orAddTokens,
 }
 
 var deleteParts = &Bulk{

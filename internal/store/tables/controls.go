@@ -8,13 +8,14 @@ import (
 )
 
 const (
-	controlColumns = `workspace, implementation, target, paused, pause_reason, running, per_caller, updated_by, updated_at`
+	controlColumns = `workspace, implementation, target, paused, pause_reason, running, per_caller, updated_by, updated_at, tokens_per_call, tokens_per_caller_day`
 	selectControls = `select ` + controlColumns + ` from agent_controls `
 	isControl      = `where workspace = $1 and implementation = $2 and target = $3`
 	controlsOfCall = selectControls + `where workspace = $1 and implementation = $2 and target in ('', $3) order by target `
-	putControl     = `insert into agent_controls (` + controlColumns + `) values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+	putControl     = `insert into agent_controls (` + controlColumns + `) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
 		on conflict (workspace, implementation, target) do update set paused = excluded.paused, pause_reason = excluded.pause_reason,
-		running = excluded.running, per_caller = excluded.per_caller, updated_by = excluded.updated_by, updated_at = excluded.updated_at`
+		running = excluded.running, per_caller = excluded.per_caller, updated_by = excluded.updated_by, updated_at = excluded.updated_at,
+		tokens_per_call = excluded.tokens_per_call, tokens_per_caller_day = excluded.tokens_per_caller_day`
 	// The first line of conditions selects the index tasks_by_state. The concatenation rules out those of the workspace.
 	runningCalls = `select id, root_id, root_caller, target from tasks
 		where state in ('assigned', 'running') and state <> 'completed' and created_at >= 0
@@ -36,7 +37,8 @@ func readControls(r Reader, query string, args ...any) (all []store.AgentControl
 	err = r.Query(query, args, func(scan Scan) error {
 		var c store.AgentControl
 		var paused int64
-		err := scan(&c.Workspace, &c.Implementation, &c.Target, &paused, &c.PauseReason, &c.Running, &c.PerCaller, &c.UpdatedBy, &c.UpdatedMS)
+		err := scan(&c.Workspace, &c.Implementation, &c.Target, &paused, &c.PauseReason, &c.Running, &c.PerCaller, &c.UpdatedBy, &c.UpdatedMS,
+			&c.TokensPerCall, &c.TokensPerCallerDay)
 		c.Paused = paused != 0
 		all = append(all, c)
 		return err
@@ -70,14 +72,14 @@ func (t *Tables) ChangeAgentControl(ctx context.Context, pool store.Pool, target
 }
 
 func writeControl(w Writer, c *store.AgentControl) (changed int64, err error) {
-	if !c.Paused && c.Running == 0 && c.PerCaller == 0 {
+	if !c.HoldsBack() && !c.HasBudget() {
 		return w.Exec(`delete from agent_controls `+isControl, c.Workspace, c.Implementation, c.Target)
 	}
 	if err := checkTexts(c.PauseReason, c.UpdatedBy); err != nil {
 		return 0, err
 	}
 	changed, err = w.Exec(putControl, c.Workspace, c.Implementation, c.Target, flag(c.Paused), c.PauseReason,
-		int64(c.Running), int64(c.PerCaller), c.UpdatedBy, c.UpdatedMS)
+		int64(c.Running), int64(c.PerCaller), c.UpdatedBy, c.UpdatedMS, c.TokensPerCall, c.TokensPerCallerDay)
 	if err != nil {
 		return 0, err
 	}

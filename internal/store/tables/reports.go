@@ -12,23 +12,22 @@ import (
 // totals are thus exact after a crash, and concurrent calls share no row.
 
 const (
-	addTokens = `insert into call_tokens (task_id, input_tokens, output_tokens)
-		select id, cast($2 as bigint), cast($3 as bigint) from tasks where id = $1 and owner <> ''` + orAddTokens
-	orAddTokens = ` on conflict (task_id) do update set input_tokens = call_tokens.input_tokens + excluded.input_tokens,
-			output_tokens = call_tokens.output_tokens + excluded.output_tokens`
-
 	totalColumns = `workspace, caller, implementation, calls, bytes, input_tokens, output_tokens`
 	// selectTotals lists the workspaces, so that it reads their index of creation times.
 	selectTotals = `select %[1]s, cast(sum(calls) as bigint), cast(sum(bytes) as bigint), cast(sum(input_tokens) as bigint), cast(sum(output_tokens) as bigint)
 		from (select ` + totalColumns + ` from daily_usage where day_start = $1 union all select ` + totalColumns + ` from call_usage
 			where workspace in (select workspace from task_counts) and created_at >= $1 and created_at < $2) as u
 		where (cast($3 as text) = '' or workspace = $3) and %[1]s > $4 group by 1 order by 1 limit $5`
+	selectModelTotals = `select model, cast(sum(calls) as bigint), 0, cast(sum(input_tokens) as bigint), cast(sum(output_tokens) as bigint)
+		from (select workspace, model, calls, input_tokens, output_tokens from daily_models where day_start = $1
+			union all select t.workspace, m.model, 1, m.input_tokens, m.output_tokens from tasks t join model_tokens m on m.task_id = t.id
+			where t.workspace in (select workspace from task_counts) and t.created_at >= $1 and t.created_at < $2) as u
+		where (cast($3 as text) = '' or workspace = $3) and model > $4 group by 1 order by 1 limit $5`
 	selectNextDay = `select at from (select min(day_start) as at from daily_usage where day_start >= $1 union all
 		select (select min(created_at) from tasks where workspace = w.workspace and created_at >= $1) from (select distinct workspace from task_counts) as w)
 		as days where at is not null order by at limit 1`
-	expireTotals = `delete from daily_usage where day_start < $1 and (day_start, workspace, caller, implementation) in
-		(select day_start, workspace, caller, implementation from daily_usage where day_start < $1 limit $2)`
-	mergeTotals = `insert into daily_usage (day_start, ` + totalColumns + `)
+	expireTotals = `delete from %[1]s where day_start < $1 and (%[2]s) in (select %[2]s from %[1]s where day_start < $1 limit $2)`
+	mergeTotals  = `insert into daily_usage (day_start, ` + totalColumns + `)
 		select day_start, workspace, '` + store.ErasedCaller + `', implementation, calls, bytes, input_tokens, output_tokens from daily_usage where caller = $1 %s
 		on conflict (day_start, workspace, caller, implementation) do update set calls = daily_usage.calls + excluded.calls, bytes = daily_usage.bytes + excluded.bytes,
 			input_tokens = daily_usage.input_tokens + excluded.input_tokens, output_tokens = daily_usage.output_tokens + excluded.output_tokens`
@@ -46,37 +45,32 @@ const (
 )
 
 var (
-	totalNames    = map[string]string{"workspace": "workspace", "user": "caller", "agent": "workspace || '/' || implementation"}
+	totalQueries = map[string]string{
+		"workspace": fmt.Sprintf(selectTotals, "workspace"),
+		"user":      fmt.Sprintf(selectTotals, "caller"),
+		"agent":     fmt.Sprintf(selectTotals, "workspace || '/' || implementation"),
+		"model":     selectModelTotals,
+	}
+	// dailyTables are the tables whose rows expire by day_start, each with its primary key.
+	dailyTables = [][2]string{
+		{"daily_usage", "day_start, workspace, caller, implementation"},
+		{"daily_models", "day_start, workspace, model"},
+		{"budget_days", "caller, workspace, implementation, day_start, target"},
+		{"budget_roots", "root"},
+	}
 	selectDigests = &Bulk{Row: selectDigest + `id = $1`, Rows: selectDigest + `id = any($1::text[])`}
 )
 
-// tokensOf sums the tokens that events report.
-func tokensOf(events []store.TaskEvent) (sum store.Tokens) {
-	for i := range events {
-		n := events[i].ReportedTokens()
-		sum.Input, sum.Output = sum.Input+n.Input, sum.Output+n.Output
-	}
-	return sum
-}
-
-// countTokens adds the reports among a call's new events to its total.
-func countTokens(w Writer, events []store.TaskEvent) (err error) {
-	if n := tokensOf(events); n != (store.Tokens{}) {
-		_, err = w.Exec(addTokens, events[0].TaskID, n.Input, n.Output)
-	}
-	return err
-}
-
 // CallTotals implements [store.Reports].
 func (t *Tables) CallTotals(ctx context.Context, q store.TotalsQuery) ([]store.CallTotal, error) {
-	if totalNames[q.By] == "" {
+	if totalQueries[q.By] == "" {
 		return nil, store.ErrRange
 	}
 	if err := checkTexts(q.Workspace, q.After); err != nil {
 		return nil, err
 	}
 	args := []any{q.Day.Start().UnixMilli(), (q.Day + 1).Start().UnixMilli(), q.Workspace, q.After, max(q.Limit, 1)}
-	return readRows(ctx, t.scans(), "sum the calls of a day", fmt.Sprintf(selectTotals, totalNames[q.By]), args,
+	return readRows(ctx, t.scans(), "sum the calls of a day", totalQueries[q.By], args,
 		func(c *store.CallTotal) []any { return []any{&c.Name, &c.Calls, &c.Bytes, &c.Input, &c.Output} })
 }
 
@@ -91,7 +85,15 @@ func (t *Tables) NextDayWithCalls(ctx context.Context, from store.Day) (store.Da
 
 // ExpireCallTotals implements [store.Reports].
 func (t *Tables) ExpireCallTotals(ctx context.Context, before time.Time) (int64, error) {
-	return t.expire(ctx, "expire daily totals", expireTotals, before)
+	var total int64
+	for _, table := range dailyTables {
+		removed, err := t.expire(ctx, "expire daily totals", fmt.Sprintf(expireTotals, table[0], table[1]), before)
+		total += removed
+		if err != nil {
+			return total, err
+		}
+	}
+	return total, nil
 }
 
 // ForgetCaller implements [store.Reports].
@@ -100,14 +102,14 @@ func (t *Tables) ForgetCaller(ctx context.Context, caller string) error {
 		return err
 	}
 	return t.db.Transact(ctx, "anonymise daily totals", func(w Writer) error {
-		_, err := w.Exec(fmt.Sprintf(mergeTotals, t.o.ForUpdate), caller)
-		if err == nil {
-			_, err = w.Exec(deleteTotals, caller)
+		// The charges precede the sums, to which a concurrent settlement may be moving them.
+		for _, statement := range []string{fmt.Sprintf(mergeTotals, t.o.ForUpdate), deleteTotals, deleteWebhooksOf, deleteChargesOf, deleteDaysOf} {
+			_, err := w.Exec(statement, caller)
+			if err != nil {
+				return err
+			}
 		}
-		if err == nil {
-			_, err = w.Exec(deleteWebhooksOf, caller)
-		}
-		return err
+		return nil
 	})
 }
 

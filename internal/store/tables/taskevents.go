@@ -38,7 +38,7 @@ var insertSuccessors = &Bulk{Echo: true, Row: insertEventIf(`(select max(seq) fr
 var appendBatches = &Bulk{Rows: `with output as (
 		select * from ` + eventArrays + ` with ordinality as e (` + eventColumns + `, n)
 	), ` + insertOutputIf("true") + `, counted as (
-		insert into call_tokens (task_id, input_tokens, output_tokens) select * from unnest($15::text[], $16::bigint[], $17::bigint[]) as k (id)
+		` + insertTokens + `select * from unnest($15::text[], $16::text[], $17::bigint[], $18::bigint[]) as k (id)
 		where k.id = any(array(select task_id from begun)) and (select owner <> '' from tasks where id = k.id)` + orAddTokens + `
 	)
 	select task_id from begun`}
@@ -158,7 +158,7 @@ func insertBatchesAtOnce(w Writer, batches [][]store.TaskEvent) (map[string]bool
 		}
 	}
 	stored := make(map[string]bool, len(batches))
-	args := append(eventArgs(slices.Concat(batches...)), isFirst, tokens.ids, tokens.input, tokens.output)
+	args := append(eventArgs(slices.Concat(batches...)), isFirst, tokens.ids, tokens.models, tokens.input, tokens.output)
 	return stored, w.Pipeline(Step{appendBatches, len(batches), addIDTo(stored), args})
 }
 

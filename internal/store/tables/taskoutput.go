@@ -34,10 +34,8 @@ var chargeOutput = &Bulk{
 }
 
 var addWrittenTokens = &Bulk{
-	Row: `insert into call_tokens (task_id, input_tokens, output_tokens)
-		select id, $2, $3 from tasks where id = $1 and owner <> '' and write_id = $4` + orAddTokens,
-	Rows: `insert into call_tokens (task_id, input_tokens, output_tokens) select * from unnest($1::text[], $2::bigint[], $3::bigint[]) as k (id)
-		where (select owner <> '' and write_id = $4 from tasks where id = k.id)` + orAddTokens,
+	Row:  insertTokens + `select id, $2, $3, $4 from tasks where id = $1 and owner <> '' and write_id = $5` + orAddTokens,
+	Rows: insertTokens + tokenRows + ` where (select owner <> '' and write_id = $5 from tasks where id = k.id)` + orAddTokens,
 }
 
 // outputSteps returns the statements that update tasks and store their output. done gets the ids of those
@@ -92,23 +90,6 @@ func tokenStep(writes []*store.TaskWrite, writeID string) Step {
 		tokens.add(w.Output)
 	}
 	return tokens.statement(addWrittenTokens, writeID)
-}
-
-// tokenArgs are the model tokens of some calls.
-type tokenArgs struct {
-	ids           []string
-	input, output []int64
-}
-
-// add takes the new events of one call.
-func (a *tokenArgs) add(events []store.TaskEvent) {
-	if n := tokensOf(events); n != (store.Tokens{}) {
-		a.ids, a.input, a.output = append(a.ids, events[0].TaskID), append(a.input, n.Input), append(a.output, n.Output)
-	}
-}
-
-func (a *tokenArgs) statement(insert *Bulk, writeID string) Step {
-	return Step{insert, len(a.ids), nil, []any{a.ids, a.input, a.output, writeID}}
 }
 
 // requeued returns the task of a restart as it is between the two attempts.

@@ -127,8 +127,13 @@ func (c *Controls) Change(ctx context.Context, pool store.Pool, target string, c
 	return control, err
 }
 
-// of returns the controls of a queue, with that of the whole pool first.
-func (c *Controls) of(q store.CallQueue) (controls []store.AgentControl) {
+// of returns the controls that pause a queue or limit its running calls.
+func (c *Controls) of(q store.CallQueue) []store.AgentControl {
+	return c.matching(q, store.AgentControl.HoldsBack)
+}
+
+// matching returns the wanted controls of a queue, with that of the whole pool first.
+func (c *Controls) matching(q store.CallQueue, wanted func(store.AgentControl) bool) (controls []store.AgentControl) {
 	byPool := *c.byPool.Load()
 	if len(byPool) == 0 {
 		return nil
@@ -139,7 +144,7 @@ func (c *Controls) of(q store.CallQueue) (controls []store.AgentControl) {
 		pool = store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}
 	}
 	for _, control := range byPool[pool] {
-		if control.Covers(q.Target) {
+		if control.Covers(q.Target) && wanted(control) {
 			controls = append(controls, control)
 		}
 	}

@@ -83,7 +83,7 @@ func (CallbackArrived) apply(c *Change) error {
 	return c.move(Resume, reasonCallback)
 }
 
-// Message is a further message to a call. It needs the permissions of a reply, and changes nothing.
+// Message is a further message to a call. It needs the permissions of a reply and of a new call, and changes nothing.
 type Message struct{ By Actor }
 
 func (in Message) apply(c *Change) error {
@@ -95,6 +95,9 @@ func (in Message) apply(c *Change) error {
 		return wireerr.New(wireerr.PermissionDenied, "only the call's creator or subject may send it a message")
 	}
 	if denied := c.maySend(in.By.Principal, has&Creator != 0); denied != nil {
+		return denied
+	}
+	if denied := c.m.CheckCallRules(c.Before); denied != nil {
 		return denied
 	}
 	return nil

@@ -4,9 +4,10 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// A step can run on after Stop or a deadline has ended its call. The call's clean-up and its retry wait for
+// A step can run on after Stop, a deadline or a budget has ended its call. The call's clean-up and its retry wait for
 // that step. Meanwhile the retried call is queued, but still names its last worker.
 
 const (
@@ -40,7 +41,8 @@ func (m *Machine) MayStoreLate(a Actor, t *store.Task, turn uint64, now time.Tim
 func (c *Change) delayRetry() {
 	ended := c.Before
 	stopped := ended.State == store.TaskCancelled || !ended.DeadlineAt.IsZero() && !ended.EndedAt.Before(ended.DeadlineAt)
-	if stopped && storesLate(ended) && MayLinger(ended, c.now) {
+	overBudget := wireerr.CodeIn(ended.Reason) == wireerr.BudgetExceeded
+	if (stopped || overBudget) && storesLate(ended) && MayLinger(ended, c.now) {
 		c.Task.AssignedTo = ended.AssignedTo
 	}
 }

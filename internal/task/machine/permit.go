@@ -77,7 +77,8 @@ func (c *Change) maySend(p *acl.Principal, isCreator bool) *wireerr.Error {
 			d = acl.Permit(p, acl.ActionSend, worker, d, c.m.Rules)
 		}
 	}
-	if !d.Allowed {
+	goesOn := d.ByCallRule() && t.IsCall() && !c.Before.State.Over() // a call rule leaves open calls their replies
+	if !d.Allowed && !goesOn {
 		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(p, worker))
 	}
 	if isCreator && t.Grant.GrantID != "" {

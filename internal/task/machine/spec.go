@@ -11,6 +11,12 @@ import (
 
 // Spec holds the immutable fields of a task that no query searches. It is stored as JSON.
 type Spec struct {
+	// Budget is nil unless the root call's agent had a budget when that call was made. It must be the first
+	// field, because the store's triggers look for it there.
+	Budget *store.Budget `json:"budget,omitempty"`
+	// MadeFor is the person for whom a call is made, if that is not its root caller; see [MadeFor].
+	MadeFor string `json:"made_for,omitempty"`
+
 	Metadata map[string]string `json:"metadata,omitempty"`
 	// Overrides are the launch parameters that the creator has set. They may contain secrets,
 	// and are never shown.

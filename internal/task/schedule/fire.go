@@ -166,15 +166,16 @@ func (s *Service) fire(ctx context.Context, x *Schedule, caller *task.Caller, oc
 // record applies the result of a visit. Without a call or an error, the visit has only checked the credential.
 func (x *Schedule) record(callID string, rejected *wireerr.Error, now time.Time) {
 	earliest := now
+	skippable := rejected != nil && (rejected.Code == wireerr.ConversationBusy || rejected.Code == wireerr.BudgetExceeded)
 	switch {
 	case callID != "":
 		x.LastCall, x.Skipped = callID, nil
 		x.advance(now)
 	case rejected == nil:
-	case rejected.Code == wireerr.ConversationBusy && x.Timing.AtMS == 0:
+	case skippable && x.Timing.AtMS == 0:
 		x.Skipped = &Skip{At: x.Next, Reason: rejected.Message}
 		x.advance(now)
-	case rejected.Retryable, rejected.Code == wireerr.QuotaExceeded, rejected.Code == wireerr.ConversationBusy:
+	case rejected.Retryable, rejected.Code == wireerr.QuotaExceeded, skippable:
 		earliest = now.Add(retryAfter)
 		if !x.Next.After(now) {
 			x.Skipped = &Skip{At: x.Next, Reason: rejected.Message + "; the gateway tries again"}

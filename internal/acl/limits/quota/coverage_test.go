@@ -22,6 +22,7 @@ const (
 	byTokens     = "a small row per user or workspace that a credential names"
 	byAudit      = "truncated records at a limited rate: audit.retention"
 	byTasks      = "a fixed size per task, which counts"
+	byReports    = "at most one small row per report of tokens, which counts"
 	byWaits      = "at most 64 ids per task, which its counted wait repeats"
 	byGrants     = "one short reason per grant, which counts"
 	byCounts     = "a count per workspace, partition and 1/64 of the retention"
@@ -41,6 +42,9 @@ var exemptTables = map[string]string{
 	"audit": byAudit, "task_waits": byWaits, "file_links": byFileRefs, "task_event_trash": byTasks,
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
 	"call_tokens": byTasks, "daily_usage": "a small row per day, root caller and implementation, for 400 days",
+	"model_tokens": byReports, "budget_charges": byReports, "budget_roots": byTasks,
+	"daily_models":       "a small row per day and model that a workspace's agents report, for 400 days",
+	"budget_days":        "a small row per day, root caller and address with a budget, for 400 days",
 	"webhook_deliveries": "at most 100,000 small rows for each endpoint that an operator names",
 	"schedules":          bySchedules,
 	"witnesses":          "a small row per commit, which the indexer removes within seconds",
@@ -64,10 +68,11 @@ var unguardedWrites = map[string]string{
 	"CreateWorkspace": byTokens, "LearnMembership": byTokens,
 	"RecordAudit":    byAudit,
 	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
-	"PinHistory":   "at most store.MaxPinned ids once per call, which count",
-	"SaveSchedule": bySchedules,
-	"WaitTask":     byWaits,
-	"LinkFile":     byFileRefs, "AdvanceFile": noGrowth,
+	"PinHistory":    "at most store.MaxPinned ids once per call, which count",
+	"SettleCharges": byReports,
+	"SaveSchedule":  bySchedules,
+	"WaitTask":      byWaits,
+	"LinkFile":      byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "MarkMessagesRead": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth, "PackOutput": noGrowth, "ClaimWebhooks": noGrowth, "SettleWebhooks": noGrowth,

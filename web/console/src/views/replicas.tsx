@@ -14,7 +14,14 @@ import { Badge, Name } from "../ui.tsx";
 type Row = Replicas & { controls: AgentControl[] };
 
 function Control({ of: c }: { of: AgentControl }): JSX.Element {
-  const facts = [!c.address.startsWith("tb::") && c.address, c.pauseReason, c.running && `at most ${exact(c.running)} running`, c.perCaller && `${exact(c.perCaller)} per caller`];
+  const facts = [
+    !c.address.startsWith("tb::") && c.address,
+    c.pauseReason,
+    c.running && `at most ${exact(c.running)} running`,
+    c.perCaller && `${exact(c.perCaller)} per caller`,
+    c.tokensPerCall && `${exact(c.tokensPerCall)} tokens per call`,
+    c.tokensPerCallerDay && `${exact(c.tokensPerCallerDay)} tokens per caller and day`,
+  ];
   return <p class="control"><Badge tone={c.paused ? "amber" : "blue"}>{c.paused ? "paused" : "limited"}</Badge> <Name class="note why" text={facts.filter(Boolean).join(" · ")} /></p>;
 }
 

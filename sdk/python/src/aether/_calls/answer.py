@@ -79,9 +79,10 @@ async def make_call(
     request.idempotency_key = request.idempotency_key or _new_id()
     hold = _hold.calling_handler(options.get("context_id", ""))
     if hold is not None and hold.connection is connection:
-        # After the turn the gateway makes no link, but it needs the parent to keep users apart.
+        # After the turn the gateway makes no link, but it needs the parent to keep users apart,
+        # and to apply the user's rules and budget to a handler that still runs.
         forwards_context = bool(hold.context_id) and hold.context_id == request.context_id
-        if forwards_context or not (hold.lost or hold.returned):
+        if forwards_context or not hold.returned:
             request.call.parent.task_id, request.call.parent.turn = hold.call_id, hold.turn
     uses_apps = any(map(options.get, _APPS_OPTIONS))
     live = bool(options.get("live"))

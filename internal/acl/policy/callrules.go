@@ -1,0 +1,111 @@
+package policy
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// A rule with the action call names people and pools. It shares the trie of the other rules, in which a
+// user is us::ID::*, and an end user sv::SERVICE::DIGEST. An end user's name can have any character, so
+// only its digest is a valid segment.
+
+// maxEndUser is the length of an end user's name, in bytes.
+const maxEndUser = 256
+
+// agent is a workspace and an implementation. In a rule, each may be *.
+type agent struct{ workspace, implementation string }
+
+// segmentsOf returns the name of a person in the trie.
+func segmentsOf(who acl.Person) [3]string {
+	switch {
+	case who.Service == "":
+		return [3]string{"us", who.Name, "*"}
+	case who.Name == "*":
+		return [3]string{"sv", who.Service, "*"}
+	}
+	digest := sha256.Sum256([]byte(who.Name))
+	return [3]string{"sv", who.Service, hex.EncodeToString(digest[:16])}
+}
+
+// parseCallRule checks the forms of a call rule's patterns, and returns its principal as the trie has it.
+// It rejects a narrower form, because a user could evade that with another window or address.
+func (r *Rule) parseCallRule() (principal string, err error) {
+	pool := strings.Split(r.Address, "::")
+	if len(pool) != 3 || pool[0] != "tb" {
+		return "", invalid("address", "is %.64q; a call rule names a pool, such as tb::shop::billing, which stands for all addresses of that agent", r.Address)
+	}
+	r.agent = agent{pool[1], pool[2]}
+	who := acl.PersonOf(r.Principal)
+	isUser := r.Principal == "us::"+who.Name+"::*"
+	isEndUser := who.Service != "" && r.Principal == "sv::"+who.Service+"#"+who.Name
+	switch {
+	case !isUser && !isEndUser:
+		return "", invalid("principal", "is %.64q; a call rule names all windows of a user, such as us::ann::*, or an end user, such as sv::web#ann", r.Principal)
+	case len(who.Name) > maxEndUser || !utf8.ValidString(who.Name):
+		return "", invalid("principal", "must have a name of at most %d bytes of UTF-8", maxEndUser)
+	case who.Name != "*" && strings.Contains(who.Name, "*"):
+		return "", invalid("principal", "is %.64q; * stands only for a whole name", r.Principal)
+	}
+	segments := segmentsOf(who)
+	return strings.Join(segments[:], "::"), nil
+}
+
+// DecideCall implements [acl.Rules]. It denies a broadcast if it denies any agent of that workspace.
+func (s *Set) DecideCall(who acl.Person, a address.Address) acl.Decision {
+	if len(s.reserved) == 0 {
+		return acl.Decision{Allowed: true}
+	}
+	person := segmentsOf(who)
+	if a.Prefix() != address.PrefixAllAgents {
+		return s.decideAgent(person[:], agent{a.Workspace(), a.Implementation()})
+	}
+	for named := range s.reserved {
+		d := s.decideAgent(person[:], agent{a.Workspace(), named.implementation})
+		if !d.Allowed {
+			return d
+		}
+	}
+	return acl.Decision{Allowed: true}
+}
+
+func (s *Set) decideAgent(person []string, to agent) acl.Decision {
+	effect := s.actions[acl.ActionCall].find([]string{"tb", to.workspace, to.implementation}, person, 0).effect()
+	switch {
+	case effect == acl.Deny:
+		return acl.Decision{Reason: acl.ReasonCallRule}
+	case effect == acl.NoEffect && s.isReserved(to):
+		return acl.Decision{Reason: acl.ReasonReserved}
+	}
+	return acl.Decision{Allowed: true}
+}
+
+// isReserved reports whether an allow rule with the action call matches an agent.
+func (s *Set) isReserved(a agent) bool {
+	return s.reserved[a] || s.reserved[agent{a.workspace, "*"}] || s.reserved[agent{"*", a.implementation}] || s.reserved[agent{"*", "*"}]
+}
+
+// callRulesFor lists the call rules that match a person and an address. If the agent is reserved for
+// others, it also lists the rules that name those.
+func (s *Set) callRulesFor(who acl.Person, a address.Address) (list []*Rule) {
+	if who == (acl.Person{}) || !acl.ReachesAgents(a) {
+		return nil
+	}
+	person := segmentsOf(who)
+	forOthers := s.DecideCall(who, a).Reason == acl.ReasonReserved
+	for _, r := range s.rules {
+		if r.action != acl.ActionCall || !fitsSegment(r.agent.workspace, a.Workspace()) {
+			continue
+		}
+		reached := a.Prefix() == address.PrefixAllAgents || fitsSegment(r.agent.implementation, a.Implementation())
+		concerned := r.principal.Match(strings.Join(person[:], "::")) || forOthers && r.effect == acl.Allow
+		if reached && concerned {
+			list = append(list, r)
+		}
+	}
+	return list
+}

@@ -1,0 +1,166 @@
+package task
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// A root call to an agent with a budget gets a [store.Budget], which all calls that are made for it inherit.
+// The store turns their reports of tokens into charges. A periodic job stops the roots that these have taken
+// over their limit, and only then settles them, so another gateway finishes what a dead one has begun.
+
+const (
+	budgetsEvery = 500 * time.Millisecond
+	// chargesPage is the number of charges that one transaction settles.
+	chargesPage = 500
+)
+
+// openBudget makes a new call without a link the root of a budget, if its agent has one.
+func (s *Service) openBudget(t *store.Task) {
+	if t.Link != "" || len(s.controls.Budgets(t.Queue())) == 0 {
+		return
+	}
+	spec := machine.SpecOf(t)
+	spec.Budget = &store.Budget{Root: t.ID, Caller: t.RootCaller, Implementation: t.Implementation, Target: t.Target}
+	t.Spec = spec.Encode()
+}
+
+// checkBudgets rejects a call whose root is over its budget, and a root whose caller has no tokens left today.
+func (s *Service) checkBudgets(ctx context.Context, t *store.Task) error {
+	budget := machine.BudgetOf(t)
+	if budget == nil || budget.Cleanup {
+		return nil
+	}
+	isRoot, isNew := budget.Root == t.ID, t.Rev == 0
+	if isRoot {
+		err := s.checkDailyBudget(ctx, t)
+		if err != nil || isNew {
+			return err
+		}
+	}
+	limit := s.controls.TokensPerCall(budget.Queue(t.Workspace))
+	if limit == 0 {
+		return nil
+	}
+	spent, err := s.o.Store.SpentByRoots(ctx, []string{budget.Root})
+	if err != nil || spent[budget.Root] <= limit {
+		return err
+	}
+	exceeded := overBudget(spent[budget.Root], limit)
+	if !isRoot {
+		// The parent's turn must end before it gets the error. Otherwise its journal would keep that for the retry.
+		err = s.stopRoot(ctx, budget.Root, t.RootID, exceeded)
+		if err != nil {
+			return err
+		}
+	}
+	return exceeded
+}
+
+func overBudget(spent, limit int64) *wireerr.Error {
+	return wireerr.New(wireerr.BudgetExceeded, "the request has used %d model tokens; its budget is %d", spent, limit)
+}
+
+func (s *Service) checkDailyBudget(ctx context.Context, root *store.Task) error {
+	today := store.DayOf(s.o.Now().UnixMilli())
+	for _, control := range s.controls.Budgets(root.Queue()) {
+		if control.TokensPerCallerDay == 0 {
+			continue
+		}
+		byTarget, err := s.o.Store.SpentByCaller(ctx, root.RootCaller, root.Pool(), today)
+		if err != nil {
+			return err
+		}
+		var spent int64
+		for target, tokens := range byTarget {
+			if control.Covers(target) {
+				spent += tokens
+			}
+		}
+		if spent >= control.TokensPerCallerDay {
+			midnight := (today + 1).Start().Format(time.RFC3339)
+			return wireerr.New(wireerr.BudgetExceeded, "the caller has used %d model tokens today; its daily budget is %d, and resets at %s",
+				spent, control.TokensPerCallerDay, midnight).With("resets_at", midnight)
+		}
+	}
+	return nil
+}
+
+// sweepBudgets is settleCharges without a statement in a deployment that has no budget.
+func (s *Service) sweepBudgets(ctx context.Context) error {
+	if !s.controls.AnyBudget() {
+		return nil
+	}
+	return s.settleCharges(ctx)
+}
+
+// settleCharges checks and settles the pending charges.
+func (s *Service) settleCharges(ctx context.Context) error {
+	if err := s.controls.Await(ctx); err != nil {
+		return err
+	}
+	for {
+		charges, err := s.o.Store.PendingCharges(ctx, chargesPage)
+		if err != nil || len(charges) == 0 {
+			return err
+		}
+		err = s.stopExceeded(ctx, charges)
+		if err != nil {
+			return err
+		}
+		err = s.o.Store.SettleCharges(ctx, charges, store.DayOf(s.o.Now().UnixMilli()))
+		if err != nil || len(charges) < chargesPage {
+			return err
+		}
+	}
+}
+
+// stopExceeded stops those roots of some charges that are over their budget.
+func (s *Service) stopExceeded(ctx context.Context, charges []store.Charge) error {
+	byRoot := map[string]store.Charge{}
+	for _, charge := range charges {
+		byRoot[charge.Root] = charge
+	}
+	spent, err := s.o.Store.SpentByRoots(ctx, slices.Collect(maps.Keys(byRoot)))
+	if err != nil {
+		return err
+	}
+	for root, charge := range byRoot {
+		limit := s.controls.TokensPerCall(charge.Queue(charge.Workspace))
+		if limit > 0 && spent[root] > limit {
+			err = errors.Join(err, s.stopRoot(ctx, root, charge.RootID, overBudget(spent[root], limit)))
+		}
+	}
+	return err
+}
+
+// stopRoot fails a root call unless it has ended, and cancels the calls that are made for it. group is their
+// [store.Task.RootID]. It works from the top down, so that no handler acts on the cancellation of its child.
+func (s *Service) stopRoot(ctx context.Context, root, group string, cause *wireerr.Error) error {
+	_, err := s.Change(ctx, root, machine.Command{Event: machine.Fail, Reason: cause.Error()})
+	if err != nil && !machine.LostRace(err) {
+		return err
+	}
+	var levels [machine.MaxAncestors + 1][]store.Task
+	err = s.EachPage(ctx, store.TaskFilter{RootIDs: []string{group}, Active: true}, func(calls []store.Task) error {
+		for _, call := range calls {
+			spec := machine.SpecOf(&call)
+			if spec.Budget != nil && spec.Budget.Root == root && !spec.Budget.Cleanup {
+				depth := len(spec.Ancestors)
+				levels[depth] = append(levels[depth], call)
+			}
+		}
+		return nil
+	})
+	for depth := 0; depth < len(levels) && err == nil; depth++ {
+		_, err = s.endAll(ctx, levels[depth], machine.Command{Event: machine.Cancel, Reason: cause.Error()})
+	}
+	return err
+}

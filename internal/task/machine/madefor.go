@@ -1,0 +1,52 @@
+package machine
+
+import (
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// MadeFor returns the user or end user whose call rules apply to a call, in the form of an owner, or "".
+func MadeFor(t *store.Task) string {
+	switch {
+	case isPerson(t.RootCaller):
+		return t.RootCaller
+	case t.Grant.SubjectType == acl.User.String():
+		return OwnerOfUser(t.Grant.SubjectID)
+	case strings.Contains(t.Spec, `"made_for":`):
+		return SpecOf(t).MadeFor
+	}
+	return ""
+}
+
+// BudgetOf returns [Spec.Budget]. It decodes no spec that has none.
+func BudgetOf(t *store.Task) *store.Budget {
+	if !strings.HasPrefix(t.Spec, `{"budget":`) {
+		return nil
+	}
+	return SpecOf(t).Budget
+}
+
+// Inherit puts the new call t, which has this spec, under the call rules and the budget of its parent.
+func (s *Spec) Inherit(t, parent *store.Task) {
+	if person := MadeFor(parent); person != t.RootCaller {
+		s.MadeFor = person
+	}
+	s.Budget = BudgetOf(parent)
+	if s.Budget != nil {
+		s.Budget.Cleanup = s.Budget.Cleanup || s.AfterEnd
+		t.RootID = parent.RootID // by which the budget finds the calls to cancel
+	}
+}
+
+// CheckCallRules denies a call whose agent the call rules deny to the person for whom it is made.
+func (m *Machine) CheckCallRules(t *store.Task) *wireerr.Error {
+	to, _ := WorkerAddress(t) // every call has one
+	d := acl.DecideFor(acl.PersonOf(MadeFor(t)), to, m.Rules)
+	if !d.Allowed {
+		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(nil, to))
+	}
+	return nil
+}
