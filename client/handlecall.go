@@ -57,6 +57,9 @@ type Call struct {
 	// whom a service made the root; see [WithEndUser]. Either may be empty, and neither gives
 	// any rights.
 	User, EndUser string
+	// RootCaller is who has made the root: a user's id, an end user such as "sv::web#ann", or another
+	// principal. [AskApprovers] takes the first two. Gateways before 0.6.0 leave it empty.
+	RootCaller string
 	// ParentID is the call whose handler made this one, or "".
 	ParentID string
 	// ParentStatus is how the parent has ended, in a call that it made with [AfterEnd].
@@ -86,7 +89,7 @@ func (c *Client) handlerCall(ctx context.Context) *Call {
 func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 	info := a.GetCall()
 	call := &Call{
-		User: info.GetUser(), EndUser: info.GetEndUser(), ParentID: info.GetParentId(), Traceparent: info.GetTraceparent(),
+		User: info.GetUser(), EndUser: info.GetEndUser(), RootCaller: info.GetRootCaller(), ParentID: info.GetParentId(), Traceparent: info.GetTraceparent(),
 		Deadline: timeOfMS(info.GetDeadlineAtMs()), ConversationScope: info.GetConversationScope(), ParentStatus: statusOf(info.GetParentStatus()), turn: t,
 		ID: a.GetTaskId(), Caller: info.GetCaller(), ContextID: info.GetContextId(), Attempt: int(a.GetAttempt()), Metadata: a.GetMetadata(),
 		Data: a.GetPayload(), MediaType: info.GetMediaType(), c: c, out: newOutput(c, a.GetTaskId(), a.GetTurn()),

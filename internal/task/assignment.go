@@ -53,6 +53,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.Traceparent = cmp.Or(s.traces.Traceparent(t), spec.Traceparent)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))
+	a.RootCaller = machine.RootCallerOf(t)
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts

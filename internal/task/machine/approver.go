@@ -25,6 +25,9 @@ func (a Actor) Person() string {
 // CallerOf returns who asks for an approval; see aether.v1.OpenQuestion.caller.
 func CallerOf(t *store.Task) string { return nameOf(cmp.Or(servedCaller(t), t.Creator)) }
 
+// RootCallerOf returns the verified caller at the root of a call's tree; see aether.v1.CallAssignment.root_caller.
+func RootCallerOf(t *store.Task) string { return nameOf(cmp.Or(t.RootCaller, t.Owner, t.Creator)) }
+
 // nameOf returns the id of an owner that is a user, and any other owner unchanged.
 func nameOf(owner string) string {
 	if rest, isUser := strings.CutPrefix(owner, "us::"); isUser {
