@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/api/mcp"
 	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -36,8 +36,8 @@ func mcpMetadata(cfg *config.Config) mcp.Metadata {
 type connectors struct{ routes *Routes }
 
 // RoundTrip implements [mcp.Connectors]. It charges no account, because the frontend has done so.
-func (c connectors) RoundTrip(from *acl.Principal, to address.Address, r *http.Request, mayGrow func(int) bool) (*http.Response, error) {
-	return c.routes.core.Load().Proxy.RoundTrip(proxy.Caller{Principal: from, MayGrow: mayGrow}, to.String(), r)
+func (c connectors) RoundTrip(from *httpapi.Caller, to address.Address, r *http.Request, mayGrow func(int) bool) (*http.Response, error) {
+	return c.routes.core.Load().Proxy.RoundTrip(proxy.Caller{Principal: &from.Principal, Person: from.Person(), MayGrow: mayGrow}, to.String(), r)
 }
 
 // LaunchAndWait implements [mcp.Connectors].

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -24,7 +23,7 @@ import (
 type Connectors interface {
 	// RoundTrip makes one call over the HTTP proxy. Its own errors are [*httpcall.Error]s.
 	// mayGrow is [httpcall.Options.MayGrow].
-	RoundTrip(from *acl.Principal, to address.Address, r *http.Request, mayGrow func(int) bool) (*http.Response, error)
+	RoundTrip(from *httpapi.Caller, to address.Address, r *http.Request, mayGrow func(int) bool) (*http.Response, error)
 	// LaunchAndWait launches a connector if it is offline, and waits until it has connected.
 	LaunchAndWait(ctx context.Context, a address.Address, caller string) error
 }
@@ -134,7 +133,7 @@ func (h *Handler) send(r *http.Request, body joinedBody, to address.Address) (*h
 		out.Header.Set(name, value)
 	}
 	grown := 0
-	return h.connectors.RoundTrip(&c.Principal, to, out, func(bytes int) bool {
+	return h.connectors.RoundTrip(c, to, out, func(bytes int) bool {
 		if grown+bytes > maxWindowGrowth || httpapi.Keep(out.Context(), int64(bytes)) != nil {
 			return false
 		}

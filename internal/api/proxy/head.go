@@ -113,7 +113,7 @@ const readWrite = "20"
 
 // stamp replaces a request's identity headers and its authorization. authority is the checked grant,
 // or nil if the caller acts for itself.
-func stamp(m *aetherv1.ProxyHttpRequest, p *acl.Principal, workspace string, authority *aetherv1.AuthorizationContext) {
+func stamp(m *aetherv1.ProxyHttpRequest, p *acl.Principal, person, workspace string, authority *aetherv1.AuthorizationContext) {
 	h := make(map[string]string, len(m.GetHeaders())+12)
 	for name, value := range m.GetHeaders() {
 		if !reserved(name) {
@@ -129,7 +129,9 @@ func stamp(m *aetherv1.ProxyHttpRequest, p *acl.Principal, workspace string, aut
 	id, kind := p.Name(), principalTypes[p.Kind.String()]
 	if p.Kind == acl.User {
 		id = p.Address.UserID()
+		person = id
 	}
+	set(httpcall.UserHeader, person)
 	h["x-aether-actor-topic"], h[httpcall.CallerHeader] = p.Name(), p.Name()
 	h["X-Auth-Actor-ID"], h["X-Auth-Actor-Type"] = id, kind
 	set("X-Auth-Tenant-ID", workspace)

@@ -19,6 +19,8 @@ import (
 // Caller is the authenticated principal that makes a call.
 type Caller struct {
 	Principal *acl.Principal
+	// Person is the value of [httpcall.UserHeader]. A user needs none.
+	Person string
 	// Session is the id of its session; empty if it has none.
 	Session string
 	// Account is charged one message per call; nil charges nothing.
@@ -38,6 +40,7 @@ type request struct {
 	call      *call
 	frame     *aetherv1.ProxyHttpRequest
 	from      acl.Principal
+	person    string
 	session   string
 	workspace string // in which the caller acts; may be empty
 	// The target is either an address, or any instance of a service.
@@ -48,7 +51,7 @@ type request struct {
 // Request starts a call or refuses it, without blocking. It takes m over.
 func (p *Port) Request(from Caller, m *aetherv1.ProxyHttpRequest) {
 	r := p.r
-	q := &request{frame: m, from: *from.Principal, session: from.Session}
+	q := &request{frame: m, from: *from.Principal, person: from.Person, session: from.Session}
 	err := q.check(from.Account)
 	r.mu.Lock()
 	if err == nil {
@@ -157,7 +160,7 @@ func (r *Service) route(ctx context.Context, q *request, wait bool) *httpcall.Er
 		return err
 	}
 	m := q.frame
-	stamp(m, &q.from, q.workspace, authority)
+	stamp(m, &q.from, q.person, q.workspace, authority)
 	m.TargetTopic = to.String()
 	m.ProxyChainDepth++
 	if entry, ok := r.o.Network.Lookup(m.TargetTopic); ok && entry.Instance != r.o.Network.Self().ID {

@@ -28,6 +28,9 @@ const (
 // CallerHeader is the request header in which the gateway names the verified caller.
 const CallerHeader = "X-Aether-Caller-Topic"
 
+// UserHeader names the person for whom the caller acts: a user's id, or an end user such as sv::web#ann.
+const UserHeader = "X-Aether-User"
+
 // maxHandlers bounds the running handlers, including those of cancelled calls. An endpoint refuses
 // further calls.
 const maxHandlers = 8192
