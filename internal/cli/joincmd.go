@@ -50,7 +50,10 @@ func (c *joinCmd) protocol() (joinProtocol, error) {
 	if err := c.joinMCPFlags.check(c); err != nil {
 		return joinProtocol{}, err
 	}
+	policy, err := c.policy()
 	switch {
+	case err != nil:
+		return joinProtocol{}, err
 	case c.A2A != "":
 		return c.protocolAt(c.A2A)
 	case c.PublicCard || c.A2ATokenFile != "":
@@ -59,9 +62,9 @@ func (c *joinCmd) protocol() (joinProtocol, error) {
 		kinds := []address.Prefix{address.PrefixService, address.PrefixAgent, address.PrefixUniqueTask}
 		return joinProtocol{flag: "--http", connector: join.HTTP{}, url: c.HTTP, kinds: kinds}, nil
 	case c.MCP != "":
-		return joinMCP("--mcp", &mcpjoin.HTTP{}, c.MCP), nil
+		return joinMCP("--mcp", &mcpjoin.HTTP{Policy: policy}, c.MCP), nil
 	case c.MCPStdio:
-		return joinMCP("--mcp-stdio", &mcpjoin.Stdio{MaxCallers: c.maxCallers()}, ""), nil
+		return joinMCP("--mcp-stdio", &mcpjoin.Stdio{MaxCallers: c.maxCallers(), Policy: policy}, ""), nil
 	}
 	return joinProtocol{}, usagef("specify the server's protocol, such as --http URL")
 }

@@ -1,9 +1,15 @@
 package cli
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/connector/join"
+	"github.com/aether-gateway/gateway/internal/connector/mcpjoin"
 	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -12,8 +18,12 @@ const defaultMaxCallers = 16
 
 type joinMCPFlags struct {
 	MCPTokenFile string `name:"mcp-token-file" placeholder:"FILE" help:"With --mcp: a file with the bearer token that the server requires."`
-	PerCaller    bool   `help:"With --mcp-stdio: give each caller a process of its own, which stops after --idle."`
+	PerCaller    bool   `help:"With --mcp-stdio: give each user, end user or other caller a process of its own, which stops after --idle."`
 	MaxCallers   *int   `placeholder:"N" help:"With --per-caller: the most callers at once (default: 16)."`
+
+	Tools           []string `sep:"none" placeholder:"TOOL,..." help:"Offer only these tools of an MCP server, and deny all others."`
+	Approve         []string `sep:"none" placeholder:"TOOL=APPROVER,..." help:"Run this tool only after one of these people approves: a user's id, an end user such as sv::web#maria, or the word user for the person who made the request. Repeatable."`
+	ApprovalTimeout string   `placeholder:"DURATION" help:"With --approve: how long a tool call waits for its approval (default: 7d)."`
 }
 
 func (f *joinMCPFlags) check(c *joinCmd) error {
@@ -24,8 +34,42 @@ func (f *joinMCPFlags) check(c *joinCmd) error {
 		return usagef("--per-caller needs --mcp-stdio")
 	case f.MaxCallers != nil && (!f.PerCaller || *f.MaxCallers < 1):
 		return usagef("--max-callers needs --per-caller and a positive number")
+	case len(f.Tools)+len(f.Approve) > 0 && c.MCP == "" && !c.MCPStdio:
+		return usagef("--tools and --approve need --mcp or --mcp-stdio")
 	}
 	return nil
+}
+
+// policy parses the flags that restrict the tools. An empty value is an error, and never means all tools.
+func (f *joinMCPFlags) policy() (p mcpjoin.Policy, err error) {
+	for _, list := range f.Tools {
+		p.Tools = append(p.Tools, strings.Split(list, ",")...)
+	}
+	if slices.Contains(p.Tools, "") {
+		return p, usagef("--tools has an empty name")
+	}
+	p.Approvers = map[string][]string{}
+	for _, gate := range f.Approve {
+		tool, list, _ := strings.Cut(gate, "=")
+		for approver := range strings.SplitSeq(list, ",") {
+			_, isUser := address.ParseUser("us::" + approver)
+			isSecondTool := isUser && strings.Contains(approver, "=") // as an approver, it would leave that tool open
+			if isSecondTool || !isUser && !machine.IsEndUser(approver) {
+				return p, usagef("--approve %q: expected one tool and its approvers, such as refund=maria, refund=sv::web#maria or refund=user", gate)
+			}
+			p.Approvers[tool] = append(p.Approvers[tool], approver)
+		}
+		if p.Tools != nil && !slices.Contains(p.Tools, tool) {
+			return p, usagef("--approve names the tool %q, which --tools hides", tool)
+		}
+	}
+	if f.ApprovalTimeout != "" {
+		p.ApprovalTimeout, err = config.ParseDuration(f.ApprovalTimeout)
+		if err != nil || p.ApprovalTimeout <= 0 || len(f.Approve) == 0 {
+			return p, usagef("--approval-timeout needs --approve and a positive duration, such as 24h")
+		}
+	}
+	return p, nil
 }
 
 // maxCallers returns [mcpjoin.Stdio.MaxCallers].

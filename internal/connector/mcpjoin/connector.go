@@ -1,6 +1,6 @@
 // Package mcpjoin has the connectors of `gateway join --mcp` and `--mcp-stdio`. Both serve MCP over
 // the HTTP proxy, announce the server's catalog in their card, and answer from it while the server's
-// command is stopped.
+// command is stopped. They also serve calls, each of which uses one tool. A [Policy] holds on both paths.
 package mcpjoin
 
 import (
@@ -35,9 +35,9 @@ const (
 // HTTP joins a server that speaks MCP over HTTP. It passes each exchange on, and keeps each caller to
 // its own sessions. The zero value is ready to use.
 type HTTP struct {
-	join.HTTP
+	Policy Policy
 
-	server *join.Server
+	tools  *toolbox
 	owners *owners
 	relay  *relay // set in place of owners for a server of the HTTP+SSE transport
 }
@@ -51,13 +51,18 @@ func (h *HTTP) Prepare(ctx context.Context, server *join.Server, o *client.Optio
 		return err
 	}
 	defer release()
+	h.tools = &toolbox{policy: h.Policy, server: server}
 	next := join.Forward(server)
 	stored, err := readCatalog(ctx, server, next)
 	if err != nil {
 		return h.prepareSSE(ctx, server, o, err)
 	}
-	o.Card = cardOf(stored)
-	h.server, h.owners = server, &owners{next: newHandler(stored, server, next), ready: make(chan struct{})}
+	h.tools.stored, h.tools.handler = stored, newHandler(stored, server, next)
+	err = h.tools.prepare(ctx, o, forwardCost)
+	if err != nil {
+		return err
+	}
+	h.owners = &owners{next: o.HTTPHandler, ready: make(chan struct{})}
 	o.HTTPHandler = h.owners
 	return nil
 }
@@ -76,7 +81,7 @@ func (h *HTTP) prepareSSE(ctx context.Context, server *join.Server, o *client.Op
 	h.relay = sseRelay(server)
 	defer h.relay.seats.shared.server.Stop()
 	server.Logger().Info("the server speaks the HTTP+SSE transport; each caller gets a session of its own")
-	return h.relay.prepare(ctx, o)
+	return h.relay.prepare(ctx, h.tools, o)
 }
 
 // Serve implements [join.Connector].
@@ -84,9 +89,9 @@ func (h *HTTP) Serve(ctx context.Context, c *client.Client, ready func()) error 
 	if h.relay != nil {
 		defer h.relay.close()
 	} else {
-		h.owners.loadKey(ctx, c.Keys(client.KeySpace{Scope: client.ScopeWorkspaceExclusive}), h.server.Logger())
+		h.owners.loadKey(ctx, c.Keys(client.KeySpace{Scope: client.ScopeWorkspaceExclusive}), h.tools.server.Logger())
 	}
-	return h.HTTP.Serve(ctx, c, ready)
+	return h.tools.serve(ctx, c, ready)
 }
 
 // readCatalog reads the catalog of the running server behind next.

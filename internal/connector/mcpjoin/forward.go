@@ -50,7 +50,7 @@ func (x exchange) inRevision(result object) object {
 
 // paramsFor returns the request's parameters in the form of the link's revision.
 func (x exchange) paramsFor(l *link) object {
-	meta := x.request.Params.child("_meta").with(callerKey, x.host.caller)
+	meta := x.request.Params.child("_meta").with(callerKey, x.host.caller).with(userKey, x.host.person)
 	switch {
 	case !l.modern:
 		meta = meta.without(metaVersion, metaCapabilities, metaClient, metaLevel)
@@ -72,7 +72,7 @@ func (x exchange) forward(ctx context.Context) (object, error) {
 	}
 	defer release()
 	method, params := x.request.Method, x.paramsFor(l)
-	if x.host.modern && method == "tools/call" {
+	if x.host.modern && method == methodCallTool {
 		if e := checkParams(x.http.Header, l.schemaOf(ctx, params.text("name")), params.child("arguments")); e != nil {
 			return nil, e
 		}
@@ -83,7 +83,7 @@ func (x exchange) forward(ctx context.Context) (object, error) {
 	if x.host.level != "" {
 		l.enableLog(ctx)
 	}
-	if method == "tools/call" && !l.modern && x.hub.hasSubscriber(l.owner) {
+	if method == methodCallTool && !l.modern && x.hub.hasSubscriber(l.owner) {
 		l.watchLists()
 	}
 	for range maxRounds {
@@ -118,7 +118,7 @@ func (x exchange) follow(ctx context.Context, l *link, c *call) (object, error) 
 		switch {
 		case err != nil || d.Method == "":
 			l.close(c)
-			if x.request.Method == "tools/call" && x.hub.hasSubscriber(l.owner) {
+			if x.request.Method == methodCallTool && x.hub.hasSubscriber(l.owner) {
 				l.recheckLists()
 			}
 			x.hub.abandon(c.inbox)

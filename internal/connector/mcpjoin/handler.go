@@ -42,7 +42,7 @@ type session struct {
 }
 
 func newHandler(stored *catalog.Catalog, server *join.Server, next http.Handler) http.Handler {
-	return admitting(&handler{stored: stored, server: server, next: next, sessions: fifo.New[sessionKey, *session](maxSessions)}, forwardCost)
+	return &handler{stored: stored, server: server, next: next, sessions: fifo.New[sessionKey, *session](maxSessions)}
 }
 
 func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {

@@ -3,6 +3,7 @@ package mcpjoin
 import (
 	"encoding/base64"
 	"encoding/json"
+	"maps"
 	"net/http"
 	"slices"
 	"strconv"
@@ -51,20 +52,41 @@ func checkRevision(h http.Header, m message) (isModern bool, _ *rpcError) {
 
 // checkParams compares the Mcp-Param headers with the arguments that a tool's schema marks.
 func checkParams(h http.Header, schema, arguments object) *rpcError {
-	properties := schema.child("properties")
-	for name := range properties {
-		property := properties.child(name)
-		if header := property.text("x-mcp-header"); header != "" {
-			if e := checkHeader(h, "Mcp-Param-"+header, arguments[name]); e != nil {
-				return e
-			}
-		} else if property["properties"] != nil {
-			if e := checkParams(h, property, arguments.child(name)); e != nil {
-				return e
-			}
+	for name, value := range markedParams(schema, arguments) {
+		if e := checkHeader(h, name, value); e != nil {
+			return e
 		}
 	}
 	return nil
+}
+
+// markedParams returns the arguments that a tool's schema marks, by the name of their header.
+func markedParams(schema, arguments object) object {
+	marked, properties := object{}, schema.child("properties")
+	for name := range properties {
+		property := properties.child(name)
+		if header := property.text("x-mcp-header"); header != "" {
+			marked["Mcp-Param-"+header] = arguments[name]
+		} else {
+			maps.Copy(marked, markedParams(property, arguments.child(name)))
+		}
+	}
+	return marked
+}
+
+// setHeader sets the header that [checkHeader] accepts for a value.
+func setHeader(h http.Header, name string, value json.RawMessage) {
+	var decoded any
+	_ = json.Unmarshal(value, &decoded) // it stays nil for an absent value
+	switch text := decoded.(type) {
+	case bool, float64:
+		h.Set(name, string(value))
+	case string:
+		if strings.ContainsFunc(text, func(r rune) bool { return r <= ' ' || r > '~' || r == '=' }) {
+			text = "=?base64?" + base64.StdEncoding.EncodeToString([]byte(text)) + "?="
+		}
+		h.Set(name, text)
+	}
 }
 
 // checkHeader compares a header with a JSON value. An absent value or null needs an absent header.

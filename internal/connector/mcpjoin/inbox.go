@@ -15,6 +15,7 @@ var logLevels = []string{"debug", "info", "notice", "warning", "error", "critica
 // host describes the sender of a request. The zero value is the connector itself.
 type host struct {
 	owner, caller string
+	person        string // a user's id or an end user; may be empty
 	session       string // a digest of the owner and the session's id
 	modern        bool
 	capabilities  object

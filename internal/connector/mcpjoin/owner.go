@@ -27,9 +27,21 @@ const (
 	keyTimeout     = 10 * time.Second
 )
 
+// userPrefix begins the owner who is a user.
+const userPrefix = "us::"
+
+// isEndUser reports whether a name has the form sv::web#ann. No address and no user's id contains '#'.
+func isEndUser(name string) bool { return strings.Contains(name, "#") }
+
+// ownerKey holds the owner in the context of a request that the connector makes for a call.
+type ownerKey struct{}
+
 // ownerOf returns the owner of the sessions that a request begins: its caller, and the principal for
 // which that acts under a grant.
 func ownerOf(r *http.Request) string {
+	if owner, ok := r.Context().Value(ownerKey{}).(string); ok {
+		return owner
+	}
 	owner := address.Owner(r.Header.Get(client.HTTPCallerHeader))
 	if subject := r.Header.Get("X-Auth-Subject-Id"); subject != "" {
 		return fmt.Sprintf("%s for %s %s", owner, r.Header.Get("X-Auth-Subject-Type"), subject)

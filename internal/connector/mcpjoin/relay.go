@@ -27,6 +27,8 @@ const heartbeat = 10 * time.Second
 type relay struct {
 	hub   *hub
 	seats *seats
+	// separatesEndUsers makes each end user of a service a caller of its own.
+	separatesEndUsers bool
 	// about is the server's handshake, and stored its catalog. Both are set before the first host calls.
 	about  object
 	stored *catalog.Catalog
@@ -57,12 +59,16 @@ func (y *relay) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	x := exchange{relay: y, http: r, out: &stream{w: w, long: spoolsOf(r.Context())}}
 	id := r.Header.Get(catalog.SessionHeader)
 	session, hasSession := catalog.ParseDeferred(id)
-	x.host = host{owner: ownerOf(r), caller: r.Header.Get(client.HTTPCallerHeader), session: digest(ownerOf(r) + " " + id)}
+	x.host = host{owner: ownerOf(r), caller: r.Header.Get(client.HTTPCallerHeader), person: r.Header.Get(httpcall.UserHeader)}
+	if y.separatesEndUsers && isEndUser(x.host.person) {
+		x.host.owner = x.host.person // the end users of a service may still share a session's id
+	}
+	x.host.session = digest(x.host.owner + " " + id)
 	_ = json.Unmarshal(session.Capabilities(), &x.host.capabilities) // a host may have none
 	settings := y.hub.settings(x.host.session)
 	x.host.level = settings.level
 	switch {
-	case id != "" && (!hasSession || !session.BelongsTo(x.host.owner) || settings.ended):
+	case id != "" && (!hasSession || !session.BelongsTo(ownerOf(r)) || settings.ended):
 		catalog.NoSession(w)
 	case r.Method == http.MethodPost:
 		x.post()
@@ -191,7 +197,7 @@ func (x exchange) dispatch(ctx context.Context) (object, error) {
 	params := x.request.Params
 	switch method := x.request.Method; {
 	case method == "initialize":
-		x.out.w.Header().Set(catalog.SessionHeader, catalog.NewDeferred(params, x.host.owner))
+		x.out.w.Header().Set(catalog.SessionHeader, catalog.NewDeferred(params, ownerOf(x.http)))
 		version := params.text("protocolVersion")
 		if !slices.Contains(revisions[1:], version) {
 			version = legacy

@@ -30,8 +30,9 @@ const (
 	metaLevel        = metaPrefix + "logLevel"
 	metaSubscription = metaPrefix + "subscriptionId"
 	metaTask         = metaPrefix + "related-task"
-	// callerKey holds the verified caller.
+	// callerKey holds the verified caller, and userKey the person for whom it acts.
 	callerKey = "aether/caller"
+	userKey   = "aether/user"
 )
 
 // JSON-RPC error codes.
@@ -46,6 +47,8 @@ const (
 )
 
 const (
+	methodCallTool  = "tools/call"
+	methodListTools = "tools/list"
 	methodCancelled = "notifications/cancelled"
 	methodLog       = "notifications/message"
 	methodUpdated   = "notifications/resources/updated"
@@ -89,6 +92,9 @@ func (m message) line() []byte {
 
 // object is a JSON object. Its methods do not change it.
 type object map[string]json.RawMessage
+
+// objectOf decodes an object. It returns nil for any other JSON.
+func objectOf(raw json.RawMessage) object { return object{"": raw}.child("") }
 
 // with returns a copy that has one more member.
 func (o object) with(name string, value any) object {

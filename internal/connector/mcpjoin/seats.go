@@ -2,6 +2,7 @@ package mcpjoin
 
 import (
 	"context"
+	"errors"
 	"io"
 	"log/slog"
 	"sync"
@@ -10,6 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/connector/join"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
 )
+
+var errSeatsTaken = errors.New("all seats are taken")
 
 // seat is a server that starts on demand, and the link to its latest run.
 type seat struct {
@@ -123,7 +126,7 @@ func (p *seats) acquire(ctx context.Context, h host) (_ *link, release func(), e
 	if s == nil {
 		full := errorf(catalog.CodeServer, "%d other callers use the server, which is the connector's --max-callers; retry when one is idle", p.limit)
 		full.Data = encode(map[string]string{"code": "ERR_UNAVAILABLE"})
-		return nil, nil, full
+		return nil, nil, errors.Join(errSeatsTaken, full)
 	}
 	if s != p.shared {
 		s.preferModern.Store(h.modern)

@@ -48,7 +48,8 @@ func dialSSE(start, life context.Context, server *join.Server, owner string) (in
 	life, end := context.WithCancel(life)
 	defer context.AfterFunc(start, end)()
 	p := &poster{ctx: life, end: end, transport: server.Transport(), header: http.Header{}}
-	if caller, _, _ := strings.Cut(owner, " "); caller != "" {
+	name, _, _ := strings.Cut(owner, "#")
+	if caller, _, _ := strings.Cut(name, " "); caller != "" {
 		p.header.Set(client.HTTPCallerHeader, caller)
 	}
 	response, err := p.do(http.MethodGet, server.URL(), http.NoBody, 0) //nolint:bodyclose // closed when life ends

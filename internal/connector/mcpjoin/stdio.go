@@ -15,8 +15,10 @@ type Stdio struct {
 	// MaxCallers gives each caller a process of its own, and bounds their number. With 0, all callers
 	// share one process.
 	MaxCallers int
+	Policy     Policy
 
 	relay *relay
+	tools *toolbox
 }
 
 var _ join.StdioConnector = (*Stdio)(nil)
@@ -29,7 +31,9 @@ func (s *Stdio) Prepare(ctx context.Context, server *join.Server, o *client.Opti
 			return s.attach(ctx, own, owner, stdin, stdout)
 		})
 	}}
-	if err := s.relay.prepare(ctx, o); err != nil {
+	s.relay.separatesEndUsers = s.MaxCallers > 0
+	s.tools = &toolbox{policy: s.Policy, server: server}
+	if err := s.relay.prepare(ctx, s.tools, o); err != nil {
 		return err
 	}
 	if s.MaxCallers == 0 {
@@ -56,11 +60,11 @@ func (s *Stdio) attach(ctx context.Context, to *seat, owner string, stdin io.Wri
 // Serve implements [join.Connector].
 func (s *Stdio) Serve(ctx context.Context, c *client.Client, ready func()) error {
 	defer s.relay.close()
-	return join.HTTP{}.Serve(ctx, c, ready)
+	return s.tools.serve(ctx, c, ready)
 }
 
-// prepare reads the handshake and the catalog from the shared seat, and sets the card and the handler.
-func (y *relay) prepare(ctx context.Context, o *client.Options) error {
+// prepare reads the handshake and the catalog from the shared seat, and prepares the tools.
+func (y *relay) prepare(ctx context.Context, tools *toolbox, o *client.Options) error {
 	l, release, err := y.seats.acquire(ctx, host{})
 	if err != nil {
 		return err
@@ -70,6 +74,6 @@ func (y *relay) prepare(ctx context.Context, o *client.Options) error {
 	if y.stored, err = readCatalog(ctx, y.seats.shared.server, y); err != nil {
 		return err
 	}
-	o.Card, o.HTTPHandler = cardOf(y.stored), admitting(y, relayCost)
-	return nil
+	tools.seats, tools.stored, tools.handler = y.seats, y.stored, y
+	return tools.prepare(ctx, o, relayCost)
 }

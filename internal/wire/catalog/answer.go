@@ -29,13 +29,7 @@ type message struct {
 	Method  string          `json:"method,omitempty"`
 	Params  object          `json:"params,omitempty"`
 	Result  json.RawMessage `json:"result,omitempty"`
-	Error   *rpcError       `json:"error,omitempty"`
-}
-
-type rpcError struct {
-	Code    int             `json:"code"`
-	Message string          `json:"message"`
-	Data    json.RawMessage `json:"data,omitempty"`
+	Error   *ResponseError  `json:"error,omitempty"`
 }
 
 func write(w http.ResponseWriter, status int, response []byte) {
@@ -54,7 +48,7 @@ func Failure(request []byte, cause, text string) (response []byte, isCall bool) 
 	if isCall = json.Unmarshal(request, &m) == nil && m.ID != nil && m.Method != ""; !isCall {
 		m.ID = encode(nil)
 	}
-	return encode(message{Version: "2.0", ID: m.ID, Error: &rpcError{Code: CodeServer, Message: text, Data: encode(map[string]string{"code": cause})}}), isCall
+	return encode(message{Version: "2.0", ID: m.ID, Error: &ResponseError{Code: CodeServer, Message: text, Data: encode(map[string]string{"code": cause})}}), isCall
 }
 
 // Fail writes a [Failure].
@@ -92,7 +86,7 @@ func (c *Catalog) Answer(w http.ResponseWriter, r *http.Request, body []byte, ow
 		result = c.legacyResult(w.Header(), &m, owner)
 	case len(c.Discover) == 0:
 		// Any error that the new revision does not define makes a client fall back to initialize.
-		failure := &rpcError{Code: codeInvalidRequest, Message: "the server needs initialize, of revision " + legacy + " or older"}
+		failure := &ResponseError{Code: codeInvalidRequest, Message: "the server needs initialize, of revision " + legacy + " or older"}
 		write(w, http.StatusBadRequest, encode(message{Version: "2.0", ID: m.ID, Error: failure}))
 		return true
 	case version == modern && r.Header.Get(methodHeader) == m.Method:

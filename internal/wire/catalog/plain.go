@@ -26,7 +26,7 @@ func JSONErrors(next http.Handler) http.Handler {
 			Fail(w, body, plain.status, cause, text)
 			return
 		}
-		failure := &rpcError{Code: codeParse, Message: text, Data: encode(map[string]string{"code": cause})}
+		failure := &ResponseError{Code: codeParse, Message: text, Data: encode(map[string]string{"code": cause})}
 		write(w, plain.status, encode(message{Version: "2.0", ID: encode(nil), Error: failure}))
 	})
 }

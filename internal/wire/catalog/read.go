@@ -3,6 +3,7 @@ package catalog
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -72,7 +73,7 @@ func Read(ctx context.Context, server http.Handler) (c *Catalog, omitted []error
 type probe struct {
 	server http.Handler
 	header http.Header // of each request
-	calls  int
+	lastID json.RawMessage
 }
 
 func (p *probe) initialize(ctx context.Context, params object) (object, error) {
@@ -111,8 +112,8 @@ func (p *probe) list(ctx context.Context, l list) ([]json.RawMessage, error) {
 }
 
 func (p *probe) call(ctx context.Context, method string, params object) (object, error) {
-	p.calls++
-	request := message{Version: "2.0", ID: encode(fmt.Sprint("join-", p.calls)), Method: method, Params: object{}}
+	p.lastID = encode("join-" + rand.Text()) // clients can share a session
+	request := message{Version: "2.0", ID: p.lastID, Method: method, Params: object{}}
 	maps.Copy(request.Params, params)
 	if p.header.Get(versionHeader) == modern {
 		request.Params["_meta"] = encode(map[string]any{
@@ -129,13 +130,16 @@ func (p *probe) call(ctx context.Context, method string, params object) (object,
 		switch {
 		case json.Unmarshal([]byte(text), &m) != nil || m.Method != "":
 		case m.Error != nil:
-			return nil, fmt.Errorf("%s: %.300s", method, m.Error.Message)
+			return nil, fmt.Errorf("%s: %.300w", method, m.Error)
 		case bytes.Equal(m.ID, request.ID) && json.Unmarshal(m.Result, &result) == nil && result != nil:
 			return result, nil
 		}
 	}
 	if ctx.Err() != nil {
 		return nil, fmt.Errorf("%s: %w", method, context.Cause(ctx))
+	}
+	if r.full {
+		return nil, fmt.Errorf("%s: the response has more than %d bytes", method, maxResponse)
 	}
 	return nil, fmt.Errorf("%s: HTTP status %d without a JSON-RPC response: %.200q", method, r.status, bytes.TrimSpace(r.body.Bytes()))
 }
@@ -166,6 +170,7 @@ type recorder struct {
 	header http.Header
 	status int
 	body   bytes.Buffer
+	full   bool
 }
 
 func (r *recorder) Header() http.Header    { return r.header }
@@ -174,6 +179,7 @@ func (r *recorder) Flush()                 {}
 
 func (r *recorder) Write(b []byte) (int, error) {
 	if r.body.Len()+len(b) > maxResponse {
+		r.full = true
 		return 0, errors.New("the response is too large")
 	}
 	return r.body.Write(b)

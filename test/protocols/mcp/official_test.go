@@ -46,6 +46,7 @@ func TestOfficialSoftware(t *testing.T) {
 		}
 	}
 	t.Run("JavaScript client", func(t *testing.T) { testJavaScriptClient(t, nodeProject(dir)) })
+	t.Run("tool calls", func(t *testing.T) { testStockTools(t, nodeProject(dir)) })
 	for revision, stateless := range map[string]string{legacy: "false", modern: "true"} {
 		t.Run("conformance "+revision, func(t *testing.T) {
 			t.Parallel()

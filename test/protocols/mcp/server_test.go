@@ -20,7 +20,7 @@ const serverArgument = "mcp-server"
 var serverTools = []string{"crash", "echo", "process", "slow", "whoami"}
 
 // serverCommand returns the command of a server. args are "stdio" or an address, and then the
-// options "sessions" and "legacy".
+// options "sessions", "sse", "legacy", "modern" and ledgerOption.
 func serverCommand(t *testing.T, args ...string) []string {
 	self, err := os.Executable()
 	must(t, err)
@@ -29,12 +29,22 @@ func serverCommand(t *testing.T, args ...string) []string {
 
 func runServer(args []string) {
 	server := newServer(slices.Contains(args, "legacy"))
+	if slices.Contains(args, "modern") {
+		server = newServerOf(modern)
+	}
+	if slices.Contains(args, ledgerOption) {
+		addShopTools(server, args[len(args)-1])
+	}
 	if args[0] == "stdio" {
 		fmt.Println("a greeting that is not MCP")
 		log.Println(server.Run(context.Background(), &sdk.StdioTransport{MaxLineLength: -1}))
 		return
 	}
-	log.Println((&http.Server{Addr: args[0], Handler: httpServer(server, slices.Contains(args, "sessions")), ReadHeaderTimeout: time.Minute}).ListenAndServe())
+	handler := httpServer(server, slices.Contains(args, "sessions"))
+	if slices.Contains(args, "sse") {
+		handler = sdk.NewSSEHandler(func(*http.Request) *sdk.Server { return server }, nil)
+	}
+	log.Println((&http.Server{Addr: args[0], Handler: handler, ReadHeaderTimeout: time.Minute}).ListenAndServe())
 }
 
 func httpServer(server *sdk.Server, sessions bool) http.Handler {
@@ -44,10 +54,15 @@ func httpServer(server *sdk.Server, sessions bool) http.Handler {
 }
 
 func newServer(onlyLegacy bool) *sdk.Server {
-	options := &sdk.ServerOptions{Instructions: "Test tools.", PageSize: 3}
 	if onlyLegacy {
-		options.SupportedProtocolVersions = []string{legacy}
+		return newServerOf(legacy)
 	}
+	return newServerOf()
+}
+
+// newServerOf returns a server of some revisions, or else of all.
+func newServerOf(revisions ...string) *sdk.Server {
+	options := &sdk.ServerOptions{Instructions: "Test tools.", PageSize: 3, SupportedProtocolVersions: revisions}
 	server := sdk.NewServer(&sdk.Implementation{Name: "test-server", Version: "1"}, options)
 	add := func(name string, run func(context.Context, *sdk.CallToolRequest) string) {
 		server.AddTool(&sdk.Tool{Name: name, InputSchema: map[string]any{"type": "object"}}, func(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToolResult, error) {

@@ -1,0 +1,66 @@
+package mcpjoin
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"unicode"
+	"unicode/utf16"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+)
+
+// runIfApproved asks the approvers. The gateway takes a reply from no other principal.
+func (u *toolUse) runIfApproved(ctx context.Context, approvers []string) (object, error) {
+	u.Arguments = unambiguous(u.Arguments)
+	question := fmt.Sprintf("Run the tool %s for %s?", visible(u.Name), visible(u.call.RootCaller))
+	text := question + " " + string(u.Arguments)
+	if len(text) > diagnostic.MaxReason {
+		text = fmt.Sprintf("%s Its arguments have %d bytes; read them in the question's data.", question, len(u.Arguments))
+	}
+	// The framework adapters ask in the same form, which chats show as a tool's approval.
+	data := map[string]any{"tool_call": object{"id": encode(u.call.ID), "name": encode(u.Name), "arguments": u.Arguments}, "reads_note": true}
+	options := []client.AskOption{client.AskData(data), client.AskChoices("approve", "deny"), client.AskApprovers(approvers...)}
+	if u.policy.ApprovalTimeout > 0 {
+		options = append(options, client.AskTimeout(u.policy.ApprovalTimeout))
+	}
+	reply, err := u.call.Ask(ctx, text, options...)
+	switch {
+	case client.CodeOf(err) == client.CodeQuestionExpired:
+		return outcome(outcomeExpired, "The tool did not run: no approver replied in time."), nil
+	case err != nil:
+		return nil, fmt.Errorf("the tool did not run, because the connector cannot ask for its approval: %w", err)
+	case reply.Text == "approve":
+		return u.runOnce(ctx, reply.By)
+	case reply.Note != "":
+		return outcome(outcomeDenied, "The tool did not run: %s denied it, and said: %s", reply.By, reply.Note), nil
+	}
+	return outcome(outcomeDenied, "The tool did not run: %s denied it.", reply.By), nil
+}
+
+// unambiguous returns valid JSON without duplicate members, so that the approver and the server read the same values.
+func unambiguous(arguments json.RawMessage) json.RawMessage {
+	var value any
+	decoder := json.NewDecoder(bytes.NewReader(arguments))
+	decoder.UseNumber()
+	_ = decoder.Decode(&value) // it is valid
+	return json.RawMessage(visible(string(encode(value))))
+}
+
+// visible escapes, as JSON does, the characters that could hide or reorder a question's text.
+func visible(text string) string {
+	var b strings.Builder
+	for _, r := range text {
+		if unicode.IsPrint(r) {
+			b.WriteRune(r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			fmt.Fprintf(&b, `\u%04x`, unit)
+		}
+	}
+	return b.String()
+}

@@ -1,0 +1,105 @@
+package mcpjoin
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/sync/semaphore"
+
+	"github.com/aether-gateway/gateway/client"
+)
+
+const (
+	// callConcurrency is how many calls the connector works on at once; further ones stay queued.
+	callConcurrency = 256
+	// markTimeout is how long a connector that stops waits for the marks that it is storing.
+	markTimeout = 5 * time.Second
+)
+
+// toolRequest is the request of a call. The SDKs send it, so its form must not change.
+type toolRequest struct {
+	List      bool            `json:"list"`
+	Name      string          `json:"name"`
+	Arguments json.RawMessage `json:"arguments"`
+}
+
+func parseToolRequest(data []byte) (r toolRequest, err error) {
+	decoder := json.NewDecoder(bytes.NewReader(data))
+	decoder.DisallowUnknownFields()
+	err = decoder.Decode(&r)
+	if r.Arguments == nil || string(r.Arguments) == "null" {
+		r.Arguments = encode(object{})
+	}
+	switch {
+	case err != nil, !json.Valid(data), !utf8.Valid(data), r.List == (r.Name != ""):
+		return r, errors.New(`this is an MCP server: use call.tool, or send {"name": TOOL, "arguments": {...}} or {"list": true}`)
+	case len(r.Name) > maxName || strings.ContainsFunc(r.Name, unicode.IsControl):
+		return r, fmt.Errorf("a tool's name has at most %d bytes, and no control characters", maxName)
+	case r.Arguments[0] != '{':
+		return r, errors.New("a tool's arguments must be a JSON object")
+	}
+	return r, nil
+}
+
+// serve answers calls until ctx ends. The running tools continue until the client is closed.
+func (t *toolbox) serve(ctx context.Context, c *client.Client, ready func()) error {
+	marking := semaphore.NewWeighted(callConcurrency)
+	answer := func(ctx context.Context, call *client.Call) error { return t.answer(ctx, call, marking) }
+	go func() { // it ends with the client
+		err := c.Serve(context.WithoutCancel(ctx), answer, client.ServeResumable(), client.ServeWithoutStrict(),
+			client.ServeConcurrency(callConcurrency), client.ServeWhenBusy(client.BusyParallel))
+		if err != nil && ctx.Err() == nil {
+			t.server.Logger().Warn("the connector serves no tool calls, only its URL", "error", err)
+		}
+	}()
+	ready()
+	<-ctx.Done()
+	// Closing the client releases each call that is between two steps. After a mark, its outcome would be unknown.
+	patience, cancel := context.WithTimeout(context.WithoutCancel(ctx), markTimeout)
+	defer cancel()
+	_ = marking.Acquire(patience, callConcurrency) // it fails if the gateway is unavailable
+	return nil
+}
+
+func (t *toolbox) answer(ctx context.Context, call *client.Call, marking *semaphore.Weighted) error {
+	defer t.server.Hold()()
+	request, invalid := parseToolRequest(call.Data)
+	h, unknown := hostOf(call)
+	if err := errors.Join(invalid, unknown); err != nil {
+		return call.Reject(err.Error())
+	}
+	u := &toolUse{toolbox: t, toolRequest: request, call: call, host: h, client: t.clientFor(h, call.Traceparent), marking: marking}
+	perform := u.perform
+	if request.List {
+		perform = u.listTools
+	}
+	result, err := perform(ctx)
+	if err != nil {
+		return err
+	}
+	return call.WriteData("", "application/json", bytes.ToValidUTF8(encode(result), []byte("\uFFFD")))
+}
+
+// hostOf returns for whom a call uses the server. The root's caller owns the process or the session.
+func hostOf(call *client.Call) (host, error) {
+	h := host{owner: call.RootCaller, caller: call.Caller}
+	switch {
+	case call.RootCaller == "":
+		return h, errors.New("a tool call needs gateways of release 0.6.0 or later")
+	case call.User != "":
+		h.owner, h.person = userPrefix+call.User, call.User
+	case isEndUser(call.RootCaller):
+		h.person = call.RootCaller
+	}
+	if h.person != strings.TrimSpace(h.person) || strings.ContainsFunc(h.person, unicode.IsControl) {
+		return h, errors.New("the end user's name ends with white space or has a control character, so a header cannot carry it")
+	}
+	return h, nil
+}

@@ -1,0 +1,108 @@
+package mcpjoin
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/connector/join"
+	"github.com/aether-gateway/gateway/internal/wire/catalog"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
+)
+
+// seatPoll is how often a call looks for a free process beyond --max-callers.
+const seatPoll = 100 * time.Millisecond
+
+// toolbox is a server's tools under a policy. It uses them through the handler that also serves the hosts.
+type toolbox struct {
+	policy  Policy
+	server  *join.Server
+	seats   *seats // nil if the server speaks streamable HTTP
+	stored  *catalog.Catalog
+	handler http.Handler
+}
+
+// prepare binds the policy to the running server, and sets the card and the handler of the hosts.
+func (t *toolbox) prepare(ctx context.Context, o *client.Options, cost func([]byte) int64) error {
+	o.Card, o.HTTPHandler = cardOf(t.stored), admitting(t.handler, cost)
+	if !t.policy.restricts() {
+		return nil
+	}
+	o.HTTPHandler = admitting(t.guard(t.handler), relayCost) // the guard decodes each request
+	ctx, cancel := context.WithTimeoutCause(ctx, readTimeout, errSilent)
+	defer cancel()
+	tools, err := t.clientFor(host{}, "").Tools(ctx)
+	if err == nil {
+		tools, err = t.policy.bind(tools)
+	}
+	if err != nil {
+		return fmt.Errorf("cannot apply --tools and --approve: %w", err)
+	}
+	_, fitsCard := t.stored.Lists[methodListTools]
+	t.stored.Lists[methodListTools] = tools
+	if fitsCard {
+		o.Card = cardOf(t.stored)
+	}
+	return nil
+}
+
+// clientFor returns a client whose requests name the caller and the person of h.
+func (t *toolbox) clientFor(h host, traceparent string) *catalog.Client {
+	return t.stored.Client(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		for name, value := range map[string]string{client.HTTPCallerHeader: h.caller, httpcall.UserHeader: h.person, "Traceparent": traceparent} {
+			if value != "" {
+				r.Header.Set(name, value)
+			}
+		}
+		long := &spools{}
+		defer long.hold()()
+		ctx := context.WithValue(context.WithValue(r.Context(), spoolsKey{}, long), ownerKey{}, h.owner)
+		body, _ := io.ReadAll(r.Body) // it is in memory
+		t.handler.ServeHTTP(w, withBody(r.WithContext(ctx), body))
+	}))
+}
+
+// list returns the visible tools.
+func (t *toolbox) list(ctx context.Context, c *catalog.Client) ([]json.RawMessage, error) {
+	if t.policy.restricts() {
+		return t.stored.Lists[methodListTools], nil
+	}
+	return c.Tools(ctx)
+}
+
+// describe returns the server's description of a tool, or nil if it lists none.
+func describe(ctx context.Context, c *catalog.Client, name string) (object, error) {
+	tools, err := c.Tools(ctx)
+	for _, raw := range tools {
+		if tool := objectOf(raw); tool.text("name") == name {
+			return tool, nil
+		}
+	}
+	return nil, err
+}
+
+// acquire starts the server of h, and keeps it running until release is called. It waits for a free seat.
+func (t *toolbox) acquire(ctx context.Context, h host) (release func(), err error) {
+	if t.seats == nil {
+		return t.server.Acquire(ctx)
+	}
+	for first := true; ; first = false {
+		_, release, err = t.seats.acquire(ctx, h)
+		if !errors.Is(err, errSeatsTaken) {
+			return release, err
+		}
+		if first {
+			t.server.Logger().Warn("a tool call waits until another caller's process is idle; see --max-callers and --idle")
+		}
+		slept := delay.Sleep(ctx, seatPoll)
+		if !slept {
+			return nil, context.Cause(ctx)
+		}
+	}
+}
