@@ -13,6 +13,8 @@ import type { Callback, MessagesOptions } from "./input.js";
 import { Inputs } from "./input.js";
 import { ask, sleep, timeout } from "./journal/pauses.js";
 import { never } from "./lifetime.js";
+import type { McpToolOptions, McpToolResult } from "./mcptool.js";
+import { toolRequest } from "./mcptool.js";
 import { invalid } from "./options.js";
 import type { QuestionOptions, Reply, WaitOptions } from "./question.js";
 import type { Run } from "./run.js";
@@ -209,6 +211,15 @@ export class Call extends ActivityWriter {
   call(to: string, content: Content, options: ChildOptions = {}): Promise<Answer> {
     this.#children ??= new Children(this.#run);
     return this.#children.call(to, content, options);
+  }
+
+  /**
+   * Uses a tool of a joined MCP server in a child call, and returns MCP's result. The tool runs once, however often the handler
+   * does. A denied or expired approval and an unknown outcome are results with `isError`. Only a resumable handler waits for an approval.
+   */
+  async tool(to: string, name: string, args: Readonly<Record<string, unknown>> = {}, options: McpToolOptions = {}): Promise<McpToolResult> {
+    const child: Answer = await this.call(to, toolRequest(name, args), options);
+    return (await child.json(options)) as McpToolResult;
   }
 
   /** Reads a page of a call and the earlier calls of its conversation. @internal */

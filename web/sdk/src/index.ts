@@ -20,6 +20,7 @@ export { InputRequired, Reply } from "./question.js";
 export type { Question, QuestionOptions, WaitOptions } from "./question.js";
 export { Call } from "./call.js";
 export type { CallHandler } from "./call.js";
+export type { McpToolOptions, McpToolResult } from "./mcptool.js";
 export { CallState } from "./callstate.js";
 export type { ChildOptions } from "./children.js";
 export type { Step, StepOptions, Stored, TypedStepOptions } from "./steps.js";

@@ -44,6 +44,27 @@ describe("a tree of calls", { concurrency: 8, timeout: 120_000 }, () => {
     assert.equal(await (await late)?.text(), "//undefined/false ");
   });
 
+  test("uses a tool once, and waits for its approval", async () => {
+    const requests: unknown[] = [];
+    const result: string = '{"content":[{"type":"text","text":"refunded"}]}';
+    const connector: CallHandler = async (call) => {
+      await call.ask("Run it?");
+      requests.push(JSON.parse(new TextDecoder().decode(call.data)));
+      await call.writeData("application/json", result);
+    };
+    await serve("crm", connector, { resumable: true });
+    const assistant: CallHandler = async (call) => {
+      await assert.rejects(call.tool(pool("crm"), "refund", { cents: 1n }), { code: "ERR_INVALID_ARGUMENT" });
+      await call.write((await call.tool(pool("crm"), "refund", { cents: 1 })).content[0]?.text ?? "");
+    };
+    await serve("assistant", assistant, { resumable: true, strict: true });
+    const answer: Answer = await user.call(pool("assistant"), "");
+    await assert.rejects(answer.text(), InputRequired);
+    await answer.reply("approve");
+    assert.equal(await answer.text(), "refunded");
+    assert.deepEqual(requests, [{ name: "refund", arguments: { cents: 1 } }]);
+  });
+
   test("stops with its root, apart from a detached child", async () => {
     const [started, stopped, gate] = [new Log<string>(), new Log<string>(), deferred<void>()];
     await serve("worker", async (call) => {

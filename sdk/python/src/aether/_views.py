@@ -213,6 +213,7 @@ class Call(_call.CallFields, View[_call.Call]):
 
     write = waits(_call.Call.write)
     write_data = waits(_call.Call.write_data)
+    tool = waits(_call.Call.tool)
     tool_call = waits(_call.Call.tool_call)
     tool_result = waits(_call.Call.tool_result)
     usage = waits(_call.Call.usage)

@@ -8,7 +8,7 @@ from .. import proto as pb
 from .._calls.answer import CallOptions
 from .._calls.event import JSON
 from .._worker.call import Call
-from ..errors import InvalidArgument
+from ..errors import CallFailed, InvalidArgument, PermissionDenied
 from .answer import SEPARATOR
 
 
@@ -32,7 +32,10 @@ class Delegate:
         """Returns the child's text and JSON output. With `follows_text`, the model has spoken."""
         if self._files:
             options["files"] = call.files
-        child = await call.call(self.address, request, relay=self._relay, **options)
+        try:
+            child = await call.call(self.address, request, relay=self._relay, **options)
+        except PermissionDenied as denial:  # The model can then explain it to its user.
+            raise CallFailed(denial.message) from denial
         child._observe = child._observe and _in_paragraphs(child._observe, follows_text)
         parts: list[str] = []
         async for event in child:

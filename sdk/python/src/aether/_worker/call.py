@@ -229,6 +229,33 @@ class Call(CallFields):
             to, content, options, relay=relay, detached=detached, after_end=after_end
         )
 
+    async def tool(
+        self,
+        to: str,
+        name: str,
+        arguments: Mapping[str, Any] | None = None,
+        *,
+        key: str = "",
+        deadline: float | None = None,
+    ) -> dict[str, Any]:
+        """Uses a tool of a joined MCP server in a child call, and returns MCP's result.
+
+        The tool runs once, however often the handler does. A denied or expired approval and an
+        unknown outcome are results with `isError`. Only a resumable handler waits for an approval.
+        `key` and `deadline` are those of `call`.
+
+        Raises:
+            PermissionDenied: A rule denies the server to this agent, or to the user at the root.
+            CallFailed: The server is unavailable, or the deadline has passed.
+        """
+        check.text("the tool's name", name, MAX_LABEL, required=True)
+        if not isinstance(arguments, Mapping | None):
+            raise InvalidArgument(f"arguments must be a dict, not a {type(arguments).__name__}")
+        request = {"name": name, "arguments": dict(arguments or {})}
+        child = await self.call(to, request, key=key, deadline=deadline)
+        result: dict[str, Any] = await child.json()
+        return result
+
     @passes_keywords
     async def step(
         self, name: str | StepOptions, function: Callable[..., Any], *args: Any, **kwargs: Any

@@ -30,8 +30,9 @@ from .._connection.card import Card
 from ..errors import CallFailed, InvalidArgument
 from ._graph import answer, running
 from ._nodes import Nodes
+from ._toolserver import tools
 
-__all__ = ["Options", "run", "serve", "tool"]
+__all__ = ["Options", "run", "serve", "tool", "tools"]
 
 
 def run(graph: GraphSource, *, card: Card | None = None, **options: Unpack[Options]) -> None:

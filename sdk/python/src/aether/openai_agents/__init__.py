@@ -26,9 +26,10 @@ from .._connection.card import Card
 from ._nested import intercept_runs
 from ._options import Options, check, reachable
 from ._tools import child_tool
+from ._toolserver import tools
 from ._turn import answer
 
-__all__ = ["Options", "run", "serve", "tool"]
+__all__ = ["Options", "run", "serve", "tool", "tools"]
 
 
 def run(agent: Agent[Any], *, card: Card | None = None, **options: Unpack[Options]) -> None:

@@ -13,6 +13,7 @@ from ._models import durable_model, durable_provider
 from ._options import check_agent, check_config
 from ._steps import Run, awaited, durable
 from ._tools import durable_tool
+from ._toolserver import with_server_tools
 
 
 def durable_agent(run: Run, agent: Agent[Any]) -> Any:
@@ -28,7 +29,8 @@ def durable_agent(run: Run, agent: Agent[Any]) -> Any:
         """Precedes the first model request of this agent, and includes the tools of MCP servers."""
         if run.reporter and copied.output_guardrails:
             run.reporter.speaks = False
-        return [durable_tool(run, tool) for tool in await list_tools(*args, **kwargs)]
+        tools = await with_server_tools(run, await list_tools(*args, **kwargs))
+        return [durable_tool(run, tool) for tool in tools]
 
     copied.get_all_tools = get_all_tools
     copied.model = agent.model

@@ -50,8 +50,9 @@ from ._outputs import Outputs
 from ._previews import Previews
 from ._reporter import Reporter
 from ._rounds import Rounds
+from ._toolserver import tools
 
-__all__ = ["Options", "run", "serve", "tool"]
+__all__ = ["Options", "run", "serve", "tool", "tools"]
 
 
 class Options(AdapterOptions, total=False):
