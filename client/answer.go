@@ -184,7 +184,7 @@ func (a *Answer) note(e *AnswerEvent) {
 	case e.Held:
 		a.held = true
 		a.queued.Store(new(e.Reason))
-	case a.held && e.Kind != EventInput, e.Kind == EventStatus && e.Status != TaskQueued:
+	case e.Kind == EventStatus && (a.held || e.Status != TaskQueued):
 		a.held = false
 		a.queued.Store(nil)
 	}

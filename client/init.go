@@ -15,6 +15,7 @@ const (
 	extensionCalls   = "urn:aether:calls"
 	extensionApps    = "urn:aether:apps"
 	extensionJournal = "urn:aether:journal"
+	extensionDeploys = "urn:aether:deploys"
 	extensionLive    = "urn:aether:live"
 )
 
@@ -24,7 +25,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 		Credentials: credential, ResumeSessionId: resume, Workspace: c.startIn(),
 		ClientSdk: "aether-go", ClientVersion: c.opts.Name, ClientBuildInfo: buildInfo(),
 		ClientInstance: c.instance, Card: c.opts.Card, Liveness: aetherv1.Liveness_LIVENESS_ENFORCED,
-		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}, {Uri: extensionJournal}},
+		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}, {Uri: extensionJournal}, {Uri: extensionDeploys}},
 		Delivery: &aetherv1.DeliveryOptions{
 			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
 			Filters: c.filters.proto(), Prefetch: c.recv.firstPrefetch(), Durable: c.opts.Durable,

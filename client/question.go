@@ -92,7 +92,7 @@ func (call *Call) Ask(ctx context.Context, text string, opts ...AskOption) (Repl
 	}
 	op := r.waitOperation(text, spec)
 	if r.ordered() {
-		op.Type, op.Label = journal.Ask, label
+		op.Type, op.Label, op.QuestionKey = journal.Ask, label, a.key
 	}
 	var reply aetherv1.StoredEvent
 	var in AnswerEvent

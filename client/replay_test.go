@@ -277,7 +277,7 @@ func TestMisuseGetsATypedError(t *testing.T) {
 		s.want()
 		s.serve(func(ctx context.Context, call *Call) error { return call.Sleep(ctx, time.Second) })
 		s.assign("plain", &aetherv1.CallAssignment{})
-		s.want("fail client: ERR_INVALID_ARGUMENT: Sleep needs the option ServeResumable")
+		s.want("fail client: ERR_INVALID_ARGUMENT: Sleep needs the option ServeStrict")
 		s.run()
 		s.want("return")
 	})

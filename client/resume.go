@@ -57,12 +57,18 @@ func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.Ta
 	r.workerCtx = ctx
 	r.ctx, r.cancel = context.WithCancelCause(ctx)
 	err := r.Start(r.ctx)
+	if err == nil {
+		r.RequireVersion(s.oldest)
+	}
 	if err = cmp.Or(err, context.Cause(r.ctx)); err == nil {
 		r.changes.exclusive = r.Strict()
 		for _, name := range r.StoredSteps() {
 			r.steps[name] = false
 		}
 		op, err = r.turn.handle(r.ctx, s)
+		if s.ctx.Err() == nil && !op.GetFinal() && s.mayHold(err) {
+			r.HoldError(err)
+		}
 		if s.ctx.Err() == nil {
 			r.Returned(err, op.GetFinal())
 		}

@@ -27,7 +27,7 @@ func ServeAttempts(n int) ServeOption { return func(s *callServer) { s.attempts 
 // ServeResumable declares that the handler's side effects are in steps; see [RunStep]. After a
 // question, a sleep, a deploy or a crash, any replica runs the handler again from its first
 // line. It then gets the stored results in their old order, and stored output is not repeated.
-// Use it with [ServeStrict].
+// New code uses [ServeStrict], which implies it.
 func ServeResumable() ServeOption { return func(s *callServer) { s.resumable = true } }
 
 // ServeWhenBusy sets the default for the calls of one conversation. Without it, that is
@@ -56,7 +56,8 @@ type callServer struct {
 	serveMode
 	handler               CallHandler
 	concurrency, attempts int
-	version               int
+	version, oldest       int
+	onError               OnError
 	declinesStrict        bool
 	ctx                   context.Context // the parent of the handlers' contexts
 	stopped               chan struct{}   // closed when it takes no more calls
@@ -102,11 +103,12 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	for _, opt := range opts {
 		opt(s)
 	}
+	s.resumable = s.resumable || s.strict
 	switch {
 	case handler == nil:
 		return refused(CodeInvalidArgument, "the handler is nil")
 	case s.messages && !s.resumable:
-		return refused(CodeInvalidArgument, "ServeMessages needs ServeResumable")
+		return refused(CodeInvalidArgument, "ServeMessages needs ServeStrict")
 	case s.whenBusy < 0:
 		return checkWhenBusy(s.whenBusy)
 	case s.concurrency < 1 || s.concurrency > maxCallConcurrency:
@@ -131,8 +133,10 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	if e := c.serving.start(c, s); e != nil {
 		return e
 	}
-	err := c.announceCalls(s.ctx)
-	if s.strict && CodeOf(err) == CodeNotImplemented {
+	err := c.announceWith(s.ctx, s.extensionAtStart(c.serving.extension()))
+	if s.needsDeploys() && CodeOf(err) == CodeNotImplemented {
+		err = refused(CodeNotImplemented, "ServeOldest and HoldOnError need a gateway of release 0.6.0 or later")
+	} else if s.strict && CodeOf(err) == CodeNotImplemented {
 		err = refused(CodeNotImplemented, "ServeStrict needs a gateway of release 0.4.0 or later")
 	}
 	if err == nil {
@@ -254,6 +258,11 @@ func (c *Client) announceChange() {
 
 // announceCalls gives the gateway the current capacity.
 func (c *Client) announceCalls(ctx context.Context) error {
+	return c.announceWith(ctx, c.serving.extension())
+}
+
+// announceWith is announceCalls for a gateway that must have an extension.
+func (c *Client) announceWith(ctx context.Context, extension string) error {
 	select {
 	case c.serving.announcing <- struct{}{}:
 		defer func() { <-c.serving.announcing }()
@@ -266,7 +275,7 @@ func (c *Client) announceCalls(ctx context.Context) error {
 			r.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ServeCalls{ServeCalls: r}}
 		},
-		idempotent: always, patient: true, extension: c.serving.extension(),
+		idempotent: always, patient: true, extension: extension,
 	})
 	return err
 }
@@ -286,6 +295,9 @@ func (sv *serving) capacity() *aetherv1.ServeCalls {
 	defer sv.mu.Unlock()
 	r := &aetherv1.ServeCalls{
 		Resumable: sv.mode.resumable, Journal: sv.mode.resumable, WhenBusy: sv.mode.whenBusy, Messages: sv.mode.messages, HandlerId: sv.mode.handlerID,
+	}
+	if sv.mode.resumable {
+		r.Versions = &aetherv1.HandlerVersions{Current: int32(sv.last.strictVersion()), Oldest: int32(sv.last.oldest)}
 	}
 	if s := sv.server; s != nil {
 		n := min(s.lingering(), s.concurrency)

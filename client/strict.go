@@ -12,7 +12,7 @@ import (
 // call is held until a handler fits it, for example after a rollback. The handler sees a hold as a release.
 //
 // Retries then happen inside each step, and a key of the [State] belongs to the running step that has changed it.
-// A call keeps the rules under which it began. ServeStrict needs [ServeResumable], and a gateway of 0.4.0 or later.
+// A call keeps the rules under which it began. ServeStrict implies [ServeResumable], and needs a gateway of 0.4.0 or later.
 func ServeStrict() ServeOption { return func(s *callServer) { s.strict = true } }
 
 // ServeWithoutStrict keeps the default rules for a resumable handler, without the log line that recommends [ServeStrict].
@@ -21,8 +21,26 @@ func ServeWithoutStrict() ServeOption {
 }
 
 // ServeVersion sets the [Call.Version] of the calls that the handler begins, from 1, which is the default. The handler
-// holds each call of a higher version. It needs [ServeStrict].
+// gets no call of a higher version. It needs [ServeStrict].
 func ServeVersion(n int) ServeOption { return func(s *callServer) { s.version = n } }
+
+// ServeOldest sets the lowest [Call.Version] that the handler takes; by default it takes all. Older calls stay on the
+// replicas that take them, and are held if there is none. It needs [ServeStrict], and a gateway of 0.6.0 or later.
+func ServeOldest(n int) ServeOption { return func(s *callServer) { s.oldest = n } }
+
+// OnError is what an error or a panic of a strict handler does to a call that has a question, a sleep or a wait for input.
+type OnError string
+
+const (
+	// FailOnError fails the call. It is the default of [Client.Serve].
+	FailOnError OnError = "fail"
+	// HoldOnError holds it until a fix, or if a step has failed, until `gateway calls retry`. [Drop], [Call.Fail],
+	// an expiry and a child's failure still fail the call. It needs [ServeStrict], and a gateway of 0.6.0 or later.
+	HoldOnError OnError = "hold"
+)
+
+// ServeOnError sets the handler's [OnError].
+func ServeOnError(o OnError) ServeOption { return func(s *callServer) { s.onError = o } }
 
 // Version returns the [ServeVersion] of the handler that began the call, so that new code can take the old path for
 // an old call. It is 0 unless the call is strict.
@@ -35,14 +53,34 @@ func (call *Call) Version() int {
 
 func (s *callServer) checkStrict() *Error {
 	switch {
-	case s.strict && !s.resumable:
-		return refused(CodeInvalidArgument, "ServeStrict needs ServeResumable")
 	case s.version < 1 || s.version > math.MaxInt32:
 		return refused(CodeInvalidArgument, "the version must be 1 to %d", math.MaxInt32)
 	case s.version > 1 && !s.strict:
 		return refused(CodeInvalidArgument, "ServeVersion needs ServeStrict")
+	case s.oldest < 0 || s.oldest > s.version:
+		return refused(CodeInvalidArgument, "the oldest version must be 0 to %d", s.version)
+	case s.onError != "" && s.onError != FailOnError && s.onError != HoldOnError:
+		return refused(CodeInvalidArgument, "ServeOnError takes FailOnError or HoldOnError, not %q", s.onError)
+	case s.needsDeploys() && !s.strict:
+		return refused(CodeInvalidArgument, "ServeOldest and HoldOnError need ServeStrict")
 	}
 	return nil
+}
+
+func (s *callServer) needsDeploys() bool { return s.oldest > 0 || s.onError == HoldOnError }
+
+// extensionAtStart may ask for more than a reconnect does, so that the server outlasts a rollback of the gateway.
+func (s *callServer) extensionAtStart(later string) string {
+	if s.needsDeploys() {
+		return extensionDeploys
+	}
+	return later
+}
+
+// mayHold reports whether a handler's result is an error that a deploy could mend.
+func (s *callServer) mayHold(result error) bool {
+	code := CodeOf(result)
+	return s.onError == HoldOnError && result != nil && code != CodeQuestionExpired && code != CodeCallFailed && code != CodeCallCancelled
 }
 
 // strictVersion returns the version of the calls that the server begins. s may be nil.
@@ -59,5 +97,9 @@ func (r *resumption) reportHold(report *aetherv1.HoldReport, cause, result error
 	if err := cmp.Or(cause, result); err != nil && CodeOf(err) != CodeReleased {
 		report.Traceback = handlerFailure(r.turn.server.handler, err).GetTraceback()
 	}
-	r.Logger.Warn("a call is held until a handler fits it", "task", r.turn.call.ID, "reason", report.GetDescription())
+	text := "a call is held until a handler fits it"
+	if report.GetUntilRetry() {
+		text = "a call is held until `gateway calls retry`"
+	}
+	r.Logger.Warn(text, "task", r.turn.call.ID, "reason", report.GetDescription())
 }

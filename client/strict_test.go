@@ -11,7 +11,9 @@ func TestAStrictServeSaysWhatItLacks(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcomeWith(extensionCalls, extensionApps))
 		for want, options := range map[string][]ServeOption{
-			"needs ServeResumable":   {ServeStrict()},
+			"must be 0 to 1":         {ServeStrict(), ServeOldest(2)},
+			"need ServeStrict":       {ServeOnError(HoldOnError)},
+			"takes FailOnError":      {ServeStrict(), ServeOnError("retry")},
 			"needs ServeStrict":      {ServeResumable(), ServeVersion(2)},
 			"the version must be 1":  {ServeResumable(), ServeStrict(), ServeVersion(0)},
 			"release 0.4.0 or later": {ServeResumable(), ServeStrict()},

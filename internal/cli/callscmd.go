@@ -14,7 +14,7 @@ type callsCmd struct {
 	Tree     callsTreeCmd     `cmd:"" help:"Show the tree of a call, with its children and the names of their steps."`
 	Steps    callsStepsCmd    `cmd:"" help:"Show the stored steps of a call, with their results."`
 	Errors   callsErrorsCmd   `cmd:"" help:"Show the causes and tracebacks of a call's failed attempts, and why it is held."`
-	Retry    callsRetryCmd    `cmd:"" help:"Retry a failed root call, or all that match. Finished steps do not run again."`
+	Retry    callsRetryCmd    `cmd:"" help:"Retry a failed root call or a held call, or all that match. Finished steps do not run again."`
 	Continue callsContinueCmd `cmd:"" help:"Show what the handler of a held call has not repeated, and let the call go on without that."`
 	Cancel   callsCancelCmd   `cmd:"" help:"Cancel a call, or all open calls that match, with their trees."`
 }

@@ -1,19 +1,23 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
+	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 type callsContinueCmd struct {
-	Call *string `arg:"" optional:"" help:"The id of the call."`
-	To   *string `placeholder:"ADDRESS" help:"All held calls to this agent (ag), unique task (tu) or pool (tb)."`
-	Yes  bool    `help:"Go on without the listed operations, and lower each call's version to the handler's. A renamed step then runs again."`
+	Call        *string `arg:"" optional:"" help:"The id of the call."`
+	To          *string `placeholder:"ADDRESS" help:"All held calls to this agent (ag), unique task (tu) or pool (tb)."`
+	Yes         bool    `help:"Go on without the listed operations, and lower each call's version to the handler's. A renamed step then runs again."`
+	OnlyDropped bool    `help:"Leave a call held if its handler has added or renamed an operation, which would then run."`
 	adminFlags
 }
 
@@ -49,14 +53,10 @@ func (c *callsContinueCmd) continueAll(ctx context.Context, o *operator, calls [
 		if err != nil {
 			return err
 		}
-		hold := call.GetHold()
-		if hold == nil {
+		if call.GetHold() == nil {
 			continue // a handler has continued it since
 		}
-		printHold(o.p.stdout, call)
-		if c.Yes {
-			_, err = once(ctx, o, o.ContinueCall, &adminv1.ContinueCallRequest{CallId: call.GetCallId(), Missing: hold.GetMissing(), HandlerVersion: hold.GetHandlerVersion()})
-		}
+		err = c.continueOne(ctx, o, call)
 		if err != nil {
 			failures = append(failures, fmt.Errorf("%s: %w", call.GetCallId(), err))
 		} else {
@@ -64,10 +64,68 @@ func (c *callsContinueCmd) continueAll(ctx context.Context, o *operator, calls [
 		}
 	}
 	if !c.Yes && count > 0 {
-		return usagef("this would continue %s without those operations: a renamed step runs again, and an exception fails its call; add --yes to confirm", countOfCalls(count))
+		preview := usagef("this would continue %s without those operations: a renamed step runs again, and an exception can fail its call; add --yes to confirm", countOfCalls(count))
+		return errors.Join(append(failures, preview)...)
 	}
 	fmt.Fprintf(o.p.stdout, "continued %s\n", countOfCalls(count))
 	return errors.Join(failures...)
+}
+
+func (c *callsContinueCmd) continueOne(ctx context.Context, o *operator, call *adminv1.Call) error {
+	hold := call.GetHold()
+	printHold(o.p.stdout, call)
+	switch inserted := insertedBy(hold); {
+	case inserted != "" && c.OnlyDropped:
+		return fmt.Errorf("the call stays held, because %s", inserted)
+	case inserted != "":
+		fmt.Fprintf(o.p.stdout, "warning: %s. All new steps and children will run, also for the past rounds of a loop; --only-dropped leaves the call held\n\n", inserted)
+	}
+	if !c.Yes {
+		return nil
+	}
+	_, err := once(ctx, o, o.ContinueCall, &adminv1.ContinueCallRequest{CallId: call.GetCallId(), Missing: hold.GetMissing(), HandlerVersion: hold.GetHandlerVersion()})
+	if err != nil || hold.GetWorker() != "" {
+		return err
+	}
+	// Only with the lower version does a handler get the call, and report what it leaves out.
+	call, err = awaitTry(ctx, o, call.GetCallId())
+	if err != nil || len(call.GetHold().GetMissing()) == 0 {
+		return err
+	}
+	return c.continueOne(ctx, o, call)
+}
+
+// awaitTry returns a call that the gateway has held, once a handler has continued it or has held it too.
+func awaitTry(ctx context.Context, o *operator, id string) (*adminv1.Call, error) {
+	const patience, interval = 30 * time.Second, 50 * time.Millisecond
+	for end := time.Now().Add(patience); time.Now().Before(end); delay.Sleep(ctx, interval) {
+		call, err := callWithDetails(ctx, o, id)
+		if err != nil || call.GetHold() == nil || call.GetHold().GetWorker() != "" {
+			return call, err
+		}
+	}
+	return nil, errors.New("its version is lowered, but no handler has tried it yet; repeat the command if it stays held")
+}
+
+// insertedBy says why a handler may have done more than drop operations, or returns "".
+func insertedBy(hold *adminv1.CallHold) string {
+	switch {
+	case hold.GetWorker() == "":
+		return "no handler has tried the call, so the code may need new operations"
+	case hold.GetInserted() != "":
+		return "the handler needs " + withoutControls(hold.GetInserted()) + " before the journal's last operation"
+	case hold.Inserted == nil && len(hold.GetMissing()) > 0:
+		return "the handler may need new operations, which releases before 0.6.0 do not report"
+	}
+	return ""
+}
+
+// missingNames falls back to the ids, because a gateway before 0.6.0 sends no names.
+func missingNames(hold *adminv1.CallHold) []string {
+	if len(hold.GetMissingNames()) > 0 {
+		return hold.GetMissingNames()
+	}
+	return hold.GetMissing()
 }
 
 // callWithDetails returns nil if there is no such call.
@@ -82,10 +140,13 @@ func callWithDetails(ctx context.Context, o *operator, id string) (call *adminv1
 func printHold(out io.Writer, call *adminv1.Call) {
 	hold := call.GetHold()
 	var text strings.Builder
-	fmt.Fprintf(&text, "%s was held at %s by %s: %s\n", call.GetCallId(), clock(hold.GetAtMs()), hold.GetWorker(), hold.GetDescription())
+	fmt.Fprintf(&text, "%s was held at %s by %s: %s\n", call.GetCallId(), clock(hold.GetAtMs()), cmp.Or(hold.GetWorker(), "the gateway"), hold.GetDescription())
 	fmt.Fprintf(&text, "  the call has version %d, and the handler version %d\n", call.GetVersion(), hold.GetHandlerVersion())
-	for _, id := range hold.GetMissing() {
+	for _, id := range missingNames(hold) {
 		fmt.Fprintf(&text, "  not repeated: %s\n", id)
+	}
+	if hold.GetUntilRetry() {
+		text.WriteString("  after a fix, `gateway calls retry` runs the failed step again\n")
 	}
 	fmt.Fprintln(out, withoutControls(text.String()))
 }
@@ -94,7 +155,7 @@ func printHold(out io.Writer, call *adminv1.Call) {
 func printHeldCalls(p *program, output string, calls []*adminv1.Call) error {
 	err := table(p, output, calls, []string{"CALL", "TO", "CALLER", "VERSION", "NOT REPEATED", "CAUSE"}, func(c *adminv1.Call) []string {
 		missing := ""
-		if all := c.GetHold().GetMissing(); len(all) > 0 {
+		if all := missingNames(c.GetHold()); len(all) > 0 {
 			missing = all[0]
 		}
 		if others := c.GetHold().GetMissingCount() - 1; others > 0 {

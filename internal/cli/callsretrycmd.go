@@ -43,7 +43,7 @@ func (c *callsErrorsCmd) Run(p *program) error {
 }
 
 type callsRetryCmd struct {
-	Call *string `arg:"" optional:"" help:"The id of the call (default: all failed root calls that match)."`
+	Call *string `arg:"" optional:"" help:"The id of the call (default: all failed root calls and held calls that match)."`
 	callFilterFlags
 	Since               *string `placeholder:"WHEN" help:"Only calls that failed after this time: a duration before now, such as 90m, or a time such as 2026-01-31T14:00:00Z."`
 	Until               *string `placeholder:"WHEN" help:"Only calls that failed before this time."`
@@ -123,6 +123,7 @@ func whyNoMatch(ctx context.Context, o *operator, id string) error {
 	switch call, err := findCall(ctx, o, id); {
 	case err != nil:
 		return err
+	case call.GetHeld():
 	case call.GetParentId() != "":
 		return fmt.Errorf("the call has a parent; retry its root %s", call.GetRootId())
 	case call.GetStatus() != "failed":

@@ -60,7 +60,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 		a.MaxSteps, a.WakesForMessages = uint32(s.maxSteps()), s.final.Load()
 	}
 	if t.Replay.Journal {
-		a.KeySeed = cmp.Or(spec.KeySeed, t.ID)
+		a.KeySeed, a.Version = cmp.Or(spec.KeySeed, t.ID), t.Replay.Version
 	}
 	if spec.AfterEnd {
 		status, err := s.parentStatus(ctx, t)

@@ -168,6 +168,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	if after.InConversation() {
 		s.conversations.Observe(before, after, effects)
 	}
+	s.spreadHold(before, after)
 	s.dispatcher.RunEffects(before, after, effects)
 }
 

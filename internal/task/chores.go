@@ -13,6 +13,7 @@ type later struct {
 	followEnd      func(id string)
 	checkWait      func(id string)
 	checkParent    func(id string)
+	reviewChildren func(id string)
 	syncGrant      func(id string)
 	sweepDeadlines func()
 }
@@ -20,10 +21,11 @@ type later struct {
 func (s *Service) defineChores() {
 	q := s.chores
 	s.later = later{
-		findAwaited: chore.DefineSingle(q, s.findAwaited),
-		followEnd:   chore.Define(q, s.followEnd),
-		checkWait:   chore.Define(q, s.checkWait),
-		syncGrant:   chore.Define(q, s.syncGrant),
+		findAwaited:    chore.DefineSingle(q, s.findAwaited),
+		followEnd:      chore.Define(q, s.followEnd),
+		checkWait:      chore.Define(q, s.checkWait),
+		reviewChildren: chore.Define(q, s.reviewChildren),
+		syncGrant:      chore.Define(q, s.syncGrant),
 		checkParent: chore.Define(q, func(ctx context.Context, id string) {
 			s.logFailure("checking the parent of a call failed", s.checkParent(ctx, id))
 		}),

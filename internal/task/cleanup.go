@@ -2,7 +2,6 @@ package task
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -17,7 +16,7 @@ import (
 // afterParent returns the input for a clean-up whose parent has ended. A step that Stop could not interrupt
 // may still have the effect that the clean-up must undo, so the clean-up waits for it.
 func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine.Input, error) {
-	parent, found, err := s.o.Store.Task(ctx, cleanup.ParentID)
+	parent, found, err := s.parentOfCleanup(ctx, cleanup)
 	if !found {
 		return machine.DependenciesRead{}, err
 	}
@@ -30,6 +29,17 @@ func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine
 		return machine.Command{Event: machine.Cancel, Reason: "new code of its parent has ordered another clean-up in its place"}, nil
 	}
 	return machine.DependenciesRead{}, err
+}
+
+// parentOfCleanup reads a parent. Of a deleted one, it returns what its spared clean-up has kept.
+func (s *Service) parentOfCleanup(ctx context.Context, cleanup *store.Task) (parent store.Task, found bool, err error) {
+	parent, found, err = s.o.Store.Task(ctx, cleanup.ParentID)
+	if found || err != nil {
+		return parent, found, err
+	}
+	current, _, err := s.o.Store.Task(ctx, cleanup.ID) // it may have been spared since it was read
+	parent, found = machine.DeletedParent(&current)
+	return parent, found, err
 }
 
 // isReplaced reports whether a deploy has reworded the request of a clean-up, so that its parent has two.
@@ -61,9 +71,9 @@ func (s *Service) watchParent(ctx context.Context, cleanup *store.Task) {
 
 // parentStatus returns how the parent of a clean-up has ended. It is unspecified if that has expired.
 func (s *Service) parentStatus(ctx context.Context, cleanup *store.Task) (aetherv1.TaskStatus, error) {
-	parent, err := s.read(ctx, cleanup.ParentID)
-	if errors.Is(err, store.ErrNotFound) {
-		return aetherv1.TaskStatus_TASK_STATUS_UNSPECIFIED, nil
+	parent, found, err := s.parentOfCleanup(ctx, cleanup)
+	if !found {
+		return aetherv1.TaskStatus_TASK_STATUS_UNSPECIFIED, err
 	}
 	return Status(parent.State), err
 }
@@ -83,12 +93,40 @@ func (s *Service) checkNoCleanup(ctx context.Context, call *store.Task) error {
 	})
 }
 
-// cancelForErasure cancels calls. It first cancels the clean-ups that wait below them, so that none starts.
-func (s *Service) cancelForErasure(ctx context.Context, calls []store.Task, reason string) error {
+// cleanupPolicy says what the erasure of a call does with its open clean-ups.
+type cleanupPolicy uint8
+
+const (
+	eraseCleanups cleanupPolicy = iota
+	spareCleanups               // see [machine.Spare]
+)
+
+// spare reports whether a child outlives the erasure of its ended parent, and prepares it for that.
+func (s *Service) spare(ctx context.Context, child *store.Task, cleanups cleanupPolicy) (bool, error) {
+	if cleanups == eraseCleanups || !machine.IsCleanup(child) || child.State.Over() {
+		return false, nil
+	}
+	replaced, err := s.isReplaced(ctx, child) // that needs the parent's journal
+	if replaced || err != nil {
+		return false, err
+	}
+	parent, err := s.read(ctx, child.ParentID)
+	if err == nil {
+		_, err = s.Change(ctx, child.ID, machine.Spare{Parent: &parent})
+	}
+	return true, ignoreNotFound(err) // a concurrent deletion has come first
+}
+
+// cancelForErasure cancels calls. With eraseCleanups, it first cancels the clean-ups that wait below them, so that none starts.
+func (s *Service) cancelForErasure(ctx context.Context, calls []store.Task, reason string, policy cleanupPolicy) error {
 	if len(calls) == 0 {
 		return nil
 	}
 	cancel, erased := machine.Command{Event: machine.Cancel, Reason: reason}, map[string]bool{}
+	if policy == spareCleanups {
+		_, err := s.endAll(ctx, calls, cancel)
+		return err
+	}
 	waiting := store.TaskFilter{States: []store.TaskState{store.TaskWaitingDependency}}
 	for i := range calls {
 		erased[calls[i].ID] = true

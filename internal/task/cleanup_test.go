@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -99,5 +100,49 @@ func TestBulkCommandsLetACleanupDoItsWork(t *testing.T) {
 			s.t.Fatalf("the retry: %v, %v", results, err)
 		}
 		cancelOne(store.TaskFilter{Implementation: "janitor"})
+	})
+}
+
+// sparedCleanup deletes a conversation whose call waits at a question, and returns that call's clean-up.
+func (s *stage) sparedCleanup(worker *tasktest.Session, user string) string {
+	s.t.Helper()
+	_, err := s.a.Tasks.CreateFor(s.t.Context(), person(user), &aetherv1.CreateTaskRequest{
+		AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "bot", ContextId: "chat", Call: &aetherv1.CallRequest{},
+	})
+	s.wantCode(err, "")
+	r := s.begin(worker)
+	cleanup := r.cleanup()
+	r.ask("Go?", nil)
+	remove := &aetherv1.ConversationOperation{Op: aetherv1.ConversationOperation_OP_TYPE_DELETE, ContextId: "chat"}
+	s.wantCode(s.a.Tasks.ChangeConversation(s.t.Context(), person(user), remove), "")
+	return cleanup
+}
+
+func TestCleanupOfADeletedConversationGetsAnHour(t *testing.T) {
+	onStage(t, func(s *stage) {
+		wantCalls := func(want int) {
+			if n, err := s.Store.CountTasks(s.t.Context(), store.TaskFilter{Calls: true}, 10); n != want || err != nil {
+				s.t.Fatalf("%d calls remain (%v), want %d", n, err, want)
+			}
+		}
+		worker := s.replica(s.a, "bot", true)
+		s.sparedCleanup(worker, "alice")
+		r := s.begin(s.replica(s.a, "janitor", true))
+		if got := r.assignment.GetParentStatus(); got != aetherv1.TaskStatus_TASK_STATUS_CANCELLED {
+			s.t.Errorf("the clean-up reads %v", got)
+		}
+		r.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE}, "")
+		r.x.End(true)
+		waiting := s.sparedCleanup(worker, "bob")
+		s.sparedCleanup(worker, "carol")
+		wantCalls(3)
+		if _, err := s.a.Tasks.Erase(s.t.Context(), store.TaskFilter{RootCaller: "us::carol::"}); err != nil {
+			s.t.Fatal(err)
+		}
+		time.Sleep(59 * time.Minute)
+		wantCalls(2)
+		s.wantState(waiting, store.TaskQueued)
+		time.Sleep(65 * time.Second)
+		wantCalls(0)
 	})
 }

@@ -14,7 +14,7 @@ func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, 
 	open := f
 	open.Active = true
 	err = s.EachPage(ctx, open, func(tasks []store.Task) error {
-		return s.cancelForErasure(ctx, tasks, "the user was erased")
+		return s.cancelForErasure(ctx, tasks, "the user was erased", eraseCleanups)
 	})
 	if err != nil {
 		return 0, err
@@ -31,7 +31,7 @@ func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, 
 			}
 		}
 		erased += int64(len(ids))
-		return s.eraseTrees(ctx, ids)
+		return s.eraseTrees(ctx, ids, eraseCleanups)
 	})
 	if err == nil {
 		_, err = s.o.Store.PurgeTaskEvents(ctx, math.MaxInt64)

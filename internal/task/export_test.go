@@ -7,9 +7,11 @@ import (
 )
 
 // EraseTrees is [Service.eraseTrees].
-func (s *Service) EraseTrees(ctx context.Context, ids ...string) error { return s.eraseTrees(ctx, ids) }
+func (s *Service) EraseTrees(ctx context.Context, ids ...string) error {
+	return s.eraseTrees(ctx, ids, eraseCleanups)
+}
 
 // CancelForErasure is the first half of [Service.eraseTrees].
 func (s *Service) CancelForErasure(ctx context.Context, calls ...store.Task) error {
-	return s.cancelForErasure(ctx, calls, "it was deleted")
+	return s.cancelForErasure(ctx, calls, "it was deleted", eraseCleanups)
 }

@@ -311,3 +311,22 @@ func TestLongCallsAndWaitsForMessagesNeedAFinalSchema(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyADeadlineLimitsTheWaitForARetry(t *testing.T) {
+	onStage(t, func(s *stage) {
+		worker, janitor := s.strictWorker(s.a), s.replica(s.b, "janitor", true)
+		_, err := s.a.Tasks.CreateFor(s.t.Context(), person("alice"), &aetherv1.CreateTaskRequest{
+			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "bot", Call: &aetherv1.CallRequest{DeadlineMs: 30_000},
+		})
+		s.wantCode(err, "")
+		r, spec := s.begin(worker), orderedSleep("held")
+		r.cleanup()
+		spec.Hold = &aetherv1.HoldReport{Version: 1, UntilRetry: true}
+		r.wait("", spec, "")
+		s.strictWorker(s.b).WantNone(29 * time.Second)
+		s.wantState(r.id, store.TaskHibernated)
+		if got := s.begin(janitor).assignment.GetParentStatus(); got != aetherv1.TaskStatus_TASK_STATUS_FAILED {
+			s.t.Errorf("the clean-up reads %v", got)
+		}
+	})
+}

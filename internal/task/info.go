@@ -54,7 +54,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		PausedAt: seconds(t.PausedAt), Priority: aetherv1.TaskPriority(t.Priority), CorrelationId: t.CorrelationID, RootTaskId: t.RootID,
 		Turn: uint64(t.Turn), Call: t.IsCall(), QueueReason: s.dispatcher.Reason(t), DeadlineAtMs: unixMilli(t.DeadlineAt),
 	}
-	info.ConversationScope, info.Held = machine.ConversationScope(t), t.Held()
+	info.ConversationScope, info.Held = machine.ConversationScope(t), t.ShowsHold()
 	if t.Mode == store.TaskPool {
 		info.TargetTopic = machine.QueueAddress(t)
 	}

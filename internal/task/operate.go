@@ -10,6 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -80,7 +81,7 @@ func (s *Service) operateWith(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	if err := s.checkEvents(op); err != nil {
 		return nil, err
 	}
-	in := &machine.Operation{By: s.actor(c), Request: op}
+	in := &machine.Operation{By: s.actor(c), Request: op, Version: journal.FirstVersion(record)}
 	claimed := c.Worker.JoinFirstWrite(ctx, in)
 	if claimed != nil {
 		return claimed, nil

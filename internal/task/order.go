@@ -7,6 +7,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -22,9 +23,6 @@ func (s *Service) OpenJournal(ctx context.Context, c *Caller, r *aetherv1.OpenJo
 func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.WriteJournal) *wireerr.Error {
 	if r.GetLate() {
 		_, err := s.journals.Write(ctx, endedTurn{heldTurn{s, c, r}}, r)
-		return s.rejection(err)
-	}
-	if err := s.endHold(ctx, c, r); err != nil {
 		return s.rejection(err)
 	}
 	changedState, err := s.journals.Write(ctx, heldTurn{s, c, r}, r)
@@ -84,9 +82,10 @@ func (h heldTurn) Call(ctx context.Context, current bool) (*store.Task, error) {
 	return &t, s.machine.MayReplay(s.actor(h.caller), &t, turn)
 }
 
-func (h heldTurn) Progress(ctx context.Context, call *store.Task, hasStep bool) (*store.TaskWrite, func(), error) {
-	s := h.s
-	c, err := s.machine.Step(call, machine.Record{By: s.actor(h.caller), Turn: h.request.GetTurn(), Step: hasStep, Ordered: true}, s.o.Now())
+func (h heldTurn) Progress(ctx context.Context, write *store.JournalWrite) (*store.TaskWrite, func(), error) {
+	s, call := h.s, write.Call
+	in := machine.Record{By: s.actor(h.caller), Turn: h.request.GetTurn(), Step: len(write.Steps) > 0, Ordered: true, Version: journal.FirstVersion(&write.Record)}
+	c, err := s.machine.Step(call, in, s.o.Now())
 	switch {
 	case err != nil:
 		return nil, nil, err
@@ -101,6 +100,13 @@ func (h heldTurn) Progress(ctx context.Context, call *store.Task, hasStep bool) 
 	c.Task.NotifiedRev = s.notifiedRev(c)
 	w := &store.TaskWrite{Task: c.Task}
 	return w, func() { s.runEffects(c, w) }, nil
+}
+
+func (h heldTurn) GoesOn(ctx context.Context, onlyTries bool) error {
+	if t := h.s.dispatcher.Held(h.request.GetTaskId()); onlyTries && t != nil && t.Polls() {
+		return nil
+	}
+	return h.s.endHold(ctx, h.caller, h.request)
 }
 
 func (h heldTurn) UsedState() bool {
@@ -179,7 +185,7 @@ func (e endedTurn) Call(ctx context.Context, _ bool) (*store.Task, error) {
 	return call, e.s.machine.MayStoreLate(e.s.actor(e.caller), call, e.request.GetTurn(), e.s.o.Now())
 }
 
-func (endedTurn) Progress(context.Context, *store.Task, bool) (*store.TaskWrite, func(), error) {
+func (endedTurn) Progress(context.Context, *store.JournalWrite) (*store.TaskWrite, func(), error) {
 	return nil, nil, nil
 }
 

@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -21,7 +22,7 @@ const (
 	retriesAtOnce = 4
 )
 
-// BulkRetry selects failed root calls and clean-ups for a new attempt. It lists other failed detached children as skipped.
+// BulkRetry selects failed root calls and clean-ups, and all held calls. It lists other failed detached children as skipped.
 type BulkRetry struct {
 	Filter store.TaskFilter
 	// Until omits the calls that failed later, unless it is zero. Cause omits those whose cause lacks this text.
@@ -45,13 +46,13 @@ type Retried struct {
 // after the last one.
 func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (results []Retried, next string, rejected *wireerr.Error) {
 	f := r.Filter
-	f.Calls, f.States, f.ByID = true, []store.TaskState{store.TaskFailed}, false
+	f.Calls, f.ByID = true, false
 	key := pagetoken.KeyOf(&f)
 	after, rejected := pagetoken.Decode(token, key)
 	if rejected != nil {
 		return nil, "", rejected
 	}
-	calls, err := s.o.Store.Tasks(ctx, f, after, retryPage)
+	calls, err := s.failedOrHeld(ctx, f, after)
 	if err == nil {
 		err = s.revealCauses(ctx, calls)
 	}
@@ -62,8 +63,8 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 		next = pagetoken.Encode(pageAfter(calls), key)
 	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool {
-		independent := t.Link == "" || t.Link == store.LinkDetached
-		return !independent || !strings.Contains(t.Reason, r.Cause) || !r.Until.IsZero() && t.EndedAt.After(r.Until)
+		independent := t.Link == "" || t.Link == store.LinkDetached || t.Held()
+		return !independent || !strings.Contains(t.Reason, r.Cause) || !r.Until.IsZero() && t.ChangedAt.After(r.Until)
 	})
 	results = make([]Retried, len(calls))
 	var group errgroup.Group
@@ -84,14 +85,40 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 	return results, next, s.rejection(group.Wait())
 }
 
+// failedOrHeld returns a page of calls, newest first. The reason of a held one is the cause of its hold.
+func (s *Service) failedOrHeld(ctx context.Context, f store.TaskFilter, after store.TaskPage) ([]store.Task, error) {
+	onlyHeld, onlyFailed := f, f
+	onlyHeld.Held, onlyFailed.States = true, []store.TaskState{store.TaskFailed}
+	calls, err := s.o.Store.Tasks(ctx, onlyHeld, after, retryPage)
+	if err != nil {
+		return nil, err
+	}
+	for i := range calls {
+		stored, err := s.o.Store.LastHold(ctx, calls[i].ID)
+		if err != nil {
+			return nil, err
+		}
+		if report := machine.DecodeHoldReport(stored); report != nil {
+			calls[i].Reason = report.Description
+		}
+	}
+	failed, err := s.o.Store.Tasks(ctx, onlyFailed, after, retryPage)
+	calls = append(calls, failed...)
+	slices.SortFunc(calls, func(a, b store.Task) int { return cmp.Or(b.CreatedAt.Compare(a.CreatedAt), cmp.Compare(b.ID, a.ID)) })
+	return calls[:min(len(calls), retryPage)], err
+}
+
 // retryCall retries the attempt that a list has shown. A dry run makes the same decision, and stores nothing.
 func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetry) error {
-	if listed.Link == store.LinkDetached && !machine.IsCleanup(listed) {
+	if listed.Link == store.LinkDetached && !machine.IsCleanup(listed) && !listed.Held() {
 		return notRetried("it is a detached child, and its parent may have acted on the failure; see `tasks retry`")
 	}
 	u := update{input: func(t *store.Task) (machine.Input, error) {
 		if t.Attempt != listed.Attempt {
 			return nil, notRetried("another request has retried it")
+		}
+		if listed.Held() {
+			return machine.RetryHeld{Reason: r.Reason}, nil
 		}
 		return machine.Command{Event: machine.Retry, Reason: r.Reason}, s.checkSafeRetry(ctx, t, r.NonResumable)
 	}}

@@ -73,8 +73,8 @@ func (s *Service) endAll(ctx context.Context, calls []store.Task, in machine.Inp
 // checkParent ends a new child whose parent has ended while the child was being stored.
 func (s *Service) checkParent(ctx context.Context, id string) error {
 	t, err := s.Change(ctx, id, machine.Lapse{})
-	if err == nil && t.Parent.Missing {
-		return s.eraseTrees(ctx, []string{id})
+	if err == nil && t.Parent.Missing && t.Spared == "" {
+		return s.eraseTrees(ctx, []string{id}, eraseCleanups)
 	}
 	return err
 }
@@ -91,14 +91,14 @@ func (s *Service) sweepParents(ctx context.Context) error {
 
 // eraseTrees cancels and deletes calls with all their children, also the detached ones. It deletes the
 // leaves first, so that a repetition after a failure finds the rest.
-func (s *Service) eraseTrees(ctx context.Context, ids []string) error {
+func (s *Service) eraseTrees(ctx context.Context, ids []string, cleanups cleanupPolicy) error {
 	for part := range slices.Chunk(ids, sweepPage) {
 		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: part, Active: true}, store.TaskPage{}, len(part))
 		if err == nil {
-			err = s.cancelForErasure(ctx, open, "it was deleted")
+			err = s.cancelForErasure(ctx, open, "it was deleted", cleanups)
 		}
 		if err == nil {
-			err = s.eraseChildren(ctx, part)
+			err = s.eraseChildren(ctx, part, cleanups)
 		}
 		if err == nil {
 			err = s.o.Store.DeleteTasks(ctx, part)
@@ -110,18 +110,18 @@ func (s *Service) eraseTrees(ctx context.Context, ids []string) error {
 	return nil
 }
 
-func (s *Service) eraseChildren(ctx context.Context, parents []string) error {
-	for {
-		children, err := s.o.Store.Tasks(ctx, store.TaskFilter{ChildrenOf: parents}, store.TaskPage{}, sweepPage)
-		ids := make([]string, len(children))
+func (s *Service) eraseChildren(ctx context.Context, parents []string, cleanups cleanupPolicy) error {
+	return s.EachPage(ctx, store.TaskFilter{ChildrenOf: parents}, func(children []store.Task) error {
+		var ids []string
 		for i := range children {
-			ids[i] = children[i].ID
+			spared, err := s.spare(ctx, &children[i], cleanups)
+			if err != nil {
+				return err
+			}
+			if !spared {
+				ids = append(ids, children[i].ID)
+			}
 		}
-		if err == nil {
-			err = s.eraseTrees(ctx, ids)
-		}
-		if err != nil || len(children) < sweepPage {
-			return err
-		}
-	}
+		return s.eraseTrees(ctx, ids, cleanups)
+	})
 }

@@ -31,6 +31,14 @@ func (s dispatchedTasks) Assignment(ctx context.Context, t *store.Task) (*aether
 	return s.assignmentOf(ctx, t)
 }
 
+func (s dispatchedTasks) Version(ctx context.Context, t *store.Task) (int32, error) {
+	return s.journals.Version(ctx, t)
+}
+
+func (s dispatchedTasks) EraseTree(ctx context.Context, id string) error {
+	return s.eraseTrees(ctx, []string{id}, eraseCleanups)
+}
+
 // Dispatcher returns the part of the service that knows this gateway's workers and launches.
 func (s *Service) Dispatcher() *dispatch.Dispatcher { return s.dispatcher }
 

@@ -99,6 +99,9 @@ func (r *Run) StoreRest(end *aetherv1.TaskOperation) (applied bool, err error) {
 	if !completes && !end.GetFinal() {
 		r.log.remember(r.Cache) // the next turn may begin before the gateway's response
 	}
+	if r.fit == nil && end.GetWaitSpec().GetHold().GetHasFailure() {
+		return false, r.log.flush() // otherwise each try would run an interrupted step
+	}
 	if r.fit != nil || r.held != nil {
 		return false, nil
 	}

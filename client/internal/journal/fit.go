@@ -13,6 +13,7 @@ type fit struct {
 	lastBegin  *entry    // of the stored order
 	progressAt time.Time // of the last begin of a stored operation
 	restarts   []func()
+	inserted   string // the first new operation before the last required one
 }
 
 func newFit(o *order) *fit {
@@ -33,6 +34,10 @@ func (f *fit) noteBegin(op *Operation) {
 	f.begun[op.ID] = op
 	if !op.New {
 		f.progressAt = op.beganAt
+	}
+	beforeLast := len(f.required) > 0 && f.begun[f.required[len(f.required)-1]] == nil
+	if op.New && op.Type != Timeout && beforeLast && f.inserted == "" {
+		f.inserted = describeOperation(op.ID, op.QuestionKey)
 	}
 }
 
@@ -185,6 +190,11 @@ func (r *Run) OnceFit(request func()) {
 	}
 }
 
+// endsEarly reports whether a handler that has returned still owes an entry. Its end cancels the open operations.
+func (r *Run) endsEarly() bool {
+	return r.fit != nil && slices.ContainsFunc(slices.Collect(r.missing()), func(e *entry) bool { return e.GetKind() != kindAbandon })
+}
+
 // Returned takes the handler's result before its context ends, so that its goroutines see a hold as a release.
 // final means that the handler has chosen to end the call, which is no reason for a hold.
 func (r *Run) Returned(result error, final bool) {
@@ -192,10 +202,7 @@ func (r *Run) Returned(result error, final bool) {
 		if r.fit == nil || r.held != nil || r.isOver() {
 			return
 		}
-		for e := range r.missing() {
-			if e.GetKind() == kindAbandon { // the handler's end cancels the operation
-				continue
-			}
+		if r.endsEarly() {
 			if !final || r.isOutdated() {
 				r.holdUnfit(describeResult(result), result)
 			}

@@ -29,7 +29,7 @@ func (r *Run) hold(description string, missing []string, cause error) {
 	}
 	if r.isOutdated() {
 		description = fmt.Sprintf("the call has version %d, and the handler version %d; %s", r.order.version, r.version, description)
-	} else if r.fit != nil && r.fit.lastBegin.GetBuild() == build() {
+	} else if len(missing) > 0 && r.fit.lastBegin.GetBuild() == build() {
 		description += "; if the code is unchanged and loops over a map, sort the keys"
 	}
 	backoffMS := min(1000*math.Pow(1.3, float64(r.heldTurns())), maxHoldMS) // only a gateway of 0.4.0 uses it
@@ -38,7 +38,29 @@ func (r *Run) hold(description string, missing []string, cause error) {
 	wait.WaitSpec.Hold = &aetherv1.HoldReport{
 		Description: diagnostic.Clean(description, diagnostic.MaxReason), Missing: missing, Version: uint32(max(r.HandlerVersion, 1)),
 	}
+	if r.fit != nil {
+		wait.WaitSpec.Hold.Inserted, wait.WaitSpec.Hold.Keys = new(r.fit.inserted), r.keysOf(missing)
+	}
 	r.held = &held{wait, cause}
+}
+
+func (r *Run) keysOf(ids []string) map[string]string {
+	keys := map[string]string{}
+	for _, id := range ids {
+		if key := r.order.begins[id].GetKey(); key != "" {
+			keys[id] = key
+		}
+	}
+	return keys
+}
+
+// RequireVersion precedes the handler, and holds a call that is too old. Release 0.5.0 can have routed it without its version.
+func (r *Run) RequireVersion(oldest int) {
+	if r.version < oldest {
+		r.update(func() {
+			r.hold(fmt.Sprintf("the call has version %d, and the handler takes none below %d", r.version, oldest), nil, nil)
+		})
+	}
 }
 
 // heldTurns estimates how often the call was held: its turns since the last begin, without the reruns for an order.
@@ -60,7 +82,7 @@ func (r *Run) holdUnfit(action string, cause error) {
 	for e := range r.missing() {
 		ids = append(ids, e.GetId())
 	}
-	r.hold(fmt.Sprintf("the handler has not repeated %s, and %s", describeOperations(ids), action), ids[:min(len(ids), maxMissing)], cause)
+	r.hold(fmt.Sprintf("the handler has not repeated %s, and %s", r.describeOperations(ids), action), ids[:min(len(ids), maxMissing)], cause)
 }
 
 func describeResult(result error) string {
@@ -79,26 +101,46 @@ func (r *Run) describeNeed() string {
 		}
 	}
 	if len(added) > 0 {
-		return "needs " + describeOperations(added)
+		return "needs " + r.describeOperations(added)
 	}
-	return "waits for " + describeOperations(all)
+	return "waits for " + r.describeOperations(all)
 }
 
 // descriptions has the operations whose names mean nothing to an operator.
 var descriptions = map[Type]string{
 	Child: "a child", Read: "a child's answer", Cancel: "a child's cancellation", Reply: "a reply to a child", Send: "a message to a child",
 	Ask: "a question", Sleep: "a sleep", Timeout: "a time limit", Get: "a read of the state", Put: "a change of the state",
-	Receive: "a callback's body", Messages: "a read of the messages", race: "a race",
+	Messages: "a read of the messages", race: "a race",
 }
 
-func describeOperations(ids []string) string {
+// describeOperation names an operation for a person. Only the key of a question is not in its id.
+func describeOperation(id, key string) string {
+	t, name := typeOf(id), nameOf(id)
+	if t == Read {
+		name = nameOf(name)
+	}
+	description, known := descriptions[t]
+	switch childKey, hasKey := strings.CutPrefix(name, "key "); {
+	case t == Receive:
+		_, callback, _ := strings.Cut(name, " ")
+		return fmt.Sprintf("a body of the callback %q", callback)
+	case !known:
+		return fmt.Sprintf("the %s %q", t, name)
+	case t.isTimer():
+		key = name
+	case hasKey:
+		key = childKey
+	}
+	if key == "" {
+		return description
+	}
+	return fmt.Sprintf("%s with the key %q", description, key)
+}
+
+func (r *Run) describeOperations(ids []string) string {
 	var names []string
 	for _, id := range ids[:min(len(ids), maxNamed)] {
-		name, known := descriptions[typeOf(id)]
-		if !known {
-			name = fmt.Sprintf("the %s %q", typeOf(id), nameOf(id))
-		}
-		names = append(names, name)
+		names = append(names, describeOperation(id, r.order.begins[id].GetKey()))
 	}
 	if len(ids) > maxNamed {
 		return fmt.Sprintf("%s and %d more", strings.Join(names, " and "), len(ids)-maxNamed)

@@ -23,9 +23,9 @@ type Operation struct {
 	Name string
 	// Key replaces the name of a child.
 	Key string
-	// Label is that of a question, and DurationMS that of a timer.
-	Label      string
-	DurationMS int64
+	// Label and QuestionKey are those of a question, and DurationMS that of a timer.
+	Label, QuestionKey string
+	DurationMS         int64
 	// Child returns the call that a read waits for. It runs under the lock.
 	Child func() string
 	// Behind marks a read of what its child did before this run, until [Run.CaughtUp]. Newer results wait for it.
@@ -125,15 +125,19 @@ func (r *Run) begin(ctx context.Context, b *branch, op *Operation) (stored *Resu
 		r.finish(op)
 		return nil
 	}
+	if r.held != nil { // the order ends at a hold, and the operation waits for the release
+		return nil
+	}
 	op.ID, op.Number = r.numbers.take(op.Type.prefix(op.Name), b.fits(op))
 	if op.Key != "" {
 		op.ID, _ = r.numbers.take(op.Type.prefix("key "+op.Key), b.fits(op))
 	}
 	op.New, op.Stale = r.order.begins[op.ID] == nil, r.order.stale[op.ID]
-	op.begin = &entry{Kind: kindBegin, Id: op.ID, Cause: b.cause, WaitMs: r.waitOf(b), Label: op.Label, DurationMs: op.DurationMS}
+	op.begin = &entry{Kind: kindBegin, Id: op.ID, Cause: b.cause, WaitMs: r.waitOf(b), Label: op.Label, Key: op.QuestionKey, DurationMs: op.DurationMS}
 	op.begin.Build, op.begin.Turn = build(), r.Assignment.GetTurn()
 	r.activeAt = op.beganAt
 	r.fit.noteBegin(op)
+	r.hasWait = r.hasWait || op.Type == Ask || op.Type == Sleep || op.receiving != nil
 	switch {
 	case op.Type.isTimer():
 		op.begin.AtMs = r.nowMS()

@@ -66,7 +66,7 @@ func (v *view) task(historyLength *int) *a2a.Task {
 	t := &v.call.Task
 	reason := t.Reason
 	switch {
-	case t.Held():
+	case t.ShowsHold():
 		reason = machine.HeldReason
 	case v.call.Offline && v.call.Launchable:
 		reason = "The agent is starting."

@@ -31,8 +31,12 @@ func (s *Service) versionsOf(ctx context.Context, calls []store.Task) (map[strin
 		return nil, s.storeError("read the versions of calls", err)
 	}
 	for i := range calls {
-		if t := &calls[i]; t.Replay.Required && !t.Replay.Journal && !t.State.Over() {
+		switch t := &calls[i]; {
+		case !t.Replay.Required || t.State.Over() || versions[t.ID] > 0:
+		case !t.Replay.Journal:
 			versions[t.ID] = 0 // it has the old form, which has no records
+		case t.Replay.Version > 0 || t.Replay.KeepsState:
+			versions[t.ID] = uint32(max(t.Replay.Version, 0)) // it has no record yet, or an adapter runs it
 		}
 	}
 	return versions, nil
@@ -53,13 +57,14 @@ func (s *Service) addHolds(ctx context.Context, calls []*adminv1.Call, whole boo
 			continue // the call has just been erased
 		}
 		call.Hold = &adminv1.CallHold{
-			AtMs: r.AtMS, Worker: r.Worker, HandlerVersion: r.Version, MissingCount: int32(len(r.Missing)),
+			AtMs: r.AtMS, Worker: r.Worker, HandlerVersion: r.Version, MissingCount: int32(len(r.Missing)), UntilRetry: r.UntilRetry, Inserted: r.Inserted,
 			Description: diagnostic.Clean(r.Description, listedDescription), Missing: r.Missing[:min(len(r.Missing), listedOperations)],
 		}
 		if whole {
 			s.recordRead(ctx, "calls read failures", call.GetCallId(), "")
 			call.Hold.Description, call.Hold.Missing, call.Hold.Traceback = r.Description, r.Missing, r.Traceback
 		}
+		call.Hold.MissingNames = r.MissingNames()[:len(call.GetHold().GetMissing())]
 	}
 	return nil
 }

@@ -51,7 +51,7 @@ func show(call *httpapi.Call) (*sdk.CallToolResult, taskView) {
 	content := append(view.addOutput(events), files...)
 	poll := fmt.Sprintf("Call get_task with task_id %s for the result, or cancel_task to stop it.", t.ID)
 	switch {
-	case t.Held():
+	case t.ShowsHold():
 		view.State, view.Next = "working", machine.HeldReason+" Do not ask again. "+poll
 	case call.Phase == store.PhaseSubmitted:
 		view.State, view.Next = "submitted", "The agent has not begun; it may be offline or starting. "+poll

@@ -96,7 +96,7 @@ func callOf(c *httpapi.Call) *call {
 		ID: t.ID, To: c.Target.String(), ContextID: t.ContextID, QueueReason: c.QueueReason, Metadata: c.Metadata,
 		State: stateOf(task.Status(t.State), t.Paused(), t.Reason), CreatedAt: t.CreatedAt.UTC(), EndedAt: t.EndedAt.UTC(),
 	}
-	shown.Question, shown.Held = questionOf(c.Question()), t.Held()
+	shown.Question, shown.Held = questionOf(c.Question()), t.ShowsHold()
 	shown.Output = outputOf(slices.DeleteFunc(transcript.Plain(c.Events), isTurnBoundary), c.Links)
 	for _, e := range c.Events {
 		shown.Usage.Add(e)

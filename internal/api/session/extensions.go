@@ -21,9 +21,10 @@ const (
 	extensionFiles = "urn:aether:files"
 
 	extensionJournal = "urn:aether:journal"
+	extensionDeploys = "urn:aether:deploys"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionDeploys, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

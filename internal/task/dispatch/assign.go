@@ -97,7 +97,7 @@ func (d *Dispatcher) assign(ctx context.Context, r reservation) (delivered bool)
 func (w *Worker) assignInput() machine.AssignWorker {
 	return machine.AssignWorker{
 		To: w.holder(), CallAttempts: w.callAttempts.Load(), WhenBusy: w.whenBusy.gate(),
-		Resumable: w.resumable.Load(), Journal: w.journal.Load(), KeepsState: w.keepsState.Load(),
+		Resumable: w.resumable.Load(), Journal: w.journal.Load(), KeepsState: w.keepsState.Load(), Versions: w.Versions(),
 	}
 }
 

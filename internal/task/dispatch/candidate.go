@@ -17,6 +17,8 @@ import (
 type candidate struct {
 	Identity string `json:"identity"`
 	Rank     int    `json:"rank"`
+	// Preference goes before Rank, and the highest is best; see [Worker.preference].
+	Preference int32 `json:"preference,omitempty"`
 	// Room is the number of tasks that the gateway's fitting workers can take, and Workers counts those with room.
 	Room    int `json:"room,omitempty"`
 	Workers int `json:"workers,omitempty"`
@@ -42,7 +44,7 @@ type candidateRequest struct {
 	Untried bool `json:"untried,omitempty"`
 }
 
-// bestOfPool returns the local worker that meets a request, has room and has the lowest rank. Its
+// bestOfPool returns the local worker that meets a request, has room and is the best. Its
 // Identity is empty if there is none. present reports whether the pool has any local worker.
 func (ws *workers) bestOfPool(q candidateRequest) (best candidate, present bool) {
 	ws.mu.Lock()
@@ -59,7 +61,7 @@ func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present
 		if q.Files && (!w.Files || !w.servesCalls() || slices.Contains(q.Missed, w.Identity)) {
 			continue
 		}
-		if q.Untried && !w.triesHeld(q.Missed) {
+		if q.Untried && (!w.triesHeld(q.Missed) || !w.fits(q.needs)) {
 			continue
 		}
 		present = true
@@ -71,32 +73,37 @@ func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present
 		if q.Seats > 0 {
 			withRoom = append(withRoom, w)
 		}
-		if r := w.rank(q.Calls); best.Identity == "" || r < best.Rank || r == best.Rank && w.Identity < best.Identity {
-			best.Identity, best.Rank, best.NoFiles, best.worker = w.Identity, r, !w.Files, w
+		if c := w.seat(&q, 0); best.Identity == "" || bestFirst(c, best) < 0 {
+			best.Identity, best.Preference, best.Rank, best.NoFiles, best.worker = c.Identity, c.Preference, c.Rank, c.NoFiles, w
 		}
 	}
-	best.Seats = seatsOf(withRoom, q.Seats)
+	best.Seats = seatsOf(withRoom, &q)
 	return best, present
+}
+
+// seat returns the worker as a candidate, after it has taken some further tasks. The caller holds workers.mu.
+func (w *Worker) seat(q *candidateRequest, taken int) candidate {
+	return candidate{Identity: w.Identity, Preference: w.preference(q), Rank: w.rank(q.Calls) + taken*rankPerTask, NoFiles: !w.Files}
 }
 
 // seatsOf returns the best free slots for calls of some workers, in the order in which single assignments
 // would take them. The caller holds workers.mu.
-func seatsOf(workers []*Worker, limit int) (seats []candidate) {
-	seat := func(w *Worker, taken int) candidate {
-		return candidate{Identity: w.Identity, Rank: w.rank(true) + taken*rankPerTask, NoFiles: !w.Files}
-	}
-	slices.SortFunc(workers, func(a, b *Worker) int { return bestFirst(seat(a, 0), seat(b, 0)) })
+func seatsOf(workers []*Worker, q *candidateRequest) (seats []candidate) {
+	limit := q.Seats
+	slices.SortFunc(workers, func(a, b *Worker) int { return bestFirst(a.seat(q, 0), b.seat(q, 0)) })
 	for i, w := range workers[:min(len(workers), limit)] {
 		// Each of the i workers before it fills at least one slot first.
 		for taken := range min(w.room(store.TaskPool, laneCalls), limit-i) {
-			seats = append(seats, seat(w, taken))
+			seats = append(seats, w.seat(q, taken))
 		}
 	}
 	slices.SortFunc(seats, bestFirst)
 	return seats[:min(len(seats), limit)]
 }
 
-func bestFirst(a, b candidate) int { return cmp.Or(a.Rank-b.Rank, cmp.Compare(a.Identity, b.Identity)) }
+func bestFirst(a, b candidate) int {
+	return cmp.Or(cmp.Compare(b.Preference, a.Preference), a.Rank-b.Rank, cmp.Compare(a.Identity, b.Identity))
+}
 
 // handleCandidate returns this gateway's candidate. The response is empty if the pool has no
 // worker here.
@@ -149,7 +156,7 @@ func (d *Dispatcher) beginSurvey(q candidateRequest) *survey {
 	if best.Identity != "" {
 		best.gateway = d.o.Presence.Self().ID
 		v.found = append(v.found, best)
-		if best.Rank == 0 && q.Seats == 0 { // no other gateway can have a better one
+		if best.Rank == 0 && q.Seats == 0 && best.Preference >= v.route.bestPreference(&q) { // no other gateway can have a better one
 			return v
 		}
 	}

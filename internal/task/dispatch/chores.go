@@ -14,6 +14,8 @@ type later struct {
 	serveTarget     func(targetQueue)
 	serveRestricted func(store.Pool)
 	offerHeld       func(store.Pool)
+	holdUnserved    func(demand)
+	announcePins    func()
 	serveLaunches   func()
 	failQueued      func(failedLaunch)
 	assignToCreator func(id string)
@@ -71,6 +73,10 @@ func (d *Dispatcher) defineChores() {
 		offerHeld: chore.Define(q, func(ctx context.Context, pool store.Pool) {
 			d.o.LogFailure("reading the held calls of a pool failed", d.offerHeld(ctx, pool))
 		}),
+		holdUnserved: chore.Define(q, func(ctx context.Context, need demand) {
+			d.o.LogFailure("holding the calls of a version failed", d.holdUnserved(ctx, need))
+		}),
+		announcePins: chore.DefineSingle(q, func(context.Context) { d.announcePins() }),
 		lendAgain:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.lendAgain(ctx, x.worker, x.id) }),
 		checkTurn:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
 		requeue:      chore.Define(q, func(ctx context.Context, x heldTurn) { d.requeue(ctx, x.worker, x.id) }),

@@ -30,6 +30,10 @@ type Tasks interface {
 	// Update is Change for an input that depends on the task's current revision. cached is a recent
 	// revision that saves a read, or nil.
 	Update(ctx context.Context, id string, cached *store.Task, input func(*store.Task) machine.Input) (store.Task, error)
+	// Version returns the [store.Replay.Version] that a call should have, by its journal.
+	Version(ctx context.Context, t *store.Task) (int32, error)
+	// EraseTree deletes a call with its children.
+	EraseTree(ctx context.Context, id string) error
 	// Assignment returns a task as its worker gets it.
 	Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error)
 }
@@ -140,6 +144,7 @@ func (d *Dispatcher) Open(readers Readers) {
 	d.o.Peers.Handle(kindExited, d.handleExited)
 	d.stops = []func(){
 		d.o.Presence.Listen(kindHosting, d.routes.onHosting),
+		d.o.Presence.Listen(kindPin, d.routes.onPin),
 		d.o.Presence.Listen(kindLaunchQueued, func(presence.Notice) { d.later.serveLaunches() }),
 	}
 }

@@ -27,6 +27,7 @@
 // Either way, the worker claims the call before it runs the handler. If it does not, the call returns to its
 // pool (unclaimed.go). A read derives why a call is still queued (reason.go). An operator can pause or
 // limit a queue (restricted.go). A call that a handler has held goes to the other handlers (held.go).
+// A call goes only to a handler that takes its version (version.go).
 //
 // # Trees
 //

@@ -14,6 +14,7 @@ import (
 // ServeCalls applies a worker's request, which says how many calls it takes at once and how it runs
 // them. It does not block.
 func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
+	versions := machine.Versions{Announced: r.GetVersions() != nil, Current: r.GetVersions().GetCurrent(), Oldest: r.GetVersions().GetOldest()}
 	switch {
 	case r.GetConcurrency() > MaxTasks:
 		return wireerr.New(wireerr.InvalidArgument, "concurrency must be 0 to %d", MaxTasks)
@@ -23,6 +24,10 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "keep_state needs resumable and journal")
 	case r.GetMessages() && (!r.GetResumable() || !r.GetJournal()):
 		return wireerr.New(wireerr.InvalidArgument, "messages needs resumable and journal")
+	case versions.Announced && (!r.GetResumable() || !r.GetJournal()):
+		return wireerr.New(wireerr.InvalidArgument, "versions needs resumable and journal")
+	case versions.Oldest < 0 || versions.Oldest > versions.Current:
+		return wireerr.New(wireerr.InvalidArgument, "versions.oldest must be 0 to versions.current")
 	case r.GetMaxAttempts() > machine.MaxAttempts:
 		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", machine.MaxAttempts)
 	}
@@ -30,12 +35,16 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 		return err
 	}
 	w.callAttempts.Store(int32(r.GetMaxAttempts()))
+	w.versions.Store(&versions)
 	w.keepsState.Store(r.GetKeepState())
 	w.journal.Store(r.GetJournal())
 	w.resumable.Store(r.GetResumable())
 	w.d.workers.mu.Lock()
 	defer w.d.workers.mu.Unlock()
 	w.setHandler(r.GetHandlerId())
+	if versions.Oldest > 0 && !w.servesCalls() {
+		w.d.later.announcePins()
+	}
 	w.lanes[laneCalls].lingering = int(r.GetLingering())
 	w.lanes[laneCalls].limit = int(r.GetConcurrency())
 	if w.lanes[laneCalls].limit > 0 {

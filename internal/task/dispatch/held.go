@@ -70,7 +70,7 @@ func (w *Worker) HandlerMark() string {
 
 // triesHeld reports whether the worker should get a held call with these words in its Missed. The caller holds workers.mu.
 func (w *Worker) triesHeld(missed []string) bool {
-	return w.handler.mark != "" && !w.left && w.servesCalls() && w.fits(needs{Resumable: true, Journal: true}) && !slices.Contains(missed, w.handler.mark)
+	return w.handler.mark != "" && !w.left && w.servesCalls() && w.fits(anyJournal) && !slices.Contains(missed, w.handler.mark)
 }
 
 // candidatesForHeld narrows the candidates to the handlers that have not held a call, if its pool has any.
@@ -135,7 +135,7 @@ func (ws *workers) handlersOf(pool store.Pool) poolHandlers {
 // want reports whether one of the handlers could run a call, and has not held it.
 func (p *poolHandlers) want(call *store.HeldCall) bool {
 	for w, h := range p.handlers {
-		if w.serves(store.CallQueue{Pool: p.pool, Target: call.Target}) && machine.Untried(call, h.mark, h.since) {
+		if w.serves(store.CallQueue{Pool: p.pool, Target: call.Target}) && w.Versions().Takes(call.Version) && machine.Untried(call, h.mark, h.since) {
 			return true
 		}
 	}

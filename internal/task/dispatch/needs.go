@@ -1,6 +1,10 @@
 package dispatch
 
-import "github.com/aether-gateway/gateway/internal/store"
+import (
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
 
 // needs is what a task asks of its worker, apart from a free slot. The zero value asks nothing.
 type needs struct {
@@ -9,17 +13,26 @@ type needs struct {
 	// Journal asks for an SDK with the ordered journal. Another one would replay the call in the wrong order,
 	// or could not read its state.
 	Journal bool `json:"journal,omitempty"`
+	// Version, with Journal, asks for a handler that takes it.
+	Version int32 `json:"version,omitempty"`
 	// Suspect asks for a worker that runs no other suspect; see suspect.go.
 	Suspect bool `json:"suspect,omitempty"`
 }
 
+// anyJournal is what all calls with the ordered journal need.
+var anyJournal = needs{Resumable: true, Journal: true, Version: store.AnyVersion}
+
 func needsOf(t *store.Task) needs {
-	return needs{Resumable: t.Replay.Required, Journal: t.Replay.NeedsJournal(), Suspect: t.Suspect()}
+	n := needs{Resumable: t.Replay.Required, Journal: t.Replay.NeedsJournal(), Suspect: t.Suspect()}
+	if n.Journal {
+		n.Version = t.Replay.Version
+	}
+	return n
 }
 
 // fits reports whether the worker's handler can run a task.
 func (w *Worker) fits(n needs) bool {
-	return (!n.Resumable || w.resumable.Load()) && (!n.Journal || w.journal.Load())
+	return (!n.Resumable || w.resumable.Load()) && (!n.Journal || w.journal.Load() && w.Versions().Takes(n.Version))
 }
 
 // ReadsKeptState reports whether the worker's SDK knows ServeCalls.keep_state. w may be nil.
@@ -36,7 +49,7 @@ func (n needs) omit(q *store.CallSelection) {
 	case n.Suspect:
 		q.NoSuspects = true
 	case n.Journal:
-		q.NoJournals = true
+		q.SkipVersions = append(q.SkipVersions, n.Version)
 	default:
 		q.Plain = true
 	}
@@ -44,5 +57,5 @@ func (n needs) omit(q *store.CallSelection) {
 
 // omittedBy reports whether a selection leaves out the calls with these needs.
 func (n needs) omittedBy(q *store.CallSelection) bool {
-	return n.Resumable && q.Plain || n.Journal && q.NoJournals || n.Suspect && q.NoSuspects
+	return n.Resumable && q.Plain || n.Journal && (q.NoJournals || slices.Contains(q.SkipVersions, n.Version)) || n.Suspect && q.NoSuspects
 }

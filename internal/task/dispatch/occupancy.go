@@ -37,6 +37,8 @@ type occupancy struct {
 	Online  bool `json:"online,omitempty"`
 	Serving bool `json:"serving,omitempty"`
 	Fitting bool `json:"fitting,omitempty"`
+	// Newest is the highest version that a serving handler has announced, or 0.
+	Newest int32 `json:"newest,omitempty"`
 	// Silent reports a worker that would meet the demand, but does not respond.
 	Silent bool `json:"silent,omitempty"`
 	// Free reports that such a worker has a free slot. Working also covers a slot whose handler does not wait.
@@ -78,6 +80,9 @@ func (ws *workers) occupancy(need demand, waits bool) (o occupancy) {
 	defer ws.mu.Unlock()
 	ws.eachWorker(need.Queue, func(w *Worker) {
 		o.Online, o.Serving = true, o.Serving || w.servesCalls()
+		if versions := w.Versions(); versions.Announced && w.servesCalls() {
+			o.Newest = max(o.Newest, versions.Newest())
+		}
 		if !w.servesCalls() || !w.fits(need.needs) {
 			return
 		}
@@ -135,7 +140,7 @@ func (d *Dispatcher) occupancyOf(ctx context.Context, need demand) occupancy {
 		}
 		o.Online, o.Serving, o.Fitting = o.Online || other.Online, o.Serving || other.Serving, o.Fitting || other.Fitting
 		o.Free, o.Working, o.Silent = o.Free || other.Free, o.Working || other.Working, o.Silent || other.Silent
-		o.Waiters = append(o.Waiters, other.Waiters...)
+		o.Waiters, o.Newest = append(o.Waiters, other.Waiters...), max(o.Newest, other.Newest)
 	}
 	slices.SortFunc(o.Waiters, func(a, b waiter) int { return cmp.Compare(a.ID, b.ID) })
 	o.Waiters = o.Waiters[:min(len(o.Waiters), maxSample)]

@@ -87,6 +87,9 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 		} else if all == nil || !ordinary || need.Seats > 0 {
 			all, _ = d.candidates(ctx, need)
 		}
+		if len(all) == 0 && need.Journal {
+			d.later.holdUnserved(demandOf(t))
+		}
 		switch {
 		case len(all) == 0 && ordinary:
 			return assigned, true
@@ -167,6 +170,9 @@ func (d *Dispatcher) serveTarget(ctx context.Context, identity string, calls boo
 		q.Wanted = assignPage
 	} // otherwise the first task launches the identity, or makes its gateway serve the queue
 	tasks, more, err := d.readQueue(ctx, q, calls)
+	for err == nil && w != nil && d.skipOtherVersion(w, tasks, &q) {
+		tasks, more, err = d.readQueue(ctx, q, calls)
+	}
 	if err != nil {
 		d.o.LogFailure("reading an identity's queue failed", err)
 		return

@@ -59,6 +59,8 @@ func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 		return to + " is busy"
 	case o.Silent:
 		return to + " is online, but does not respond"
+	case o.Newest > 0:
+		return fmt.Sprintf("it has version %d, which no handler of %s takes", t.Replay.Version, to)
 	case o.Serving && needsOf(t).Journal:
 		return "it needs a resumable handler, and " + to + " has none whose SDK reads its journal (0.4.0 or later)"
 	case o.Serving:

@@ -46,7 +46,7 @@ func (rs *routes) of(pool store.Pool) *route {
 	defer rs.mu.Unlock()
 	r, ok := rs.byPool.Get(pool)
 	if !ok {
-		r = &route{gateways: map[string]hosting{}, placed: map[string]placements{}, next: rand.IntN(1 << 16)}
+		r = &route{gateways: map[string]hosting{}, placed: map[string]placements{}, pins: map[string]pin{}, next: rand.IntN(1 << 16)}
 		rs.byPool.Put(pool, r)
 	}
 	return r
@@ -86,10 +86,11 @@ type route struct {
 	mu       sync.Mutex
 	gateways map[string]hosting // the other gateways; a missing one must be asked
 	placed   map[string]placements
-	notices  int       // counts those of kindHosting
-	next     int       // rotates the hosts that are compared
-	searchAt time.Time // the end of the searchBackoff
-	retrying bool      // a timer runs until searchAt
+	pins     map[string]pin // by gateway
+	notices  int            // counts those of kindHosting
+	next     int            // rotates the hosts that are compared
+	searchAt time.Time      // the end of the searchBackoff
+	retrying bool           // a timer runs until searchAt
 }
 
 // hosting is a gateway's last response. The zero value is that of a host.
@@ -116,6 +117,7 @@ func (r *route) plan(others []string, limit int) (x search) {
 	}
 	var hosts []string
 	now := time.Now()
+	r.expirePins(now)
 	for _, gateway := range others {
 		switch h, known := r.gateways[gateway]; {
 		case known && h.vacantUntil.IsZero():
@@ -127,8 +129,11 @@ func (r *route) plan(others []string, limit int) (x search) {
 		}
 	}
 	r.next++
-	for i := range hosts {
-		if host := hosts[(r.next+i)%len(hosts)]; i < limit {
+	first := r.next % max(len(hosts), 1)
+	hosts = slices.Concat(hosts[first:], hosts[:first])
+	slices.SortStableFunc(hosts, func(a, b string) int { return cmp.Compare(r.pins[b].Oldest, r.pins[a].Oldest) })
+	for i, host := range hosts {
+		if i < limit {
 			x.first = append(x.first, host)
 		} else {
 			x.rest = append(x.rest, host)
@@ -188,7 +193,9 @@ func (r *route) place(find func() []candidate) (gateway string, done func()) {
 	rank := func(c candidate) int {
 		return c.Rank + max(r.placed[c.gateway].begun-before[c.gateway].ended, 0)/max(c.Workers, 1)*rankPerTask
 	}
-	gateway = slices.MinFunc(all, func(a, b candidate) int { return cmp.Compare(rank(a), rank(b)) }).gateway
+	gateway = slices.MinFunc(all, func(a, b candidate) int {
+		return cmp.Or(cmp.Compare(b.Preference, a.Preference), cmp.Compare(rank(a), rank(b)))
+	}).gateway
 	r.placed[gateway] = placements{r.placed[gateway].begun + 1, r.placed[gateway].ended}
 	return gateway, func() {
 		r.mu.Lock()

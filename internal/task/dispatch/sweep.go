@@ -46,6 +46,7 @@ func (d *Dispatcher) Jobs() []maintenance.Job {
 
 // repairLocal is the part of the repair that every gateway does.
 func (d *Dispatcher) repairLocal(ctx context.Context) error {
+	d.announcePins()
 	d.reconcile(ctx)
 	return errors.Join(d.servePools(ctx), d.sweepWaits(ctx), d.sweepDue(ctx, -overdueAfter))
 }
@@ -93,6 +94,9 @@ func (d *Dispatcher) due(ctx context.Context, t *store.Task, since time.Time) {
 	case t.Held() && t.State == store.TaskHibernated:
 		_, err := d.tasks.Change(ctx, t.ID, d.endOfBackoff(ctx, t))
 		d.o.LogFailure("offering a held call failed", err)
+		return
+	case t.Spared != "" && t.State.Over():
+		d.o.LogFailure("erasing a clean-up failed", d.tasks.EraseTree(ctx, t.ID))
 		return
 	case machine.AwaitsLingering(t):
 		in.Lingers = d.Lingers(ctx, t.AssignedTo)

@@ -61,6 +61,7 @@ type Worker struct {
 	resumable      atomic.Bool  // ServeCalls.resumable
 	journal        atomic.Bool  // ServeCalls.journal
 	keepsState     atomic.Bool  // ServeCalls.keep_state
+	versions       atomic.Pointer[machine.Versions]
 	whenBusy       callDefault
 	claimsPromptly atomic.Bool // its last claim of a call arrived within ClaimWait
 	// workers.mu guards the remaining fields.
@@ -344,6 +345,6 @@ func (ws *workers) selectionFor(w *Worker, calls bool) store.CallSelection {
 		}
 	}
 	q.Wanted, q.Plain, q.NoSuspects = min(n, assignPage), !w.fits(needs{Resumable: true}), calls && w.declinesSuspect()
-	q.NoJournals = !q.Plain && !w.fits(needs{Journal: true})
+	q.NoJournals = !q.Plain && !w.fits(anyJournal)
 	return q
 }

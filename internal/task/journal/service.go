@@ -29,7 +29,9 @@ type Turn interface {
 	Call(ctx context.Context, current bool) (*store.Task, error)
 	// Progress returns the update of the call's row that a write needs, which is usually nil. The caller
 	// runs stored once that update is done.
-	Progress(ctx context.Context, call *store.Task, hasStep bool) (update *store.TaskWrite, stored func(), err error)
+	Progress(ctx context.Context, w *store.JournalWrite) (update *store.TaskWrite, stored func(), err error)
+	// GoesOn precedes a write. onlyTries reports that its record only postpones steps.
+	GoesOn(ctx context.Context, onlyTries bool) error
 	// UsedState reports whether this gateway has seen the turn use its state, so that a further write can share a commit.
 	UsedState() bool
 	// Step attaches the file of a step, and returns the step's stored form.

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
@@ -34,6 +35,25 @@ func Versions(ctx context.Context, journals store.CallJournals, ids []string) (m
 	return versions, err
 }
 
+// Version returns the [store.Replay.Version] that a call should have. The journal of an adapter has no version,
+// and its call may have stored only state.
+func (s *Service) Version(ctx context.Context, call *store.Task) (int32, error) {
+	versions, err := Versions(ctx, s.o.Store, []string{call.ID})
+	version, hasRecords := versions[call.ID]
+	if !hasRecords && call.Replay.Steps <= 1 && !call.Replay.KeepsState {
+		return store.AnyVersion, err
+	}
+	return cmp.Or(int32(version), call.Replay.Version), err
+}
+
+// FirstVersion returns the version that a journal's first record gives its call. It is 0 for any other record and for nil.
+func FirstVersion(record *store.JournalRecord) int32 {
+	if record == nil || record.Seq != 1 {
+		return 0
+	}
+	return int32(versionOf(record.Data))
+}
+
 // versionOf returns the version with which the start of an encoded record begins, or 0.
 func versionOf(head []byte) (version uint32) {
 	_, _, tagSize := protowire.ConsumeTag(head)
@@ -42,7 +62,7 @@ func versionOf(head []byte) (version uint32) {
 	if proto.Unmarshal(encoded, first) != nil {
 		return 0
 	}
-	if _, err := fmt.Sscanf(first.GetId(), versionID, &version); err != nil {
+	if _, err := fmt.Sscanf(first.GetId(), versionID, &version); err != nil || version > math.MaxInt32 {
 		return 0
 	}
 	return version
@@ -55,7 +75,7 @@ func (s *Service) Forgiving(ctx context.Context, call *store.Task, operations []
 	if err != nil {
 		return store.JournalRecord{}, err
 	}
-	version := versions[call.ID]
+	version := cmp.Or(versions[call.ID], uint32(max(call.Replay.Version, 0)))
 	if version == 0 || len(operations) == 0 && version <= handlerVersion {
 		return store.JournalRecord{}, invalid("the handler has left out no operation, so only other code can continue the call")
 	}

@@ -55,6 +55,11 @@ func (s *Service) Write(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 		change.Showing = last.Showing
 		return len(change.GetState()) > 0, s.applyLate(ctx, turn, r, change)
 	}
+	isProgress := func(e *aetherv1.JournalEntry) bool { return e.GetKind() != aetherv1.JournalEntry_KIND_TRY }
+	err = turn.GoesOn(ctx, !slices.ContainsFunc(change.GetRecord().GetEntries(), isProgress))
+	if err != nil {
+		return false, err
+	}
 	if r.GetEnd() != nil {
 		return false, s.end(ctx, turn, r, change)
 	}
@@ -233,7 +238,7 @@ func checkLimits(last *store.JournalRecord, w *store.JournalWrite) error {
 
 // commit stores a write in the transaction that calls share, or else in one of its own.
 func (s *Service) commit(ctx context.Context, turn Turn, w *store.JournalWrite) error {
-	update, updated, err := turn.Progress(ctx, w.Call, len(w.Steps) > 0)
+	update, updated, err := turn.Progress(ctx, w)
 	if err != nil {
 		return err
 	}

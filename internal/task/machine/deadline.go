@@ -113,5 +113,8 @@ func (QueueTimeout) apply(c *Change) error {
 	if !ready(&c.Task) && !c.Task.Blocked() || c.now.Sub(c.Task.ChangedAt) < c.m.Retention {
 		return ErrUnchanged
 	}
+	if c.Task.Held() { // a hold has no limit
+		return c.holdQueued(0)
+	}
 	return c.move(Fail, "no worker claimed it in time")
 }

@@ -24,6 +24,8 @@ const HeldReason = "The call waits for a fix of the agent, and will then continu
 
 const (
 	heldKey = "held"
+	// These marks stand for HoldReport.until_retry and has_failure. Each [HandlerMark] is longer.
+	markUntilRetry, markFailure = "retry", "failure"
 	// maxMarks bounds the handlers that a call remembers. It forgets the oldest.
 	maxMarks = 64
 	// maxMissing and maxOperationID bound the operations of a report.
@@ -41,12 +43,15 @@ const (
 
 // HoldReport is the stored form of an [aetherv1.HoldReport]. Its JSON is the cause of a [store.CallFailure].
 type HoldReport struct {
-	Description string   `json:"description"`
-	Worker      string   `json:"worker"`
-	Version     uint32   `json:"version"`
-	Missing     []string `json:"missing,omitempty"`
-	Traceback   string   `json:"-"`
-	AtMS        int64    `json:"-"`
+	Description string            `json:"description"`
+	Worker      string            `json:"worker"`
+	Version     uint32            `json:"version"`
+	Missing     []string          `json:"missing,omitempty"`
+	Keys        map[string]string `json:"keys,omitempty"`
+	Inserted    *string           `json:"inserted,omitempty"`
+	UntilRetry  bool              `json:"until_retry,omitempty"`
+	Traceback   string            `json:"-"`
+	AtMS        int64             `json:"-"`
 }
 
 // DecodeHoldReport returns nil for anything but a stored report.
@@ -58,6 +63,17 @@ func DecodeHoldReport(stored store.CallFailure) *HoldReport {
 	return report
 }
 
+// MissingNames returns Missing, with the key of each question in place of its digest.
+func (r *HoldReport) MissingNames() []string {
+	names := slices.Clone(r.Missing)
+	for i, id := range names {
+		if key := r.Keys[id]; key != "" {
+			names[i] = "ask:" + key
+		}
+	}
+	return names
+}
+
 // HandlerMark returns the word by which held calls remember a handler. It is empty for an SDK that cannot hold calls.
 func HandlerMark(identity, handlerID string) string {
 	if handlerID == "" {
@@ -67,10 +83,11 @@ func HandlerMark(identity, handlerID string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:6])
 }
 
-// Untried reports whether a handler that has served since a time has certainly not held a call.
+// Untried reports whether a handler that has served since a time has certainly not held a call. It is
+// false for a call that waits for an operator.
 func Untried(call *store.HeldCall, mark string, since time.Time) bool {
 	_, marks := splitHolds(call.Missed)
-	return !slices.Contains(marks, mark) && (len(marks) < maxMarks || since.UnixMilli() > call.ChangedMS)
+	return !slices.Contains(marks, mark) && !slices.Contains(marks, markUntilRetry) && (len(marks) < maxMarks || since.UnixMilli() > call.ChangedMS)
 }
 
 func splitHolds(missed string) (holds int, marks []string) {
@@ -122,24 +139,60 @@ func (c *Change) hold(o *Operation) error {
 	if err := checkHold(o); err != nil {
 		return err
 	}
-	holds, marks := splitHolds(c.Task.Missed)
-	c.Task.Missed = joinHolds(holds+1, marks)
-	c.avoid(o.Handler)
-
+	if o.Misrouted {
+		return c.move(Interrupt, "")
+	}
 	sent := o.Request.GetWaitSpec().GetHold()
-	cause, err := json.Marshal(HoldReport{
-		Description: diagnostic.Clean(sent.GetDescription(), diagnostic.MaxReason), Worker: o.By.Identity, Version: sent.GetVersion(), Missing: sent.GetMissing(),
-	})
-	if err != nil {
+	if err := c.storeReport(reportOf(sent, o.By.Identity)); err != nil {
 		return err
 	}
-	c.Failure = &store.CallFailure{
-		Attempt: store.HoldAttempt, AtMS: c.now.UnixMilli(), Cause: string(cause), Traceback: diagnostic.CleanEnds(sent.GetTraceback(), diagnostic.MaxReason),
+	wait := c.countHold(o.OthersHeld)
+	c.avoid(o.Handler)
+	if sent.GetHasFailure() {
+		c.avoid(markFailure)
 	}
+	if sent.GetUntilRetry() {
+		c.avoid(markUntilRetry)
+		wait.WakeMS = 0
+	}
+	return c.await(wait, HeldReason)
+}
 
-	wait, backoff := *o.Wait, min(firstHoldBackoff<<min(holds, 10), lastHoldBackoff)
-	wait.WakeMS = c.now.Add(max(backoff, c.spacing(o.OthersHeld))).UnixMilli()
-	return c.await(&wait, HeldReason)
+func reportOf(sent *aetherv1.HoldReport, worker string) HoldReport {
+	report := HoldReport{
+		Description: diagnostic.Clean(sent.GetDescription(), diagnostic.MaxReason), Worker: worker, Version: sent.GetVersion(), Missing: sent.GetMissing(),
+		Traceback: diagnostic.CleanEnds(sent.GetTraceback(), diagnostic.MaxReason), UntilRetry: sent.GetUntilRetry(), Keys: map[string]string{},
+	}
+	if sent.Inserted != nil {
+		report.Inserted = new(diagnostic.Clean(sent.GetInserted(), maxOperationID))
+	}
+	for _, id := range report.Missing {
+		if key := sent.GetKeys()[id]; key != "" {
+			report.Keys[id] = diagnostic.Clean(key, maxOperationID)
+		}
+	}
+	return report
+}
+
+func (c *Change) storeReport(report HoldReport) error {
+	cause, err := json.Marshal(report)
+	c.Failure = &store.CallFailure{Attempt: store.HoldAttempt, AtMS: c.now.UnixMilli(), Cause: string(cause), Traceback: report.Traceback}
+	return err
+}
+
+// countHold marks the call as held, and returns the wait until its next try.
+func (c *Change) countHold(othersHeld int) *Wait {
+	c.endPolling()
+	holds, marks := splitHolds(c.Task.Missed)
+	c.Task.Missed = joinHolds(holds+1, marks)
+	backoff := max(min(firstHoldBackoff<<min(holds, 10), lastHoldBackoff), c.spacing(othersHeld))
+	return &Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION), Key: heldKey, Ordered: true, WakeMS: c.now.Add(backoff).UnixMilli()}
+}
+
+// holdQueued holds a call in place of a handler.
+func (c *Change) holdQueued(othersHeld int) error {
+	c.Task.State = store.TaskAssigned // the table of transitions lets only a worker suspend a task
+	return c.await(c.countHold(othersHeld), HeldReason)
 }
 
 // spacing returns a random delay that spreads the tries of a pool's held calls.
@@ -157,17 +210,18 @@ func (c *Change) endHold() {
 	}
 }
 
-// Fits reports that the handler of a held call is about to store or show something.
+// Fits reports that the handler of a held or polling call is about to store or show something.
 type Fits struct {
 	By   Actor
 	Turn uint64
 }
 
 func (in Fits) apply(c *Change) error {
-	if !c.Before.Held() || c.m.MayWrite(in.By, c.Before, in.Turn) != nil {
+	if !c.Before.Held() && !c.Before.Polls() || c.m.MayWrite(in.By, c.Before, in.Turn) != nil {
 		return ErrUnchanged
 	}
 	c.endHold()
+	c.endPolling()
 	return nil
 }
 
@@ -201,18 +255,65 @@ func (in PostponeOffer) apply(c *Change) error {
 
 // Forgive accompanies an operator's record in the journal of a held call. Every handler may then try the call again.
 // A handler that is trying it has read the journal without that record, so its turn ends.
-type Forgive struct{}
+type Forgive struct {
+	// Version is that of the handler. The call's version falls to it.
+	Version int32
+}
 
-func (Forgive) apply(c *Change) error {
-	if t := c.Before; !t.Held() {
-		return wireerr.New(wireerr.InvalidArgument, "the call is not held: it is %s", StateText(t.State))
+func (in Forgive) apply(c *Change) error {
+	if !c.Before.Held() {
+		return notHeld(c.Before)
 	}
-	c.Task.Missed = joinHolds(0, nil)
+	c.Task.Missed, c.Task.Replay.Version = joinHolds(0, nil), min(c.Task.Replay.Version, in.Version)
 	switch c.Task.State {
 	case store.TaskHibernated:
 		return c.move(Resume, HeldReason)
 	case store.TaskRunning:
 		return c.move(Interrupt, HeldReason)
+	}
+	return nil
+}
+
+func notHeld(t *store.Task) error {
+	return wireerr.New(wireerr.InvalidArgument, "the call is not held: it is %s", StateText(t.State))
+}
+
+// RetryHeld is an operator's retry of a held call. After a failed operation it begins a new attempt, which runs
+// that again. Otherwise it only lets every handler try the call again, because a new attempt would also repeat
+// the expired questions and time limits on which the handler has acted.
+type RetryHeld struct{ Reason string }
+
+func (in RetryHeld) apply(c *Change) error {
+	t := &c.Task
+	if !t.Held() {
+		return notHeld(t)
+	}
+	if denied := c.creatorMaySend(); denied != nil {
+		return denied
+	}
+	if _, marks := splitHolds(t.Missed); slices.Contains(marks, markUntilRetry) || slices.Contains(marks, markFailure) {
+		t.Missed = ""
+		t.MaxAttempts++
+		return c.move(NextAttempt, diagnostic.Clean(in.Reason, diagnostic.MaxReason))
+	}
+	t.Missed = joinHolds(0, nil)
+	if t.State != store.TaskHibernated {
+		return nil
+	}
+	return c.move(Resume, HeldReason)
+}
+
+// ChildrenRead sets [store.Task.HeldBelow]. If the caller sees a difference, the call repeats its status.
+type ChildrenRead struct{ ShowHold bool }
+
+func (in ChildrenRead) apply(c *Change) error {
+	t := &c.Task
+	if t.HeldBelow == in.ShowHold || t.State.Over() {
+		return ErrUnchanged
+	}
+	t.HeldBelow = in.ShowHold
+	if t.ShowsHold() != c.Before.ShowsHold() {
+		t.RepeatStatus()
 	}
 	return nil
 }

@@ -52,6 +52,7 @@ type AssignWorker struct {
 	Resumable, Journal bool
 	// KeepsState is the worker's ServeCalls.keep_state.
 	KeepsState bool
+	Versions   Versions
 }
 
 func (in AssignWorker) apply(c *Change) error {

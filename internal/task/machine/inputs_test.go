@@ -125,13 +125,13 @@ func (d *dice) operation(t *store.Task, op aetherv1.TaskOperation_OpType) *Opera
 	if op != aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
 		return o
 	}
-	hold := &aetherv1.WaitSpec{Reason: sleeps, Key: heldKey, Ordered: true, Hold: &aetherv1.HoldReport{Version: 1}}
+	hold := &aetherv1.WaitSpec{Reason: sleeps, Key: heldKey, Ordered: true, Hold: &aetherv1.HoldReport{Version: 1, HasFailure: d.rarely()}}
 	o.Request.WaitSpec = oneOf(d.Rand, hold, hold, hold,
 		&aetherv1.WaitSpec{Reason: oneOf(d.Rand, asks, sleeps, aetherv1.WaitReason_WAIT_REASON_AUTHORITY), TimeoutMs: oneOf[int64](d.Rand, 0, 5000)},
 		&aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: []string{"other"}},
 		&aetherv1.WaitSpec{Reason: asks, Key: "question", Ordered: true, Showing: "shown", WakeAfterMs: oneOf[int64](d.Rand, 0, 5000)},
 		&aetherv1.WaitSpec{Reason: asks, ChildId: "child", ChildQuestion: 1},
-		&aetherv1.WaitSpec{Reason: sleeps, Key: "timer", Ordered: true, TimeoutMs: 5000, Callbacks: oneOf(d.Rand, nil, map[string]uint32{"payment": 0})})
+		&aetherv1.WaitSpec{Reason: sleeps, Key: oneOf(d.Rand, "timer", "step:1"), Ordered: true, TimeoutMs: 5000, Callbacks: oneOf(d.Rand, nil, map[string]uint32{"payment": 0})})
 	wait, invalid := WaitOf(o.Request.GetWaitSpec(), 0, d.now)
 	if invalid != nil {
 		panic(invalid)
@@ -165,7 +165,8 @@ func (d *dice) anyInput(t *store.Task) Input {
 		DependenciesRead{}, DependenciesRead{Open: 1, ParkedAt: []time.Time{oneOf(r, d.now, time.Time{})}},
 		CallbackArrived{}, QuestionShown{}, ChildQuestionClosed{}, Acquitted{}, UnreadableState{By: d.actor(t), Turn: turn},
 		Record{By: d.actor(t), Turn: turn, Step: d.flip(), NewStep: d.flip(), Ordered: d.flip(), MaxSteps: 10},
-		Fits{By: d.actor(t), Turn: turn}, Offer{Missed: t.Missed}, Forgive{},
+		Fits{By: d.actor(t), Turn: turn}, Offer{Missed: t.Missed}, Forgive{}, RetryHeld{}, ChildrenRead{ShowHold: d.flip()},
+		VersionUnserved{Rev: t.Rev, Version: oneOf(r, t.Replay.Version, t.Replay.Version, store.AnyVersion), Newest: 1},
 	}
 	add := func(applies bool, inputs ...Input) {
 		if applies {
@@ -180,6 +181,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 	add(t.Link != "" && t.State == store.TaskWaitingDependency, ParentLingers{})
 	add(t.Held() && t.State == store.TaskHibernated, PostponeOffer{Rev: t.Rev})
 	add(t.Phase() == store.PhaseAsking, PassedReply{Reply: d.operation(t, aetherv1.TaskOperation_OP_TYPE_RESUME), Question: 1, Open: 1})
+	add(t.Link != "" && d.rarely(), Spare{Parent: &store.Task{State: store.TaskCancelled}})
 	add(t.Blocked(), &verdict{gate: store.GateAdmitted}, &verdict{gate: store.GateAdmitted})
 	add(t.InConversation() && d.rarely(), &verdict{gate: oneOf(r, t.Gate, store.GateReplaced), end: Cancel})
 	return oneOf(r, all...)

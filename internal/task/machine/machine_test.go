@@ -75,9 +75,12 @@ func TestNoInputStrandsATask(t *testing.T) {
 	}
 }
 
-// holdViolation checks that a hold lasts until the call ends or its handler gets further.
+// holdViolation checks that a hold lasts until the call ends, its handler gets further, or an operator begins a new attempt.
 func holdViolation(c *Change, in Input) string {
 	_, fits := in.(Fits)
+	if _, retries := in.(RetryHeld); retries {
+		fits = c.RestartsCall()
+	}
 	if o, ok := in.(*Operation); ok {
 		waits := o.Wait != nil && !o.Wait.IsHold()
 		fits = waits || o.Request.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL

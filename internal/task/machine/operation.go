@@ -34,6 +34,10 @@ type Operation struct {
 	// Handler is the sender's [HandlerMark], and OthersHeld counts the held calls of the pool. A hold needs both.
 	Handler    string
 	OthersHeld int
+	// Version is that of the call's journal, or 0. Misrouted reports that the sender of a hold has got the call
+	// only because its row had another version.
+	Version   int32
+	Misrouted bool
 	// Selection is set by the machine when it accepts a reply to a question with choices.
 	Selection *Selection
 	// Interjected is set by the machine when it accepts an input that is no reply.
@@ -65,6 +69,7 @@ func (o *Operation) apply(c *Change) error {
 	if denied := has.Permits(op); denied != nil {
 		return denied
 	}
+	c.Task.Replay.Version = cmp.Or(o.Version, before.Replay.Version)
 	err := c.transition(o, has)
 	works := has&Assignee != 0 && !before.State.Over() // a worker sends nothing to itself
 	if permissions[op].sends && !works && c.staysOpen(err) {

@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -28,8 +29,13 @@ func (c *Change) assignReplay(worker AssignWorker) error {
 		return fmt.Errorf("%w: the call needs a resumable handler", ErrInvalidTransition)
 	case r.NeedsJournal() && !worker.Journal:
 		return fmt.Errorf("%w: the call needs a worker with the ordered journal", ErrInvalidTransition)
+	case r.NeedsJournal() && !worker.Versions.Takes(r.Version):
+		return fmt.Errorf("%w: the handler does not take version %d", ErrInvalidTransition, r.Version)
 	default:
 		r.Resumable = true
+	}
+	if !r.Required || r.Version == store.AnyVersion {
+		r.Version = worker.Versions.Current
 	}
 	r.KeepsState = r.Required && r.KeepsState || r.Resumable && worker.KeepsState
 	return nil
@@ -82,6 +88,8 @@ type Record struct {
 	// Ordered reports a record of the ordered journal, which counts its own steps. The task counts that whole
 	// journal as one step.
 	Ordered bool
+	// Version is the one that such a record gives the call, or 0.
+	Version int32
 	// Repeated is the size of the reset and of the output that follows it again.
 	Repeated int64
 }
@@ -95,7 +103,7 @@ func (in Record) apply(c *Change) error {
 	case in.Step && !r.Required:
 		return notResumable()
 	case in.Ordered:
-		r.Steps = max(r.Steps, 1)
+		r.Steps, r.Version = max(r.Steps, 1), cmp.Or(in.Version, r.Version)
 	case in.NewStep && int(r.Steps) >= in.MaxSteps:
 		return TooManySteps(in.MaxSteps)
 	case in.NewStep:

@@ -178,6 +178,7 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, ""
 	case NextAttempt, Retry:
 		t.Attempt++
+		t.Polling = false
 		if e == Retry && from == store.TaskCancelled && t.Replay.Resumable {
 			t.MaxAttempts++ // the cancelled attempt has not failed
 		}

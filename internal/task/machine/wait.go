@@ -195,6 +195,11 @@ func (c *Change) await(w *Wait, why string) error {
 	if err := c.move(waitEvents[aetherv1.WaitReason(w.Reason)], why); err != nil {
 		return err
 	}
+	if w.isPoll() {
+		c.Task.Polling = true
+	} else {
+		c.endPolling()
+	}
 	c.setWait(w)
 	if w.journaled() {
 		c.Task.Replay.Losses = 0

@@ -51,6 +51,9 @@ func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 		if wait := machine.DecodeWait(e.Detail.Wait); wait != nil {
 			w.Question, w.QuestionToken, w.Held = wait.Question.Wire(), wait.Token, wait.IsHold()
 		}
+		if e.Detail.HeldBelow {
+			w.Held, w.Data = true, []byte(machine.HeldReason)
+		}
 		if e.Name == store.StatusPaused {
 			w.Status, w.Paused = aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT, true
 		}

@@ -55,11 +55,11 @@ func (c *Transition) storesEvent() bool {
 }
 
 // Publish passes a stored write to the task's subscribers and followers on all gateways. before is
-// nil for a new task. It ignores a write that is neither a transition nor the end of a hold, and does not block.
+// nil for a new task. It ignores a write that changes neither the state nor what callers see of it, and does not block.
 func (s *Service) Publish(before *store.Task, w *store.TaskWrite) {
 	c := transitionTo(&w.Task)
 	if before != nil {
-		if before.State == c.To && before.Attempt == w.Task.Attempt && before.Held() == w.Task.Held() {
+		if before.State == c.To && before.Attempt == w.Task.Attempt && before.Status() == w.Task.Status() && before.ShowsHold() == w.Task.ShowsHold() {
 			return
 		}
 		c.From = before.State

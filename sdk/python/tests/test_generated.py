@@ -1,6 +1,7 @@
 """Generated handlers keep the journal's contract through releases, crashes and new attempts.
 
 A strict call is then never held. Nor does it repeat an effect after a deploy and its rollback.
+An exception after any wait holds it, and it ends as usual after the rollback and a retry.
 
 AETHER_TEST_PROGRAMS sets the programs per test, and AETHER_TEST_FIRST_SEED the first of them.
 AETHER_TEST_LANES sets how many run at once.
@@ -35,6 +36,7 @@ from programs import (
     change,
     generate,
     mutate,
+    race,
 )
 from world import World, crash
 
@@ -79,7 +81,7 @@ class Trial:
 
     def __init__(self, world: World, family: str, seed: int, program: Block, strict: bool) -> None:
         self.world = world
-        self.strict = strict
+        self.options: dict[str, Any] = {"strict": strict}
         self.attempts = 3
         self.wrongly_held = asyncio.Future[str]()
         self.name = f"p{next(names)}"
@@ -136,7 +138,7 @@ class Trial:
     async def serve(self) -> None:
         fault = "none"
         while fault != "end":
-            client = await self.world.serving(self.handle, self.name, strict=self.strict)
+            client = await self.world.serving(self.handle, self.name, **self.options)
             fault = await self.faults.get()
             await asyncio.sleep(self.rng.choice([0, 0.002, 0.01, 0.03]))
             if fault == "drain":
@@ -328,6 +330,107 @@ class Deploy(Trial):
         return [sorted(part) for part in parts]
 
 
+class Typo(Exception):
+    """No node of a program handles it, so it leaves the handler."""
+
+
+class TypoInterpreter(DeployedInterpreter):
+    """Each wait is followed by a step. At the wait `site`, a typo precedes that or is inside it."""
+
+    site = ""
+    in_step = False
+
+    async def _leaf(self, kind: str, place: str, number: int, seen: int) -> Any:
+        value = await super()._leaf(kind, place, number, seen)
+        if kind not in ("ask", "sleep"):
+            return value
+        if place == self.site and not self.in_step:
+            raise Typo
+        try:
+            return await super()._leaf("step", f"after-{place}", 0, seen)
+        except aether.StepFailed as failure:
+            raise Typo from failure
+
+    async def _step(self, place: str, label: str) -> str:
+        result = await super()._step(place, label)
+        if place == f"after-{self.site}":
+            raise NameError("a planned typo")
+        return result
+
+    async def _inner(self, node: Block, seen: int, path: str, locked: bool) -> Any:
+        async def handled(nodes: Block) -> int | None:
+            with contextlib.suppress(*FAILURES):
+                return await self.block(nodes, seen, path, locked)
+            return None
+
+        match node:
+            case ["finally", _, _, *blocks]:
+                return [await handled(block) for block in blocks]
+            case ["collect", _, number, *blocks] if number % 2:  # It cancels, as a task group does.
+                return await race(*map(handled, blocks), until=asyncio.FIRST_EXCEPTION)
+            case ["collect", _, _, *blocks]:
+                return await asyncio.gather(*map(handled, blocks))
+        return await super()._inner(node, seen, path, locked)
+
+
+class TypoDeploy(Deploy):
+    """The code has a typo after the wait `site`. Its hold is followed by a rollback and a retry."""
+
+    def __init__(self, world: World, seed: int, site: str = "", in_step: bool = False) -> None:
+        super().__init__(world, "repeatable", seed, "", strict=True)
+        self.options["on_error"] = "hold"
+        self._site, self._in_step = site, in_step
+        self._held = asyncio.Event()
+
+    async def result(self, label: str) -> str:
+        return f"{label}=0" if label.startswith("after-") else await super().result(label)
+
+    async def handle(self, call: aether.Call) -> None:
+        trials[call.id] = self
+        run = TypoInterpreter(call, self)
+        run.site, run.in_step = self._site, self._in_step
+        self.runs.append(run)
+        await run.block([["try", "whole", 0, self.program, []]])
+
+    def on_hold(self, report: pb.HoldReport) -> None:
+        if self.fate == "retried":
+            Trial.on_hold(self, report)
+        self._held.set()
+
+    async def run(self, user: aether.Client) -> str:
+        operator = asyncio.create_task(self._roll_back(user))
+        try:
+            return await super().run(user)
+        finally:
+            operator.cancel()
+
+    async def _roll_back(self, user: aether.Client) -> None:
+        await self._held.wait()
+        call_id = self.runs[-1].call.id
+        while not (await user.tasks.get(call_id)).held:  # noqa: ASYNC110 - `converse` reads the events
+            await asyncio.sleep(0.01)
+        self._site, self.fate = "", "rolled back"
+        self.faults.put_nowait("drain")
+        await self.world.command(
+            "calls", "retry", "--to", self.world.agent_address(self.name), "--yes"
+        )
+        self.fate = "retried"
+
+    def check_steps(self) -> str:
+        """The retry gives one more run to a step that has not succeeded, and none to any other."""
+        for effect in self.effects:
+            effect.succeeded &= place_of(effect.label) != f"after-{effect.run.site}"
+        return super().check_steps()
+
+    def waits(self) -> list[str]:
+        places = (place_of(effect.label) for effect in self.effects)
+        return [place.removeprefix("after-") for place in places if place.startswith("after-")]
+
+    def ending(self) -> list[list[str]]:
+        steps, *others = super().ending()
+        return [sorted(set(steps)), *others]
+
+
 async def shrink(world: World, user: aether.Client, family: str, seed: int, strict: bool) -> Block:
     """Drops nodes, or replaces them with their blocks, while one of a few trials still fails."""
     program = generate(random.Random(seed), family)
@@ -412,3 +515,28 @@ async def test_a_deploy_and_its_rollback_repeat_no_effect(world: World) -> None:
     print(dict(fates))
     assert not broken
     assert fates["held"]
+
+
+@pytest.mark.timeout(180 + 30 * COUNT)
+async def test_a_typo_after_any_wait_loses_no_call(world: World) -> None:
+    planted = itertools.count()
+
+    async def judge(user: aether.Client, seed: int) -> str:
+        twin = TypoDeploy(world, seed)
+        if verdict := await twin.run(user):
+            return verdict
+        for site, in_step in itertools.product(twin.waits(), (False, True)):
+            next(planted)
+            trial = TypoDeploy(world, seed, site, in_step)
+            verdict = await trial.run(user)
+            if not verdict and trial.fate == "undisturbed":
+                verdict = "never held:"
+            if not verdict and trial.ending() != twin.ending():
+                verdict = f"other ending: {trial.ending()}, not {twin.ending()}"
+            if verdict:
+                return f"{verdict} ({site=}, {in_step=})"
+        return ""
+
+    broken = await try_seeds(world, COUNT // 2, judge)
+    print(f"{next(planted)} typos")
+    assert not broken

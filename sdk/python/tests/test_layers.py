@@ -23,7 +23,7 @@ LAYERS = [
     {"_worker"},
     {"_tasks", "_shutdown", "_views"},
     {"_client"},
-    {"_adapter", "blocking"},
+    {"_adapter", "_main", "blocking"},
     {"langgraph", "openai_agents", "pydantic_ai", "testing"},
     {"__init__"},
 ]

@@ -159,7 +159,7 @@ async def test_misuse_is_a_typed_error(world):
 
     async def plain(call):
         for operation in (call.step("s", print), call.ask("?"), call.sleep(1)):
-            with pytest.raises(aether.InvalidArgument, match="resumable=True"):
+            with pytest.raises(aether.InvalidArgument, match="strict=True"):
                 await operation
 
     agent = await world.serving(plain, "plain", resumable=False)

@@ -12,11 +12,13 @@ import pytest
 import aether
 from aether import proto as pb
 from aether._calls.transfer import Transfers
-from aether._connection.session import JOURNAL
+from aether._connection.query import insist
+from aether._connection.session import DEPLOYS, JOURNAL
 from aether._journal import replay
 from aether._journal.fit import Fit
 from aether._journal.log import Log
 from aether._journal.run import Run
+from aether._worker.onerror import HoldCall
 from world import World, asked, crash, forever, kinds
 
 
@@ -218,6 +220,7 @@ async def test_a_result_that_lacks_a_new_field_holds_the_call(shop):
     assert "no longer fits its type" in (await shop.holds.get()).description
 
 
+@pytest.mark.usefixtures("any_version")
 async def test_a_call_keeps_its_version_and_waits_for_a_handler_that_knows_it(shop):
     def handle(call):
         call.ask("Ship?")
@@ -233,6 +236,7 @@ async def test_a_call_keeps_its_version_and_waits_for_a_handler_that_knows_it(sh
     assert await answer.text() == "2"
 
 
+@pytest.mark.usefixtures("any_version")
 async def test_an_operator_continues_a_newer_call_with_one_command(shop):
     async def handle(call):
         await shop.script(f"charge {'audit' * (call.version > 1)} ?Ship ship ?Happy")(call)
@@ -449,7 +453,7 @@ async def test_a_handler_that_varies_is_held_until_its_question_has_a_key(shop):
 
 async def test_serve_checks_its_options(world, monkeypatch):
     agent = await world.agent()
-    for options in {"strict": True}, {"resumable": True, "version": 2}, {"version": 0}:
+    for options in {"strict": True, "oldest": 2}, {"resumable": True, "version": 2}, {"version": 0}:
         with pytest.raises(aether.InvalidArgument):
             agent.serve(print, **options)
     session = agent._connection.session
@@ -507,3 +511,74 @@ async def test_two_handlers_finish_the_calls_of_an_accidental_rename(shop):
         await answer.reply("yes")
         await answer.text()
     assert shop.effects == ["charge", "pay", "pay", "pay"]
+
+
+@pytest.mark.parametrize("option", [{"oldest": 1}, {"on_error": "hold"}])
+async def test_options_that_need_a_newer_gateway(world: World, option: dict[str, Any]) -> None:
+    agent = await world.agent()
+    with pytest.raises(aether.InvalidArgument, match="needs strict=True"):
+        agent.serve(forever, **option)
+    session = agent._connection.session
+    agent._connection.session = dataclasses.replace(
+        session, extensions=session.extensions - {DEPLOYS}
+    )
+    with pytest.raises(aether.Unsupported, match=r"needs a gateway of release 0\.6\.0"):
+        agent.serve(forever, strict=True, **option)
+
+
+@pytest.fixture
+def any_version(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The gateway assigns calls of all versions, as release 0.5.0 does."""
+
+    def without_versions(link: Any, frame: pb.UpstreamMessage) -> Any:
+        frame.serve_calls.ClearField("versions")
+        return insist(link, frame)
+
+    monkeypatch.setattr("aether._worker.server.insist", without_versions)
+
+
+@pytest.mark.usefixtures("any_version")
+async def test_handler_holds_a_call_below_its_oldest(shop: Shop) -> None:
+    code = shop.script("charge ?ship ship")
+    await shop.approve_on(code, code, version=2, oldest=2)
+    assert "version 1, and the handler takes none below 2" in (await shop.holds.get()).description
+    assert shop.effects == ["charge"]
+
+
+async def test_handler_without_an_order_has_a_version_and_can_hold(shop: Shop) -> None:
+    async def handle(call: aether.Call) -> str:
+        await call.ask("Pay?")
+        try:
+            await call.step("pay", lambda: 1 / (call.attempt - 1))
+        except aether.StepFailed as error:
+            raise HoldCall("the tool has failed", until_retry=True) from error
+        return f"version {call.version}"
+
+    async def deploy(**options: Any) -> None:
+        await shop.deploy(handle, keep_state=True, **options)
+        shop.agent._server.shared.ordered = False
+
+    await deploy(version=2)
+    user = await shop.world.user()
+    answer = await user.call(shop.world.agent_address(), "")
+    await asked(answer)
+    await deploy(version=3, oldest=3)
+    await answer.reply("yes")
+    await anext(event async for event in answer if event.held)
+    assert answer.id in await shop.world.command("calls", "list", "--version", "2")
+    await deploy(version=3)
+    await anext(event async for event in answer if event.held)
+    await shop.world.command("calls", "retry", answer.id)
+    assert await answer.text() == "version 2"
+
+
+async def test_run_holds_errors_and_ends_at_sigterm(world: World) -> None:
+    program = "import aether; aether.run(lambda call: call.ask('Go?').typo)"
+    address, token = world.agent_address(), world.agent_options()["token"]
+    process = await world.python("-c", program, AETHER_IDENTITY=address, AETHER_TOKEN=token)
+    answer = await (await world.user()).call(address, "")
+    await asked(answer)
+    await answer.reply("yes")
+    await anext(event async for event in answer if event.held)
+    process.terminate()
+    assert await process.wait() == 0

@@ -179,7 +179,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
         if (stored.seq) this.cursor.afterAtMs = stored.atMs;
         if (stored.position) this.cursor.position = stored.position;
         this.#status = e.status || this.#status;
-        if (e.kind !== "input") this.#held = stored.held;
+        if (stored.kind === Kind.STATUS) this.#held = stored.held;
         this.#text = e.kind === "reset" ? "" : this.#text + e.text;
         this.#asked = e.asked ?? this.#asked;
         if (e.held && !batch.status && stored === batch.events.findLast(({ kind }) => kind !== Kind.INPUT)) options.onQueued?.(e.reason);

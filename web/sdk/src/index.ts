@@ -25,6 +25,8 @@ export { CallState } from "./callstate.js";
 export type { ChildOptions } from "./children.js";
 export type { Step, StepOptions, Stored, TypedStepOptions } from "./steps.js";
 export type { CallServer, ServeOptions } from "./serve.js";
+export { run } from "./main.js";
+export type { RunOptions } from "./main.js";
 export type { Card, Skill } from "./card.js";
 export { launchOptions } from "./launch.js";
 export { standardEventOf, toolApprovalOf } from "./toolevents.js";

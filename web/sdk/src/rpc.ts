@@ -5,7 +5,7 @@ import type { Clock } from "./clock.js";
 import { Backoff, sleep } from "./clock.js";
 import { AetherError } from "./errors.js";
 import type { Extension } from "./extensions.js";
-import { appsExtension, callsExtension, filesExtension, journalExtension } from "./extensions.js";
+import { appsExtension, callsExtension, deploysExtension, filesExtension, journalExtension } from "./extensions.js";
 import type { TaskOperationSchema } from "./gen/aether/v1/task_pb.js";
 import { randomId } from "./ids.js";
 import type { Link } from "./link.js";
@@ -41,6 +41,8 @@ export class Rpc {
   apps: boolean = false;
   /** It has urn:aether:journal. */
   journal: boolean = false;
+  /** It has urn:aether:deploys. */
+  deploys: boolean = false;
   /** The size above which the SDK rejects content. The gateway limits a file. */
   maxContent: number = this.maxPayload;
   /** The URL of the last session. */
@@ -60,6 +62,7 @@ export class Rpc {
     this.pieces = new Pieces(link);
     this.apps = link.supports(appsExtension);
     this.journal = link.supports(journalExtension);
+    this.deploys = link.supports(deploysExtension);
     this.maxContent = link.supports(filesExtension) ? Number.POSITIVE_INFINITY : this.maxPayload;
     this.url = link.url;
   }

@@ -8,6 +8,7 @@ import type { WireContent } from "./files.js";
 import type { TaskAssignment } from "./gen/aether/v1/task_pb.js";
 import type { JournalCache } from "./journal/cache.js";
 import { Engine } from "./journal/engine.js";
+import { holdError } from "./journal/onerror.js";
 import { Lifetime, never } from "./lifetime.js";
 import { invalid } from "./options.js";
 import { Output } from "./output.js";
@@ -44,6 +45,8 @@ export interface Mode {
   messages?: boolean;
   /** 0 without `strict`. */
   version?: number;
+  oldest?: number;
+  holdsErrors?: boolean;
   /** In a strict call, the tries of each step that sets none. */
   attempts?: number;
 }
@@ -130,7 +133,7 @@ export class Run {
   /** Throws if `what` cannot be used here. */
   durable(what: string): { engine: Engine; steps: Steps } {
     const { engine, steps } = this;
-    if (!this.resumable) throw invalid(`${what} needs the option resumable of serve`);
+    if (!this.resumable) throw invalid(`${what} needs the option strict of serve`);
     if (!engine || !steps) throw invalid(`${what} cannot be used, because a handler that is not resumable has begun this call`);
     this.outsideStep(what);
     return { engine, steps };
@@ -156,6 +159,7 @@ export class Run {
   async #close(engine: Engine, steps: Steps, outcome: Outcome): Promise<Outcome> {
     const { thrown } = outcome;
     engine.requireFit(outcome);
+    if (thrown) holdError(engine, thrown.error, steps.failedWithin(thrown.error));
     if (engine.waits.misfit) await this.life.ended();
     if (!thrown) steps.patience.abort(null);
     await engine.close({ completing: !thrown });

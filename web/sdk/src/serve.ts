@@ -30,12 +30,19 @@ export interface ServeOptions {
    */
   resumable?: boolean;
   /**
-   * With `resumable`, and recommended: a call whose journal the handler does not fit waits for code that does, so a deploy repeats
+   * Recommended, and implies `resumable`: a call whose journal the handler does not fit waits for code that does, so a deploy repeats
    * no effect. It needs AsyncLocalStorage, and a gateway of release 0.4.0 or later.
    */
   strict?: boolean;
-  /** With `strict`: the number of this code, from 1, which is the default. New calls get it as `call.version`. The handler holds a call with a higher one. */
+  /** With `strict`: the number of this code, from 1, which is the default. New calls get it as `call.version`. The handler gets no call with a higher one. */
   version?: number;
+  /** With `strict`: the lowest version that the handler takes; by default it takes all. Older calls stay on the replicas that take them, and are held if there is none. */
+  oldest?: number;
+  /**
+   * With `strict`: "hold" lets an error hold a call that has a question, a sleep or a wait for input. The call goes on after a fix, or if a
+   * step has failed, after `gateway calls retry`. `drop`, an expiry and a child's failure still fail it. The default is "fail".
+   */
+  onError?: "fail" | "hold";
   /** The default for the calls of a conversation: "queue" for a resumable handler, and "parallel" otherwise. */
   whenBusy?: WhenBusy;
   /**
@@ -83,15 +90,16 @@ export class Serving {
   ) {}
 
   async serve(handler: CallHandler, options: ServeOptions): Promise<CallServer> {
-    const { concurrency = 16, attempts = 1, resumable = false, ordered = true, keepState = false, messages = false, strict, whenBusy } = options;
+    const { concurrency = 16, attempts = 1, ordered = true, keepState = false, messages = false, strict, whenBusy } = options;
+    const resumable: boolean = Boolean(options.resumable || strict);
     if (typeof handler !== "function") throw invalid("the handler is not a function");
     if (!(Number.isInteger(concurrency) && concurrency >= 1 && concurrency <= 1024)) throw invalid("concurrency must be 1 to 1024");
     if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
-    if (messages && !(resumable && ordered)) throw invalid("messages needs the option resumable, and does not work in a framework adapter");
-    if (keepState && !resumable) throw invalid("keepState needs the option resumable");
+    if (messages && !(resumable && ordered)) throw invalid("messages needs the option strict, and does not work in a framework adapter");
+    if (keepState && !resumable) throw invalid("keepState needs the option strict");
     if (this.#server) throw invalid("the session already serves calls");
-    const mode: Mode = { resumable, ordered, messages, attempts, version: this.versionOf(options) };
-    const server: Server = { ...mode, handler, handlerId: resumable ? randomId() : "", concurrency, maxAttempts: strict ? 1 : attempts, keepState, whenBusy: wireWhenBusy(whenBusy) };
+    const mode: Mode = { resumable, ordered, messages, attempts, version: this.versionOf(options), ...this.deployOptions(options) };
+    const server: Server = { ...mode, handler, handlerId: resumable ? randomId() : "", concurrency, maxAttempts: strict && ordered ? 1 : attempts, keepState, whenBusy: wireWhenBusy(whenBusy) };
     if (resumable && ordered && strict === undefined && this.keepsOrder) {
       console.warn("aether: pass strict: true to serve, so that a deploy cannot repeat a step of an open call; strict: false keeps the older rules without this notice");
     }
@@ -107,15 +115,24 @@ export class Serving {
   }
 
   /** Checks the options of a strict handler, and returns its version; 0 for any other handler. */
-  private versionOf({ strict = false, version = 1, resumable, ordered = true }: ServeOptions): number {
+  private versionOf({ strict = false, version = 1 }: ServeOptions): number {
     if (typeof strict !== "boolean") throw invalid("strict must be true or false");
     if (!(Number.isInteger(version) && version >= 1 && version <= maxVersion)) throw invalid(`version must be 1 to ${maxVersion}`);
     if (!strict && version !== 1) throw invalid("version needs the option strict");
     if (!strict) return 0;
-    if (!(resumable && ordered)) throw invalid("strict needs the option resumable, and does not work in a framework adapter");
     if (!this.host.rpc.journal) throw new AetherError("ERR_NOT_IMPLEMENTED", "strict needs a gateway of release 0.4.0 or later");
     if (!this.keepsOrder) throw new AetherError("ERR_NOT_IMPLEMENTED", "strict needs AsyncLocalStorage, which this runtime lacks");
     return version;
+  }
+
+  private deployOptions({ strict, version = 1, oldest = 0, onError = "fail" }: ServeOptions): Pick<Mode, "oldest" | "holdsErrors"> {
+    if (!(Number.isInteger(oldest) && oldest >= 0 && oldest <= version)) throw invalid(`oldest must be 0 to ${version}`);
+    if (!["fail", "hold"].includes(onError)) throw invalid('onError must be "fail" or "hold"');
+    if (oldest === 0 && onError === "fail") return {};
+    const option: string = oldest > 0 ? "oldest" : 'onError: "hold"';
+    if (!strict) throw invalid(`${option} needs the option strict`);
+    if (!this.host.rpc.deploys) throw new AetherError("ERR_NOT_IMPLEMENTED", `${option} needs a gateway of release 0.6.0 or later`);
+    return { oldest, holdsErrors: onError === "hold" };
   }
 
   /** Without AsyncLocalStorage, the SDK cannot tell the handler's operations from those inside its steps. */
@@ -248,10 +265,10 @@ export class Serving {
   private announce(): Promise<unknown> {
     const send = (): Promise<unknown> => {
       const lingering: number = this.lingering();
-      const { resumable = false, keepState = false, messages = false, whenBusy = 0, handlerId = "" } = this.#declared ?? {};
+      const { resumable = false, keepState = false, messages = false, whenBusy = 0, handlerId = "", version = 0, oldest = 0 } = this.#declared ?? {};
       const journal: boolean = resumable && this.keepsOrder;
       const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0, resumable, journal, keepState: keepState && journal, messages: messages && journal, whenBusy, handlerId };
-      return this.host.rpc.request({ case: "serveCalls", value }, "serveCalls", { patient: true, ...needsApps(resumable || whenBusy) });
+      return this.host.rpc.request({ case: "serveCalls", value: { ...value, ...(journal && { versions: { current: version, oldest } }) } }, "serveCalls", { patient: true, ...needsApps(resumable || whenBusy) });
     };
     this.#announcing = this.#announcing.then(send, send);
     return this.#announcing;

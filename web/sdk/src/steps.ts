@@ -81,6 +81,11 @@ export class Steps {
     return this.#causes(error).some(({ stored }) => stored.code === stepCodes.unstorable);
   }
 
+  /** Returns the ids of the steps whose failure is an error, or one of its causes. */
+  failedWithin(error: unknown): string[] {
+    return this.#causes(error).map(({ id }) => id);
+  }
+
   /** Whether a handler has thrown the failure of a step in an earlier attempt. */
   isReplayed(error: unknown): boolean {
     return this.#causes(error).some(({ id }) => this.engine.order.inherited.has(id));

@@ -178,7 +178,7 @@ describe("a resumable handler", { concurrency: 8, timeout: 120_000 }, () => {
     const user: Session = await site.user("misuse");
     for (const [i, [message]] of misuses.entries()) await assert.rejects((await user.call("tb::demo::misuse", `${i}`)).text(), { code: "CLIENT_CALL_FAILED", message });
     await serve("plain", (call) => call.sleep(1), { resumable: false });
-    await assert.rejects((await ask("plain")).text(), { message: /sleep needs the option resumable/ });
+    await assert.rejects((await ask("plain")).text(), { message: /sleep needs the option strict/ });
   });
 
   test("without AsyncLocalStorage writes through its step, and rejects a write that it cannot place", async () => {

@@ -254,7 +254,7 @@ describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
 
   test("rejects wrong options, and a gateway without the journal", async () => {
     const replica: Session = await site.replica("old", intercepted(withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => !uri.includes("journal")) }))));
-    for (const wrong of [{ resumable: false }, { version: 0 }, { version: 2 ** 31 }, { strict: false, version: 2 }]) {
+    for (const wrong of [{ version: 0 }, { version: 2 ** 31 }, { strict: false, version: 2 }]) {
       await assert.rejects(replica.serve(shop, { resumable: true, strict: true, ...wrong }), { code: "ERR_INVALID_ARGUMENT" });
     }
     await assert.rejects(replica.serve(shop, { resumable: true, strict: true }), { code: "ERR_NOT_IMPLEMENTED", message: /0\.4\.0/ });

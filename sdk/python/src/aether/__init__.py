@@ -31,6 +31,7 @@ from ._connection.session import Config, Session
 from ._journal.inputs import Callback, CallbackBody
 from ._journal.state import CallState
 from ._journal.steps import StepOptions
+from ._main import run
 from ._messages.message import Drop, Message, MessageType, Principal, RetryAfter
 from ._messages.outgoing import Outcome, Receipt, SendOptions
 from ._services.checkpoints import Checkpoint, Checkpoints
@@ -164,6 +165,7 @@ __all__ = [
     "blocking",
     "connect",
     "notices",
+    "run",
 ]
 
 # Pickles and a framework's checkpoints name the modules in which release 0.3.0 had its records.

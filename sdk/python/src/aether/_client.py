@@ -5,7 +5,7 @@ import logging
 import threading
 from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Iterable
 from types import TracebackType
-from typing import Any, TypeAlias, TypeVar, Unpack, overload
+from typing import Any, Literal, TypeAlias, TypeVar, Unpack, overload
 
 from . import _views
 from . import proto as pb
@@ -150,6 +150,8 @@ class Client:
         messages: bool = False,
         strict: bool | None = None,
         version: int = 1,
+        oldest: int = 0,
+        on_error: Literal["fail", "hold"] = "fail",
     ) -> C | Callable[[C], C]:
         """Registers the handler that answers calls to this agent or task, and to its pool.
 
@@ -169,19 +171,28 @@ class Client:
                 is cancelled. A new message cancels a call whose question its sender could answer.
             messages: The resumable handler reads `Call.messages`, so callers may use `Answer.send`.
             strict: A call whose journal the resumable handler does not repeat is held until a
-                handler does, and retries happen inside the steps. Use it for all new code.
+                handler does, and retries happen inside the steps. Use it for all new code. It
+                implies `resumable`.
             version: `Call.version` of the calls that this strict handler begins. The handler
-                holds a call that has a higher one.
+                gets no call that has a higher one.
+            oldest: The lowest version that this strict handler takes. Older calls stay on the
+                replicas that take them, and are held if there is none.
+            on_error: With "hold", an exception holds a strict call that has a question, a sleep
+                or a wait for input. The call goes on after a fix, or if a step has failed, after
+                `gateway calls retry`. `Drop`, an expiry and a child's failure still fail it.
         """
+        resumable = resumable or bool(strict)
         check.integer("concurrency", concurrency, 1, _MAX_CONCURRENCY)
         check.integer("attempts", attempts, 1, MAX_ATTEMPTS)
         if keep_state and not resumable:
-            raise InvalidArgument("keep_state needs resumable=True")
+            raise InvalidArgument("keep_state needs strict=True")
         if messages and not resumable:
-            raise InvalidArgument("messages needs resumable=True")
+            raise InvalidArgument("messages needs strict=True")
         check.integer("version", version, 1, _MAX_VERSION)
-        if strict and not resumable:
-            raise InvalidArgument("strict needs resumable=True")
+        check.integer("oldest", oldest, 0, version)
+        holds_errors = check.choice("on_error", on_error, {"fail": False, "hold": True})
+        if (oldest or holds_errors) and not strict:
+            raise InvalidArgument(f"{'oldest' if oldest else 'on_error'} needs strict=True")
         if version != 1 and not strict:
             raise InvalidArgument("version needs strict=True")
         busy = pb.WHEN_BUSY_UNSPECIFIED
@@ -200,6 +211,8 @@ class Client:
                     bool(keep_state),
                     bool(messages),
                     version if strict else 0,
+                    oldest,
+                    holds_errors,
                 )
             )
             if resumable and strict is None:

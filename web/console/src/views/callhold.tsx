@@ -12,8 +12,8 @@ export function CallHold({ call }: { call: Call }): JSX.Element | null {
     <Panel title="The code does not fit the journal" aside={<span class="note">the call goes on after a rollback or a fix</span>}>
       <div data-testid="hold">
         <Facts facts={[
-          ["Not repeated", hold.missing.join(", ")], ["Versions", `call ${call.version}, handler ${hold.handlerVersion}`],
-          ["Last worker", addressLink(hold.worker)], ["Last try", when(hold.atMs / 1000n)],
+          ["Not repeated", hold.missingNames.join(", ")], ["Versions", `call ${call.version}, handler ${hold.handlerVersion}`],
+          ["Last worker", hold.worker && addressLink(hold.worker)], ["Last try", when(hold.atMs / 1000n)],
         ]} />
         {hold.traceback ? <Block label="Traceback of the hold" text={hold.traceback} /> : null}
       </div>

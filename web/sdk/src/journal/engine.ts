@@ -37,6 +37,8 @@ export class Engine {
   readonly seed: string;
   /** The handler has returned or thrown. */
   closed: boolean = false;
+  /** The handler has begun a question, a sleep, or a wait for input. */
+  hasWait: boolean = false;
   replay: Replay | undefined;
   /** Set while a strict run has not repeated its journal. */
   fit: Fit | undefined;
@@ -94,6 +96,11 @@ export class Engine {
     return this.run.mode.version || 1;
   }
 
+  /** That of the call. An adapter's journal has none, so it comes from the gateway. */
+  get version(): number {
+    return this.run.mode.ordered ? this.order.version : (this.run.assignment.call?.version ?? 0);
+  }
+
   /** Returns the time by the gateway's clock. */
   nowMs(): bigint {
     return BigInt(Math.floor(this.#clockOffset + this.clock.now()));
@@ -128,13 +135,22 @@ export class Engine {
     this.run.output.withhold();
   }
 
-  /** Resolves when the handler may run its first line. */
+  /** Release 0.5.0 can have routed a call without its version. A strict run replays a newer call, to report what it leaves out. */
+  #requireVersion(): void {
+    const { oldest = 0 } = this.run.mode;
+    if (this.version >= oldest && (this.fit || this.version <= this.handlerVersion)) return;
+    this.waits.holdCall({ description: `the call has version ${this.version}, and the handler takes ${oldest} to ${this.handlerVersion}` });
+  }
+
+  /** Resolves when the handler may run its first line, and never if the call is held for its version. */
   start(): Promise<void> {
     return new Promise((resolve) => {
       this.#react((): void => {
         this.#startedAt = this.clock.now();
         this.nudge();
-        resolve();
+        this.#requireVersion();
+        if (!this.waits.misfit) resolve();
+        else void this.run.life.ended().then(() => this.run.giveUp());
       });
     });
   }
@@ -161,6 +177,7 @@ export class Engine {
   execute(operation: Operation, signal?: AbortSignal): Promise<Result> {
     if (this.closed || this.run.released) return never();
     if (this.over) return Promise.reject(this.run.life.signal.reason);
+    if (this.waits.misfit) return this.run.life.ended().then(() => this.execute(operation)); // the order ends at a hold
     operation.hasNativeSignal = signal !== undefined && !this.durableSignals.has(signal);
     for (const source of [signal, this.run.place?.limit]) {
       if (source) this.#cancelAt(source, operation);
@@ -337,7 +354,8 @@ export class Engine {
       if (this.replay?.isMisplaced(entry)) this.#diverge(this.replay, "asks a question at another point");
     }
     this.open.set(operation.id, operation);
-    this.fit?.noteBegin(operation.id);
+    this.hasWait ||= ["ask", "sleep"].includes(typeOf(operation.id)) || operation.action instanceof Receive;
+    this.fit?.noteBegin(operation);
     this.nudge();
     if (this.replay) {
       this.replay.early.set(operation.id, entry);

@@ -7,6 +7,7 @@ import { isTimer, Kind, nameOf, typeOf } from "./order.js";
 import { longMarginMs, marginMs } from "./replay.js";
 
 const effects: readonly string[] = ["step", "child", "put", "cancel", "reply", "send"];
+const maxMissing: number = 1000;
 const maxNamed: number = 3;
 
 const descriptions: Readonly<Record<string, string>> = {
@@ -28,9 +29,13 @@ export class Fit {
   #outcomes: Map<string, Entry>;
   #progressAt: number | undefined;
   #handlerEnded: boolean = false;
+  /** The journal's last operation, until this run begins it. */
+  #last: string | undefined;
+  #inserted: string = "";
 
   constructor(private readonly engine: Pick<Engine, "order" | "open" | "clock" | "handlerVersion">) {
     this.#pending = new Set(engine.order.required);
+    this.#last = [...this.#pending].at(-1);
     this.#outcomes = engine.order.outcomes();
   }
 
@@ -43,8 +48,10 @@ export class Fit {
     return this.missing().next().done === true;
   }
 
-  noteBegin(id: string): void {
+  noteBegin({ id, isNew, begin }: Operation): void {
+    if (id === this.#last) this.#last = undefined;
     if (this.#pending.has(id)) this.#progressAt = undefined;
+    else if (this.#last && isNew && typeOf(id) !== "timeout") this.#inserted ||= describeOperation(id, begin.key);
   }
 
   noteOutcome(id: string): void {
@@ -97,27 +104,39 @@ export class Fit {
     const missing: string[] = [...this.missing()];
     const causes: string[] = [];
     if (this.isTooOld) causes.push(`the call has version ${this.engine.order.version}, and the handler version ${this.engine.handlerVersion}`);
-    if (missing.length > 0) causes.push(`the handler has not repeated ${names(missing)}, and ${action}`);
-    return { description: causes.join("; "), missing };
+    if (missing.length > 0) causes.push(`the handler has not repeated ${this.#names(missing)}, and ${action}`);
+    missing.splice(maxMissing);
+    const keys: Record<string, string> = Object.fromEntries(missing.filter((id) => this.#keyOf(id)).map((id) => [id, this.#keyOf(id)]));
+    return { description: causes.join("; "), missing, keys, inserted: this.#inserted };
   }
 
   #describeNeed(): string {
     const { open } = this.engine;
     const added: string[] = [...open.values()].filter(({ isNew }) => isNew).map(({ id }) => id);
-    return added.length > 0 ? `needs ${names(added)}` : `waits for ${names([...open.keys()])}`;
+    return added.length > 0 ? `needs ${this.#names(added)}` : `waits for ${this.#names([...open.keys()])}`;
   }
 
   #waiting(): Operation[] {
     return [...this.engine.open.values()].filter(({ id }) => !this.engine.order.results.has(id));
   }
+
+  #keyOf(id: string): string {
+    return this.engine.order.begins.get(id)?.key ?? "";
+  }
+
+  #names(ids: string[]): string {
+    const more: string = ids.length > maxNamed ? ` and ${ids.length - maxNamed} more` : "";
+    return ids.slice(0, maxNamed).map((id) => describeOperation(id, this.#keyOf(id))).join(" and ") + more;
+  }
 }
 
-function names(ids: string[]): string {
-  const more: string = ids.length > maxNamed ? ` and ${ids.length - maxNamed} more` : "";
-  return ids.slice(0, maxNamed).map(describeOperation).join(" and ") + more;
-}
-
-function describeOperation(id: string): string {
+/** Names an operation for a person. Only the key of a question is not in its id. */
+function describeOperation(id: string, questionKey: string): string {
   const type: string = typeOf(id);
-  return type === "step" || type === "callback" ? `the ${type} "${nameOf(id)}"` : (descriptions[type] ?? "an operation");
+  const name: string = nameOf(type === "read" ? nameOf(id) : id);
+  if (type === "step" || type === "callback") return `the ${type} "${name}"`;
+  if (type === "receive") return `a body of the callback "${name.slice(name.indexOf(" ") + 1)}"`;
+  const key: string = isTimer(id) ? name : (/^key (.*)/s.exec(name)?.[1] ?? questionKey);
+  const description: string = descriptions[type] ?? "an operation";
+  return key ? `${description} with the key "${key}"` : description;
 }

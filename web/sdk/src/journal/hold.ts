@@ -5,7 +5,6 @@ import { diagnostic } from "../text.js";
 
 /** Callers read it, so it has no details. */
 const notice: string = "The call waits for a fix of the agent, and will then continue.";
-const maxMissing: number = 1000;
 const maxBackoffMs: number = 600_000;
 
 /** Why a handler cannot continue a call. Only operators read it. */
@@ -14,10 +13,25 @@ export interface Misfit {
   traceback?: string;
   /** The ids of the operations that the handler has not repeated. */
   missing?: string[];
+  /** These four are as in aether.v1.HoldReport. */
+  keys?: Record<string, string>;
+  inserted?: string;
+  untilRetry?: boolean;
+  hasFailure?: boolean;
 }
 
-export function holdOperation({ description, traceback = "", missing = [] }: Misfit, version: number, holds: bigint): TaskOperation {
-  const hold = { description: diagnostic(description), traceback, missing: missing.slice(0, maxMissing), version };
+/** An adapter throws it to hold its call: until other code arrives, or `untilRetry`. */
+export class HoldCall extends Error {
+  readonly untilRetry: boolean;
+
+  constructor(description: string, options: ErrorOptions & { untilRetry?: boolean } = {}) {
+    super(description, options);
+    this.untilRetry = options.untilRetry ?? false;
+  }
+}
+
+export function holdOperation({ description, missing = [], ...details }: Misfit, version: number, holds: bigint): TaskOperation {
+  const hold = { ...details, description: diagnostic(description), missing, version };
   // Only a gateway of 0.4.0 uses this backoff.
   const timeoutMs: bigint = BigInt(Math.round(Math.min(1000 * 1.3 ** Number(holds), maxBackoffMs)));
   return { op: Op.WAIT_FOR, reason: notice, waitSpec: { reason: WaitReason.HIBERNATION, key: "held", ordered: true, timeoutMs, hold } };

@@ -31,6 +31,7 @@ export async function ask(engine: Engine, text: string, options: QuestionOptions
       if (!failed) reply = await run.fetch(fromBinary(StoredEventSchema, data.slice()));
     },
   });
+  operation.begin.key = name;
   operation.begin.label = name ? shared : dataLabel(question);
   // A gateway before 0.4.0 sends no seed, also for a call that had one.
   const ended: EndedWait | undefined = waits.takeEnded(shared) ?? waits.takeEnded(released);

@@ -109,7 +109,8 @@ export class Waits {
   /** Lets the call wait for other code, as soon as no step runs. */
   holdCall(misfit: Misfit): void {
     if (this.misfit || this.engine.over) return;
-    console.warn(`aether: call ${this.engine.run.fence.taskId} is held until a handler fits it: ${misfit.description}\n${misfit.traceback ?? ""}`.trimEnd());
+    const until: string = misfit.untilRetry ? "`gateway calls retry`" : "a handler fits it";
+    console.warn(`aether: call ${this.engine.run.fence.taskId} is held until ${until}: ${misfit.description}\n${misfit.traceback ?? ""}`.trimEnd());
     this.misfit = misfit;
     this.drain();
   }
@@ -235,7 +236,8 @@ export class Waits {
     const pause = engine.run.output.pause();
     try {
       await pause.flushed;
-      if (!this.#withholds) await engine.log.flush();
+      // Without the entries of a failure, each try of the held call would run an interrupted step.
+      if (!this.#withholds || (this.misfit?.hasFailure && !engine.fit)) await engine.log.flush();
       const moved: boolean = engine.open.size !== waiting.length || waiting.some((o) => o.cancelled || o.result);
       if (engine.closed || engine.over || (!draining && (moved || this.draining))) return;
       engine.log.remember();

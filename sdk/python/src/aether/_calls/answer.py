@@ -428,9 +428,8 @@ class Answer:
         self._position = self._position and position_after(stored)
         self._taken += 1
         self.status = event.status or self.status
-        if event.kind != "input":
-            self.held = event.held
         if event.status:
+            self.held = event.held
             self._note_question(event)
         if event.kind == "reset":
             self.files, self._json = [], None

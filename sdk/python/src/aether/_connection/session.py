@@ -18,6 +18,7 @@ CALLS = "urn:aether:calls"
 APPS = "urn:aether:apps"
 FILES = "urn:aether:files"
 JOURNAL = "urn:aether:journal"
+DEPLOYS = "urn:aether:deploys"
 LIVE = "urn:aether:live"
 
 _FRAME_OVERHEAD = 64 << 10

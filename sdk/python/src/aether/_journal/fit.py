@@ -25,14 +25,22 @@ class Fit:
         """The required operations whose outcome this run has not got."""
         self._outcomes = order.outcomes()
         self._progress = time.monotonic()
+        self._last = next(reversed(self._pending), "")
+        """The journal's last operation, until this run begins it."""
+        self._inserted = ""
 
-    def note_begin(self, op_id: str) -> None:
-        if op_id in self._pending:
+    def note_begin(self, operation: Operation) -> None:
+        if operation.id == self._last:
+            self._last = ""
+        if operation.id in self._pending:
             self._progress = time.monotonic()
+        elif self._last and operation.new and type_of(operation.id) != "timeout":
+            self._inserted = self._inserted or describe(operation.id, operation.begin.key)
 
     def note_outcome(self, op_id: str) -> None:
-        self.note_begin(op_id)
-        self._pending.pop(op_id, None)
+        if op_id in self._pending:
+            del self._pending[op_id]
+            self._progress = time.monotonic()
 
     def note_cut(self) -> None:
         """A CUT drops some outcomes, such as the reply to a question without a key."""
@@ -72,15 +80,19 @@ class Fit:
 
     def describe_need(self) -> str:
         new = [operation.id for operation in self._open.values() if operation.new]
-        return f"needs {_names(new)}" if new else f"waits for {_names(self._open)}"
+        return f"needs {self._names(new)}" if new else f"waits for {self._names(self._open)}"
 
     def report(self, action: str) -> pb.HoldReport:
         """Completes what the handler has done, such as "returns", with what it has left out."""
         missing = list(self.missing())
-        repeated = f"not repeated {_names(missing)}" if missing else "repeated the journal"
+        repeated = f"not repeated {self._names(missing)}" if missing else "repeated the journal"
         description = f"the handler has {repeated}, and {action}"
+        del missing[_MAX_MISSING:]
         return pb.HoldReport(
-            description=check.diagnostic(description), missing=missing[:_MAX_MISSING]
+            description=check.diagnostic(description),
+            missing=missing,
+            keys={op_id: key for op_id in missing if (key := self._key_of(op_id))},
+            inserted=self._inserted,
         )
 
     def _may_wake(self) -> bool:
@@ -88,8 +100,10 @@ class Fit:
         in_thread = any(o.context.get(identity.thread) for o in self._open.values())
         return in_thread or native.may_have_timer(self._hold.connection.loop, self._hold)
 
+    def _key_of(self, op_id: str) -> str:
+        return self._order.begins.get(op_id, Entry()).key
 
-def _names(op_ids: Iterable[str]) -> str:
-    names = [describe(op_id) for op_id in op_ids]
-    more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
-    return " and ".join(names[:_MAX_NAMED]) + more
+    def _names(self, op_ids: Iterable[str]) -> str:
+        names = [describe(op_id, self._key_of(op_id)) for op_id in op_ids]
+        more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
+        return " and ".join(names[:_MAX_NAMED]) + more

@@ -23,6 +23,8 @@ class Operation:
     """It starts only when the entries before it are stored."""
     keeps_worker = True
     """The call does not release its worker while `perform` runs."""
+    is_wait = False
+    """It is a question, a sleep, or a wait for a callback or a message."""
     child_id = ""
     """The child whose end or question it waits for."""
     due_ms = 0

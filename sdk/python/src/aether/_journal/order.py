@@ -45,12 +45,21 @@ def name_of(operation_id: str) -> str:
     return operation_id.partition(":")[2].rpartition("#")[0]
 
 
-def describe(operation_id: str) -> str:
-    """Names an operation for a person."""
-    kind = type_of(operation_id)
+def describe(operation_id: str, key: str = "") -> str:
+    """Names an operation for a person. Only the `key` of a question is not in its id."""
+    kind, name = type_of(operation_id), name_of(operation_id)
     if kind in ("step", "callback"):
-        return f"the {kind} {name_of(operation_id)!r}"
-    return _DESCRIPTIONS.get(kind, "an operation")
+        return f"the {kind} {name!r}"
+    if kind == "receive":
+        return f"a body of the callback {name.partition(' ')[2]!r}"
+    if kind == "read":
+        name = name_of(name)
+    if kind in TIMERS:
+        key = name
+    elif name.startswith("key "):
+        key = name.removeprefix("key ")
+    description = _DESCRIPTIONS.get(kind, "an operation")
+    return f"{description} with the key {key!r}" if key else description
 
 
 def note(id: str, label: str = "") -> Entry:

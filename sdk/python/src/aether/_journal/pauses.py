@@ -25,6 +25,7 @@ class _Wait(Operation):
     """A wait that only the gateway ends. A later run gets its result."""
 
     keeps_worker = False
+    is_wait = True
 
     def __init__(self, run: Run, prefix: str, spec: pb.WaitSpec, text: str) -> None:
         super().__init__(run.numbers.take(prefix))
@@ -55,6 +56,7 @@ async def ask(run: Run, spec: pb.WaitSpec, text: str, key: str) -> Reply:
         spec.key = digest(key, spec.key)
     question = _Wait(run, f"ask:{spec.key}", spec, text)
     question.begin.label = spec.key if key else _label_of(spec.question)
+    question.begin.key = key
     await question.wait()
     if question.reply.kind != pb.StoredEvent.KIND_INPUT:
         raise QuestionExpired(f"no reply to the question {text[:256]!r}")
@@ -93,6 +95,7 @@ async def sleep(run: Run, seconds: float, key: str) -> None:
     check.text("key", key, check.MAX_NAME)
     if run.ordered:
         timer = _Timer(run, f"sleep:{key}", duration)
+        timer.is_wait = True
         await run.execute(timer)
         timer.data()
     else:

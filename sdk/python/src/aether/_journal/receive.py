@@ -21,6 +21,7 @@ class Receive(Operation):
     """Reads the body at one position. That consumes nothing, so a cancellation loses no body."""
 
     keeps_worker = False
+    is_wait = True
 
     def __init__(self, run: "Run", callback: str, url: str, position: int) -> None:
         name = f"receive:{position} {callback}" if callback else f"messages:{position}"
@@ -92,11 +93,11 @@ class ReadMessages(Receive):
         super().__init__(run, "", "", position)
         self.page = pb.InputPage()
         self.keeps_worker = not wait
-        self._wait = wait
+        self.is_wait = wait
         self._can_wait = can_wait
 
     async def perform(self) -> pb.JournalResult:
-        if not self._wait:
+        if not self.is_wait:
             found = await self._poll()
             return pb.JournalResult(data=found.data if found else b"")
         if not self._can_wait:  # The journal keeps this error, so an upgrade changes no replay.

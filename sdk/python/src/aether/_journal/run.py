@@ -46,6 +46,8 @@ class Run:
         self.open: dict[str, Operation] = {}
         self.closed = False
         """The handler has returned or raised."""
+        self.has_wait = False
+        """The handler has begun an operation that `is_wait`."""
         self.last_end = ""
         """The operation whose result the handler got last."""
         self.last_outcome = ""
@@ -71,6 +73,7 @@ class Run:
         self._loop = hold.connection.loop
         self._started = time.monotonic()
         self._clock = (assignment.call.now_ms / 1000 or time.time()) - self._started
+        self._assigned_version: int = assignment.call.version
         self._running = False
         self._aborted = False
         self._reacting = True
@@ -93,9 +96,14 @@ class Run:
         return self.order.version > 0
 
     @property
+    def version(self) -> int:
+        """That of the call. An adapter's journal has none, so it comes from the gateway."""
+        return self.order.version if self.shared.ordered else self._assigned_version
+
+    @property
     def is_outdated(self) -> bool:
         """The call has a higher version. The run never fits, and only finds what it leaves out."""
-        return self.order.version > self.shared.handler_version
+        return self.version > self.shared.handler_version
 
     def now_ms(self) -> int:
         """Returns the time by the gateway's clock."""
@@ -188,7 +196,8 @@ class Run:
             self._owed[task] = operation.cancelled
 
     def begin(self, operation: Operation) -> None:
-        if self.waits.failure:  # The order ends before a deferred clean-up.
+        # The order ends before a deferred clean-up, and at a hold.
+        if self.waits.failure or self.waits.report is not None:
             self.open[operation.id] = operation
             return
         entry, branch = operation.begin, identity.branch()
@@ -197,9 +206,10 @@ class Run:
         entry.prompt, entry.at_ms, entry.turn = self.is_prompt(), self.now_ms(), self.hold.turn
         if not entry.prompt and kind in TIMERS:
             entry.label = identity.task_label(asyncio.current_task())
-        if self.fit:
-            self.fit.note_begin(operation.id)
         operation.new = operation.id not in self.order.begins
+        self.has_wait |= operation.is_wait
+        if self.fit:
+            self.fit.note_begin(operation)
         if kind == "ask":
             entry.position = self._outcomes
             entry.output.CopyFrom(self.transcript.mark())
@@ -291,6 +301,20 @@ class Run:
         """Whether the handler of a strict call has ended without repeating its journal."""
         return self.fit is not None and any(self.fit.missing(ended=True))
 
+    async def require_version(self) -> None:
+        """Precedes the handler. Release 0.5.0 can have routed a call without its version."""
+        if self.version < self.shared.oldest:
+            cause = f"the call has version {self.version}, and the handler takes none below"
+            await self.hold_call(pb.HoldReport(description=f"{cause} {self.shared.oldest}"))
+        elif self.is_outdated and not self.fit:
+            await self.hold_call(pb.HoldReport(description="the handler has not run"))
+
+    async def hold_call(self, report: pb.HoldReport) -> None:
+        """Holds the call. Only a cancellation ends the wait."""
+        self.waits.hold_call(report)
+        with self.hold.waiting():
+            await self._loop.create_future()
+
     async def require_fit(self, action: str, traceback: str = "") -> None:
         """Follows the handler's end. If that holds the call, only a cancellation ends the wait."""
         if self.over or not self._running:
@@ -300,8 +324,7 @@ class Run:
             report.traceback = traceback
             self.waits.hold_call(report)
         if self.waits.report is not None:
-            with self.hold.waiting():
-                await self._loop.create_future()
+            await self.hold_call(self.waits.report)
 
     async def close(self, *, completing: bool) -> None:
         """Ends the work that the handler has left, so that a new attempt repeats no step."""

@@ -64,6 +64,9 @@ class Shared:
         """Predicts a handler's first use of the state, which then travels with the claim."""
         self.version = 0
         """That of the calls that the handler begins; 0 without `strict`."""
+        self.oldest = 0
+        """The lowest version that the handler takes."""
+        self.holds_errors = False
         self.step_attempts = 1
         """The tries of a strict call's step that sets none."""
         self.reads_messages = False

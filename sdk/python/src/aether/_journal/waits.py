@@ -135,11 +135,12 @@ class Waits:
         report.version = run.shared.handler_version
         if run.is_outdated:
             report.description = (
-                f"the call has version {run.order.version}, and the handler version "
+                f"the call has version {run.version}, and the handler version "
                 f"{report.version}; {report.description}"
             )
         details = f"{report.description}\n{report.traceback}".rstrip()
-        log.warning("call %s is held until a handler fits it: %s", run.hold.call_id, details)
+        until = "`gateway calls retry`" if report.until_retry else "a handler fits it"
+        log.warning("call %s is held until %s: %s", run.hold.call_id, until, details)
         if run.rehearsal:
             run.rehearsal.holds[run.hold.call_id] = details
         self.report, run.log.withheld = report, True
@@ -370,6 +371,8 @@ class Waits:
 
     async def _leave(self) -> pb.TaskOperation:
         if self.report is not None:
+            if self.report.has_failure and not self._run.fit:
+                await self._run.log.flush()  # Otherwise each try would run an interrupted step.
             await self._run.hold.output.flush()
             files = self._run.hold.files
             await asyncio.gather(*map(files.discard, files.uploads if self._run.fit else ()))

@@ -121,7 +121,7 @@ class Call(CallFields):
     def version(self) -> int:
         """The `version` of the strict handler that began the call, or 0 if another one did."""
         run = self._run
-        return min(run.order.version, run.shared.handler_version) if run else 0
+        return min(run.version, run.shared.handler_version) if run else 0
 
     @property
     def released(self) -> bool:
@@ -340,7 +340,7 @@ class Call(CallFields):
     async def messages(self, *, wait: bool = False) -> list[Reply]:
         """Returns what the caller has added with `Answer.send` since the last time, oldest first.
 
-        It needs `serve(resumable=True, messages=True)`.
+        It needs `serve(strict=True, messages=True)`.
 
         Args:
             wait: Until there is a message, release the worker, as `ask` does. `timeout` limits it.
@@ -373,7 +373,7 @@ class Call(CallFields):
     def _require_replay(self, operation: str) -> Run:
         if self._run is None:
             raise InvalidArgument(
-                f"{operation} needs a call that began in a handler with serve(resumable=True)"
+                f"{operation} needs a call that began in a handler with serve(strict=True)"
             )
         require_outside_step(self._hold, operation)
         return self._run

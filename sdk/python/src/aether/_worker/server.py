@@ -4,7 +4,7 @@ import asyncio
 import dataclasses
 import logging
 import uuid
-from typing import TypedDict
+from typing import Literal, TypedDict
 
 from .. import proto as pb
 from .._calls.answer import WhenBusy
@@ -12,7 +12,7 @@ from .._calls.feeds import Feeds
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.query import insist
-from .._connection.session import APPS, CALLS, JOURNAL
+from .._connection.session import APPS, CALLS, DEPLOYS, JOURNAL
 from .._journal import native
 from .._journal.shared import Shared
 from ..errors import AetherError, InvalidArgument, Unsupported
@@ -33,6 +33,8 @@ class ServeOptions(TypedDict, total=False):
     messages: bool
     strict: bool | None
     version: int
+    oldest: int
+    on_error: Literal["fail", "hold"]
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -46,6 +48,8 @@ class Service:
     messages: bool
     version: int
     """0 without `strict`."""
+    oldest: int
+    holds_errors: bool
     id: str = dataclasses.field(default_factory=lambda: uuid.uuid4().hex)
     """By it the gateway remembers which handlers have held a call."""
 
@@ -75,6 +79,11 @@ class Server(Part):
             raise InvalidArgument("only agents and tasks serve calls", code="ERR_INVALID_PRINCIPAL")
         if service.version and JOURNAL not in connection.session.extensions:
             raise Unsupported("strict=True needs a gateway of release 0.4.0 or later")
+        if (
+            service.oldest or service.holds_errors
+        ) and DEPLOYS not in connection.session.extensions:
+            option = "oldest" if service.oldest else 'on_error="hold"'
+            raise Unsupported(f"{option} needs a gateway of release 0.6.0 or later")
         required = APPS if service.resumable or service.when_busy else CALLS
         if required not in connection.session.extensions:
             raise Unsupported(f"the gateway does not support {required}")
@@ -83,6 +92,7 @@ class Server(Part):
         self._service = service
         self.shared.reads_messages = service.messages
         self.shared.version, self.shared.step_attempts = service.version, service.attempts
+        self.shared.oldest, self.shared.holds_errors = service.oldest, service.holds_errors
         if service.resumable and not service.version:
             inference.prepare(service.handler)
         if service.resumable and self.shared.ordered and native.hides_timers(connection.loop):
@@ -190,7 +200,7 @@ class Server(Part):
                 lingering = self._lingering()
                 request = pb.ServeCalls(
                     concurrency=0 if self._stopped else max(service.concurrency - lingering, 0),
-                    max_attempts=1 if service.version else service.attempts,
+                    max_attempts=1 if service.version and self.shared.ordered else service.attempts,
                     handler_id=service.id if service.resumable else "",
                     lingering=lingering,
                     resumable=service.resumable,
@@ -199,6 +209,9 @@ class Server(Part):
                     keep_state=service.keep_state,
                     messages=service.messages,
                 )
+                if service.resumable:
+                    request.versions.current = service.version
+                    request.versions.oldest = service.oldest
                 await insist(link, pb.UpstreamMessage(serve_calls=request))
         except AetherError as error:
             self._connection.abort(error)

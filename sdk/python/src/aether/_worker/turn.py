@@ -28,6 +28,7 @@ from ..errors import AetherError, Diverged, InvalidArgument, NotFound, TurnEnded
 from .call import USE_ASK, Call, NeedsInput
 from .failure import describe_failure, traceback_of
 from .inference import inferred_rules
+from .onerror import report_of
 
 CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
 
@@ -225,6 +226,7 @@ class Turn:
             await self._hold.confirm_if_stale()
             if self._run is not None:
                 self._run.start(handler, self._settle, inferred_rules)
+                await self._run.require_version()
             with Containment():
                 result = await handler(self.call)
             if not isinstance(result, NeedsInput):
@@ -234,19 +236,23 @@ class Turn:
                 await self._run.require_fit("returns")
             completing = True
         except BaseException as error:
-            await self._hold_if_early(error)
+            await self._hold_for(error)
             raise
         finally:
             if self._run is not None and not self._hold.lost:
                 await self._run.close(completing=completing)
 
-    async def _hold_if_early(self, error: BaseException) -> None:
-        """Holds a strict call whose handler has raised an exception before its journal's end."""
+    async def _hold_for(self, error: BaseException) -> None:
+        """Holds the call if an exception has come before the journal's end, or by `on_error`."""
         run = self._run
-        if run is None or not run.strict or run.over or self._connection.is_interruption(error):
+        if run is None or run.over or self._connection.is_interruption(error):
             return
-        if run.is_outdated or not any(isinstance(leaf, Drop) for leaf in leaves(error)):
+        dropped = any(isinstance(leaf, Drop) for leaf in leaves(error))
+        if run.strict and (run.is_outdated or not dropped):
             await run.require_fit(f"raises {check.describe(error)}", traceback_of(error))
+        report = report_of(run, error)
+        if report is not None:
+            await run.hold_call(report)
 
     async def _write_result(self, result: object) -> None:
         if isinstance(result, NeedsInput):
