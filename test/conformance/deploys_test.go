@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -12,8 +13,13 @@ var approveOrder = Frame{Op: "ask", Text: "Ship?", Key: "ship"}
 // release starts a replica whose strict handler performs these actions for every call.
 func (w *world) release(version int64, code ...Frame) *peer {
 	w.Helper()
-	p := w.connect(w.replica())
-	p.do("serve", Frame{Concurrency: 32, Scripted: true, Resumable: true, Messages: true, Strict: true, Number: version, Script: code})
+	return w.connect(w.replica()).serveStrictly(Frame{Number: version, Script: code})
+}
+
+func (p *peer) serveStrictly(options Frame) *peer {
+	p.t.Helper()
+	options.Concurrency, options.Scripted, options.Messages, options.Strict = cmp.Or(options.Concurrency, 32), true, true, true
+	p.do("serve", options)
 	return p
 }
 
@@ -24,11 +30,17 @@ type rollout struct {
 	call    Frame
 	old     []Frame
 	workers []*peer
+	onError string // of the next release
 }
 
 func (w *world) rollOut(old, changed []Frame) *rollout {
 	w.Helper()
-	r := &rollout{world: w, caller: w.connect(w.user("ann", "tab")), old: old, workers: []*peer{w.release(1, old...)}}
+	return w.rollOutWith("", old, changed)
+}
+
+func (w *world) rollOutWith(onError string, old, changed []Frame) *rollout {
+	w.Helper()
+	r := &rollout{world: w, caller: w.connect(w.user("ann", "tab")), old: old, onError: onError, workers: []*peer{w.release(1, old...)}}
 	r.call = r.caller.start(w.pool())
 	question := r.caller.question(r.call, approveOrder.Text)
 	r.replace(1, changed)
@@ -39,7 +51,7 @@ func (w *world) rollOut(old, changed []Frame) *rollout {
 func (r *rollout) replace(version int64, code []Frame) {
 	r.Helper()
 	r.workers[len(r.workers)-1].do("close", Frame{})
-	r.workers = append(r.workers, r.release(version, code...))
+	r.workers = append(r.workers, r.connect(r.replica()).serveStrictly(Frame{Number: version, Script: code, OnError: r.onError}))
 }
 
 // wantHeld waits until the caller sees the hold, and checks a part of what the operator sees.
@@ -159,4 +171,77 @@ func waitForAMessage(w *world) {
 		caller.do("sendToCall", Frame{Task: call.Task, Text: text})
 	}
 	caller.want("read", call, Frame{Text: "[one][two]"})
+}
+
+func deletedChatKeepsItsCleanup(w *world) {
+	caller, cleaner := w.connect(w.user("ann", "tab")), w.connect(w.agent("cleaner"))
+	w.release(1, shop(subcall("afterEnd", cleaner.address, subcall(child, cleaner.address, step("free"))))...)
+	for _, chat := range []string{"open", "stopped"} {
+		call := caller.do("call", Frame{To: w.pool(), Context: chat})
+		caller.question(call, approveOrder.Text)
+		if chat == "stopped" {
+			caller.do("cancelCall", call)
+		}
+		caller.do("deleteConversation", Frame{Context: chat})
+		caller.reject("getTask", call, "ERR_NOT_FOUND")
+	}
+	caller.want("conversations", Frame{}, Frame{})
+	cleaner.serveScripts()
+	eventually(w.T, "both clean-ups", func() bool { return cleaner.timesRun("free") == 2 })
+}
+
+func continueOnlyDropped(w *world) {
+	hotel := w.scripted(w.agent("hotel"))
+	book, keyed, month := subcall(child, hotel.address, step("book")), subcall(child, hotel.address, step("book")), Frame{Op: "sleep", DelayMs: 1}
+	keyed.Key = "room"
+	r := w.rollOut(shop(book, step("may"), month, step("june")), shop(keyed, step("may"), month, step("june")))
+	wantRefusal := func(operation string) {
+		eventually(w.T, "the report on "+operation, func() bool {
+			return strings.Contains(w.deployment.operate(w.T, "calls", "list", "--held", "--to", w.pool(), "--output", "json"), operation)
+		})
+		operator := w.deployment.gateways[0].Operator(w.T)
+		preview := operator.Expect(w.T, 2, "calls", "continue", r.call.Task, "--timeout", "1m")
+		refusal := operator.Expect(w.T, 1, "calls", "continue", r.call.Task, "--yes", "--only-dropped", "--timeout", "1m")
+		if _, why, _ := strings.Cut(refusal, "stays held"); !strings.Contains(why, operation) || !strings.Contains(preview, "All new steps and children will run") {
+			w.Errorf("the preview or the refusal does not warn of %s:\n%s\n%s", operation, preview, refusal)
+		}
+	}
+	wantRefusal("room")
+	r.replace(1, shop(book, step("may"), step("notice-may"), month, step("june"), step("notice-june")))
+	wantRefusal("notice-may")
+
+	r.replace(1, shop(book, month, step("june")))
+	eventually(w.T, "the report on the dropped step", func() bool {
+		return !strings.Contains(w.deployment.operate(w.T, "calls", "errors", r.call.Task), "notice-may")
+	})
+	w.deployment.operate(w.T, "calls", "continue", r.call.Task, "--yes", "--only-dropped")
+	r.caller.want("read", r.call, Frame{Text: "book june yesship "})
+	equal(w.T, "the side effects", effects(append(r.workers, hotel)...), "may june ship book")
+}
+
+func repeatedPolls(w *world) {
+	caller, agent := w.connect(w.user("ann", "tab")), w.release(1, step("poll", hold("poll")))
+	call := caller.start(w.pool())
+	answer := caller.submit("read", call)
+	// On a slow machine, a poll can be due again before the worker has released the call.
+	for poll := agent.held("poll"); ; poll = agent.held("poll") {
+		if len(agent.all("run")) > 3 {
+			agent.finish(poll)
+			break
+		}
+		agent.do("finish", Frame{Handle: poll.Handle, DelayMs: 1000, Reason: "not yet"})
+	}
+	equal(w.T, "the answer", caller.wait(answer), Frame{Text: "poll "})
+	statuses := slices.DeleteFunc(slices.Clone(caller.all("output")), func(e Frame) bool { return e.Kind != "status" })
+	equal(w.T, "the status events", len(statuses), 5) // queued, running, hibernated, running, completed
+}
+
+func reportNamesTheKeys(w *world) {
+	sleep := func(key string) Frame { return Frame{Op: "sleep", DelayMs: 1, Key: key} }
+	r := w.rollOut(shop(sleep("cool-off")), shop(sleep("grace")))
+	r.wantHeld("not repeated: ask:ship\n")
+	const want = "has not repeated a sleep with the key 'cool-off' and a question with the key 'ship', and needs a sleep with the key 'grace'"
+	if report := w.deployment.operate(w.T, "calls", "errors", r.call.Task); !strings.Contains(strings.ReplaceAll(report, `"`, "'"), want) {
+		w.Errorf("the report lacks the keys:\n%s", report)
+	}
 }

@@ -88,6 +88,9 @@ type Frame struct {
 	Held bool `json:"held,omitempty"`
 	// Strict is an option of "serve". Number is then the handler's version, and Script replaces each request.
 	Strict bool `json:"strict,omitempty"`
+	// Oldest and OnError are further options of a strict handler.
+	Oldest  int64  `json:"oldest,omitempty"`
+	OnError string `json:"onError,omitempty"`
 
 	// Scripted makes the handler of "serve" run each request as a script, which is a JSON list of
 	// frames. The handler emits the event "run" (Task, Attempt, Parent, User, EndUser), and then
@@ -111,9 +114,11 @@ type Frame struct {
 	// The scenarios of deploys add:
 	//
 	//	raise       raises an ordinary error with Text.
-	//	compensate  performs Script. After the error of a "raise" it performs Next, and raises that error again.
+	//	compensate  performs Script. After the error of a "raise" or a step it performs Next, and raises that error again.
 	//	version     writes the call's version.
-	//	ask         has Key.
+	//	ask         has Key, and expires after DelayMs.
+	//	sleep       has Key.
+	//	limit       performs Script under a stored time limit of DelayMs.
 	//	call        with Kind "afterEnd" orders a clean-up.
 	//	step        with Kind "record" returns a typed object whose field "text" has Text. The type of "widerRecord"
 	//	            also requires the field "currency". The handler writes the text.

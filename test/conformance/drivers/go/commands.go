@@ -67,7 +67,7 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 			opts = append(opts, client.ServeMessages())
 		}
 		if f.Strict {
-			opts = append(opts, client.ServeStrict(), client.ServeVersion(int(max(f.Number, 1))))
+			opts = append(opts, client.ServeStrict(), client.ServeVersion(int(max(f.Number, 1))), client.ServeOldest(int(f.Oldest)), client.ServeOnError(client.OnError(f.OnError)))
 		}
 		if f.Resumable {
 			opts = append(opts, client.ServeResumable())

@@ -91,7 +91,7 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		if f.Kind == "random" {
 			f.DelayMs = rand.IntN(f.DelayMs)
 		}
-		return "", call.Sleep(ctx, time.Duration(f.DelayMs)*time.Millisecond)
+		return "", call.SleepWithKey(ctx, f.Key, time.Duration(f.DelayMs)*time.Millisecond)
 	case "call":
 		return p.callFrom(ctx, call, f)
 	case "remember":
@@ -121,10 +121,12 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		return "", scriptError(f.Text)
 	case "compensate":
 		err := p.perform(ctx, call, f.Script)
-		if _, raised := errors.AsType[scriptError](err); raised {
+		if _, raised := errors.AsType[scriptError](err); raised || client.CodeOf(err) == client.CodeStepFailed {
 			err = cmp.Or(p.perform(ctx, call, f.Next), err)
 		}
 		return "", err
+	case "limit":
+		return "", call.Timeout(ctx, "", time.Duration(f.DelayMs)*time.Millisecond, func(ctx context.Context) error { return p.perform(ctx, call, f.Script) })
 	case "version":
 		return fmt.Sprint(call.Version()), nil
 	case "fill":
@@ -223,6 +225,9 @@ func (p *performer) try(ctx context.Context, call *client.Call, f frame) (text s
 
 func askOptions(f frame) []client.AskOption {
 	opts := []client.AskOption{client.AskKey(f.Key)}
+	if f.DelayMs > 0 {
+		opts = append(opts, client.AskTimeout(time.Duration(f.DelayMs)*time.Millisecond))
+	}
 	if f.Data != "" {
 		opts = append(opts, client.AskData(json.RawMessage(f.Data)))
 	}

@@ -160,9 +160,12 @@ class Peer:
             case "compensate":
                 try:
                     return await self.perform(call, f.script)
-                except ScriptError:
+                except (ScriptError, aether.StepFailed):
                     await self.perform(call, f.next)
                     raise
+            case "limit":
+                async with call.timeout(f.delayMs / 1000):
+                    return await self.perform(call, f.script)
             case "version":
                 return str(call.version)
             case "step" if f.kind:
@@ -173,9 +176,10 @@ class Peer:
             case "ask":
                 data = json.loads(f.data or "null")
                 options = f.options(choices="texts", approvers="approvers", key="key")
+                options["timeout"] = f.delayMs / 1000 if f.delayMs else None
                 return (await call.ask(f.text, data=data, **options)).text
             case "sleep":
-                return await call.sleep(f.delayMs / 1000)
+                return await call.sleep(f.delayMs / 1000, key=f.key)
             case "call":
                 return await self.call_from(call, f)
             case "receive":
@@ -292,6 +296,7 @@ class Peer:
                     resumable="resumable", messages="messages", when_busy="whenBusy"
                 )
                 options |= f.options(strict="strict", version="number")
+                options |= f.options(oldest="oldest", on_error="onError")
                 self.code = f.script
                 handler = self.on_script if f.scripted else self.on_call
                 client.serve(handler, concurrency=f.concurrency, **options)

@@ -45,6 +45,8 @@ export interface Command {
 
   resumable?: boolean;
   strict?: boolean;
+  oldest?: number;
+  onError?: "fail" | "hold";
   messages?: boolean;
   whenBusy?: WhenBusy;
   replaces?: string;

@@ -96,7 +96,7 @@ export class Peer {
 
       case "serve": {
         const handler = (call: Call): Promise<void> => (c.scripted ? this.onScript(call, c) : this.onCall(call));
-        await session.serve(handler, given({ concurrency: c.concurrency, resumable: c.resumable, strict: c.strict, version: c.number, messages: c.messages, whenBusy: c.whenBusy }));
+        await session.serve(handler, given({ concurrency: c.concurrency, resumable: c.resumable, strict: c.strict, version: c.number, oldest: c.oldest, onError: c.onError, messages: c.messages, whenBusy: c.whenBusy }));
         return;
       }
       case "call":

@@ -39,12 +39,12 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
     case "step":
       return runStep(call, c, stage);
     case "ask": {
-      const { text } = await call.ask(c.text, { ...(c.data && { data: JSON.parse(c.data) }), ...given({ choices: c.texts, approvers: c.approvers, key: c.key }) });
+      const { text } = await call.ask(c.text, { ...(c.data && { data: JSON.parse(c.data) }), ...given({ choices: c.texts, approvers: c.approvers, key: c.key, timeoutMs: c.delayMs }) });
       if (text === "yes") await perform(call, c.next, stage);
       return text;
     }
     case "sleep":
-      await call.sleep((c.delayMs ?? 0) * (c.kind === "random" ? Math.random() : 1));
+      await call.sleep((c.delayMs ?? 0) * (c.kind === "random" ? Math.random() : 1), { key: c.key });
       return "";
     case "call":
       return callFrom(call, c, stage.session);
@@ -84,6 +84,9 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
       throw new Raised(c.text);
     case "compensate":
       return compensate(call, c, stage);
+    case "limit":
+      await call.timeout(c.delayMs ?? 0, (): Promise<void> => perform(call, c.script, stage));
+      return "";
     case "version":
       return String(call.version);
     default:
@@ -96,7 +99,7 @@ async function compensate(call: Call, c: Command, stage: Stage): Promise<string>
     await perform(call, c.script, stage);
     return "";
   } catch (error: unknown) {
-    if (error instanceof Raised) await perform(call, c.next, stage);
+    if (error instanceof Raised || (error instanceof AetherError && error.code === "CLIENT_STEP_FAILED")) await perform(call, c.next, stage);
     throw error;
   }
 }

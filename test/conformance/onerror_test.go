@@ -1,0 +1,112 @@
+package conformance
+
+import "strings"
+
+// In these scenarios the handler holds its errors.
+
+var typo = Frame{Op: "raise", Text: "a typo"}
+
+func (p *peer) awaitHold(call Frame) {
+	p.t.Helper()
+	eventually(p.t, "the hold", func() bool {
+		task := p.do("getTask", call)
+		if task.Status == "failed" || task.Status == "completed" {
+			p.t.Fatalf("the call is not held: %s", show(task))
+		}
+		return task.Held
+	})
+}
+
+// notices counts the events that have shown the client a hold.
+func (p *peer) notices() (n int) {
+	for _, e := range p.all("output") {
+		if e.Held {
+			n++
+		}
+	}
+	return n
+}
+
+func typoAfterTheApproval(w *world) {
+	cleaner := w.scripted(w.agent("cleaner"))
+	cleanup := subcall("afterEnd", cleaner.address, step("free"))
+	limited := func(last Frame) []Frame {
+		return []Frame{cleanup, step("charge"), {Op: "limit", DelayMs: 3_600_000, Script: []Frame{approveOrder, last}}}
+	}
+	r := w.rollOutWith("hold", limited(step("ship")), limited(typo))
+	r.caller.awaitHold(r.call)
+	w.deployment.operate(w.T, "calls", "retry", r.call.Task) // the same code holds it again, without a second notice
+	eventually(w.T, "the second try", func() bool { return len(r.workers[1].all("run")) > 1 })
+	equal(w.T, "the clean-ups during the hold", effects(cleaner), "")
+	r.wantEndAfterRollback("a typo")
+}
+
+func failedStepWaitsForARetry(w *world) {
+	caller, parent := w.stage()
+	broken := []Frame{step("charge"), approveOrder, step("ship", typo)}
+	r := &rollout{world: w, onError: "hold", workers: []*peer{w.connect(w.replica()).serveStrictly(Frame{Script: broken, OnError: "hold"})}}
+	root := caller.start(parent.address, subcall(child, parent.address, subcall(child, w.pool())), hold("end"))
+	caller.replyAt(root, approveOrder.Text, "yes")
+	answer := caller.submit("read", root)
+	caller.awaitHold(root)
+	eventually(w.T, "the caller's notice", func() bool { return caller.notices() > 0 })
+	held := w.deployment.operate(w.T, "calls", "list", "--held", "--workspace", w.ws)
+	equal(w.T, "the held children and parents", []int{strings.Count(held, w.pool()), strings.Count(held, parent.address)}, []int{1, 0})
+
+	r.replace(1, shop(step("charge")))
+	if within(settle, func() bool { return len(r.workers[1].all("run")) > 0 }) {
+		w.Fatal("a restart has run the handler")
+	}
+	w.deployment.operate(w.T, "calls", "retry", "--to", w.pool(), "--error", "a typo", "--yes")
+	end := parent.held("end")
+	eventually(w.T, "the end of the hold", func() bool { return !caller.do("getTask", root).Held })
+	parent.finish(end)
+	equal(w.T, "the answer", caller.wait(answer), Frame{Text: "charge yesship "})
+	equal(w.T, "the side effects", effects(r.workers...), "charge ship ship")
+}
+
+func errorsThatStillFail(w *world) {
+	caller, agent := w.connect(w.user("ann", "tab")), w.connect(w.replica()).serveStrictly(Frame{OnError: "hold"})
+	nap := Frame{Op: "sleep", DelayMs: 1}
+	for name, code := range map[string][]Frame{
+		"an error before any wait": {step("charge"), {Op: "messages"}, typo},
+		"Drop":                     {nap, hold("drop")},
+		"Drop in a step":           {nap, step("charge", hold("drop"))},
+		"an expired question":      {{Op: "ask", Text: "Ship?", DelayMs: 1}},
+		"an expired time limit":    {{Op: "limit", DelayMs: 1, Script: []Frame{{Op: "sleep", DelayMs: 3_600_000}}}},
+		"a child's failure":        {nap, subcall(child, w.pool(), typo)},
+		"a final failure":          {nap, {Op: "compensate", Script: []Frame{step("ship", typo)}, Next: []Frame{step("refund")}}},
+	} {
+		call := caller.start(w.pool(), code...)
+		if strings.HasPrefix(name, "Drop") {
+			agent.do("finish", Frame{Handle: agent.held("drop").Handle, Outcome: "drop", Reason: "sold out"})
+		}
+		eventually(w.T, name, func() bool {
+			task := caller.do("getTask", call)
+			equal(w.T, name+" holds the call", task.Held, false)
+			return task.Status == "failed"
+		})
+	}
+}
+
+func endOfAnErrorHold(w *world) {
+	caller, cleaner := w.stage()
+	agent := w.connect(w.replica()).serveStrictly(Frame{OnError: "hold"})
+	for i, end := range []func(call Frame){
+		func(call Frame) { caller.do("cancelCall", call) },
+		func(call Frame) { w.deployment.operate(w.T, "calls", "cancel", call.Task) },
+		func(call Frame) {
+			agent.do("close", Frame{})
+			w.release(1)
+			caller.wantFailure(call, "CLIENT_CALL_FAILED", "")
+		},
+	} {
+		call := caller.start(w.pool(), subcall("afterEnd", cleaner.address, step("free")), Frame{Op: "messages", Kind: "wait"}, typo)
+		eventually(w.T, "the wait", func() bool { return caller.do("getTask", call).Status == "hibernated" })
+		caller.do("sendToCall", Frame{Task: call.Task, Text: "Go on."})
+		caller.awaitHold(call)
+		equal(w.T, "the clean-ups so far", cleaner.timesRun("free"), i)
+		end(call)
+		eventually(w.T, "the clean-up", func() bool { return cleaner.timesRun("free") > i })
+	}
+}
