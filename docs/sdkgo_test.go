@@ -134,7 +134,7 @@ func openShop(t *testing.T, handlers map[string]client.CallHandler) *testShop {
 	t.Cleanup(shop.serving.Wait)
 	for name, handler := range handlers {
 		agent := shop.connect(client.AgentReplica("shop", name), shop.gateway.AgentToken("shop", name))
-		shop.serving.Go(func() { _ = agent.Serve(t.Context(), handler, client.ServeResumable(), client.ServeStrict()) })
+		shop.serving.Go(func() { _ = agent.Serve(t.Context(), handler, client.ServeStrict()) })
 	}
 	for _, name := range []string{"alice", "bob"} {
 		shop.users = append(shop.users, shop.connect(client.User(name, "cli"), shop.gateway.UserToken(name, "shop")))

@@ -1,6 +1,5 @@
 """An agent that writes a payment link, and waits for the provider's callback."""
 
-import asyncio
 import os
 from urllib.request import urlopen
 
@@ -26,10 +25,4 @@ async def collect(call: aether.Call) -> str:
     return "The payment has arrived."
 
 
-async def main() -> None:
-    async with aether.connect() as client:
-        client.serve(collect, resumable=True, strict=True)
-        await client.run()
-
-
-asyncio.run(main())
+aether.run(collect)

@@ -1,5 +1,3 @@
-import asyncio
-
 import aether
 
 
@@ -16,11 +14,5 @@ async def refund(call: aether.Call) -> str:
     return f"I have {outcome} {call.text}."
 
 
-async def main() -> None:
-    async with aether.connect() as client:
-        client.serve(refund, resumable=True, strict=True)
-        await client.run()
-
-
 if __name__ == "__main__":
-    asyncio.run(main())
+    aether.run(refund)
