@@ -35,8 +35,8 @@ func (s *Service) versionsOf(ctx context.Context, calls []store.Task) (map[strin
 		case !t.Replay.Required || t.State.Over() || versions[t.ID] > 0:
 		case !t.Replay.Journal:
 			versions[t.ID] = 0 // it has the old form, which has no records
-		case t.Replay.Version > 0 || t.Replay.KeepsState:
-			versions[t.ID] = uint32(max(t.Replay.Version, 0)) // it has no record yet, or an adapter runs it
+		case t.Replay.KeepsState:
+			versions[t.ID] = uint32(max(t.Replay.Version, 0)) // an adapter's journal has no version
 		}
 	}
 	return versions, nil
