@@ -15,6 +15,8 @@ const (
 	ToolResultType = "application/vnd.aether.tool-result+json"
 	// UsageType is an object with model, input_tokens and output_tokens.
 	UsageType = "application/vnd.aether.usage+json"
+	// ReportType is an object with completion and summary.
+	ReportType = "application/vnd.aether.report+json"
 )
 
 // ToolCall reports that the agent uses a tool. The id is unique in the call.
@@ -52,6 +54,14 @@ func (call *Call) Usage(model string, inputTokens, outputTokens int) error {
 	return call.writeActivity(UsageType, map[string]any{"model": model, "input_tokens": inputTokens, "output_tokens": outputTokens})
 }
 
+// Report shows the call's readers how far the work is. completion is 0 to 1.
+func (call *Call) Report(completion float64, summary string) error {
+	if completion < 0 || completion > 1 { // JSON rejects NaN
+		return refused(CodeInvalidArgument, "the completion is %v; expected 0 to 1", completion)
+	}
+	return call.writeActivity(ReportType, map[string]any{"completion": completion, "summary": summary})
+}
+
 func (call *Call) writeActivity(mediaType string, fields map[string]any) error {
 	data, err := json.Marshal(fields)
 	if err != nil {
@@ -67,12 +77,12 @@ func requireLabel(what, label string) error {
 	return nil
 }
 
-// withoutActivity removes the agent's tool and usage events, and the messages that had nothing else.
+// withoutActivity removes the agent's tool, usage and report events, and the messages that had nothing else.
 func withoutActivity(messages []ChatMessage) (kept []ChatMessage) {
 	for _, m := range messages {
 		if m.Role == RoleAgent && len(m.Parts) > 0 {
 			m.Parts = slices.DeleteFunc(m.Parts, func(e AnswerEvent) bool {
-				return e.MediaType == ToolCallType || e.MediaType == ToolResultType || e.MediaType == UsageType
+				return e.MediaType == ToolCallType || e.MediaType == ToolResultType || e.MediaType == UsageType || e.MediaType == ReportType
 			})
 			if m.Text == "" && len(m.Parts) == 0 {
 				continue

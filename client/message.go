@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 	"time"
@@ -56,7 +57,7 @@ type Message struct {
 	OnBehalfOf Principal
 	// Redelivered reports that the gateway knows of an earlier delivery. False proves
 	// nothing: after a gateway crash or a broken connection, a redelivery may look new. A
-	// program that must not repeat work deduplicates by ID.
+	// program that must not repeat work deduplicates by [Message.Key].
 	Redelivered bool
 	// Attempt is 1 plus the number of earlier attempts that failed by a nack or a
 	// crash. A reconnect, a restart of the gateway and an unstarted prefetch do not
@@ -65,6 +66,7 @@ type Message struct {
 
 	client   *Client
 	key      messageKey // zero without an ID
+	givenKey string     // IncomingMessage.key
 	position uint64
 	placed   bool
 
@@ -99,6 +101,12 @@ const (
 // Position returns the message's position in the gateway's log, if the gateway
 // reported it. The positions of one address increase but are not consecutive.
 func (m *Message) Position() (position uint64, known bool) { return m.position, m.placed }
+
+// Key is the same for every copy of a message, whichever replica has sent it. No other agent
+// can produce it. A receiver stores it to recognise a repeat.
+func (m *Message) Key() string {
+	return cmp.Or(m.givenKey, m.Source+" "+m.Topic+" "+m.ID)
+}
 
 // shared reports whether the message is a broadcast, which is never redelivered.
 func (m *Message) shared() bool { return !m.tracked || m.voted }
@@ -150,11 +158,11 @@ func newMessage(c *Client, in *aetherv1.IncomingMessage) *Message {
 		Source: in.GetSourceTopic(), Topic: in.GetTopic(), ID: in.GetMessageId(),
 		Type: Type(in.GetMessageType()), Payload: in.GetPayload(), Subject: in.GetSubject(),
 		Metadata: in.GetMetadata(), Workspace: in.GetWorkspace(), Redelivered: in.GetRedelivered(),
-		Attempt: int(in.GetFailedAttempts()) + 1, client: c, tracked: in.GetDeliveryId() != 0,
+		Attempt: int(in.GetFailedAttempts()) + 1, client: c, tracked: in.GetDeliveryId() != 0, givenKey: in.GetKey(),
 	}
 	m.voted = m.tracked && toMany(m.Topic)
 	if m.ID != "" {
-		m.key = newKey(m.Source, m.Topic, m.ID)
+		m.key = newKey(cmp.Or(m.givenKey, m.Source), m.Topic, m.ID)
 	}
 	if m.Type == 0 {
 		m.Type = Opaque

@@ -67,6 +67,8 @@ type stepOutput struct {
 	dropped      error // a write has returned it
 	state        stepState
 	copy         *stepCopy
+	key          string   // see [Call.StepKey]
+	sent         sync.Map // the keys of [Call.Send] in this try
 }
 
 func newOutput(c *Client, task string, turn uint64) *output {

@@ -338,7 +338,7 @@ func (q *sendQueue) stored(r *aetherv1.SendReceipt) {
 		q.end(o, Receipt{
 			MessageID: o.msg.GetMessageId(), To: o.msg.GetTargetTopic(), Confirmed: true, Duplicate: r.GetDuplicate(),
 			Outcome: receiptOutcome(r.GetStatus()), Reason: r.GetReason(), Acked: int(r.GetAcked()), Eligible: int(r.GetEligible()),
-			NoConsumers: r.GetNoConsumers(), CallsOnly: r.GetCallsOnly(),
+			NoConsumers: r.GetNoConsumers(), CallsOnly: r.GetCallsOnly(), Dropped: r.GetDropped(),
 		}, nil)
 		o.release()
 	}

@@ -25,7 +25,8 @@ const CodeNoReply Code = "CLIENT_NO_REPLY"
 //
 // The error is that of Send if the message was rejected, or has CodeNoReply if ctx
 // ended first. A pool without consumers gives CodeNoReply at once, with the detail
-// "reason": "no_consumers". Principals without an address cannot make requests.
+// "reason": "no_consumers". With [WithFirst], so does a receiver's Drop, with the reason
+// "dropped". Principals without an address cannot make requests.
 func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ...SendOption) (*Message, error) {
 	msg := &aetherv1.SendMessage{TargetTopic: to}
 	address := c.Address()
@@ -56,6 +57,12 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 				return nil, &Error{
 					Code: CodeNoReply, Message: "the pool has no worker and is not durable", Retryable: true,
 					To: to, MessageID: p.MessageID, Details: map[string]string{"reason": "no_consumers"},
+				}
+			}
+			if p.receipt.Dropped && len(answer) == 0 {
+				return nil, &Error{
+					Code: CodeNoReply, Message: "the request was dropped: " + p.receipt.Reason,
+					To: to, MessageID: p.MessageID, Details: map[string]string{"reason": "dropped"},
 				}
 			}
 			stored = nil

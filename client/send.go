@@ -59,6 +59,8 @@ type Receipt struct {
 	// CallsOnly reports that the address is a pool whose connected members take only calls. Use
 	// [Client.Call] to reach them.
 	CallsOnly bool
+	// Dropped reports that no receiver is left to answer a tracked [Client.Request].
+	Dropped bool
 }
 
 // A SendOption changes one send.
@@ -78,6 +80,12 @@ func WithMessageID(id string) SendOption {
 		id = noMessageID
 	}
 	return func(s *aetherv1.SendMessage) { s.MessageId = id }
+}
+
+// WithAgentScopedID makes the message id belong to the agent and not to this process. All agents and tasks
+// of its implementation in its workspace share the id, and the first message with it counts.
+func WithAgentScopedID() SendOption {
+	return func(s *aetherv1.SendMessage) { s.AgentScopedId = true }
 }
 
 // noMessageID stands for an explicitly empty id. It is invalid UTF-8, so it equals no real id.
@@ -244,8 +252,11 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 // the stream. It returns the send's size.
 func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Error) {
 	c.mu.Lock()
-	limit := c.session.MaxPayload
+	limit, agentScopedIDs := c.session.MaxPayload, c.session.AgentScopedIDs
 	c.mu.Unlock()
+	if msg.AgentScopedId && !agentScopedIDs {
+		return 0, refused(CodeNotImplemented, `Call.Send and agent-scoped ids need release 0.6.0: upgrade all gateways, and then run "gateway migrate finalize"`)
+	}
 	if limit == 0 {
 		limit = maxFrame - frameRoom
 	}

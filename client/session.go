@@ -36,18 +36,21 @@ type Session struct {
 	ServerVersion string
 	// PublicURL begins the gateway's A2A and MCP URLs. It is empty without [Options.Card].
 	PublicURL string
+	// AgentScopedIDs: the gateway knows [WithAgentScopedID] and [Call.Send].
+	AgentScopedIDs bool
 }
 
 func newSession(id Identity, ack *aetherv1.ConnectionAck) Session {
 	s := Session{
 		ID: ack.GetSessionId(), Address: id.address(ack.GetAssignedId()), Resumed: ack.GetResumed(), PublicURL: ack.GetPublicUrl(),
 		// Only a gateway with the extension sets field 100.
-		Extended:      ack.GetMaxPayloadBytes() > 0,
-		Batches:       ack.GetBatch() && ack.GetMaxPayloadBytes() > 0,
-		MaxPayload:    int(min(ack.GetMaxPayloadBytes(), maxFrame-frameRoom)),
-		Heartbeat:     milliseconds(ack.GetHeartbeatIntervalMs()),
-		Epoch:         ack.GetEpoch(),
-		ServerVersion: ack.GetServerVersion(),
+		Extended:       ack.GetMaxPayloadBytes() > 0,
+		Batches:        ack.GetBatch() && ack.GetMaxPayloadBytes() > 0,
+		MaxPayload:     int(min(ack.GetMaxPayloadBytes(), maxFrame-frameRoom)),
+		Heartbeat:      milliseconds(ack.GetHeartbeatIntervalMs()),
+		Epoch:          ack.GetEpoch(),
+		ServerVersion:  ack.GetServerVersion(),
+		AgentScopedIDs: ack.GetAgentScopedIds(),
 	}
 	if ms := ack.GetCredentialExpiresAtMs(); ms > 0 {
 		s.CredentialExpires = time.UnixMilli(ms)

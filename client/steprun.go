@@ -175,12 +175,12 @@ func (s *stepRun) key() string {
 
 func (s *stepRun) tryOnce(ctx context.Context) (*aetherv1.CallStep, error) {
 	s.tries++
-	s.try = &stepOutput{name: s.Name}
+	s.try = &stepOutput{name: s.Name, key: s.key()}
 	if s.run.ordered() {
 		s.try.copy = &stepCopy{}
 	}
 	inner := *s.call
-	inner.step, inner.StepKey = s.try, s.key()
+	inner.step, inner.StepKey = s.try, s.try.key
 	ctx = context.WithValue(ctx, handlerKey{inner.c}, &inner)
 	if s.Timeout > 0 {
 		var cancel context.CancelFunc
