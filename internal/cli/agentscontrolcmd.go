@@ -67,7 +67,11 @@ type agentsPauseCmd struct {
 }
 
 func (c *agentsPauseCmd) Run(p *program) error {
-	return c.change(p, &adminv1.ControlAgentRequest{Paused: new(true), PauseReason: c.Reason})
+	err := c.change(p, &adminv1.ControlAgentRequest{Paused: new(true), PauseReason: c.Reason})
+	if err == nil {
+		fmt.Fprintln(p.stderr, "note: only calls are paused; jobs and messages go on")
+	}
+	return err
 }
 
 type agentsResumeCmd struct{ controlFlags }

@@ -128,7 +128,7 @@ func openTLS(cfg *config.Config, log *slog.Logger) (*tlsfile.Server, error) {
 	return t, nil
 }
 
-// withCredentialProblems adds the problems of the configured keys, TLS files, certificates and webhooks.
+// withCredentialProblems adds the problems of the configured keys, TLS files, certificates, webhooks and hooks.
 func withCredentialProblems(cfg *config.Config, err error) error {
 	var problems config.Problems
 	if err != nil && !errors.As(err, &problems) {
@@ -163,7 +163,8 @@ func withCredentialProblems(cfg *config.Config, err error) error {
 		add("tls.cert_file", err)
 	}
 	_, webhookProblems := webhookEndpoints(cfg)
-	problems = append(problems, webhookProblems...)
+	_, hookProblems := openHooks(cfg)
+	problems = slices.Concat(problems, webhookProblems, hookProblems)
 	_, certificatesErr := auth.NewCertificates(nil, certificateEntries(cfg)...)
 	add("auth.certificates", certificatesErr)
 	if len(problems) == 0 {

@@ -91,6 +91,8 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	cfg, log := g.cfg, g.log
 	g.backend = b
 	endpoints, problems := webhookEndpoints(cfg)
+	hooks, hookProblems := openHooks(cfg)
+	problems = append(problems, hookProblems...)
 	if len(problems) > 0 {
 		_ = lis.Close()
 		return problems
@@ -108,7 +110,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	o.Verifier, o.TLS, o.Direct, o.Frontend = c.verifier, g.tls, g.routes.Direct, g.routes.Frontend
 	o.Name, o.Version, o.Logger, o.Tracer, o.State = instanceID(cfg), version.Version(), log, g.tracer, g.state
 	o.Console = &consoleAccess{codes: g.routes.Codes, addr: g.httpAddr, tls: g.tls != nil}
-	o.Webhooks.Endpoints = endpoints
+	o.Webhooks.Endpoints, o.Hooks = endpoints, hooks
 	o.DatabaseCopies = func() []string { return databaseCopies(cfg.DataDir) }
 	core := gateway.New(o)
 	g.core.Store(core)

@@ -22,6 +22,7 @@ type sendCmd struct {
 	Type      string `keyword:"" default:"" help:"chat, control, tool_call, event, metric or opaque (default: chat; event or metric for addresses that accept only that type)."`
 	MessageID string `placeholder:"ID" help:"The message id; the gateway deduplicates retries with the same id."`
 	Subject   string `placeholder:"SUBJECT" help:"The dotted subject."`
+	Track     string `keyword:"" default:"" placeholder:"MODE" help:"Wait for the ack or nack of the first receiver (first), of every subscriber (all), or as declared for the address (declared). A nack or a timeout exits with 1."`
 	Wait      bool   `help:"Wait for the reply and print it. The reply is the message with the same correlation id, as the SDK's Reply sends it."`
 	Output    string `default:"text" enum:"text,json" help:"Output format: text or json."`
 	clientFlags
@@ -38,13 +39,16 @@ func (c *sendCmd) Run(p *program) error {
 	if _, err := address.Parse(c.To); err != nil {
 		return usagef("--to: %v", err)
 	}
-	options, err := c.options()
-	if err != nil {
-		return err
-	}
 	timeout, err := c.timeoutOr(sendTimeout)
 	if err != nil {
 		return err
+	}
+	options, err := c.options(timeout)
+	if err != nil {
+		return err
+	}
+	if c.Track != "" && !c.Wait {
+		timeout += outcomeGrace
 	}
 	payload := []byte(c.Text)
 	if c.Stdin {
@@ -102,25 +106,44 @@ func (c *sendCmd) Run(p *program) error {
 	} else if receipt.NoConsumers {
 		fmt.Fprintf(p.stderr, "gateway: warning: the pool %s has no worker and is not durable; no worker will receive this message\n", printable(receipt.To))
 	}
+	if err := c.printReceipt(p, receipt); err != nil {
+		return err
+	}
+	switch receipt.Outcome {
+	case client.OutcomeNacked:
+		return fmt.Errorf("the message was nacked: %s", printable(receipt.Reason))
+	case client.OutcomeTimedOut:
+		return errors.New("the message was not acknowledged in time; it stays stored")
+	}
+	return nil
+}
+
+func (c *sendCmd) printReceipt(p *program, receipt client.Receipt) error {
 	if c.Output == "json" {
 		return json.NewEncoder(p.stdout).Encode(map[string]any{
 			"message_id": receipt.MessageID, "to": receipt.To, "stored": receipt.Confirmed, "duplicate": receipt.Duplicate,
 			"no_consumers": receipt.NoConsumers, "calls_only": receipt.CallsOnly,
+			"outcome": receipt.Outcome.String(), "reason": receipt.Reason, "acked": receipt.Acked, "eligible": receipt.Eligible,
 		})
 	}
-	state := "stored"
+	state := receipt.Outcome.String()
 	switch {
-	case receipt.Duplicate:
+	case receipt.Duplicate && receipt.Outcome == client.OutcomeStored:
 		state = "stored before"
 	case !receipt.Confirmed:
 		state = "sent"
 	}
-	_, err = fmt.Fprintf(p.stdout, "%s %s %s\n", state, printable(receipt.MessageID), printable(receipt.To))
+	_, err := fmt.Fprintf(p.stdout, "%s %s %s\n", state, printable(receipt.MessageID), printable(receipt.To))
 	return err
 }
 
 // sendTimeout is how long a send waits for its outcome or reply without --timeout.
 const sendTimeout = 30 * time.Second
+
+// outcomeGrace lets the gateway report the timeout of a tracked send before the command gives up.
+const outcomeGrace = 5 * time.Second
+
+var trackingModes = map[string]func(time.Duration) client.SendOption{"first": client.WithFirst, "all": client.WithAll, "declared": client.WithTracking}
 
 // waitWindow is the largest window that a gateway grants by default.
 const waitWindow = 10_000
@@ -131,7 +154,7 @@ func (c *sendCmd) request(ctx context.Context, p *program, conn *client.Client, 
 	if failed, ok := errors.AsType[*launchError](context.Cause(ctx)); ok && err != nil {
 		return fmt.Errorf("%w\nthe message is stored; `%s tasks list --identity %s` shows the receiver's launches", failed, to.name, c.To)
 	}
-	if e, ok := errors.AsType[*client.Error](err); ok && e.Details["reason"] == "no_consumers" {
+	if e, ok := errors.AsType[*client.Error](err); ok && (e.Details["reason"] == "no_consumers" || e.Details["reason"] == "dropped") {
 		return err
 	}
 	if client.CodeOf(err) == client.CodeNoReply {
@@ -163,7 +186,7 @@ func launchFailure(n client.Notice, identity string) error {
 // leaveUnacked neither acks nor nacks a message.
 func leaveUnacked(context.Context, *client.Message) error { return nil }
 
-func (c *sendCmd) options() ([]client.SendOption, error) {
+func (c *sendCmd) options(timeout time.Duration) ([]client.SendOption, error) {
 	var options []client.SendOption
 	switch t, known := types[c.Type]; {
 	case known:
@@ -172,6 +195,11 @@ func (c *sendCmd) options() ([]client.SendOption, error) {
 		return nil, usagef("unknown --type %s; expected chat, control, tool_call, event, metric or opaque", c.Type)
 	case !strings.HasPrefix(c.To, "event::") && !strings.HasPrefix(c.To, "metric::"):
 		options = append(options, client.WithType(client.Chat))
+	}
+	if track, known := trackingModes[c.Track]; known {
+		options = append(options, track(min(timeout, time.Hour)))
+	} else if c.Track != "" {
+		return nil, usagef("unknown --track %s; expected first, all or declared", c.Track)
 	}
 	if c.MessageID != "" {
 		options = append(options, client.WithMessageID(c.MessageID))

@@ -62,6 +62,10 @@ func assign(k *Key, field, raw any) error {
 		webhooks, err := parseWebhooks(raw)
 		*to = webhooks
 		return err
+	case *[]Hook:
+		hooks, err := parseHooks(raw)
+		*to = hooks
+		return err
 	case *[]Origin:
 		origins, err := parseOrigins(raw)
 		if err != nil {

@@ -176,6 +176,7 @@ type Config struct {
 	Topics   []topology.Topic
 	Routes   []topology.Route
 	Webhooks []Webhook
+	Hooks    []Hook
 	Tasks    struct {
 		StartDeadline, GraceWindow, Retention, MaxAge                               time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64

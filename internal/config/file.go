@@ -144,6 +144,10 @@ func printable(s string) string {
 func (c *Config) lookBeside(k *Key, file string) {
 	list := paths(k, c)
 	switch entries := k.field(c).(type) {
+	case *[]Hook:
+		for i := range *entries {
+			list = append(list, &(*entries)[i].SecretFile)
+		}
 	case *[]Webhook:
 		for i := range *entries {
 			list = append(list, &(*entries)[i].SecretFile)

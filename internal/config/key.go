@@ -29,6 +29,7 @@ const (
 	TypeTopics    Type = "list of topics"
 	TypeRoutes    Type = "list of routes"
 	TypeWebhooks  Type = "list of webhooks"
+	TypeHooks     Type = "list of hooks"
 )
 
 // Key describes one configuration key.
@@ -102,6 +103,8 @@ func (k *Key) example() string {
 		return providerExample
 	case TypeWebhooks:
 		return webhookExample
+	case TypeHooks:
+		return hookExample
 	}
 	return ""
 }

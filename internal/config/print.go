@@ -52,6 +52,8 @@ func (c *Config) text(k *Key) string {
 		return providersText(*v)
 	case *[]Webhook:
 		return webhooksText(*v)
+	case *[]Hook:
+		return hooksText(*v)
 	case *[]Origin:
 		shown := make([]string, len(*v))
 		for i, o := range *v {

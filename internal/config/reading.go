@@ -29,7 +29,7 @@ func (c *Config) set(k *Key, s sourced, env input.Env, preferFormer bool) error 
 		c.warnings = append(c.warnings, Problem{Key: k.Name, Source: s.source, Text: unset.Error() + "; the reference stays as written"})
 	}
 	switch {
-	case k.Type == TypeProviders, k.Type == TypeWebhooks: // earlier releases did not have these keys
+	case k.Type == TypeProviders, k.Type == TypeWebhooks, k.Type == TypeHooks: // earlier releases did not have these keys
 	case formerErr != nil || err == nil && reflect.DeepEqual(k.field(c), k.field(old)):
 	case len(paths(k, old)) > 0:
 		if allExist(paths(k, old)) {

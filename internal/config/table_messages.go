@@ -206,4 +206,10 @@ var messageKeys = []Key{
 			"All gateways of a deployment need the same list. See [webhooks.md](webhooks.md).",
 		field: func(c *Config) any { return &c.Webhooks },
 	},
+	{
+		Name: "hooks", Type: TypeHooks,
+		Doc: "The endpoints under `/v1/hooks/` that turn signed requests into events: a list of `{name: …, scheme: …, secret_file: …, to: …}`. " +
+			"`scheme` is `github`, `stripe` or `standard`, and `to` is an event address. See [events.md](../build/events.md#hooks).",
+		field: func(c *Config) any { return &c.Hooks },
+	},
 }

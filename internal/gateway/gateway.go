@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
 	"github.com/aether-gateway/gateway/internal/api/admin"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
+	"github.com/aether-gateway/gateway/internal/api/hook"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/api/server"
@@ -143,6 +144,8 @@ type Options struct {
 
 	// Webhooks holds the endpoints. New fills in its dependencies.
 	Webhooks webhook.Options
+	// Hooks turn signed requests into events.
+	Hooks []hook.Hook
 
 	// Keys holds the limits of the key-value service. New fills in its dependencies.
 	Keys kv.Options
@@ -251,7 +254,7 @@ func New(o Options) *Gateway {
 	g.Router = router.New(router.Options{
 		Driver: o.Driver, Placement: o.Placement, Store: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
 		Workspaces: o.Store, AutoCreate: o.AutoCreate, UserAgents: o.UserAgents,
-		Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals,
+		Presence: o.Presence, Boot: o.Boot, Refusals: g.refusals, CheckAgentScoped: g.watchAgentScoped(o),
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable, BesideMessages: g.Quota.BesideMessages,

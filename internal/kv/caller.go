@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,9 +20,11 @@ type Caller struct {
 	Identity, Session string
 	// Implementation is that of an agent, task or service. It is ignored for other kinds.
 	Implementation string
+	// Home is the result of [Service.Home].
+	Home string
 }
 
-// The stored scope values. They equal the wire's, with an additional one for checkpoints.
+// The stored scope values. They equal the wire's, with additional ones for checkpoints and engines.
 const (
 	scopeGlobal              = uint8(aetherv1.KVOperation_SCOPE_GLOBAL)
 	scopeWorkspace           = uint8(aetherv1.KVOperation_SCOPE_WORKSPACE)
@@ -33,6 +36,7 @@ const (
 	scopeUserWorkspaceShared = uint8(aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED)
 	scopeWorkspaceShared     = uint8(aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED)
 	scopeCheckpoint          = uint8(100)
+	scopeEngineNames         = uint8(110)
 )
 
 // place is the set of keys that a request addresses.
@@ -134,7 +138,7 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 	}
 	if sp.Scope == scopeGlobalExclusive {
 		// Deleting the identity's workspace also deletes these keys.
-		sp.Workspace = c.Principal.Workspace
+		sp.Workspace = cmp.Or(c.Home, c.Principal.Workspace)
 	}
 	pl.account = store.KVAccount{Name: c.account(sp), Writer: c.Principal.Workspace}
 	parts := []string{scopeName, strings.TrimPrefix(sp.Implementation, "#"), sp.Owner}
@@ -162,7 +166,7 @@ func (c *Caller) checkpoints() (place, *wireerr.Error) {
 	if err := c.checkKind(); err != nil {
 		return place{}, err
 	}
-	sp := store.KVSpace{Workspace: c.Principal.Workspace, Scope: scopeCheckpoint, Owner: c.Identity}
+	sp := store.KVSpace{Workspace: cmp.Or(c.Home, c.Principal.Workspace), Scope: scopeCheckpoint, Owner: c.Identity}
 	return place{space: sp, name: "checkpoint::" + c.Identity, account: store.KVAccount{Name: c.account(&sp)}}, nil
 }
 

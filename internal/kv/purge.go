@@ -39,7 +39,13 @@ const maxIdentity = 1024
 
 // purge removes all keys and checkpoints of an identity, and returns their number.
 func (o *Operation) purge(ctx context.Context) (*aetherv1.KVResponse, *wireerr.Error) {
-	n, err := o.s.o.Store.PurgeKV(ctx, o.target)
+	var n int64
+	var err error
+	if c := o.caller; o.target == c.Identity && c.Principal.Kind == acl.WorkflowEngine && !c.Principal.Workspaces.IsAll() {
+		n, err = o.s.purgeEngine(ctx, c)
+	} else {
+		n, err = o.s.o.Store.PurgeKV(ctx, o.target)
+	}
 	if err != nil {
 		return nil, o.s.storeError("PURGE_IDENTITY", err, true)
 	}

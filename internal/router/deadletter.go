@@ -77,8 +77,9 @@ func (p *partition) reportDeadLetter(topic string, v *envelope.View, f *deadlett
 		"attempts", f.Attempts, "source", string(v.Source), "message_id", string(v.MessageID))
 }
 
-// replay implements [deadletter.Republisher].
-func (r *Router) replay(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, _ error) {
+// Publish stores one message for a principal without a session, and waits for the log. It implements
+// [deadletter.Republisher].
+func (r *Router) Publish(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, _ error) {
 	results := make(chan Result, 1)
 	x := r.NewRepublisher(RepublisherOptions{Source: e.Source, OnResult: func(_ uint64, res Result) {
 		select {

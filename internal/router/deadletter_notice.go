@@ -7,6 +7,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -25,6 +26,12 @@ func (r *Router) notifySender(f *deadletter.Failure, v *envelope.View) {
 		MessageId: string(v.MessageID), Topic: string(v.Topic), Reason: f.Reason, Attempts: uint32(f.Attempts), Error: f.LastError, FailedBy: f.FailedBy,
 	}}})
 	sender := string(v.Source)
+	if r.presence != nil {
+		sender = address.LeaseNameIn(sender, string(v.Workspace), func(name string) string {
+			e, _ := r.presence.Lookup(name)
+			return e.SessionID
+		})
+	}
 	if err != nil || sender == "" || r.subs.notify(sender, frame) || r.presence == nil {
 		return
 	}

@@ -76,6 +76,8 @@ type Options struct {
 	Tracer *tracing.Tracer
 	// Refusals counts the sends of clients that fail after [Sender.Send] has returned. It may be nil.
 	Refusals wireerr.Counter
+	// CheckAgentScoped returns an error while clients cannot use agent-scoped ids. It must not block, and may be nil.
+	CheckAgentScoped func() *wireerr.Error
 	// Topics holds the declared topics. It may be nil.
 	Topics *topology.Table
 	// Stored stores the byte counts. If it is nil, counting begins at the start.

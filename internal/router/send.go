@@ -153,7 +153,7 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	e.Seq = p.seq + 1
 	tracked := d.track != nil
 	if tracked {
-		if err := p.r.outcomes.Begin(p.id, e, s.tracking, d.track, &outcomeWaiter{s, d.receiptRef()}); err != nil {
+		if err := p.r.outcomes.Begin(p.id, e, s.tracking, d.track, &outcomeWaiter{s, d.receiptRef(), e.AwaitsReply}); err != nil {
 			return err
 		}
 		d.track = nil
@@ -240,5 +240,6 @@ func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
 	if err := s.tracking.Acquire(track); err != nil {
 		return err
 	}
+	e.AwaitsReply = track != nil && msg.GetAwaitReply()
 	return s.publish(msg.GetRequestId(), &e, grant, track)
 }

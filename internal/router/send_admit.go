@@ -68,6 +68,11 @@ func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aethe
 	if err := s.decideMetrics(to, e.Workspace); err != nil {
 		return nil, err
 	}
+	if check := s.r.opts.CheckAgentScoped; e.AgentScoped && check != nil {
+		if err := check(); err != nil {
+			return nil, err
+		}
+	}
 	if grant, err = s.authorize(msg, to, e); err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -16,16 +17,17 @@ import (
 // Report publishes a progress report that has passed [validate.Report]. An empty workspace means
 // the one that the sender or the recipient implies. Report returns before the update is stored, and
 // only a failure is answered. If it returns an error, the report had no effect.
-func (s *Sender) Report(p *aetherv1.ProgressReport, workspace string) *wireerr.Error {
+// caller is set for a report on a call; see [broadcast.CallerKey].
+func (s *Sender) Report(p *aetherv1.ProgressReport, workspace, caller string) *wireerr.Error {
 	s.r.stats.Reports.Add(1)
-	err := s.report(p, workspace)
+	err := s.report(p, workspace, caller)
 	if err != nil {
 		s.r.stats.Rejected.Add(1)
 	}
 	return err
 }
 
-func (s *Sender) report(p *aetherv1.ProgressReport, workspace string) *wireerr.Error {
+func (s *Sender) report(p *aetherv1.ProgressReport, workspace, caller string) *wireerr.Error {
 	if !s.principal.Kind.Reports() {
 		return wireerr.New(wireerr.PermissionDenied, "only agents, tasks and services report progress")
 	}
@@ -61,6 +63,9 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace string) *wireerr.E
 		return err
 	}
 	e.Source = s.source
+	if caller != "" {
+		e.Metadata = map[string]string{broadcast.CallerKey: caller}
+	}
 	d := draft{envelope: *e, requestID: p.GetRequestId(), silent: true}
 	part := s.r.partitionOf(e.Topic)
 	part.mu.Lock()

@@ -51,7 +51,7 @@ func (s *session) report(r *aetherv1.ProgressReport) {
 	if err := validate.Report(r); err != nil {
 		s.w.t.Fatal(err)
 	}
-	if err := s.sender.Report(r, ""); err != nil {
+	if err := s.sender.Report(r, "", ""); err != nil {
 		s.w.t.Fatal(err)
 	}
 }
@@ -191,7 +191,7 @@ func TestInvalidProgressIsRejected(t *testing.T) {
 		{"a service elsewhere", service, &aetherv1.ProgressReport{}, "x", wireerr.PermissionDenied},
 		{"too large", a, &aetherv1.ProgressReport{Summary: strings.Repeat("x", 1_000_000)}, "", wireerr.PayloadTooLarge},
 	} {
-		if err := c.from.sender.Report(c.report, c.in); err == nil || err.Code != c.want {
+		if err := c.from.sender.Report(c.report, c.in, ""); err == nil || err.Code != c.want {
 			t.Errorf("%s: %v, want %s", c.name, err, c.want)
 		}
 	}

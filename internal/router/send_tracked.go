@@ -26,6 +26,7 @@ func (s *Sender) Concluded() <-chan struct{} { return s.tracking.Concluded() }
 type outcomeWaiter struct {
 	sender *Sender
 	receiptRef
+	awaitsReply bool
 }
 
 func (w *outcomeWaiter) Settle(o streams.Outcome) { w.sender.settle(w.receiptRef, o, true, false) }
@@ -41,13 +42,14 @@ func (w *outcomeWaiter) Conclude(o tracker.Outcome, duplicate bool) {
 	w.sender.sendReceipt(w.receiptRef, &aetherv1.SendReceipt{
 		Status: status, Reason: o.Reason, Duplicate: duplicate, Acked: o.Acked, Eligible: o.Eligible,
 		NoConsumers: address.IsPool(w.topic) && o.Reason == tracker.NoEligible && o.Eligible == 0,
+		Dropped:     w.awaitsReply && outcome.Dropped(w.topic, o),
 	})
 }
 
 // joinOutcome makes a tracked retry wait for the outcome of its original. It reports false if the
 // original has none. The lock is held.
 func (p *partition) joinOutcome(s *Sender, r *dedup.Record, d *draft) (joined bool, _ *wireerr.Error) {
-	w := &outcomeWaiter{s, d.receiptRef()}
+	w := &outcomeWaiter{s, d.receiptRef(), d.envelope.AwaitsReply}
 	if r.Seq != 0 {
 		return p.r.outcomes.Join(outcome.Key{Partition: p.id, Seq: r.Seq}, s.tracking, w.topic, w)
 	}

@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -48,18 +49,21 @@ func (s *Service) writeHeartbeats(ctx context.Context) {
 
 // Owned returns the workspace of a task that is assigned to an identity. ok is false if the
 // task does not exist, has ended or has another worker. It is called for progress reports, so
-// it also marks an assigned task as running.
-func (s *Service) Owned(ctx context.Context, task, identity string) (workspace string, ok bool, err error) {
+// it also marks an assigned task as running. caller is the root caller of a call, and "" for any other task.
+func (s *Service) Owned(ctx context.Context, task, identity string) (workspace, caller string, ok bool, err error) {
 	if task == "" || len(task) > maxID {
-		return "", false, nil
+		return "", "", false, nil
 	}
 	t, found, err := s.o.Store.Task(ctx, task)
 	if err != nil || !found || !machine.AssignedTo(&t, identity) {
-		return "", false, err
+		return "", "", false, err
 	}
 	if t.State == store.TaskAssigned && t.Launch == "" {
 		_, err := s.Change(ctx, task, machine.Progress{Identity: identity})
 		s.logFailure("marking a task as running failed", err)
 	}
-	return t.Workspace, true, nil
+	if t.IsCall() {
+		caller = cmp.Or(t.RootCaller, t.Creator)
+	}
+	return t.Workspace, caller, true, nil
 }

@@ -93,10 +93,10 @@ func TestProgressBeginsATaskAndReachesItsSubscribers(t *testing.T) {
 				summaries <- p.GetMessage()
 			}
 		})
-		if _, ok, _ := remote.Owned(t.Context(), id, boss.Identity); ok {
+		if _, _, ok, _ := remote.Owned(t.Context(), id, boss.Identity); ok {
 			t.Error("the creator owns the task")
 		}
-		workspace, _, _ := remote.Owned(t.Context(), id, echo)
+		workspace, _, _, _ := remote.Owned(t.Context(), id, echo)
 		remote.Beat(id, echo)
 		remote.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "replaced"}, workspace)
 		remote.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "half"}, workspace)

@@ -61,6 +61,7 @@ func TestTwoReleasesSideBySide(t *testing.T) {
 	r.expectErasure(r.gateways[0], r.gateways[1], missing(r.tables(), releasedTables))
 	if migrates {
 		r.expectRefusal(r.next, "earlier release is running", "migrate", "finalize")
+		r.expectSendNeedsFinalize()
 	}
 	r.replace(1, r.next, "the second upgrade")
 	r.replace(0, r.previous, "the first rollback")
@@ -73,6 +74,7 @@ func TestTwoReleasesSideBySide(t *testing.T) {
 		r.expectRefusal(r.previous, "a newer gateway migrated it", append([]string{"serve", "--migrate"}, anyPorts...)...)
 	}
 	r.goOn("the finalisation")
+	r.awaitSend()
 	r.traffic.finish()
 	finishApplications()
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -71,7 +72,7 @@ func (s *Service) sessionAudience(ctx context.Context, c *Caller, id string) (au
 	case err != nil:
 		return audience{}, unavailable(err)
 	}
-	r, parseErr := parseIdentity(session.Names[0])
+	r, parseErr := parseIdentity(address.LeasedIdentity(session.Names[0]))
 	if parseErr != nil {
 		return audience{}, errGrantInvalid("the audience is not a connected session")
 	}

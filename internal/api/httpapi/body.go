@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -39,6 +40,20 @@ func (f *Frontend) bodyOf(c *Caller, w *writer, r *http.Request, route Route) ([
 		err.Message += "; an operator enables larger requests with the key files.url"
 	}
 	return body, err
+}
+
+// readPublicBody reads the body of a request that has no [Caller], and charges its memory to a name.
+// The caller calls release, also after an error.
+func (f *Frontend) readPublicBody(w http.ResponseWriter, r *http.Request, name string, limit int) (body []byte, release func(), err *wireerr.Error) {
+	held := &charge{claim: f.services.Load().Memory.Claim(name)}
+	if encoding := r.Header.Get("Content-Encoding"); encoding != "" && !strings.EqualFold(encoding, "identity") {
+		return nil, held.claim.Release, wireerr.InvalidField("Content-Encoding", "the body must not be compressed")
+	}
+	body, err = f.readBody(&writer{control: http.NewResponseController(w), charge: held}, r, int64(limit))
+	if err == nil {
+		err = held.hold(decodedCopies * int64(len(body)))
+	}
+	return body, held.claim.Release, err
 }
 
 // readBody reads a request's whole body within the read timeout.

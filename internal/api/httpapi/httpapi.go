@@ -19,6 +19,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/limits"
+	"github.com/aether-gateway/gateway/internal/api/hook"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -73,6 +74,7 @@ type Services struct {
 	Cards     *card.Registry
 	Files     *file.Service
 	Schedules *schedule.Service
+	Hooks     []hook.Hook
 	// Targets returns the agents and pools of a workspace that are connected or can be launched.
 	Targets func(ctx context.Context, workspace string) ([]address.Address, error)
 	Now     func() time.Time

@@ -66,16 +66,8 @@ func (f *Frontend) postCallback(w http.ResponseWriter, r *http.Request) error {
 	if err := CheckName("Content-Type", mediaType); err != nil {
 		return err
 	}
-	if encoding := r.Header.Get("Content-Encoding"); encoding != "" && !strings.EqualFold(encoding, "identity") {
-		return wireerr.InvalidField("Content-Encoding", "the body must not be compressed")
-	}
-	held := &charge{claim: s.Memory.Claim(input.Path + callback.CallID)}
-	defer held.claim.Release()
-	limit := int64(min(input.MaxBody, s.Router.MaxPayload()))
-	body, rejected := f.readBody(&writer{control: http.NewResponseController(w), charge: held}, r, limit)
-	if rejected == nil {
-		rejected = held.hold(decodedCopies * int64(len(body)))
-	}
+	body, release, rejected := f.readPublicBody(w, r, input.Path+callback.CallID, min(input.MaxBody, s.Router.MaxPayload()))
+	defer release()
 	if rejected != nil {
 		return rejected
 	}

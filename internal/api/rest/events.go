@@ -110,7 +110,9 @@ type textPiece struct {
 }
 
 // activityEvents has the names of the events that describe the agent's work, by media type.
-var activityEvents = map[string]string{transcript.ToolCallType: "tool_call", transcript.ToolResultType: "tool_result", transcript.UsageType: "usage"}
+var activityEvents = map[string]string{
+	transcript.ToolCallType: "tool_call", transcript.ToolResultType: "tool_result", transcript.UsageType: "usage", transcript.ReportType: "report",
+}
 
 // eventOf returns the server-sent event for an update. The name is empty if there is none.
 func eventOf(u httpapi.Update) (name string, data any) {

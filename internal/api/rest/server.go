@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/aether-gateway/gateway/internal/api/hook"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
@@ -40,6 +41,7 @@ func New(f *httpapi.Frontend) http.Handler {
 		mux.Handle(workspacePath+path, resource{f, methods})
 	}
 	mux.Handle(input.Path, callbacks{f})
+	mux.Handle(hook.Path, hooks{f})
 	mux.HandleFunc(documentPath, func(w http.ResponseWriter, r *http.Request) {
 		f.Serve(w, r, httpapi.Route{Public: true, Reject: reject}, http.HandlerFunc(serveDocument))
 	})

@@ -74,7 +74,7 @@ func (s *Session) greet() error {
 		NegotiatedExtensions: s.extensions, ServerSupportedExtensions: supportedExtensions, InitialConnectionUnixMs: s.connectedAt.UnixMilli(),
 		MaxPayloadBytes: uint64(s.m.o.Router.MaxPayload()), HeartbeatIntervalMs: s.heartbeat.Milliseconds(),
 		CredentialExpiresAtMs: s.lifetime.held.Load().expiresAtMs(), Epoch: s.lease.Epoch, Batch: s.batches != nil,
-		ResumeSecret: s.launch.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true, PulseTicket: s.pulseTicket(),
+		ResumeSecret: s.launch.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true, PulseTicket: s.pulseTicket(), AgentScopedIds: true,
 	}
 	if err := s.write(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})); err != nil {
 		return err

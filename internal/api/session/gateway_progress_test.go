@@ -104,7 +104,7 @@ type owners struct {
 	beats map[string]int
 }
 
-func (o *owners) Owned(ctx context.Context, task, identity string) (string, bool, error) {
+func (o *owners) Owned(ctx context.Context, task, identity string) (string, string, bool, error) {
 	o.mu.Lock()
 	hold := o.hold
 	o.mu.Unlock()
@@ -112,16 +112,16 @@ func (o *owners) Owned(ctx context.Context, task, identity string) (string, bool
 		select {
 		case <-hold:
 		case <-ctx.Done():
-			return "", false, ctx.Err()
+			return "", "", false, ctx.Err()
 		}
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.asked++
 	if o.away {
-		return "", false, errors.New("away")
+		return "", "", false, errors.New("away")
 	}
-	return "w", o.of[task] == identity, nil
+	return "w", "", o.of[task] == identity, nil
 }
 
 func (o *owners) Beat(task, _ string) {

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // leaseNames returns the names that a session must hold exclusively: its identity and, for a
@@ -36,7 +37,12 @@ func leaseNames(p *acl.Principal, identity string) []string {
 // claimLease takes the session's lease. The names must be free, unless resume is the id of the
 // session that holds them or held them recently (delivery rules L4, L5).
 func (m *Manager) claimLease(ctx context.Context, s *Session, resume string) (presence.ClaimResult, error) {
-	result, err := m.o.Presence.Claim(ctx, presence.Claim{SessionID: s.id, Names: leaseNames(&s.principal, s.identity), Resume: resume})
+	var err error
+	if s.home, err = m.o.KV.Home(ctx, &s.principal); err != nil {
+		m.o.Logger.Warn("reading the name of a workflow engine failed", "identity", s.identity, "error", err)
+		return presence.ClaimResult{}, errNoLease(err)
+	}
+	result, err := m.o.Presence.Claim(ctx, presence.Claim{SessionID: s.id, Names: leaseNames(&s.principal, address.LeaseName(s.identity, s.home)), Resume: resume})
 	switch {
 	case err == nil:
 		s.lease, s.resumed = result.Lease, result.Resumed

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // sessionLimitRetry is the retry delay at a session limit. It is a guess, because the gateway
@@ -19,7 +20,7 @@ const sessionLimitRetry = 5 * time.Second
 // openAccount opens a session's account for the rate limits. It fails if a session limit is reached.
 func (m *Manager) openAccount(ctx context.Context, s *Session, c *auth.Credential) (*limits.Account, error) {
 	a, err := m.o.Limits.Open(ctx, limits.Party{
-		Identity: s.identity, Source: c.Source(&s.principal), Workspace: s.principal.Workspace, User: s.kind == acl.User, Resumed: s.resumed,
+		Identity: address.LeaseName(s.identity, s.home), Source: c.Source(&s.principal), Workspace: s.principal.Workspace, User: s.kind == acl.User, Resumed: s.resumed,
 	})
 	var full *limits.SessionsError
 	switch {

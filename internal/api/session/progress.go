@@ -17,8 +17,9 @@ import (
 // Workers checks which worker holds a task. It is safe for concurrent use.
 type Workers interface {
 	// Owned returns the workspace of a task that an identity holds. ok is false if the task does
-	// not exist, has ended, or has another worker. Owned may query the store.
-	Owned(ctx context.Context, task, identity string) (workspace string, ok bool, err error)
+	// not exist, has ended, or has another worker. Owned may query the store. caller is the root
+	// caller of a call, and "" for any other task.
+	Owned(ctx context.Context, task, identity string) (workspace, caller string, ok bool, err error)
 	// Beat records that the worker of a task is alive. It does not block, and writes at most once a
 	// second for each task.
 	Beat(task, identity string)
@@ -31,8 +32,8 @@ type reports struct {
 	queued atomic.Int32
 	// These cache the last ownership lookup: the session held this task at this time. handling
 	// guards them.
-	task, workspace string
-	at              time.Time
+	task, workspace, caller string
+	at                      time.Time
 }
 
 // ownerCacheTTL is how long an ownership lookup is cached.
@@ -72,10 +73,10 @@ func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 
 // reportLater publishes a queued report if the session holds its task.
 func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressReport) {
-	workspace, owned := "", true
+	workspace, caller, owned := "", "", true
 	if p.GetTaskId() != "" {
 		var err error
-		workspace, owned, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity)
+		workspace, caller, owned, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity)
 		if err != nil {
 			s.m.o.Logger.Warn("task ownership lookup failed; rejecting the progress report", "error", err)
 			s.rejectReport(p, wireerr.New(wireerr.Unavailable, "task ownership lookup is temporarily unavailable; the progress is not published"))
@@ -92,7 +93,7 @@ func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressRepo
 		return
 	}
 	if p.GetTaskId() != "" {
-		s.reports.task, s.reports.workspace, s.reports.at = p.GetTaskId(), workspace, s.m.o.Now()
+		s.reports.task, s.reports.workspace, s.reports.caller, s.reports.at = p.GetTaskId(), workspace, caller, s.m.o.Now()
 	}
 	s.report(p)
 }
@@ -100,11 +101,11 @@ func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressRepo
 // report publishes a report that has no task, or whose task the session holds. The caller holds
 // handling.
 func (s *frameHandler) report(p *aetherv1.ProgressReport) {
-	workspace := ""
+	workspace, caller := "", ""
 	if p.GetTaskId() != "" {
-		workspace = s.reports.workspace
+		workspace, caller = s.reports.workspace, s.reports.caller
 	}
-	if err := s.sender.Report(p, workspace); err != nil {
+	if err := s.sender.Report(p, workspace, caller); err != nil {
 		s.rejectReport(p, err)
 		return
 	}

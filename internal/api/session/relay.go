@@ -8,7 +8,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/encoding/protowire"
 
-	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Relay carries an upload of any size to the gateway that holds its session, which calls
@@ -24,8 +24,8 @@ const relayTimeout = replyTimeout + 2*time.Second
 
 // relay passes an upload to the gateway that holds the identity. This gateway has authenticated the
 // sender, and the other one checks that the session has that identity.
-func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) ([]byte, error) {
-	entry, held := m.o.Presence.Lookup(identity.String())
+func (m *Manager) relay(ctx context.Context, leaseName string, u Upload) ([]byte, error) {
+	entry, held := m.o.Presence.Lookup(leaseName)
 	switch {
 	case m.o.Relay == nil, held && entry.Instance == m.o.Presence.Self().ID:
 		return nil, errNoSession() // the local lookup would have found it
@@ -34,7 +34,7 @@ func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) (
 	}
 	ctx, cancel := context.WithTimeout(ctx, relayTimeout)
 	defer cancel()
-	response, err := m.o.Relay.Call(ctx, entry.Instance, encodeRelayed(identity.String(), u))
+	response, err := m.o.Relay.Call(ctx, entry.Instance, encodeRelayed(address.LeasedIdentity(leaseName), u))
 	if err != nil {
 		if ctx.Err() == context.Canceled {
 			return nil, status.FromContextError(ctx.Err()).Err()

@@ -43,6 +43,7 @@ type Session struct {
 	st                 Stream
 	id                 string
 	identity           string
+	home               string // of a workflow engine; see kv.Service.Home
 	kind               acl.Kind
 	principal          acl.Principal
 	lease              presence.Lease

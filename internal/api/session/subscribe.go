@@ -30,7 +30,7 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 		s.addresses = append(s.addresses, reads.Workers)
 	}
 	s.events = reads.Events
-	reads.Identity, reads.Lease, reads.Echo = s.identity, s.lease, init.GetDelivery().GetEcho()
+	reads.Identity, reads.Lease, reads.Echo = address.LeaseName(s.identity, s.home), s.lease, init.GetDelivery().GetEcho()
 	reads.Filters, reads.Observer = filters, s.principal
 	reads.Workspace = s.principal.Workspace
 	reads.Anywhere = !s.kind.WorkspaceScoped()

@@ -68,6 +68,7 @@ func (s *Session) newWorker(init *aetherv1.InitConnection) *dispatch.Worker {
 	case acl.Agent, acl.UniqueTask, acl.Task:
 		w.Implementation = s.claimedID.Implementation
 	case acl.Orchestrator, acl.WorkflowEngine:
+		w.Home = s.home
 		w.Profiles = init.GetOrchestrator().GetSupportedProfiles()
 		w.Covers = func(workspace string) bool { return s.lifetime.held.Load().credential.Scope().Covers(workspace) }
 		if len(w.Profiles) == 0 {

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Downlink is a stream on which only the gateway sends. The client's frames arrive through
@@ -222,7 +223,7 @@ func (m *Manager) relayToOwner(ctx context.Context, c Requester, credential *aut
 	case holding.Ended || holding.SessionID != u.SessionID || len(holding.Names) == 0:
 		return nil, errNoSession()
 	}
-	identity, ok := auth.ParseIdentity(holding.Names[0])
+	identity, ok := auth.ParseIdentity(address.LeasedIdentity(holding.Names[0]))
 	if !ok {
 		return nil, errNoSession()
 	}
@@ -240,5 +241,5 @@ func (m *Manager) relayToOwner(ctx context.Context, c Requester, credential *aut
 		return nil, m.authFailure(c.Transport, err)
 	}
 	m.o.Failures.Succeeded(c.Transport.Peer)
-	return m.relay(ctx, identity, u)
+	return m.relay(ctx, holding.Names[0], u)
 }

@@ -3,6 +3,7 @@ package broadcast
 import (
 	"bytes"
 	"encoding/binary"
+	"strings"
 	"sync"
 
 	"google.golang.org/protobuf/encoding/protowire"
@@ -16,6 +17,10 @@ const (
 	fieldProgressUpdate = 16 // DownstreamMessage.progress_update
 	fieldRecipient      = 11 // ProgressUpdate.recipient
 )
+
+// CallerKey is in the metadata of the envelope of a report on a call. Its value is the call's root caller.
+// Unless the report names a recipient, no other user gets it.
+const CallerKey = "aether-caller"
 
 var userPrefix = []byte(address.PrefixUser.String() + "::")
 
@@ -106,7 +111,7 @@ func (h *Hub) DeliverProgress(v *envelope.View, t *Topic) {
 	}
 	if len(name) == 0 {
 		if t != nil {
-			t.publish(v, t.bySource[string(v.Source)], nil, func() []byte { return progressFrame(v) })
+			t.publishProgress(v)
 		}
 		return
 	}
@@ -133,6 +138,26 @@ func (h *Hub) DeliverProgress(v *envelope.View, t *Topic) {
 	if len(windows) > 0 {
 		t.publishTo(v, progressFrame(v), windows...)
 	}
+}
+
+// publishProgress delivers an update that names no recipient.
+func (t *Topic) publishProgress(v *envelope.View) {
+	reporter := t.bySource[string(v.Source)]
+	caller, onCall := v.Meta(CallerKey)
+	if !onCall {
+		t.publish(v, reporter, nil, func() []byte { return progressFrame(v) })
+		return
+	}
+	user := caller[:max(bytes.LastIndex(caller, []byte("::")), 0)] // us::{user}, if the caller is one
+	matched := t.audience.classes.Match(v.Subject)
+	var listeners []*Listener
+	for _, l := range t.members {
+		isOtherUser := strings.HasPrefix(l.source, string(userPrefix)) && !l.isWindowOf(user)
+		if l != reporter && !isOtherUser && l.interest.Takes(matched) {
+			listeners = append(listeners, l)
+		}
+	}
+	t.publishTo(v, progressFrame(v), listeners...)
 }
 
 // isWindowOf reports whether the listener is a window of us::{user}.

@@ -101,7 +101,7 @@ type Nacked struct {
 
 // Nack fails a delivery. With requeue it stays open, and the inbox's owner redelivers it (see
 // [Inbox.Deliver]); otherwise it is done. The nack counts against a tracked send, except for a
-// requeued job, which another worker may still finish. A broadcast is never redelivered.
+// requeued job or request, which a later attempt may still finish. A broadcast is never redelivered.
 func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -118,7 +118,8 @@ func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
 	}
 	r := m.ledger.at(record)
 	n := Nacked{Inbox: r.inbox, ID: record}
-	if !requeue || r.inbox == nil || !r.inbox.Worker {
+	awaitsRetries := r.inbox != nil && r.inbox.Worker || m.votes.byRecord[record].AwaitsRetries
+	if !requeue || !awaitsRetries {
 		m.vote(record, VoteNack, reason)
 	}
 	if requeue {

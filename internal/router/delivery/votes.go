@@ -27,6 +27,8 @@ type Ballots interface {
 type Ballot struct {
 	Box Ballots
 	ID  uint64
+	// AwaitsRetries means that a nack with requeue is no vote. A later attempt may still answer a request.
+	AwaitsRetries bool
 }
 
 // Cast records the vote.

@@ -134,7 +134,7 @@ func (t *Table) Ballot(partition int, v *envelope.View) delivery.Ballot {
 	if t.nowMS() > v.UntilMS+clockSlackMS {
 		return delivery.Ballot{}
 	}
-	return delivery.Ballot{Box: &soleBox{t, refOf(partition, v)}}
+	return delivery.Ballot{Box: &soleBox{t, refOf(partition, v)}, AwaitsRetries: v.AwaitsReply}
 }
 
 // Nack nacks a message that no receiver will get, if it is tracked.
@@ -142,6 +142,15 @@ func (t *Table) Nack(partition int, v *envelope.View, reason string) {
 	if v.Tracking != 0 {
 		t.Ballot(partition, v).Cast(delivery.VoteNack, reason)
 	}
+}
+
+// Dropped reports whether the outcome of a request shows that no receiver is left to reply.
+func Dropped(topic string, o tracker.Outcome) bool {
+	switch o.Reason {
+	case tracker.NoEligible, reasonGatewayLost, reasonLeft, reasonOverload:
+		return false // a receiver may have the request, or get it later
+	}
+	return o.State == tracker.Nacked && !o.Gone && (o.Eligible <= 1 || address.IsPool(topic))
 }
 
 // soleBox takes the ack or nack of a message's only receiver.

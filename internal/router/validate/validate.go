@@ -37,6 +37,9 @@ func Sizes(msg *aetherv1.SendMessage, maxPayload int) *wireerr.Error {
 	if n := len(msg.GetMessageId()); n > MaxMessageID {
 		return wireerr.New(wireerr.InvalidArgument, "message_id has %d bytes; the limit is %d", n, MaxMessageID)
 	}
+	if msg.GetAgentScopedId() && msg.GetMessageId() == "" {
+		return wireerr.New(wireerr.InvalidArgument, "agent_scoped_id needs a message_id")
+	}
 	if n := len(msg.GetRequestId()); n > maxRequestID {
 		return wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", n, maxRequestID)
 	}

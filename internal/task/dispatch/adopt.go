@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // adoptBatch is the number of new workers that one query covers.
@@ -73,7 +74,8 @@ func (d *Dispatcher) adoptAll(ctx context.Context, list []*Worker) bool {
 		return false
 	}
 	for i := range tasks {
-		if !d.adopt(ctx, tasks[i].ID, by[tasks[i].AssignedTo]) {
+		at := slices.IndexFunc(list, func(w *Worker) bool { return w.inherits(&tasks[i]) })
+		if at >= 0 && !d.adopt(ctx, tasks[i].ID, list[at]) {
 			return false
 		}
 	}
@@ -83,6 +85,12 @@ func (d *Dispatcher) adoptAll(ctx context.Context, list []*Worker) bool {
 		w.adopted = true
 	}
 	return true
+}
+
+// inherits reports whether a task is assigned to the worker's identity, and not to a workflow engine
+// of the same name in another workspace.
+func (w *Worker) inherits(t *store.Task) bool {
+	return w.Identity == t.AssignedTo && (w.Principal.Kind != acl.WorkflowEngine || w.Principal.Workspaces.Covers(t.Workspace))
 }
 
 // adoptLaunches gives an orchestrator the launches of its earlier sessions.
@@ -165,15 +173,19 @@ func (d *Dispatcher) takeOver(ctx context.Context, id string, w *Worker, in mach
 // recall offers a task with an absent holder to the session that its identity
 // has now, on any gateway. It reports whether there is such a session.
 func (d *Dispatcher) recall(ctx context.Context, t *store.Task) bool {
-	if w := d.workers.find(t.AssignedTo); w != nil {
+	name := address.LeaseNameIn(t.AssignedTo, t.Workspace, func(name string) string {
+		entry, _ := d.o.Presence.Lookup(name)
+		return entry.SessionID
+	})
+	if w := d.workers.find(name); w != nil {
 		d.adopt(ctx, t.ID, w)
 		return true
 	}
-	entry, ok := d.o.Presence.Lookup(t.AssignedTo)
+	entry, ok := d.o.Presence.Lookup(name)
 	if !ok || entry.Instance == d.o.Presence.Self().ID {
 		return false
 	}
-	response, err := d.o.Peers.Call(ctx, entry.Instance, kindRecall, encode(newAssignRequest(offer{ID: t.ID}, t.AssignedTo)))
+	response, err := d.o.Peers.Call(ctx, entry.Instance, kindRecall, encode(newAssignRequest(offer{ID: t.ID}, name)))
 	return err == nil && len(response) > 0
 }
 

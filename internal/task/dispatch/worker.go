@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 const (
@@ -28,6 +29,8 @@ const (
 type Worker struct {
 	Identity, Session string
 	Principal         acl.Principal
+	// Home separates workflow engines of one identity; see [address.LeaseName].
+	Home string
 	// Implementation names the worker's pool. It is empty if the worker is in none.
 	Implementation string
 	// Instance identifies the client process across its sessions. It is empty,
@@ -180,7 +183,7 @@ func (d *Dispatcher) Join(w *Worker) {
 		d.register(w)
 	}
 	d.workers.mu.Lock()
-	d.workers.byIdentity[w.Identity] = w
+	d.workers.byIdentity[address.LeaseName(w.Identity, w.Home)] = w
 	if len(w.Profiles) > 0 {
 		d.workers.orchestrators = append(d.workers.orchestrators, w)
 		d.later.serveLaunches()
@@ -240,8 +243,8 @@ func (w *Worker) Leave() {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	w.left = true
-	if ws.byIdentity[w.Identity] == w {
-		delete(ws.byIdentity, w.Identity)
+	if name := address.LeaseName(w.Identity, w.Home); ws.byIdentity[name] == w {
+		delete(ws.byIdentity, name)
 	}
 	if i := slices.Index(ws.orchestrators, w); i >= 0 {
 		ws.orchestrators = slices.Delete(ws.orchestrators, i, i+1)

@@ -1,0 +1,58 @@
+package kv
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// engineNames has a key for each identity of a workflow engine. Its value lists the workspaces of the first engine
+// that has connected under it. No client can address this space.
+var engineNames = store.KVSpace{Scope: scopeEngineNames}
+
+// engineAccount bounds these keys. Beyond it, every new name gets a home.
+var engineAccount = store.KVAccount{Name: "names of workflow engines", Keys: 100_000}
+
+// Home returns the workspace that separates a workflow engine from those of the same name in other workspaces.
+//
+// An engine's identity names no workspace, and neither do the checkpoints and keys that earlier releases have stored
+// for it. So the first engine to connect keeps that data in its place, which also lets a rollback find it. Home is ""
+// for that engine, for one that shares a workspace with it, and for all other kinds.
+func (s *Service) Home(ctx context.Context, p *acl.Principal) (string, error) {
+	own := p.Workspaces.Names()
+	if s == nil || p.Kind != acl.WorkflowEngine || len(own) == 0 {
+		return "", nil
+	}
+	var first []string
+	err := s.o.Store.ChangeKV(ctx, engineNames, p.Name(), engineAccount, func(_ time.Time, row *store.KVRow) (store.KVChange, error) {
+		if row != nil {
+			first = strings.Fields(string(row.Value))
+			return store.KVChange{}, nil
+		}
+		first = own
+		return store.KVChange{Verb: store.KVPut, Value: []byte(strings.Join(own, " "))}, nil
+	})
+	if errors.Is(err, store.ErrFull) {
+		return own[0], nil
+	}
+	if err != nil || p.Workspaces.Overlaps(acl.Workspaces(first...)) {
+		return "", err
+	}
+	return own[0], nil
+}
+
+// purgeEngine removes a workflow engine's own keys, and spares those of its namesakes.
+func (s *Service) purgeEngine(ctx context.Context, c *Caller) (total int64, _ error) {
+	for _, workspace := range append(c.Principal.Workspaces.Names(), c.Home) {
+		n, err := s.o.Store.PurgeKVIn(ctx, c.Identity, workspace)
+		if err != nil {
+			return 0, err
+		}
+		total += n
+	}
+	return total, nil
+}

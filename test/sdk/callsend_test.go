@@ -1,0 +1,79 @@
+package sdk_test
+
+import (
+	"context"
+	"errors"
+	"reflect"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/gateway"
+	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+// unknownSchema cannot tell whether the schema is final, so that the gateway is unavailable only for Call.Send.
+type unknownSchema struct {
+	store.Store
+	known atomic.Bool
+}
+
+func (s *unknownSchema) RequireFinal(_ context.Context, _ int64, feature string) error {
+	if s.known.Load() || !strings.Contains(feature, "call.send") {
+		return nil
+	}
+	return errors.New("unavailable")
+}
+
+func TestCallSendWaitsOutAnOutageWithoutItsWorker(t *testing.T) {
+	testtier.SkipShort(t)
+	t.Parallel()
+	schema := &unknownSchema{}
+	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { schema.Store, o.Store = o.Store, schema })
+	ctx := gatewaytest.Within(t, testtier.HangGuard)
+	user := connect(t, client.Options{Addr: g.Addr, Token: g.UserToken("ann", "w"), Identity: client.User("ann", "1")})
+	var released atomic.Int32
+	handler := func(ctx context.Context, call *client.Call) error {
+		err := call.Send(ctx, "paid", user.Address(), nil, client.WithFailFast())
+		if call.Released() && released.Add(1) == 2 {
+			schema.known.Store(true)
+		}
+		return err
+	}
+	var answers []*client.Answer
+	for name, mode := range map[string]client.ServeOption{"strict": client.ServeStrict(), "plain": client.ServeResumable()} {
+		agent := connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken("w", name), Identity: client.Agent("w", name, "1")})
+		go agent.Serve(ctx, handler, client.ServeResumable(), mode)
+		answer, err := user.Call(ctx, agent.Address(), "pay")
+		if err != nil {
+			t.Fatal(err)
+		}
+		answers = append(answers, answer)
+	}
+	for _, answer := range answers {
+		if _, err := answer.Text(ctx); err != nil {
+			t.Fatal(err)
+		}
+		receive(t, user).Ack()
+	}
+	nothing(t, user)
+}
+
+func TestMetricReachesTheBridgeWithItsWorkspace(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t)
+	bridge := connect(t, client.Options{Addr: g.Addr, Token: g.Token(workspaces(auth.KindMetricsBridge, "", "*")), Identity: client.MetricsBridge("main")})
+	agent := connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken("w", "scale"), Identity: client.Agent("w", "scale", "1")})
+	want := client.MetricData{Entries: []client.MetricEntry{{Name: "kg", Kind: "gauge", Qty: 2.5}}, Metadata: map[string]string{"hall": "2"}, TraceID: "t"}
+	if _, err := agent.SendMetric(t.Context(), want); err != nil {
+		t.Fatal(err)
+	}
+	want.Metadata["workspace"] = "w"
+	if got, err := receive(t, bridge).Metric(); err != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, %v; want %+v", got, err, want)
+	}
+}
