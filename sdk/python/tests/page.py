@@ -122,6 +122,7 @@ class Reader:
         if "gateway dev" in script:
             ready = await self.first.match(r"ready grpc=\S+ http=(\S+)\s")
             self._http = ready[1]
+            self.first.type(f"export AETHER_HTTP_ADDR={self._http}\n")  # For a restart.
         if "gateway join" in script:
             await self.first.wait("joined as")
 

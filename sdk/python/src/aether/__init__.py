@@ -17,7 +17,7 @@ import typing as _typing
 
 from . import blocking, notices
 from ._base.checks import Payload
-from ._calls.activity import TOOL_CALL, TOOL_RESULT, USAGE
+from ._calls.activity import REPORT, TOOL_CALL, TOOL_RESULT, USAGE
 from ._calls.answer import Answer, CallOptions, Priority, WhenBusy
 from ._calls.conversation import CallRecord, ChatMessage, Conversation
 from ._calls.event import Content, Event, EventKind
@@ -33,6 +33,7 @@ from ._journal.state import CallState
 from ._journal.steps import StepOptions
 from ._main import run
 from ._messages.message import Drop, Message, MessageType, Principal, RetryAfter
+from ._messages.metric import Metric, MetricEntry
 from ._messages.outgoing import Outcome, Receipt, SendOptions
 from ._services.checkpoints import Checkpoint, Checkpoints
 from ._services.grants import Grant, Grants, GrantTerms
@@ -76,6 +77,7 @@ from .errors import (
 
 __all__ = [
     "CALLER",
+    "REPORT",
     "TOOL_CALL",
     "TOOL_RESULT",
     "USAGE",
@@ -122,6 +124,8 @@ __all__ = [
     "Keys",
     "Message",
     "MessageType",
+    "Metric",
+    "MetricEntry",
     "NeedsInput",
     "NoReply",
     "NotFound",

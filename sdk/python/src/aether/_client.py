@@ -3,7 +3,7 @@
 import asyncio
 import logging
 import threading
-from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Iterable
+from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Iterable, Mapping
 from types import TracebackType
 from typing import Any, Literal, TypeAlias, TypeVar, Unpack, overload
 
@@ -35,6 +35,7 @@ from ._connection.renewal import Renewal
 from ._connection.session import Config, Session
 from ._messages.consumer import Consumer, Handler
 from ._messages.message import Message
+from ._messages.metric import Metric, encode_metric
 from ._messages.outgoing import Receipt, SendOptions
 from ._messages.receiver import Receiver
 from ._messages.requests import Requests
@@ -87,7 +88,7 @@ class Client:
         self._scope = Scope(connection, receiver)
         self._end_users = EndUsers(self._connection.identity)
         self._feeds = Feeds(connection)
-        self._server = Server(connection, self._feeds)
+        self._server = Server(connection, self._feeds, self._sender)
         self._http = HTTPCalls(connection)
         task_notices = TaskNotices(connection, self._server)
         self._tracker = task_notices.tracker
@@ -351,9 +352,15 @@ class Client:
         """Sends a message, and returns the first reply, or raises `NoReply` after `timeout`.
 
         A handler may call it. Any principal that saw the request can reply, so check the reply's
-        `source` if that matters.
+        `source` if that matters. With `track="first"`, a receiver's `Drop` ends the wait at once.
         """
         return await self._requests.request(to, payload, options)
+
+    async def send_metric(
+        self, metric: Metric | Mapping[str, float], **options: Unpack[SendOptions]
+    ) -> Receipt:
+        """Sends a `Metric`, or quantities by their names, to the connected metrics bridges."""
+        return await self._sender.send("metric::*", encode_metric(metric), options)
 
     async def report(self, **report: Unpack[Report]) -> None:
         """Sends a progress report. It is not retried, and raises between two sessions."""

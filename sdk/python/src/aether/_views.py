@@ -217,6 +217,8 @@ class Call(_call.CallFields, View[_call.Call]):
     tool_call = waits(_call.Call.tool_call)
     tool_result = waits(_call.Call.tool_result)
     usage = waits(_call.Call.usage)
+    report = waits(_call.Call.report)
+    send = waits(_call.Call.send)
     write_file = waits(_call.Call.write_file)
     sleep = waits(_call.Call.sleep)
 

@@ -198,6 +198,7 @@ class Client(View[_client.Client]):
 
     send = waits(_client.Client.send)
     post = waits(_client.Client.post)
+    send_metric = waits(_client.Client.send_metric)
     report = waits(_client.Client.report)
     send_frame = waits(_client.Client.send_frame)
     set_filters = waits(_client.Client.set_filters)

@@ -9,7 +9,10 @@ TOOL_RESULT = "application/vnd.aether.tool-result+json"
 USAGE = "application/vnd.aether.usage+json"
 """An object with `model`, `input_tokens` and `output_tokens`."""
 
-ACTIVITY = frozenset({TOOL_CALL, TOOL_RESULT, USAGE})
+REPORT = "application/vnd.aether.report+json"
+"""An object with `completion` and `summary`."""
+
+ACTIVITY = frozenset({TOOL_CALL, TOOL_RESULT, USAGE, REPORT})
 
 MAX_LABEL = 64 << 10
 """The bytes of an id or a name. Some model providers put a signature into a tool call's id."""

@@ -62,6 +62,7 @@ class Link:
         self.resume_secret = ack.resume_secret
         self.pulse_ticket = ack.pulse_ticket
         self.marks_errors = ack.marks_errors
+        self.agent_scoped_ids = ack.agent_scoped_ids
         self.began = time.monotonic()
         self.draining = False
         """The gateway is shutting down, so new requests wait for the next session."""

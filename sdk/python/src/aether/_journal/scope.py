@@ -16,6 +16,8 @@ class Step:
         self.name = name
         self.source = Source(step=name)
         self.may_retry = True
+        self.sent: set[str] = set()
+        """The keys of its `call.send`."""
 
     @property
     def key(self) -> str:

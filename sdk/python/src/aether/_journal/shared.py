@@ -6,6 +6,7 @@ import logging
 from collections.abc import Awaitable, Callable
 
 from .. import proto as pb
+from .._messages.sender import Sender
 from .arguments import Arguments
 from .cache import Cache
 from .quiet import Quiet
@@ -44,6 +45,8 @@ class Rehearsal:
     detached: set[str] = dataclasses.field(default_factory=set)
     arguments: dict[tuple[str, int, str], Arguments] = dataclasses.field(default_factory=dict)
     """Of the steps that have run, by call, attempt and id."""
+    sent: dict[str, pb.SendMessage] = dataclasses.field(default_factory=dict)
+    """The messages of `call.send`, by id."""
     returned: bool = False
     """The tested handler has reached its end once."""
     leaves_at: Callable[[str], bool] | None = None
@@ -55,7 +58,8 @@ class Rehearsal:
 
 
 class Shared:
-    def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
+    def __init__(self, loop: asyncio.AbstractEventLoop, sender: Sender) -> None:
+        self.sender = sender
         self.cache = Cache()
         self.quiet = Quiet(loop)
         self.ordered = True

@@ -12,7 +12,7 @@ _SHARED_KINDS = ("ga::", "gu::", "uw::", "pg::", "metric::")
 
 def key_of(frame: pb.IncomingMessage) -> bytes:
     """Identifies a message. Senders choose ids, so an id is unique only per sender and address."""
-    name = f"{frame.source_topic}\0{frame.topic}\0{frame.message_id}"
+    name = f"{frame.key or frame.source_topic}\0{frame.topic}\0{frame.message_id}"
     return hashlib.blake2b(name.encode(), digest_size=16).digest()
 
 

@@ -13,6 +13,7 @@ from .._base import fork
 from .._base.checks import Payload, describe
 from .._base.time import from_milliseconds
 from .acks import ACK, Settlement
+from .metric import Metric, decode_metric
 
 if TYPE_CHECKING:
     from .outgoing import Receipt, SendOptions
@@ -110,6 +111,18 @@ class MessageFields:
     def json(self) -> Any:
         """Parses the payload as JSON."""
         return json.loads(self._frame.payload)
+
+    def metric(self) -> Metric:
+        """Decodes the payload of a message of the type `metric`."""
+        return decode_metric(self._frame)
+
+    @property
+    def key(self) -> str:
+        """The same for every copy of this message, whichever replica has sent it.
+
+        No other agent can produce it. Store it to recognise a repeat.
+        """
+        return self._frame.key or f"{self.source} {self.topic} {self.id}"
 
     @property
     def type(self) -> MessageType:

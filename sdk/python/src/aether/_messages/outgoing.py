@@ -42,6 +42,8 @@ class SendOptions(TypedDict, total=False):
     """The default is `opaque`, or the only type that an `event` or `metric` address accepts."""
     message_id: str
     """An idempotency key of 1 to 64 bytes. The default is random."""
+    agent_scoped_id: bool
+    """All agents and tasks of this implementation share the id, and its first message counts."""
     subject: str
     """A dotted subject, which receivers can filter by."""
     metadata: Mapping[str, str] | None
@@ -120,6 +122,7 @@ def build_send(
     if not options:
         return frame
     send.subject = _subject(options.get("subject", ""))
+    send.agent_scoped_id = bool(options.get("agent_scoped_id"))
     metadata = check.mapping("metadata", options.get("metadata"))
     if any(key.startswith("aether-") for key in metadata):
         raise InvalidArgument("metadata keys that begin with aether- are reserved")
@@ -173,6 +176,8 @@ class Outgoing:
         self.sequence = sequence
         self.fail_fast = fail_fast
         self.awaits_reply = False
+        self.dropped = False
+        """No receiver is left to answer this request."""
         self.result: asyncio.Future[Receipt] = asyncio.get_running_loop().create_future()
         self.admitted: asyncio.Future[None] | None = None
         """Set while the send waits for room in the queue."""
@@ -202,6 +207,7 @@ class Outgoing:
         return self.frame.SerializeToString()
 
     def receipt(self, frame: pb.SendReceipt) -> Receipt:
+        self.dropped = frame.dropped
         if frame.calls_only:
             _warn_once(self.to)
         return _new_receipt(

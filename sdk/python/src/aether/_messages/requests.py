@@ -77,7 +77,11 @@ class Requests(Part):
             await asyncio.wait(first, return_when=asyncio.FIRST_COMPLETED)
             if reply.done() and reply.exception() is None:
                 return reply.result()
-            if (await send.result).no_consumers:
+            receipt = await send.result
+            if send.dropped:
+                text = f"the request was dropped: {receipt.reason}"
+                raise send.label(NoReply(text, details={"reason": "dropped"}), not_stored=False)
+            if receipt.no_consumers:
                 error = NoReply(
                     "the pool has no worker and is not durable",
                     retryable=True,

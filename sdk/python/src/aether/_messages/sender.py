@@ -13,7 +13,7 @@ from .._connection import batch
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.session import FLOW
-from ..errors import AetherError, InvalidArgument
+from ..errors import AetherError, InvalidArgument, Unsupported
 from .outgoing import Outgoing, Receipt, SendOptions, build_send
 from .throttle import TICK, Throttle
 
@@ -34,6 +34,7 @@ class Sender(Part):
         self._unwritten: collections.OrderedDict[str, Outgoing] = collections.OrderedDict()
         self._waiting: collections.OrderedDict[str, Outgoing] = collections.OrderedDict()
         self._bytes = 0
+        self._agent_scoped_ids = False
         self._throttles: dict[str, Throttle] = {}
         self._ticker: asyncio.TimerHandle | None = None
         self._closed: AetherError | None = None
@@ -51,12 +52,21 @@ class Sender(Part):
         return send.message_id
 
     async def submit(
-        self, to: str, payload: Payload, options: SendOptions, *, awaits_reply: bool = False
+        self,
+        to: str,
+        payload: Payload,
+        options: SendOptions,
+        *,
+        awaits_reply: bool = False,
+        hops: int = 0,
     ) -> Outgoing:
         """Queues a send, and waits for room if necessary. Cancelling its result abandons it."""
         try:
             fork.check()
             frame = build_send(to, payload, options, self._connection.session.max_payload)
+            if options.get("agent_scoped_id"):
+                self._require_agent_scoped_ids()
+                frame.send.hops = hops
         except AetherError as error:
             error.not_stored = True
             raise
@@ -97,6 +107,7 @@ class Sender(Part):
             self._fail(send, error)
 
     def attach(self, link: Link) -> None:
+        self._agent_scoped_ids = link.agent_scoped_ids
         self._unwritten = collections.OrderedDict(self._pending)
         for send in list(self._pending.values()):
             if send.writes >= _MAX_WRITES or (send.writes and not send.deduplicated):
@@ -134,6 +145,13 @@ class Sender(Part):
             # An earlier session may have stored a copy.
             self._fail(send, send.label(error, not_stored=error.not_stored and not send.writes))
         return True
+
+    def _require_agent_scoped_ids(self) -> None:
+        if not self._agent_scoped_ids:
+            raise Unsupported(
+                "call.send and agent-scoped ids need release 0.6.0: upgrade all gateways, "
+                'and then run "gateway migrate finalize"'
+            )
 
     def _next(self) -> tuple[Outgoing, int] | None:
         for throttle in self._throttles.values():

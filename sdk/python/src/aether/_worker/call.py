@@ -11,7 +11,7 @@ from .. import proto as pb
 from .._base import checks as check
 from .._base.threads import Function
 from .._base.time import from_milliseconds
-from .._calls.activity import MAX_LABEL, MAX_TOKENS, TOOL_CALL, TOOL_RESULT, USAGE
+from .._calls.activity import MAX_LABEL, MAX_TOKENS, REPORT, TOOL_CALL, TOOL_RESULT, USAGE
 from .._calls.answer import Answer, CallOptions
 from .._calls.conversation import ChatMessage, read_history
 from .._calls.event import Content, encode_content, text_of
@@ -25,8 +25,10 @@ from .._journal.children import Children
 from .._journal.inputs import Callback, Inputs
 from .._journal.run import Run
 from .._journal.scope import current_step, require_outside_step
+from .._journal.sends import Send
 from .._journal.state import CallState
 from .._journal.steps import StepOptions, Steps, passes_keywords
+from .._messages.outgoing import SendOptions
 from ..errors import InvalidArgument
 
 USE_ASK = "a resumable handler asks with `await call.ask(...)`, not with needs_input"
@@ -190,6 +192,47 @@ class Call(CallFields):
             "output_tokens": check.integer("output_tokens", output_tokens, 0, MAX_TOKENS),
         }
         await self.write_data(fields, media_type=USAGE)
+
+    async def report(self, completion: float, summary: str = "") -> None:
+        """Shows the call's readers how far the work is, from 0 to 1. A chat shows it as a bar.
+
+        It is stored with the output, but is not part of the answer's text or of `history`.
+        """
+        fields = {
+            "completion": float(check.number("completion", completion, 1)),
+            "summary": check.text("the summary", summary, MAX_LABEL),
+        }
+        await self.write_data(fields, media_type=REPORT)
+
+    async def send(
+        self,
+        to: str,
+        content: Content,
+        *,
+        key: str,
+        subject: str = "",
+        metadata: Mapping[str, str] | None = None,
+        ttl: float | None = None,
+    ) -> None:
+        """Sends a message once for this call. A dict or a list is sent as JSON.
+
+        If the worker dies just then, a receiver may get a repeat with the same `Message.key`.
+        During an outage the call waits without its worker. A refusal raises the error of
+        `Client.send`, also in a replay.
+
+        Args:
+            key: The name of the step that sends, unique in the call. Inside another step, the
+                message is sent at once, and the key must be unique only in that step.
+        """
+        check.text("key", key, check.MAX_NAME, required=True)
+        _, payload = encode_content(content, "", self._hold.connection.session.max_payload)
+        options = SendOptions(subject=subject, metadata=metadata, ttl=ttl)
+        step = current_step(self._hold)
+        run = self._run if step else self._require_replay("call.send")
+        assert run is not None
+        assert self._steps is not None
+        send = Send(run, self._assignment.call.hops + 1, to, payload, options)
+        await (send.in_step(step, key) if step else send.as_step(self._steps, key))
 
     async def history(self, *, finished: bool = False) -> list[ChatMessage]:
         """Returns the messages before the one that the handler is answering, oldest first.

@@ -15,6 +15,7 @@ from .._connection.query import insist
 from .._connection.session import APPS, CALLS, DEPLOYS, JOURNAL
 from .._journal import native
 from .._journal.shared import Shared
+from .._messages.sender import Sender
 from ..errors import AetherError, InvalidArgument, Unsupported
 from . import inference
 from .turn import CallHandler, Turn
@@ -57,9 +58,9 @@ class Service:
 class Server(Part):
     """Runs one turn per assignment. The gateway bounds their number."""
 
-    def __init__(self, connection: Connection, feeds: Feeds) -> None:
+    def __init__(self, connection: Connection, feeds: Feeds, sender: Sender) -> None:
         self.running: dict[asyncio.Task[None], Turn] = {}
-        self.shared = Shared(connection.loop)
+        self.shared = Shared(connection.loop, sender)
         self._connection = connection
         self._feeds = feeds
         self._service: Service | None = None

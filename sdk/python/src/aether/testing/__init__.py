@@ -10,6 +10,7 @@ from collections.abc import Iterator
 import pytest
 
 from ._gateway import DevGateway
+from ._sent import Sent
 from ._tester import STOP, AgentTester, ArgumentChanged, CallHeld, Outcome, RunsDiffer
 
 __all__ = [
@@ -20,6 +21,7 @@ __all__ = [
     "DevGateway",
     "Outcome",
     "RunsDiffer",
+    "Sent",
     "agent_tester",
 ]
 

@@ -24,6 +24,7 @@ from ._adapters import adapter_of
 from ._callbacks import Senders
 from ._deploy import Deploy
 from ._gateway import DevGateway
+from ._sent import Sent
 
 
 class _Action(enum.Enum):
@@ -98,6 +99,7 @@ class Outcome:
         children: The calls that each scripted address has got.
         runs: How often the handler has begun.
         skipped: The seconds of waiting that the test has skipped.
+        sent: The messages of `call.send`, in order, including those of the children.
     """
 
     text: str = ""
@@ -107,6 +109,7 @@ class Outcome:
     children: dict[str, list[CallFields]] = dataclasses.field(default_factory=dict)
     runs: int = 0
     skipped: float = 0
+    sent: list[Sent] = dataclasses.field(default_factory=list)
 
 
 class AgentTester:
@@ -257,6 +260,10 @@ class _Play:
         conversation.result()
         outcome.text, outcome.json = answer.partial_text, answer._json and answer._json.json()
         outcome.runs = len(runs)
+        outcome.sent = [
+            Sent(m.target_topic, m.subject, m.payload, dict(m.metadata))
+            for m in self._rehearsal.sent.values()
+        ]
         outcome.skipped = self._rehearsal.skipped_ms.get(answer.id, 0) / 1000
         for to, calls in children.items():
             outcome.children[to] = list({call.id: call for call in calls}.values())

@@ -1,0 +1,78 @@
+"""The messages that a resumable handler sends, each as a step or as a part of one."""
+
+import asyncio
+import re
+
+from .._base.threads import Function
+from .._connection import status
+from .._messages.message import RetryAfter
+from .._messages.outgoing import SendOptions, build_send
+from ..errors import AetherError, InvalidArgument, NotFound, StepFailed
+from . import pauses
+from .identity import step_key
+from .run import Run
+from .scope import Step
+from .steps import StepOptions, Steps
+
+RETRY = 5.0
+"""The seconds that one try may take, and those of the pause after it."""
+
+_REFUSAL = re.compile(r"(ERR_[A-Z_]+): (.*)", re.DOTALL)
+"""Finds a refusal in a step's failure, whichever SDK has stored it."""
+
+
+class Send:
+    """One `Call.send`."""
+
+    def __init__(self, run: Run, hops: int, to: str, payload: bytes, options: SendOptions) -> None:
+        self._run = run
+        self._hops = hops
+        self._message = to, payload, options
+
+    async def as_step(self, steps: Steps, key: str) -> None:
+        # As arguments, the parts of the message are compared between the runs of a test.
+        function = Function(self._try, (step_key(self._run.hold.key_seed, key), *self._message), {})
+        while True:
+            try:
+                await steps.run(StepOptions(key, attempts=1), function)
+                return
+            except StepFailed as failure:
+                if refusal := _REFUSAL.search(failure.reason):
+                    raise status.from_code(refusal[1], refusal[2]) from failure
+                raise
+            except RetryAfter:  # A strict step waits by itself.
+                pass
+            await pauses.sleep(self._run, RETRY, key)
+
+    async def in_step(self, step: Step, key: str) -> None:
+        """Waits out an outage in place, because a new try would repeat the step's other effects."""
+        if key in step.sent:
+            raise InvalidArgument(
+                f"the step {step.name!r} has already sent with the key {key!r}; "
+                "in a loop, put the item's id into the key"
+            )
+        step.sent.add(key)
+        while True:
+            await self._run.hold.check()
+            try:
+                return await self._try(step_key(step.key, key), *self._message)
+            except RetryAfter:
+                await asyncio.sleep(RETRY)
+
+    async def _try(self, message_id: str, to: str, payload: bytes, options: SendOptions) -> None:
+        """Raises a refusal, or `RetryAfter` for an outage."""
+        shared = self._run.shared
+        options = options | {"message_id": message_id, "agent_scoped_id": True, "timeout": RETRY}
+        if shared.rehearsal:  # A test has neither the receivers nor the workspace of the agent.
+            frame = build_send(to, payload, options, len(payload))
+            shared.rehearsal.sent.setdefault(message_id, frame.send)
+            return
+        try:
+            send = await shared.sender.submit(to, payload, options, hops=self._hops)
+            receipt = await send.result
+        except AetherError as error:
+            if error.retryable or not error.code.startswith("ERR_"):
+                raise RetryAfter(RETRY) from error
+            raise
+        if receipt.no_consumers:
+            raise NotFound(f"the pool {to} has no worker and is not durable")
