@@ -61,6 +61,7 @@ interface CallProps extends Pick<Props, "choose" | "replace"> {
 
 function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace, cancel }: CallProps) {
   const t = call.transcript;
+  const report = t.report ?? (t.working ? progress : undefined);
   const [editing, setEditing] = useState(false);
   // Another application may have sent data, which the chat cannot send again.
   const request = t.passages[0]?.attachments.length === 0 ? t.passages[0].text : undefined;
@@ -75,7 +76,7 @@ function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace, 
           {asksUser && p === t.question && p.asked ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ call, id: p.seq, token: p.asked?.token, text: p.text }, choice))} /> : null}
         </Bubble>
       ))}
-      {t.working && progress ? <ProgressReport progress={progress} /> : null}
+      {report && !t.ended ? <ProgressReport progress={report} /> : null}
       {t.truncated ? (
         <p class="call-status">This answer is long, and its end is not loaded. <button type="button" class="small" onClick={() => void call.follow()}>Show all</button></p>
       ) : null}

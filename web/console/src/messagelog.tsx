@@ -17,7 +17,7 @@ export function MessageLog({ address, entries, progress }: { address: string; en
 }
 
 /** Shows an agent's progress report as a bar. */
-export function ProgressReport({ progress }: { progress: Progress }) {
+export function ProgressReport({ progress }: { progress: { completion: number; summary: string; state?: string } }) {
   const percent = Math.round(Math.min(1, Math.max(0, progress.completion)) * 100);
   return (
     <div class="working" data-testid="chat-progress">

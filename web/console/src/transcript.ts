@@ -1,5 +1,5 @@
 import {
-  type AnswerEvent, type CallRecord, type Question, type StoredFile, standardEventOf, TaskStatus, type ToolInvocation, type ToolOutcome, toolApprovalOf,
+  type AnswerEvent, type CallRecord, type CallReport, type Question, reportOf, type StoredFile, standardEventOf, TaskStatus, type ToolInvocation, type ToolOutcome, toolApprovalOf,
 } from "@aether-gateway/sdk";
 import { payload } from "./format.ts";
 
@@ -75,6 +75,8 @@ export class Transcript {
   started = false;
   /** The stored conversation had only the beginning of the output. */
   truncated = false;
+  /** The agent's last `call.report`. */
+  report: CallReport | undefined;
 
   /** `at` is the time of the request, in milliseconds. */
   constructor(readonly id: string, readonly at: number, request: string, files: readonly StoredFile[] = []) {
@@ -140,6 +142,7 @@ export class Transcript {
         this.reason = e.reason;
         break;
       case "reset":
+        this.report = undefined;
         this.passages = this.passages.filter((p) => p.kind === "input" || p.kind === "question");
         break;
       case "input": {
@@ -160,10 +163,14 @@ export class Transcript {
     }
   }
 
-  /** Applies a tool call, a tool result or token counts, and reports whether the event was one. */
+  /** Applies a tool call, a tool result, token counts or a report, and reports whether the event was one. */
   #standard(e: AnswerEvent): boolean {
     const event = standardEventOf(e);
-    if (!event) return false;
+    if (!event) {
+      const report = reportOf(e);
+      this.report = report ?? this.report;
+      return report !== undefined;
+    }
     if (event.type === "usage") return true;
     const open = this.passages.findLast((p) => p.tool?.id === event.id && !p.tool.outcome)?.tool;
     if (open) Object.assign(open, event.type === "tool-call" ? event : { outcome: event });

@@ -25,6 +25,13 @@ test("a reset discards the output, and repeated output returns to its place", ()
   assert.equal(t.attempt, 2);
 });
 
+test("the last report is kept for the bar, and is no passage", () => {
+  const report = (completion: number): Partial<AnswerEvent> => ({ kind: "data", mediaType: "application/vnd.aether.report+json", data: bytes(JSON.stringify({ completion, summary: "Packing" })) });
+  const t = transcriptOf(report(0.2), report(0.5));
+  assert.deepEqual([t.report, t.passages.length], [{ completion: 0.5, summary: "Packing" }, 1]);
+  assert.equal(transcriptOf(report(0.2), { kind: "reset" }).report, undefined);
+});
+
 test("a hold lasts until the next status or output", () => {
   const later: Partial<AnswerEvent>[] = [{ kind: "input" }, { text: "a" }, status("cancelled")];
   assert.deepEqual(later.map((e) => transcriptOf({ ...status("hibernated"), held: true }, e).held), [true, false, false]);

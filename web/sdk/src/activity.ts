@@ -5,9 +5,10 @@ import { invalid } from "./options.js";
 const toolCallType = "application/vnd.aether.tool-call+json";
 const toolResultType = "application/vnd.aether.tool-result+json";
 const usageType = "application/vnd.aether.usage+json";
+export const reportType: string = "application/vnd.aether.report+json";
 
-/** Reports whether a media type is that of a tool call, a tool result or a token count. */
-export const isActivity = (mediaType: string): boolean => [toolCallType, toolResultType, usageType].includes(mediaType);
+/** Reports whether a media type is that of a tool call, a tool result, a token count or a report. */
+export const isActivity = (mediaType: string): boolean => [toolCallType, toolResultType, usageType, reportType].includes(mediaType);
 
 /** The reports of a call or a step. They are not part of the answer's text or of `history`. */
 export abstract class ActivityWriter {
@@ -27,6 +28,13 @@ export abstract class ActivityWriter {
   /** Reports the tokens of one model request. The reports of a call add up. */
   async usage(model: string, inputTokens: number, outputTokens: number): Promise<void> {
     await this.writeData(usageType, encode({ model: label("the model", model), input_tokens: count(inputTokens), output_tokens: count(outputTokens) }));
+  }
+
+  /** Shows the call's readers how far the work is, from 0 to 1. They read it with `reportOf`. */
+  async report(completion: number, summary: string = ""): Promise<void> {
+    if (!(typeof completion === "number" && completion >= 0 && completion <= 1)) throw invalid("the completion must be a number from 0 to 1");
+    if (typeof summary !== "string") throw invalid("the summary must be a string");
+    await this.writeData(reportType, encode({ completion, summary }));
   }
 }
 

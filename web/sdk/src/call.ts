@@ -1,5 +1,7 @@
 import { ActivityWriter } from "./activity.js";
 import type { Answer } from "./answer.js";
+import type { CallSendOptions } from "./callsend.js";
+import { sendFromCall } from "./callsend.js";
 import { CallState } from "./callstate.js";
 import type { ChildOptions } from "./children.js";
 import { Children } from "./children.js";
@@ -163,6 +165,16 @@ export class Call extends ActivityWriter {
   step<T>(name: string | StepOptions, work: (step: Step) => T): Promise<Stored<Awaited<T>>>;
   async step(name: string | AnyStepOptions, work: (step: Step) => unknown): Promise<unknown> {
     return this.#run.durable("step").steps.step(name, work);
+  }
+
+  /**
+   * Sends a message once for this call, as the step that `key` names. Inside another step, it sends at once. An object other
+   * than a Uint8Array is sent as JSON. If the worker dies just then, a receiver may get a repeat with the same `message.key`.
+   *
+   * During an outage the call waits without its worker. A refusal throws the code of `session.send`, also in a replay.
+   */
+  send(to: string, content: string | object, options: CallSendOptions): Promise<void> {
+    return sendFromCall(this.#run, to, content, options);
   }
 
   /**

@@ -152,7 +152,7 @@ export class Inbox {
     const id = m.deliveryId;
     const acked = id !== 0n;
     if (acked && !link.acks.received(id)) return;
-    const key = messageKey(m.sourceTopic, m.topic, m.messageId);
+    const key = messageKey(m.key || m.sourceTopic, m.topic, m.messageId);
     const open = this.#open.get(key);
     if (acked && open) {
       open.deliveries.push({ link, id });

@@ -1,6 +1,9 @@
 import { messageOf } from "./errors.js";
 import type { IncomingMessage } from "./gen/aether/v1/messaging_pb.js";
 import { MessageType } from "./gen/aether/v1/messaging_pb.js";
+import type { Metric } from "./metric.js";
+import { decodeMetric } from "./metric.js";
+import { invalid } from "./options.js";
 import type { Receipt, SendOptions } from "./send.js";
 import type { Verdict } from "./acks.js";
 
@@ -43,6 +46,8 @@ export interface MessageHome {
 export class Message {
   /** Its id: chosen by the sender, unique for its source and topic. */
   readonly id: string;
+  /** The same for every copy of this message, whichever replica has sent it. No other agent can produce it. Store it to recognise a repeat. */
+  readonly key: string;
   /** The sender's address, verified by the gateway. */
   readonly source: string;
   /** The address that it was sent to. */
@@ -67,6 +72,7 @@ export class Message {
   /** @internal */
   constructor(m: IncomingMessage, home: MessageHome) {
     this.id = m.messageId;
+    this.key = m.key || `${m.sourceTopic} ${m.topic} ${m.messageId}`;
     this.source = m.sourceTopic;
     this.topic = m.topic;
     this.payload = m.payload;
@@ -90,6 +96,12 @@ export class Message {
   /** The payload as JSON; throws a SyntaxError if it is not valid JSON. */
   json(): unknown {
     return JSON.parse(this.text());
+  }
+
+  /** Decodes the payload of a message of the type "metric". */
+  metric(): Required<Metric> {
+    if (this.type !== "metric") throw invalid("the message is not a metric");
+    return decodeMetric(this.payload);
   }
 
   /** Acknowledges the message. Further calls have no effect. */

@@ -43,6 +43,8 @@ export class Rpc {
   journal: boolean = false;
   /** It has urn:aether:deploys. */
   deploys: boolean = false;
+  /** It knows agent-scoped message ids. */
+  agentScopedIds: boolean = false;
   /** The size above which the SDK rejects content. The gateway limits a file. */
   maxContent: number = this.maxPayload;
   /** The URL of the last session. */
@@ -63,6 +65,7 @@ export class Rpc {
     this.apps = link.supports(appsExtension);
     this.journal = link.supports(journalExtension);
     this.deploys = link.supports(deploysExtension);
+    this.agentScopedIds = link.ack.agentScopedIds;
     this.maxContent = link.supports(filesExtension) ? Number.POSITIVE_INFINITY : this.maxPayload;
     this.url = link.url;
   }

@@ -14,6 +14,7 @@ import { invalid } from "./options.js";
 import { Output } from "./output.js";
 import type { ResponseKind, ResponseOf } from "./responses.js";
 import type { Operation, Rpc, RpcOptions } from "./rpc.js";
+import type { Receipt, SendOptions } from "./send.js";
 import type { StepRun } from "./steprun.js";
 import { Steps } from "./steps.js";
 import type { Frame } from "./uplink.js";
@@ -24,6 +25,7 @@ export interface Host {
   feeds: Feeds;
   context: AsyncStorage;
   journals: JournalCache;
+  send(to: string, payload: Uint8Array | string, options: SendOptions): Promise<Receipt>;
 }
 
 /** The turn to which a run belongs. */

@@ -10,13 +10,17 @@ import { byteLength, wellFormed } from "./text.js";
 
 /** The options of one send. */
 export interface SendOptions {
-  /** The message type; the default is "chat" for text and "opaque" for bytes. */
+  /** The message type; the default is the only one that an `event` or `metric` address accepts, or else "chat" for text and "opaque" for bytes. */
   type?: MessageKind;
   /** A dotted subject, by which receivers may filter. */
   subject?: string;
   metadata?: Readonly<Record<string, string>>;
   /** The idempotency key, 1 to 64 bytes: the gateway deduplicates sends with the same id. Generated if absent. */
   messageId?: string;
+  /** The id belongs to the agent and not to this process: all agents and workers of its implementation share it, and its first message counts. */
+  agentScopedId?: boolean;
+  /** @internal */
+  hops?: number;
   /** The gateway does not deliver the message once it is older than this. */
   ttlMs?: number;
   /**
@@ -61,12 +65,15 @@ export interface Receipt {
   noConsumers?: boolean;
   /** The pool's connected members take only calls. */
   callsOnly?: boolean;
+  /** No receiver is left to answer a request with `wait`. */
+  dropped?: boolean;
 }
 
 const defaultTimeoutMs = 60_000;
 const defaultThrottleMs = 30_000;
 const defaultWaitMs = 30_000;
 const longestWaitMs = 3_600_000;
+const onlyTypes: readonly MessageKind[] = ["event", "metric"];
 const trackingModes = new Map([
   ["first", TrackingMode.FIRST],
   ["all", TrackingMode.ALL],
@@ -93,7 +100,7 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
   if (text && !wellFormed(payload)) throw invalid("the payload has a lone surrogate, which UTF-8 cannot encode");
   checkName("address", topic, maxAddress);
   checkName("subject", o.subject ?? "", maxSubject);
-  const messageType = wireKind(o.type ?? (text ? "chat" : "opaque"));
+  const messageType = wireKind(o.type ?? onlyTypes.find((type: MessageKind): boolean => topic.startsWith(`${type}::`)) ?? (text ? "chat" : "opaque"));
   if (messageType === undefined) throw invalid(`type ${String(o.type)} is unknown`);
   const messageId = o.messageId ?? newId();
   if (messageId === "" || new TextEncoder().encode(messageId).length > 64) throw invalid("messageId must have 1 to 64 bytes");
@@ -107,6 +114,8 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
     payload: bytes,
     messageType,
     messageId,
+    agentScopedId: o.agentScopedId ?? false,
+    hops: o.hops ?? 0,
     requestId: newId(),
     subject: o.subject ?? "",
     metadata: { ...o.metadata },
@@ -166,5 +175,6 @@ export function receiptOf(r: SendReceipt): Receipt {
     eligible: r.eligible,
     ...(r.noConsumers && { noConsumers: true }),
     ...(r.callsOnly && { callsOnly: true }),
+    ...(r.dropped && { dropped: true }),
   };
 }

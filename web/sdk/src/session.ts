@@ -8,8 +8,8 @@ import type { Environment } from "./environment.js";
 import { platform } from "./environment.js";
 import { sleep } from "./clock.js";
 import { AetherError, messageOf } from "./errors.js";
-import type { Unsubscribe } from "./events.js";
-import { Emitter } from "./events.js";
+import type { Deferred, Unsubscribe } from "./events.js";
+import { deferred, Emitter } from "./events.js";
 import type { Filter } from "./filters.js";
 import { checkFilters, wireFilters } from "./filters.js";
 import type { FileOptions } from "./files.js";
@@ -25,6 +25,10 @@ import { processOptions } from "./launch.js";
 import type { Link } from "./link.js";
 import { correlationId, replyTo } from "./message.js";
 import type { Message } from "./message.js";
+import type { Config } from "./config.js";
+import { configOf } from "./config.js";
+import type { Metric } from "./metric.js";
+import { encodeMetric } from "./metric.js";
 import type { DeadLetter, Gap, Progress, SignalNotice } from "./notices.js";
 import { deadLetterOf, gapOf, progressOf, signalOf } from "./notices.js";
 import type { ConnectOptions, Settings } from "./options.js";
@@ -147,6 +151,8 @@ export class Session {
   #closing: Promise<void> | undefined;
   readonly #overdue = new AbortController(); // aborts when close stops waiting
   #ignoreSigterm: (() => void) | undefined;
+  #config: Config | undefined;
+  readonly #firstConfig: Deferred<Config> = deferred();
   #keepalive = false;
   #warnedOfLateReply = false;
 
@@ -216,6 +222,7 @@ export class Session {
       credential: (change) => this.#emitter.emit("credential", change),
       finished: (why) => {
         const e = why ?? closed();
+        this.#firstConfig.reject(e);
         this.#outbox.close(e);
         this.#requests.close(e);
         this.#calls.close(e);
@@ -231,7 +238,7 @@ export class Session {
     this.#calls = new Calls(env.clock, this.#connection, s.failFast);
     this.#rpc = new Rpc(env.clock, this.#calls);
     this.#feeds = new Feeds(this.#rpc, this.#calls);
-    this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context, journals: new JournalCache() }, failed);
+    this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context, journals: new JournalCache(), send: this.send.bind(this) }, failed);
     this.#tasks = new TaskTracker({
       clock: env.clock,
       self: () => this.address,
@@ -295,7 +302,21 @@ export class Session {
     return this.#outbox.send(this.prepare(topic, payload, options), options.signal);
   }
 
+  /** Sends a metric of this workspace to the connected metrics bridges. */
+  async sendMetric(metric: Metric, options: SendOptions = {}): Promise<Receipt> {
+    return this.send("metric::*", encodeMetric(metric), options);
+  }
+
+  /** Returns the configuration that an agent or a worker has received at its last connect. */
+  async config(): Promise<Config> {
+    if (!("agent" in this.s.identity || "worker" in this.s.identity)) throw new AetherError("ERR_INVALID_PRINCIPAL", `${this.address} gets no configuration`);
+    return this.#config ?? this.#firstConfig.promise;
+  }
+
   private prepare(topic: string, payload: Uint8Array | string, options: SendOptions): Outgoing {
+    if (options.agentScopedId && !this.#rpc.agentScopedIds) {
+      throw new AetherError("ERR_NOT_IMPLEMENTED", 'call.send and agent-scoped ids need release 0.6.0: upgrade all gateways, and then run "gateway migrate finalize"');
+    }
     const o = outgoing(topic, payload, { ...options, failFast: options.failFast ?? this.s.failFast }, randomId);
     const limit = this.maxPayloadBytes;
     if (limit > 0 && o.frame.payload.length > limit) {
@@ -310,7 +331,7 @@ export class Session {
   /**
    * Sends a message and waits for the reply, which the receiver sends with {@link Message.reply}. Check the reply's
    * `source` if it matters who replied. `timeoutMs` covers the send and the reply. A handler may call it, because the
-   * reply bypasses the handlers, the acknowledgement window and the backlog.
+   * reply bypasses the handlers, the acknowledgement window and the backlog. With `wait: "first"`, a receiver's `drop` ends the wait at once.
    */
   async request(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<Message> {
     if (this.#requests.full) throw new AetherError("CLIENT_TOO_MANY_PENDING", "too many requests are in flight", { retryable: true });
@@ -319,6 +340,7 @@ export class Session {
     const timeoutMs = options.timeoutMs ?? 60_000;
     const sent = this.#outbox.send({ ...this.prepare(topic, payload, { ...options, metadata }), timeoutMs, awaitReply: true }, options.signal);
     const kept = sent.then((receipt: Receipt): void => {
+      if (receipt.dropped) throw new AetherError("CLIENT_NO_REPLY", `the request was dropped: ${receipt.reason}`, { details: { reason: "dropped" } });
       if (!receipt.noConsumers) return;
       throw new AetherError("CLIENT_NO_REPLY", "the pool has no worker and is not durable", { retryable: true, details: { reason: "no_consumers" } });
     });
@@ -607,6 +629,10 @@ export class Session {
       case "taskEventBatch":
         if (!this.#feeds.deliver(link, payload.value)) this.#emitter.emit("frame", frame);
         return;
+      case "config":
+        this.#config = configOf(payload.value);
+        this.#firstConfig.resolve(this.#config);
+        return this.#emitter.emit("frame", frame);
       case "gap":
         return this.#emitter.emit("gap", gapOf(payload.value));
       case "signal":

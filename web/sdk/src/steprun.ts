@@ -28,6 +28,8 @@ export class StepRun extends ActivityWriter implements Step {
   refused: boolean = false;
   /** False once it has used a key of the state that another step owns. */
   mayRetry: boolean = true;
+  /** The keys of its `call.send`. */
+  readonly sent: Set<string> = new Set();
   readonly #output: Output;
   #held: (() => Promise<void>)[] | undefined;
 

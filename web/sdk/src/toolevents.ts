@@ -1,4 +1,5 @@
 // Reads the standard data events. An agent can write any bytes under their media types, so each reader checks the shape.
+import { reportType } from "./activity.js";
 import type { AnswerEvent } from "./answer.js";
 import { textOf } from "./content.js";
 import type { Question } from "./question.js";
@@ -54,6 +55,20 @@ export function standardEventOf({ kind, mediaType, data }: AnswerEvent): Standar
   }
   const counted = type === "usage" && typeof model === "string" && typeof inputTokens === "number" && typeof outputTokens === "number";
   return counted ? { type, model, inputTokens, outputTokens } : undefined;
+}
+
+/** How far the work of a call is. */
+export interface CallReport {
+  /** 0 to 1. */
+  completion: number;
+  summary: string;
+}
+
+/** Returns what a handler has passed to `call.report`; undefined for any other event. */
+export function reportOf({ kind, mediaType, data }: AnswerEvent): CallReport | undefined {
+  if (kind !== "data" || mediaType !== reportType) return undefined;
+  const { completion, summary } = fieldsOf(parsed(data));
+  return typeof completion === "number" && typeof summary === "string" ? { completion, summary } : undefined;
 }
 
 /** Returns the tool call that a question asks to approve or deny; undefined for any other question. */

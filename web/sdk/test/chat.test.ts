@@ -308,6 +308,18 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     }
   });
 
+  test("the last report is one data part, also after a reload", async () => {
+    const open = await serve("packer", async (call) => {
+      await call.report(0.5, "Packing");
+      await call.write("done");
+      await call.report(1, "Packed");
+    });
+    const chat = await open();
+    await chat.sendMessage({ text: "pack" });
+    assert.deepEqual(chat.lastMessage?.parts.map((p) => ("data" in p ? p.data : p.type)), [{ completion: 1, summary: "Packed" }, "text"]);
+    await assertReloads(chat, await open());
+  });
+
   test("tool events are tool parts, and a reloaded conversation equals the streamed one", async () => {
     const open = await serve("joe", async (call) => {
       await call.write("Looking.");

@@ -2,8 +2,8 @@ import type { ToolUIPart } from "ai";
 import { mayReply } from "../approvals.js";
 import { textOf } from "../content.js";
 import type { Question } from "../question.js";
-import type { StandardEvent, ToolInvocation } from "../toolevents.js";
-import { standardEventOf, toolApprovalOf } from "../toolevents.js";
+import type { CallReport, StandardEvent, ToolInvocation } from "../toolevents.js";
+import { reportOf, standardEventOf, toolApprovalOf } from "../toolevents.js";
 import type { LinkedEvent } from "./fileparts.js";
 import type { CallMessage, CallMetadata, Part } from "./parts.js";
 import { dataPart, isTool, messageId, questionMetadata, reasoning } from "./parts.js";
@@ -67,7 +67,7 @@ export class Fold {
       this.#text(e.name, textOf("", e.data));
     } else if (e.fileParts.length > 0) {
       this.#last.parts.push(...e.fileParts);
-    } else if (!this.#standard(standardEventOf(e))) {
+    } else if (!this.#standard(standardEventOf(e)) && !this.#report(reportOf(e))) {
       this.#last.parts.push(dataPart(e));
     }
   }
@@ -138,6 +138,15 @@ export class Fold {
     const continues: boolean = last?.type === (name || "text") && last !== this.#last.questionPart;
     if (continues && last && "text" in last) parts[parts.length - 1] = { ...last, text: last.text + text };
     else parts.push(name === "" ? { type: "text", text, state: "done" } : { type: "reasoning", id: String(parts.length), text, state: "done" });
+  }
+
+  /** Keeps only the last report of a message, and returns whether there is one to apply. */
+  #report(data: CallReport | undefined): boolean {
+    if (!data) return false;
+    const { parts } = this.#last;
+    const at: number = parts.findIndex((p: Part): boolean => p.type === "data-aether-report");
+    parts[at < 0 ? parts.length : at] = { type: "data-aether-report", id: "report", data };
+    return true;
   }
 
   /** Applies a standard event, and reports whether it had a place. */
