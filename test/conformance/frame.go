@@ -106,6 +106,9 @@ type Frame struct {
 	//	          Kind is empty for a child, "relay" for a relayed child whose text is read but not
 	//	          written, "detached" for a detached child that is not read, and "plain" for the client's call.
 	//	          It first sends each of Texts to the child.
+	//	send      sends Text to To with Key and Subject. It writes the code of a refusal. The event "message" of a
+	//	          message with the subject "keyed" has its message.key as Name.
+	//	report    reports Completion and Text.
 	//	remember  appends Text to the value of Key in the call's state, and writes the new value.
 	//	receive   emits "callback" (the URL of the callback Name as Text), and writes its next body. If DelayMs
 	//	          is set, it writes "expired" after that time instead. Kind "repeats" keeps equal bodies.

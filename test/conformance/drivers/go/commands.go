@@ -34,7 +34,11 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 	case "sendAll":
 		return frame{}, p.sendAll(ctx, f)
 	case "request":
-		reply, err := p.Request(ctx, f.To, []byte(f.Text))
+		var opts []client.SendOption
+		if f.Track {
+			opts = append(opts, client.WithFirst(time.Hour))
+		}
+		reply, err := p.Request(ctx, f.To, []byte(f.Text), opts...)
 		if err != nil {
 			return frame{}, err
 		}

@@ -86,6 +86,9 @@ func (p *peer) await(ctx context.Context, r *handlerRun, event frame) (frame, er
 
 func (p *peer) onMessage(ctx context.Context, m *client.Message) error {
 	event := frame{Event: "message", Source: m.Source, To: m.Topic, Key: m.ID, Text: string(m.Payload), Subject: m.Subject, Metadata: m.Metadata, Attempt: m.Attempt}
+	if m.Subject == "keyed" {
+		event.Name = m.Key()
+	}
 	if !strings.HasPrefix(event.Text, "hold") {
 		p.emit(event)
 		return nil

@@ -94,6 +94,14 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		return "", call.SleepWithKey(ctx, f.Key, time.Duration(f.DelayMs)*time.Millisecond)
 	case "call":
 		return p.callFrom(ctx, call, f)
+	case "send":
+		err := call.Send(ctx, f.Key, f.To, []byte(f.Text), client.WithSubject(f.Subject))
+		if code := string(client.CodeOf(err)); strings.HasPrefix(code, "ERR_") {
+			return code, nil
+		}
+		return "", err
+	case "report":
+		return "", call.Report(f.Completion, f.Text)
 	case "remember":
 		old, _, err := call.State().Get(ctx, f.Key)
 		if err != nil {

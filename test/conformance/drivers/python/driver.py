@@ -125,6 +125,8 @@ class Peer:
     async def on_message(self, m):
         fields = {"source": m.source, "to": m.topic, "key": m.id, "text": m.text}
         fields |= {"subject": m.subject, "metadata": m.metadata, "attempt": m.attempt}
+        if m.subject == "keyed":
+            fields["name"] = m.key
         if not m.text.startswith("hold"):
             self.emit("message", **fields)
             return
@@ -187,6 +189,13 @@ class Peer:
             case "messages":
                 messages = await call.messages(wait=f.kind == "wait")
                 return f"[{','.join(message.text for message in messages)}]"
+            case "send":
+                try:
+                    return await call.send(f.to, f.text, key=f.key, subject=f.subject)
+                except (aether.PermissionDenied, aether.InvalidArgument, aether.NotFound) as error:
+                    return error.code
+            case "report":
+                return await call.report(f.completion, f.text)
             case "remember":
                 value = (await call.state.get(f.key) or b"").decode() + f.text
                 await call.state.put(f.key, value)
@@ -267,7 +276,8 @@ class Peer:
             case "sendAll":
                 await asyncio.gather(*[await client.submit(f.to, text) for text in f.texts])
             case "request":
-                reply = await client.request(f.to, f.text)
+                options = {"track": "first", "track_timeout": 3600} if f.track else {}
+                reply = await client.request(f.to, f.text, **options)
                 return {"text": reply.text, "source": reply.source}
             case "setFilter":
                 await client.set_filters([aether.Filter(f.kind, f.texts)])

@@ -73,7 +73,7 @@ export class Peer {
         await Promise.all((c.texts ?? []).map((text: string): Promise<Receipt> => session.send(c.to, text)));
         return;
       case "request": {
-        const reply: Message = await session.request(c.to, c.text);
+        const reply: Message = await session.request(c.to, c.text, c.track ? { wait: "first", waitMs: 3_600_000 } : {});
         return { text: reply.text(), source: reply.source };
       }
       case "setFilter":
@@ -250,7 +250,7 @@ export class Peer {
   }
 
   private async onMessage(m: Message): Promise<void> {
-    const fields: Result = { source: m.source, to: m.topic, key: m.id, text: m.text(), subject: m.subject, metadata: m.metadata, attempt: m.attempt };
+    const fields: Result = { source: m.source, to: m.topic, key: m.id, text: m.text(), subject: m.subject, metadata: m.metadata, attempt: m.attempt, ...(m.subject === "keyed" && { name: m.key }) };
     if (!m.text().startsWith("hold")) return this.emit("message", fields);
     const end: Command = await this.wait({ message: m }, "message", fields);
     fail(end);

@@ -48,6 +48,14 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
       return "";
     case "call":
       return callFrom(call, c, stage.session);
+    case "send":
+      return call.send(c.to, c.text, { key: c.key, subject: c.subject ?? "" }).then(
+        (): string => "",
+        (e: unknown): string | Promise<never> => (e instanceof AetherError && e.code.startsWith("ERR_") ? e.code : Promise.reject(e)),
+      );
+    case "report":
+      await call.report(c.completion ?? 0, c.text);
+      return "";
     case "remember": {
       const value: string = decode(await call.state.get(c.key)) + c.text;
       await perform(call, c.script, stage);
