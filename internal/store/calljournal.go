@@ -22,6 +22,8 @@ type JournalRecord struct {
 	Showing string
 	// Diverged marks a record for [CallJournals.DivergedRecords]. Reads do not set it.
 	Diverged bool
+	// Joined is nil unless the record has read events. Reads do not set it.
+	Joined *Joined
 	// Steps and Bytes are the sums of [JournalWrite.Growth] up to this record. The store sets them.
 	Steps, Bytes int64
 }

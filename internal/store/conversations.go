@@ -126,6 +126,8 @@ type Conversations interface {
 	CreateCall(ctx context.Context, c NewCall, decide ThreadDecision) ([]*TaskWrite, error)
 	// ChangeThread is CreateCall without a new call. It does nothing unless a call of the thread is blocked.
 	ChangeThread(ctx context.Context, th Thread, decide ThreadDecision) ([]*TaskWrite, error)
+	// AdmittedCalls returns the calls of a thread that have [GateAdmitted], oldest first.
+	AdmittedCalls(ctx context.Context, th Thread) ([]Task, error)
 	// BlockedThreads returns, in order, the threads of the first limit blocked calls after a thread.
 	// more reports that it has reached the limit.
 	BlockedThreads(ctx context.Context, after Thread, limit int) (threads []Thread, more bool, err error)

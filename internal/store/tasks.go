@@ -173,6 +173,8 @@ type Task struct {
 	Spared string
 	// Gate is set only for a call with a ContextID.
 	Gate Gate
+	// Exclusive makes a call keep [GateAdmitted] until it has ended.
+	Exclusive bool
 	// DeadlineAt is when a call fails unless it has ended, or zero.
 	DeadlineAt time.Time
 	// ParentAttempt is the latest attempt of a child's parent that has asked for the child.
@@ -326,6 +328,7 @@ type Tasks interface {
 	CallJournals
 	CallHistories
 	CallInputs
+	JoinedEvents
 	Trees
 	CallQueues
 	Demand

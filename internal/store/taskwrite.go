@@ -66,6 +66,9 @@ type TaskWrite struct {
 	Err error
 }
 
+// Joins reports whether the write has a [JournalRecord.Joined].
+func (w *TaskWrite) Joins() bool { return w.Record != nil && w.Record.Joined != nil }
+
 // TaskRestart describes a new attempt of a call. After [TaskWrite.Output] its history gets a reset, the
 // status "queued" with Reason, Repeated, and the status of the task unless that is queued.
 type TaskRestart struct {

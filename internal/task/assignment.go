@@ -54,6 +54,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))
 	a.RootCaller = machine.RootCallerOf(t)
+	a.Trigger, a.Hops = spec.Trigger.Wire(), spec.Hops
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts

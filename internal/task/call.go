@@ -41,6 +41,9 @@ func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 func (s *Service) DraftCall(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, *wireerr.Error) {
 	t, _, err := s.draft(c, r)
 	if err == nil {
+		err = s.checkWhenBusy(ctx, r.GetCall().GetWhenBusy())
+	}
+	if err == nil {
 		err = s.draftFiles(ctx, c, r.GetCall(), t)
 	}
 	if err != nil {

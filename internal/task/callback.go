@@ -38,7 +38,11 @@ func (s *Service) ReadInput(ctx context.Context, c *Caller, r *aetherv1.ReadInpu
 	if err != nil {
 		return nil, s.rejection(err)
 	}
-	page, err := s.inputs.Read(ctx, t, r)
+	read := s.inputs.Read
+	if r.GetCallback() == "" && machine.Joins(t) {
+		read = s.readEvents
+	}
+	page, err := read(ctx, t, r)
 	return page, s.rejection(err)
 }
 

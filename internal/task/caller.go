@@ -27,6 +27,8 @@ type Caller struct {
 	Files bool
 	// HTTPService and asFormer are those of [machine.Actor].
 	HTTPService, asFormer bool
+	// triggered is set if the caller is a trigger, which has no session.
+	triggered *Triggered
 }
 
 // actor returns a caller as the state machine knows it.

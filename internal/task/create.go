@@ -47,6 +47,9 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if err != nil {
 		return err
 	}
+	if err := s.checkWhenBusy(ctx, r.GetCall().GetWhenBusy()); err != nil {
+		return err
+	}
 	t, to, err := s.draft(c, r)
 	if err != nil {
 		return err
@@ -109,7 +112,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if storeErr != nil {
 		return s.storeError(storeErr)
 	}
-	if !created && t.IsCall() {
+	if !created && t.IsCall() && c.triggered == nil {
 		if err := s.sameCall(ctx, &stored, t); err != nil {
 			return err
 		}

@@ -60,6 +60,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	}
 	if spec, err := machine.DecodeSpec(t.Spec); err == nil {
 		info.Metadata, info.User, info.EndUser = spec.Metadata, spec.User, spec.EndUser
+		info.Trigger = spec.Trigger.Wire()
 		if spec.Done != nil {
 			info.CompletionEvent = spec.Done.Wire()
 		}

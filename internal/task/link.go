@@ -62,6 +62,9 @@ func (s *Service) stampRoot(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 	if text := r.GetMetadata()["traceparent"]; spec.Traceparent == "" && validTraceparent(text) {
 		spec.Traceparent = text // A2A and MCP pass it there
 	}
+	if c.triggered != nil {
+		spec.Trigger, spec.Hops = &c.triggered.Trigger, c.triggered.Hops
+	}
 	machine.StartTime(t, spec.DeadlineMS, s.o.Now())
 }
 
@@ -81,6 +84,7 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 	spec.User, spec.EndUser = from.User, cmp.Or(spec.EndUser, from.EndUser)
 	spec.Traceparent = cmp.Or(spec.Traceparent, s.traces.Traceparent(parent), from.Traceparent)
 	spec.Ancestors = append(from.Ancestors[max(len(from.Ancestors)+1-machine.MaxAncestors, 0):], parent.ID)
+	spec.Hops = from.Hops
 	t.Link, t.ParentID, t.RootID, t.RootCaller = link, parent.ID, parent.RootID, parent.RootCaller
 	if t.IsChild() {
 		spec.Depth, spec.AfterEnd = from.Depth+1, p.GetAfterEnd()

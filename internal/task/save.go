@@ -44,7 +44,7 @@ func (s *Service) save(ctx context.Context, t store.Task) (*store.TaskWrite, err
 // commit stores a write. Calls share a transaction. Other tasks do not: their requests run one at a
 // time in a session, and they compete with the bulk updates of heartbeats and notifications for row locks.
 func (s *Service) commit(ctx context.Context, w *store.TaskWrite) error {
-	if w.Task.IsCall() && w.Task.Launch == "" && w.Restart == nil {
+	if w.Task.IsCall() && w.Task.Launch == "" && w.Restart == nil && !w.Joins() {
 		err := s.saveTogether(ctx, w)
 		exists := err == nil && w.Create && !w.Done
 		if !exists && !errors.Is(err, store.ErrSaveAlone) {

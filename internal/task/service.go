@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/base/batch"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/calltrace"
@@ -181,6 +182,9 @@ type Service struct {
 	inputs        input.Lists
 	callbacks     input.Tokens
 
+	triggering  *permit.Pool // all triggers together use the store as much as one session
+	eventsFinal atomic.Bool  // see requireEvents
+
 	witnesses   witnesses
 	growing     growingTrees
 	alarm       alarm
@@ -203,6 +207,7 @@ func New(o Options) *Service {
 	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: o.Shares.Chores(), Timeout: storeTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
 	s.defineChores()
 	s.witnesses.init()
+	s.triggering = permit.NewPool(o.Shares.Session())
 	s.inputs.Store, s.callbacks.Store = o.Store, o.Store
 	s.traces = calltrace.New(o.Tracer, o.Store, s.chores)
 	s.controls = control.New(control.Options{Store: o.Store, Feed: o.Feed, Peers: o.Peers, Logger: s.o.Logger, Now: s.o.Now})
@@ -224,6 +229,7 @@ func New(o Options) *Service {
 	}
 	s.journals = journal.New(s.ctx, journal.Options{
 		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, MaxSteps: s.maxSteps, Logger: s.o.Logger, OnStep: s.traces.Step,
+		Joined: s.joinedBy,
 	})
 	s.dispatcher.Open(s.events)
 	s.o.Peers.Handle(kindFollow, s.handleFollow)

@@ -57,6 +57,9 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 	if op.GetWaitSpec().GetHold() != nil {
 		return s.rejection(s.prepareHold(ctx, c, t, in))
 	}
+	if err := checkEventWait(t, w); err != nil {
+		return err
+	}
 	if _, forMessages := w.Callbacks[""]; forMessages {
 		if err := s.checkFinal(ctx, "a wait for messages"); err != nil {
 			return s.rejection(err)
@@ -183,7 +186,7 @@ func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
 					return in, err
 				}
 			}
-			arrived, err := s.inputs.Arrived(ctx, id, machine.AwaitedCallbacks(t))
+			arrived, err := s.inputArrived(ctx, t)
 			if arrived || err != nil {
 				return machine.CallbackArrived{}, err
 			}

@@ -42,10 +42,13 @@ func (s dispatchedTasks) EraseTree(ctx context.Context, id string) error {
 // Dispatcher returns the part of the service that knows this gateway's workers and launches.
 func (s *Service) Dispatcher() *dispatch.Dispatcher { return s.dispatcher }
 
-// ServeCalls sets how many calls a worker takes at once. It does not block.
+// ServeCalls sets how many calls a worker takes at once. It does not block, except as [Service.checkWhenBusy] does.
 func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 	if kind := c.Principal.Kind; c.Worker == nil || kind != acl.Agent && kind != acl.UniqueTask && kind != acl.Task {
 		return wireerr.New(wireerr.InvalidPrincipal, "only agents and tasks can serve calls")
+	}
+	if err := s.checkWhenBusy(s.ctx, r.GetWhenBusy()); err != nil {
+		return err
 	}
 	return c.Worker.ServeCalls(r)
 }

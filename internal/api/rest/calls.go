@@ -23,7 +23,7 @@ type callRequest struct {
 	Metadata  map[string]string `json:"metadata,omitempty"`
 	Attempts  int32             `json:"attempts,omitempty" minimum:"1" maximum:"100" doc:"The default is the agent's, usually 1."`
 	Deadline  float64           `json:"deadline,omitempty" minimum:"0.001" maximum:"31536000" doc:"The seconds after which the call fails."`
-	WhenBusy  string            `json:"when_busy,omitempty" enum:"parallel,queue,interrupt,reject" doc:"What happens while an earlier call of the conversation is open."`
+	WhenBusy  string            `json:"when_busy,omitempty" enum:"parallel,queue,exclusive,interrupt,reject" doc:"What happens while an earlier call of the conversation is open."`
 	Replaces  string            `json:"replaces,omitempty" maxLength:"128" doc:"The id of a call that leaves the conversation, together with all later ones."`
 	Priority  string            `json:"priority,omitempty" enum:"xlow,low,normal,high,preempt"`
 }

@@ -104,12 +104,20 @@ func (t *Tables) WriteJournals(ctx context.Context, writes []*store.JournalWrite
 			return err
 		}
 	}
-	err = write(ctx, "write the journals of calls", func(w Writer) error {
+	if first.Record.Joined != nil {
+		write = t.db.Transact
+	}
+	err = write(ctx, "write the journals of calls", func(w Writer) (err error) {
 		steps := t.journalSteps(writes, uuid.NewString())
 		if view == nil {
-			return w.Pipeline(steps...)
+			err = w.Pipeline(steps...)
+		} else {
+			err = view.withinLimits(w, steps)
 		}
-		return view.withinLimits(w, steps)
+		if err != nil || !first.Done || first.Record.Joined == nil {
+			return err
+		}
+		return t.saveJoined(w, first.Call, first.Record.Joined)
 	})
 	for _, w := range writes {
 		w.Done = w.Done && err == nil

@@ -18,7 +18,7 @@ const (
 	selectPositionsBetween = selectPositions + `where address >= $1 and address < $2 order by address, identity`
 
 	expirePositions = `delete from positions where moved_at < $1 and (identity, address) in
-		(select identity, address from positions where moved_at < $1 limit $2)`
+		(select identity, address from positions where moved_at < $1 and identity not like '` + store.TriggerPrefix + `%' limit $2)`
 
 	rewindPosition = `update positions set position = $3, moved_at = $5
 		where identity = $1 and address = $2 and epoch <= $4 and position > $3`

@@ -105,6 +105,7 @@ var taskColumns = []taskColumn{
 	{"polling", mutable, func(t *taskRow) any { return &t.Polling }},
 	{"held_below", mutable, func(t *taskRow) any { return &t.HeldBelow }},
 	{"spared", mutable, func(t *taskRow) any { return &t.Spared }},
+	{"is_exclusive", mutable, func(t *taskRow) any { return &t.Exclusive }},
 }
 
 // readColumns omit the payload, which may be large.

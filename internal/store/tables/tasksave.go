@@ -182,7 +182,7 @@ func (ws taskWrites) addEvent(scan Scan) error {
 	return err
 }
 
-// SaveTasks implements [store.TaskWriter]. It takes one round trip, unless a write is a restart or has an admission.
+// SaveTasks implements [store.TaskWriter]. It takes one round trip, unless a write is a restart, has an admission or joins events.
 func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
 	ws, ids := make(taskWrites, len(writes)), make([]string, 0, len(writes))
 	write := t.db.Write
@@ -191,7 +191,7 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 		if w.Err == nil {
 			ws[w.Task.ID], ids = w, append(ids, w.Task.ID)
 		}
-		if w.Restart != nil || w.Admission != nil {
+		if w.Restart != nil || w.Admission != nil || w.Joins() {
 			write = t.db.Transact
 		}
 	}
@@ -214,6 +214,12 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 		tried = append(tried, writeID)
 		if err := w.Pipeline(steps...); err != nil {
 			return err
+		}
+		if first := writes[0]; first.Done && first.Joins() {
+			err := t.saveJoined(w, &first.Task, first.Record.Joined)
+			if err != nil {
+				return err
+			}
 		}
 		return ws.finishRestarts(w, writeID)
 	})

@@ -57,7 +57,8 @@ const (
 
 var (
 	// selectOpen is one statement, so that it sees each call once. The key is [Options.Lateral].
-	selectOpen = map[bool]string{false: unitedWindows(), true: joinedWindows()}
+	selectOpen     = map[bool]string{false: unitedWindows(), true: joinedWindows()}
+	selectAdmitted = selectTasks + `where ` + ofThread + ` and gate between 'admitted' and 'admitted' order by gate, created_at, id limit ` + strconv.Itoa(nestedWindow)
 	// selectNested leaves the rest of the thread's key to the caller, so that it reads the index of roots.
 	selectNested = selectTasks + `where root_id = $1 and root_id <> id and context_id = $2 and gate = 'queue'
 		order by created_at, id limit ` + strconv.Itoa(nestedWindow)
@@ -269,6 +270,11 @@ func (t *Tables) applyDecision(w Writer, view *store.ThreadView, decide store.Th
 		finish(write)
 	}
 	return writes, nil
+}
+
+// AdmittedCalls implements [store.Conversations].
+func (t *Tables) AdmittedCalls(ctx context.Context, th store.Thread) ([]store.Task, error) {
+	return t.listTasks(ctx, selectAdmitted, threadArgs(th))
 }
 
 // BlockedThreads implements [store.Conversations].

@@ -22,7 +22,7 @@ func Draft(r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
 	case len(r.GetReplaces()) > maxID:
 		return wireerr.New(wireerr.InvalidArgument, "replaces has %d bytes; the limit is %d", len(r.GetReplaces()), maxID)
 	case t.ContextID != "":
-		t.Gate = gate
+		t.Gate, t.Exclusive = gate, r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE
 	}
 	return nil
 }
@@ -65,11 +65,14 @@ func (s *Service) createLocked(ctx context.Context, call store.NewCall) (*store.
 // Arrange has the blocked calls of a thread admitted soon, if they need wait no longer. It does not block.
 func (s *Service) Arrange(th store.Thread) { s.arrangeLater(th) }
 
-// arrange admits the blocked calls of a thread that need wait no longer.
+// arrange admits the blocked calls of a thread that need wait no longer, or wakes the call that waits for their events.
 func (s *Service) arrange(ctx context.Context, th store.Thread) error {
 	a := arrangement{s: s}
 	writes, err := s.o.Store.ChangeThread(ctx, th, a.decide)
 	a.runEffects(writes)
+	if a.reader != "" {
+		s.tasks.CheckWait(a.reader)
+	}
 	return err
 }
 
@@ -77,6 +80,7 @@ func (s *Service) arrange(ctx context.Context, th store.Thread) error {
 type arrangement struct {
 	s       *Service
 	changes []*machine.Change // those of the last run of decide
+	reader  string            // the call that [machine.AwaitsEvents], or empty
 }
 
 // decide is a [store.ThreadDecision].
@@ -86,6 +90,11 @@ func (a *arrangement) decide(view *store.ThreadView) (writes []*store.TaskWrite,
 	}
 	if a.changes, err = a.s.o.Machine.Arrange(view, a.s.o.Now()); err != nil {
 		return nil, err
+	}
+	for i := range view.Open {
+		if machine.AwaitsEvents(&view.Open[i]) {
+			a.reader = view.Open[i].ID
+		}
 	}
 	if view.New != nil {
 		writes = append(writes, &store.TaskWrite{Task: *view.New, Create: true})

@@ -43,6 +43,8 @@ type Tasks interface {
 	Commit(ctx context.Context, w *store.TaskWrite) error
 	// RunEffects follows a change that this package has stored.
 	RunEffects(c *machine.Change, w *store.TaskWrite)
+	// CheckWait soon resumes a call whose wait is over. It does not block.
+	CheckWait(id string)
 	// EraseTrees cancels and deletes calls with all their children.
 	EraseTrees(ctx context.Context, ids []string) error
 }

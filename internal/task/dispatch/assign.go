@@ -96,7 +96,7 @@ func (d *Dispatcher) assign(ctx context.Context, r reservation) (delivered bool)
 // assignInput returns the input that gives a queued task to the worker.
 func (w *Worker) assignInput() machine.AssignWorker {
 	return machine.AssignWorker{
-		To: w.holder(), CallAttempts: w.callAttempts.Load(), WhenBusy: w.whenBusy.gate(),
+		To: w.holder(), CallAttempts: w.callAttempts.Load(), WhenBusy: w.whenBusy.gate(), Exclusive: w.whenBusy.exclusive.Load(),
 		Resumable: w.resumable.Load(), Journal: w.journal.Load(), KeepsState: w.keepsState.Load(), Versions: w.Versions(),
 	}
 }

@@ -31,22 +31,6 @@ func (w *Worker) BeginWait(child *store.Task) {
 	}
 }
 
-// maxAdmitted bounds the open calls of a conversation that admittedBefore reads.
-const maxAdmitted = 500
-
-// admittedBefore returns the calls that keep the conversation of a blocked call busy.
-func (d *Dispatcher) admittedBefore(ctx context.Context, t *store.Task) (ids []string, err error) {
-	calls, err := d.o.Store.Tasks(ctx, store.TaskFilter{
-		Workspaces: []string{t.Workspace}, ConversationOwner: t.ConversationOwner, ContextID: t.ContextID, Calls: true, Active: true,
-	}, store.TaskPage{}, maxAdmitted)
-	for i := range calls {
-		if other := &calls[i]; other.Gate == store.GateAdmitted && other.Thread() == t.Thread() && !slices.Contains(machine.SpecOf(t).Ancestors, other.ID) {
-			ids = append(ids, other.ID)
-		}
-	}
-	return ids, err
-}
-
 // findSlot gives a linked call a free slot or a borrowed one. If there is none, it looks for a cycle.
 // For a blocked call it does so for the call that runs before it.
 func (d *Dispatcher) findSlot(ctx context.Context, id string) error {

@@ -1,8 +1,12 @@
 package dispatch
 
 import (
+	"context"
+	"slices"
+
 	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // maxBusyThreads bounds busyThreads, which forgets the oldest thread.
@@ -32,4 +36,40 @@ func (b *busyThreads) observe(t *store.Task) {
 func (b *busyThreads) mayHoldUp(t *store.Task, w *Worker) bool {
 	id, _ := b.calls.Get(t.Thread())
 	return id != "" && (t.Gate != "" || w.whenBusy.gate() != "")
+}
+
+// admittedBefore returns the calls that keep the conversation of a blocked call busy.
+func (d *Dispatcher) admittedBefore(ctx context.Context, t *store.Task) (ids []string, err error) {
+	admitted, err := d.o.Store.AdmittedCalls(ctx, t.Thread())
+	for i := range admitted {
+		if waitsFor(t, &admitted[i]) {
+			ids = append(ids, admitted[i].ID)
+		}
+	}
+	return ids, err
+}
+
+func waitsFor(blocked, admitted *store.Task) bool {
+	return !slices.Contains(machine.SpecOf(blocked).Ancestors, admitted.ID)
+}
+
+// admittedCalls caches the admitted calls of threads for one request or sweep.
+type admittedCalls map[store.Thread][]store.Task
+
+// exclusiveBefore returns the exclusive call for which a task waits, or "".
+func (d *Dispatcher) exclusiveBefore(ctx context.Context, t *store.Task, cache admittedCalls) (id string, err error) {
+	if !t.Blocked() {
+		return "", nil
+	}
+	admitted, known := cache[t.Thread()]
+	if !known {
+		admitted, err = d.o.Store.AdmittedCalls(ctx, t.Thread())
+		cache[t.Thread()] = admitted
+	}
+	for i := range admitted {
+		if admitted[i].Exclusive && waitsFor(t, &admitted[i]) {
+			return admitted[i].ID, nil
+		}
+	}
+	return "", err
 }

@@ -58,6 +58,8 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 type callDefault struct {
 	// wanted is nil until the worker serves calls. It is stored if it is the same pointer as stored.
 	wanted, stored atomic.Pointer[store.CallDefault]
+	// exclusive is not stored, because it takes effect at the assignment.
+	exclusive atomic.Bool
 	// storing is a lock that is held during the write.
 	storing chan struct{}
 }
@@ -80,6 +82,7 @@ func (w *Worker) setDefault(r *aetherv1.ServeCalls) *wireerr.Error {
 	if r.GetResumable() && r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED {
 		gate = store.GateQueue
 	}
+	w.whenBusy.exclusive.Store(r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE)
 	wanted := store.CallDefault{Gate: gate, ReadsMessages: r.GetMessages()}
 	if old := w.whenBusy.wanted.Load(); old == nil || *old != wanted {
 		w.whenBusy.wanted.Store(&wanted)

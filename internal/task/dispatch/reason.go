@@ -76,9 +76,10 @@ func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 
 // Explainer looks up the reasons of the calls that one request reads. It is not safe for concurrent use.
 type Explainer struct {
-	d       *Dispatcher
-	until   time.Time
-	reasons map[demand]string
+	d        *Dispatcher
+	until    time.Time
+	reasons  map[demand]string
+	admitted admittedCalls
 	// Operator reports that the reader may see the output of a replica that has failed.
 	Operator bool
 }
@@ -88,11 +89,14 @@ func (d *Dispatcher) Explainer(operator bool) *Explainer { return &Explainer{d: 
 
 // Reason is [Dispatcher.Reason] with what the store and the other gateways know.
 func (e *Explainer) Reason(ctx context.Context, t *store.Task) string {
-	if !t.IsCall() || !assignable(t) || e.d.o.Controls.Paused(t.Queue()) {
+	if !t.IsCall() || !assignable(t) && !t.Blocked() || e.d.o.Controls.Paused(t.Queue()) {
 		return e.d.Reason(t)
 	}
 	if e.reasons == nil {
-		e.reasons, e.until = map[demand]string{}, time.Now().Add(explainTimeout)
+		e.reasons, e.admitted, e.until = map[demand]string{}, admittedCalls{}, time.Now().Add(explainTimeout)
+	}
+	if t.Blocked() {
+		return e.blockedReason(ctx, t)
 	}
 	need := demandOf(t)
 	if _, known := e.reasons[need]; !known && len(e.reasons) < maxExplained {
@@ -106,6 +110,21 @@ func (e *Explainer) Reason(ctx context.Context, t *store.Task) string {
 			failure = machine.Cause(failure)
 		}
 		reason += "; a replica failed: " + failure
+	}
+	return reason
+}
+
+// blockedReason names the exclusive call for which a call waits, so that its caller can stop that one.
+func (e *Explainer) blockedReason(ctx context.Context, t *store.Task) string {
+	reason := e.d.Reason(t)
+	if _, known := e.admitted[t.Thread()]; !known && len(e.admitted) >= maxExplained {
+		return reason
+	}
+	ctx, cancel := context.WithDeadline(ctx, e.until)
+	defer cancel()
+	ahead, _ := e.d.exclusiveBefore(ctx, t, e.admitted) // the read succeeds without it
+	if ahead != "" {
+		reason += " with the exclusive call " + ahead
 	}
 	return reason
 }

@@ -177,8 +177,13 @@ func (d *Dispatcher) failLongQueued(ctx context.Context) error {
 		return nil
 	}
 	old, err := d.o.Store.TasksQueuedBefore(ctx, expired, sweepPage)
+	admitted := admittedCalls{}
 	for i := range old {
-		_, err := d.tasks.Change(ctx, old[i].ID, machine.QueueTimeout{})
+		ahead, err := d.exclusiveBefore(ctx, &old[i], admitted)
+		if err != nil {
+			return err
+		}
+		_, err = d.tasks.Change(ctx, old[i].ID, machine.QueueTimeout{BehindExclusive: ahead != ""})
 		d.o.LogFailure("ending an overdue queued task failed", err)
 	}
 	return err

@@ -15,6 +15,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -68,7 +69,7 @@ func (l Lists) Read(ctx context.Context, call *store.Task, r *aetherv1.ReadInput
 	switch {
 	case r.GetCallback() != "":
 		q.List = ListOf(r.GetCallback())
-	case call.MessageBytes == 0:
+	case call.MessageBytes == 0 && !machine.Joins(call): // the list of such a call may just have grown
 		return page, nil
 	default:
 		q.List, q.MaxBytes = store.MessageList, pageBytes

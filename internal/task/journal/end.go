@@ -55,6 +55,6 @@ func (s *Service) end(ctx context.Context, turn Turn, r *aetherv1.WriteJournal, 
 	if err := turn.End(ctx, r.GetEnd(), &w.Record); err != nil {
 		return err
 	}
-	s.logDivergence(w)
+	s.stored(w)
 	return nil
 }

@@ -60,6 +60,8 @@ type Store interface {
 
 // Options configure a [Service]. All are required.
 type Options struct {
+	// Joined returns [store.JournalRecord.Joined] for a record of a call.
+	Joined func(context.Context, *store.Task, *aetherv1.JournalRecord) (*store.Joined, error)
 	// OnStep gets each step once it is stored. It does not block.
 	OnStep     func(*store.Task, *store.CallStep)
 	Store      Store

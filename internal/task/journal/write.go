@@ -146,7 +146,7 @@ func (s *Service) apply(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 			return false, err
 		}
 		w.Output = output
-		w.Alone = w.Staged || len(w.State) > 0 && (declined || !turn.UsedState())
+		w.Alone = w.Staged || w.Record.Joined != nil || len(w.State) > 0 && (declined || !turn.UsedState())
 		if err := s.commit(ctx, turn, w); err != nil {
 			return false, err
 		}
@@ -155,7 +155,7 @@ func (s *Service) apply(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 			for i := range w.Steps {
 				s.o.OnStep(w.Call, &w.Steps[i])
 			}
-			s.logDivergence(w)
+			s.stored(w)
 		}
 		return done, nil
 	}
@@ -212,6 +212,10 @@ func (s *Service) build(ctx context.Context, turn Turn, call *store.Task, r *aet
 		Record: store.JournalRecord{Seq: int64(r.GetSeq()), Digest: r.GetDigest(), Data: data, Showing: change.GetShowing()},
 	}
 	w.Record.Diverged = slices.ContainsFunc(change.GetRecord().GetEntries(), isCut)
+	w.Record.Joined, err = s.o.Joined(ctx, call, change.GetRecord())
+	if err != nil {
+		return nil, err
+	}
 	for _, step := range change.GetSteps() {
 		stored, err := turn.Step(ctx, call, step)
 		if err != nil {
@@ -263,6 +267,14 @@ func (s *Service) commit(ctx context.Context, turn Turn, w *store.JournalWrite) 
 		return StateFull()
 	}
 	return cmp.Or(err, w.Err)
+}
+
+// stored follows a write that is done.
+func (s *Service) stored(w *store.JournalWrite) {
+	if w.Record.Joined != nil {
+		w.Record.Joined.Stored()
+	}
+	s.logDivergence(w)
 }
 
 // logDivergence omits the operation, whose name may have a user's text. [Divergences] has that.

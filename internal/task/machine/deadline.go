@@ -107,11 +107,18 @@ func (m *Machine) Extension(t *store.Task, acceptingSince, now time.Time) time.T
 }
 
 // QueueTimeout fails a task that has been queued for the retention.
-type QueueTimeout struct{}
+type QueueTimeout struct {
+	// BehindExclusive reports that the call waits for an exclusive one. That wait has no limit, so its time begins again.
+	BehindExclusive bool
+}
 
-func (QueueTimeout) apply(c *Change) error {
+func (in QueueTimeout) apply(c *Change) error {
 	if !ready(&c.Task) && !c.Task.Blocked() || c.now.Sub(c.Task.ChangedAt) < c.m.Retention {
 		return ErrUnchanged
+	}
+	if c.Task.Blocked() && (in.BehindExclusive || c.Task.Exclusive) {
+		c.Task.ChangedAt = c.now
+		return nil
 	}
 	if c.Task.Held() { // a hold has no limit
 		return c.holdQueued(0)

@@ -11,6 +11,7 @@
 //   - deadline.go: deadlines that have passed;
 //   - lifetime.go: calls whose time is up or whose parent has ended, and children that are made again;
 //   - gate.go: the calls of a conversation that queue behind, interrupt or replace each other;
+//   - trigger.go: the calls that triggers make of events;
 //   - wait.go: tasks that wait for a reply, a time or other tasks;
 //   - question.go and unseen.go: replies, the questions of children, and when a question's time starts;
 //   - input.go: callbacks, and further messages to a call;

@@ -34,7 +34,7 @@ func GateOf(w aetherv1.WhenBusy) (store.Gate, *wireerr.Error) {
 	switch w {
 	case aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED, aetherv1.WhenBusy_WHEN_BUSY_PARALLEL:
 		return "", nil
-	case aetherv1.WhenBusy_WHEN_BUSY_QUEUE:
+	case aetherv1.WhenBusy_WHEN_BUSY_QUEUE, aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE:
 		return store.GateQueue, nil
 	case aetherv1.WhenBusy_WHEN_BUSY_INTERRUPT:
 		return store.GateInterrupt, nil
@@ -51,6 +51,8 @@ const busyReason = "an earlier call of its conversation has not ended"
 func (c *Change) ensureGate() error {
 	switch t := &c.Task; {
 	case t.Gate == "", t.Gate == store.GateAdmitted, !contends(t):
+	case t.Gate == store.GateReplaced && Joins(t):
+		return wireerr.New(wireerr.InvalidArgument, "another call has read its event, so it cannot run; retry that call")
 	case t.Gate == store.GateReplaced:
 		return wireerr.New(wireerr.InvalidArgument, "the call was replaced, so it cannot run again")
 	case t.State != store.TaskQueued:
@@ -78,8 +80,11 @@ func (c *Change) changesThread() bool {
 }
 
 // contends reports whether a call is queued or has a worker. A resumable call that has released its
-// worker to wait for its children is still at work, until it is [Parked].
+// worker to wait for its children is still at work, until it is [Parked]. An exclusive call is until its end.
 func contends(t *store.Task) bool {
+	if t.Exclusive && t.Gate == store.GateAdmitted {
+		return !t.State.Over()
+	}
 	released := t.State == store.TaskWaitingDependency && t.Replay.Required && t.Gate == store.GateAdmitted && !Parked(t)
 	return released || !t.State.Over() && !Suspended(t.State)
 }
@@ -113,6 +118,9 @@ func (v *verdict) apply(c *Change) error {
 		return c.move(v.end, v.why)
 	case v.gate == store.GateAdmitted:
 		t.DueAt = time.Time{}
+		if t.Exclusive {
+			t.ChangedAt = c.now // only now does it begin to wait for a worker; see [QueueTimeout]
+		}
 	}
 	return nil
 }

@@ -48,6 +48,8 @@ type AssignWorker struct {
 	CallAttempts int32
 	// WhenBusy is the worker's default. A call that was queued without it is blocked instead of assigned.
 	WhenBusy store.Gate
+	// Exclusive makes the call exclusive, whatever its caller has asked for.
+	Exclusive bool
 	// Resumable reports that the worker's handler of calls is resumable, and Journal that it has the ordered journal.
 	Resumable, Journal bool
 	// KeepsState is the worker's ServeCalls.keep_state.
@@ -60,6 +62,7 @@ func (in AssignWorker) apply(c *Change) error {
 	if !ready(t) || t.Mode == store.TaskStart {
 		return invalidTransition(Assign, t.State)
 	}
+	t.Exclusive = t.Exclusive || in.Exclusive && t.InConversation()
 	if gate := lateGate(t, in.WhenBusy); gate != "" {
 		t.Gate = gate
 		return nil

@@ -91,6 +91,8 @@ func (in Message) apply(c *Change) error {
 	switch {
 	case has == 0:
 		return NoTask()
+	case Joins(c.Before):
+		return wireerr.New(wireerr.InvalidArgument, "the messages of this call are the events of its trigger; send an event")
 	case has&(Creator|Subject) == 0:
 		return wireerr.New(wireerr.PermissionDenied, "only the call's creator or subject may send it a message")
 	}

@@ -89,6 +89,9 @@ func (d *dice) newTask() (store.Task, Input) {
 		return t, nil
 	}
 	t.Owner, t.ContextID = creator, oneOf(d.Rand, "", "chat")
+	if t.InConversation() && d.rarely() {
+		t.Exclusive, t.Spec = true, (&Spec{Trigger: &Trigger{Joins: true}}).Encode()
+	}
 	if d.flip() {
 		t.Mode, t.Target = store.TaskPool, ""
 	}
@@ -105,7 +108,7 @@ func (d *dice) newTask() (store.Task, Input) {
 func (d *dice) assignment() AssignWorker {
 	in := AssignWorker{To: d.holder(worker), Resumable: !d.rarely(), Journal: !d.rarely(), KeepsState: d.rarely()}
 	if d.rarely() {
-		in.WhenBusy = store.GateQueue
+		in.WhenBusy, in.Exclusive = store.GateQueue, d.flip()
 	}
 	return in
 }
@@ -161,7 +164,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 		SessionEnded{Session: t.HolderSession, Clean: d.flip(), Cancelled: d.rarely(), GatewayDown: d.rarely(), Holder: presence},
 		AssignOrchestrator{To: d.holder(orchestrator), TokenHash: "hash", Profile: "p"}, Arrived{Worker: d.holder(worker), TokenAttempt: oneOf(r, 0, t.Attempt)},
 		TargetFailed{}, Explain{Rev: t.Rev, Why: "no worker"}, YieldLaunch{}, ForgetOutput{}, WorkerExited{Identity: worker, Session: t.HolderSession},
-		QueueTimeout{}, Lapse{}, LostCommits{Turn: t.Turn + int64(r.IntN(2)), Reset: d.flip()},
+		QueueTimeout{BehindExclusive: d.flip()}, Lapse{}, LostCommits{Turn: t.Turn + int64(r.IntN(2)), Reset: d.flip()},
 		DependenciesRead{}, DependenciesRead{Open: 1, ParkedAt: []time.Time{oneOf(r, d.now, time.Time{})}},
 		CallbackArrived{}, QuestionShown{}, ChildQuestionClosed{}, Acquitted{}, UnreadableState{By: d.actor(t), Turn: turn},
 		Record{By: d.actor(t), Turn: turn, Step: d.flip(), NewStep: d.flip(), Ordered: d.flip(), MaxSteps: 10},
@@ -182,6 +185,10 @@ func (d *dice) anyInput(t *store.Task) Input {
 	add(t.Held() && t.State == store.TaskHibernated, PostponeOffer{Rev: t.Rev})
 	add(t.Phase() == store.PhaseAsking, PassedReply{Reply: d.operation(t, aetherv1.TaskOperation_OP_TYPE_RESUME), Question: 1, Open: 1})
 	add(t.Link != "" && d.rarely(), Spare{Parent: &store.Task{State: store.TaskCancelled}})
+	reader := *t
+	reader.State = store.TaskRunning
+	add(Joins(t), EventRead{Reader: &reader})
+	add(!t.DeadlineAt.IsZero(), Lapse{}, Lapse{}, Lapse{}, Lapse{})
 	add(t.Blocked(), &verdict{gate: store.GateAdmitted}, &verdict{gate: store.GateAdmitted})
 	add(t.InConversation() && d.rarely(), &verdict{gate: oneOf(r, t.Gate, store.GateReplaced), end: Cancel})
 	return oneOf(r, all...)

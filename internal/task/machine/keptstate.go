@@ -25,13 +25,13 @@ func (in UnreadableState) apply(c *Change) error {
 }
 
 // supersede cancels the calls whose question the sender of a new root call has left unanswered. It spares
-// the calls that do not keep their state, because the conversation would forget what they have done.
+// exclusive calls, and those that do not keep their state, because the conversation would forget what they have done.
 func (calls thread) supersede(next *store.Task) {
 	if next.IsChild() {
 		return
 	}
 	for _, v := range calls {
-		if t := v.call; t.Replay.KeepsState && !t.IsChild() && t.Phase() == store.PhaseAsking && senderMayAnswer(next, QuestionOf(t.Wait)) {
+		if t := v.call; t.Replay.KeepsState && !t.Exclusive && !t.IsChild() && t.Phase() == store.PhaseAsking && senderMayAnswer(next, QuestionOf(t.Wait)) {
 			v.end, v.why = Cancel, "its caller sent another message in place of a reply"
 		}
 	}

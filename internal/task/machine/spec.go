@@ -40,6 +40,9 @@ type Spec struct {
 	HistoryBytes int `json:"history_bytes,omitempty"`
 	// Replaces is the call from which on this one replaces its conversation.
 	Replaces string `json:"replaces,omitempty"`
+	// Trigger is set if a trigger has made the call. Hops are those of its event; a linked call inherits them.
+	Trigger *Trigger `json:"trigger,omitempty"`
+	Hops    uint32   `json:"hops,omitempty"`
 	// For names the task and attempt that a separate launch was made for.
 	For string `json:"for,omitempty"`
 

@@ -41,6 +41,8 @@ const (
 	Retry
 	// Interrupt returns a running resumable call to the queue, within its attempt.
 	Interrupt
+	// Join completes a call that has not run, because another call has read its event.
+	Join
 
 	eventEnd
 )
@@ -48,6 +50,7 @@ const (
 var eventNames = [eventEnd]string{
 	"", "assigned", "started", "run", "completed", "failed", "cancelled", "rejected", "requeued", "retried",
 	"paused", "made to wait for input", "made to wait for authority", "made to wait for other tasks", "hibernated", "resumed", "retried", "requeued",
+	"joined",
 }
 
 // String returns the participle that completes the error text "cannot be ...".
@@ -71,6 +74,7 @@ var transitions = map[Event]map[store.TaskState]store.TaskState{
 		store.TaskAssigned: store.TaskCompleted, store.TaskStarting: store.TaskCompleted, store.TaskRunning: store.TaskCompleted,
 	},
 	Fail:   allActive(store.TaskFailed),
+	Join:   {store.TaskQueued: store.TaskCompleted, store.TaskWaitingInput: store.TaskCompleted},
 	Cancel: allActive(store.TaskCancelled),
 	Reject: {
 		store.TaskQueued: store.TaskRejected, store.TaskAssigned: store.TaskRejected, store.TaskStarting: store.TaskRejected,

@@ -32,6 +32,7 @@ hibernated -      hiber    hiber    hiber   -       -      -     -      -     - 
 resumed    -      -        -        -       runni   runni  runni queue  -     -      -    -
 retried    -      -        -        -       -       -      -     -      queue queue  queue queue
 interrupt  -      -        -        queue   -       -      -     -      -     -      -    -
+joined     compl  -        -        -       compl   -      -     -      -     -      -    -
 `
 
 func TestEveryEventInEveryState(t *testing.T) {

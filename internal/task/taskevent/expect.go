@@ -27,7 +27,7 @@ func (s *Service) Expect(session, id string) {
 	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if len(h.expected) < maxExpected {
+	if session != "" && len(h.expected) < maxExpected {
 		h.expected[id] = &expected{session: session}
 	}
 }

@@ -1,0 +1,59 @@
+package machine
+
+import (
+	"strings"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Trigger describes the event of which a trigger has made a call.
+type Trigger struct {
+	Name    string `json:"name"`
+	Source  string `json:"source"`
+	Subject string `json:"subject,omitempty"`
+	// Joins lets the call read the events behind it, and be read by the call ahead; see [store.JoinsMark].
+	Joins bool `json:"joins,omitempty"`
+}
+
+// Wire returns the trigger as clients see it, or nil for nil.
+func (t *Trigger) Wire() *aetherv1.CallTrigger {
+	if t == nil {
+		return nil
+	}
+	return &aetherv1.CallTrigger{Name: t.Name, Source: t.Source, Subject: t.Subject}
+}
+
+// Joins returns [Trigger.Joins] of a call, without decoding its spec.
+func Joins(t *store.Task) bool { return strings.Contains(t.Spec, store.JoinsMark) }
+
+// AwaitsEvents reports whether a call waits for the events behind it.
+func AwaitsEvents(t *store.Task) bool {
+	_, forMessages := AwaitedCallbacks(t)[""]
+	return forMessages && Joins(t)
+}
+
+// EventRead completes a call that has not run, because the call ahead of it has read its event. The call
+// leaves its conversation, which has the event among the reader's messages, and cannot be retried.
+type EventRead struct{ Reader *store.Task }
+
+func (in EventRead) apply(c *Change) error {
+	t, reader := &c.Task, in.Reader
+	if !Joins(t) || !Joins(reader) || t.Thread() != reader.Thread() || reader.State != store.TaskRunning || t.Turn > 0 || t.Gate == store.GateReplaced {
+		return ErrNotBehind()
+	}
+	t.Gate = store.GateReplaced
+	if t.State.Over() { // it was cancelled too late
+		return nil
+	}
+	return c.move(Join, ReadBy(reader))
+}
+
+// ReadBy returns the reason of a call whose event another one has read.
+func ReadBy(reader *store.Task) string { return "its event was read by the call " + reader.ID }
+
+// ErrNotBehind rejects the record of a read that the gateway has not offered.
+func ErrNotBehind() *wireerr.Error {
+	return wireerr.New(wireerr.InvalidArgument, "joined names a call that does not wait behind this one")
+}
