@@ -127,7 +127,7 @@ func (cb *Callback) read(ctx context.Context, position uint32) (*journal.Result,
 // readInput returns the next inputs of a list, which is a callback's name or [callerMessages].
 func (call *Call) readInput(ctx context.Context, list string, position uint32) ([]*aetherv1.StoredEvent, error) {
 	frame, err := call.c.journalRequest(ctx, func(id string) *aetherv1.UpstreamMessage {
-		request := &aetherv1.ReadInput{RequestId: id, TaskId: call.ID, Turn: call.Turn(), Callback: list, After: position}
+		request := &aetherv1.ReadInput{RequestId: id, TaskId: call.ID, Turn: call.Turn(), Callback: list, After: position, Joins: true}
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ReadInput{ReadInput: request}}
 	})
 	return frame.GetInputPage().GetInputs(), err

@@ -19,7 +19,7 @@ const callerMessages = ""
 func ServeMessages() ServeOption { return func(s *callServer) { s.messages = true } }
 
 // Messages returns what the caller has added with [Answer.Send] since the last time, oldest first. It does not
-// wait for a message. It needs [ServeMessages].
+// wait for a message. It needs [ServeMessages]. For a trigger with when_busy "join", it returns the events behind the call.
 func (call *Call) Messages(ctx context.Context) (messages []Reply, err error) {
 	r, misuse := call.readsMessages(ctx, "Messages")
 	switch {
@@ -30,10 +30,14 @@ func (call *Call) Messages(ctx context.Context) (messages []Reply, err error) {
 	}
 	read := &messageRead{call: call, position: r.inputs.of(callerMessages)}
 	op := &journal.Operation{Type: journal.Messages, Name: strconv.Itoa(int(read.position)), Load: read.load}
-	_, err = r.request(ctx, op, func(ctx context.Context) ([]byte, error) {
-		result, err := read.fetch(ctx)
-		return result.GetData(), err
-	})
+	op.Perform = func(context.Context) (*journal.Result, error) {
+		found, err := read.fetch(r.ctx)
+		if err != nil {
+			return r.failed(r.ctx, err)
+		}
+		return &journal.Result{Data: found.GetData(), Joined: found.GetJoined()}, nil
+	}
+	_, err = r.do(ctx, op)
 	if err != nil {
 		return nil, err
 	}
@@ -94,6 +98,11 @@ func (m *messageRead) fetch(ctx context.Context) (*journal.Result, error) {
 	}
 	page, err := proto.Marshal(&aetherv1.InputPage{Inputs: inputs})
 	result := &journal.Result{Data: page, AtMs: inputs[0].GetAtMs()}
+	for _, input := range inputs {
+		if id := input.GetCallId(); id != "" {
+			result.Joined = append(result.Joined, id)
+		}
+	}
 	return result, cmp.Or(err, m.load(result))
 }
 
@@ -119,7 +128,9 @@ func (call *Call) decodeMessages(ctx context.Context, encoded []byte) (messages 
 		if err != nil {
 			return nil, err
 		}
-		messages = append(messages, Reply{Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files})
+		messages = append(messages, Reply{
+			Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files, Trigger: triggerOf(stored.GetTrigger()),
+		})
 	}
 	return messages, nil
 }

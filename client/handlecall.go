@@ -51,6 +51,8 @@ type Call struct {
 	Text      string
 	Data      []byte
 	MediaType string
+	// Trigger is nil unless a trigger has made the call of an event.
+	Trigger *Trigger
 	// Files are the attachments of the request or reply.
 	Files []*File
 	// User is the id of the user at the root of the call's tree. EndUser is the person for
@@ -92,7 +94,8 @@ func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 		User: info.GetUser(), EndUser: info.GetEndUser(), RootCaller: info.GetRootCaller(), ParentID: info.GetParentId(), Traceparent: info.GetTraceparent(),
 		Deadline: timeOfMS(info.GetDeadlineAtMs()), ConversationScope: info.GetConversationScope(), ParentStatus: statusOf(info.GetParentStatus()), turn: t,
 		ID: a.GetTaskId(), Caller: info.GetCaller(), ContextID: info.GetContextId(), Attempt: int(a.GetAttempt()), Metadata: a.GetMetadata(),
-		Data: a.GetPayload(), MediaType: info.GetMediaType(), c: c, out: newOutput(c, a.GetTaskId(), a.GetTurn()),
+		Trigger: triggerOf(info.GetTrigger()),
+		Data:    a.GetPayload(), MediaType: info.GetMediaType(), c: c, out: newOutput(c, a.GetTaskId(), a.GetTurn()),
 	}
 	t.files = info.GetFiles()
 	if input := info.GetInput(); input != nil {

@@ -64,6 +64,8 @@ type WhenBusy string
 const (
 	// BusyQueue starts the call when the earlier ones have ended or wait.
 	BusyQueue WhenBusy = "queue"
+	// BusyExclusive is BusyQueue, but the later calls also wait while this one sleeps, asks or is held.
+	BusyExclusive WhenBusy = "exclusive"
 	// BusyInterrupt cancels the earlier calls.
 	BusyInterrupt WhenBusy = "interrupt"
 	// BusyReject rejects the call with CodeConversationBusy.
@@ -86,7 +88,7 @@ func (w WhenBusy) proto() aetherv1.WhenBusy {
 
 func checkWhenBusy(w aetherv1.WhenBusy) *Error {
 	if w < 0 {
-		return refused(CodeInvalidArgument, "WhenBusy must be queue, interrupt, reject or parallel")
+		return refused(CodeInvalidArgument, "WhenBusy must be queue, exclusive, interrupt, reject or parallel")
 	}
 	return nil
 }

@@ -65,6 +65,8 @@ type Reply struct {
 	Files []*File
 	// Note is the comment on a choice, from a JSON reply such as {"choice": "deny", "note": "Later."}.
 	Note string
+	// Trigger is nil unless this is an event that [Call.Messages] has read.
+	Trigger *Trigger
 }
 
 // Ask asks the caller a question, and holds no worker until the reply. It needs [ServeResumable].

@@ -93,7 +93,7 @@ func (r *Run) Close(result error, interrupted bool) Ending {
 // last operation was applied in the same write.
 func (r *Run) StoreRest(end *aetherv1.TaskOperation) (applied bool, err error) {
 	completes := end.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE
-	if completes && r.cut == nil {
+	if completes && r.cut == nil && !r.log.owesEvents() {
 		return false, nil
 	}
 	if !completes && !end.GetFinal() {

@@ -197,6 +197,13 @@ func (l *log) lacksOnly(begin *entry) bool {
 	return ends <= 1
 }
 
+// owesEvents reports whether the handler has got events whose calls would run unless the entries are stored.
+func (l *log) owesEvents() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.ContainsFunc(l.queue, func(item unstored) bool { return len(item.entry.GetResult().GetJoined()) > 0 })
+}
+
 // flush returns when the entries so far are stored. After a rejection, it stores no others.
 func (l *log) flush() error {
 	l.mu.Lock()

@@ -21,6 +21,8 @@ import { invalid } from "./options.js";
 import type { QuestionOptions, Reply, WaitOptions } from "./question.js";
 import type { Run } from "./run.js";
 import type { AnyStepOptions, Step, StepOptions, Stored, TypedStepOptions } from "./steps.js";
+import type { Trigger } from "./trigger.js";
+import { triggerOf } from "./trigger.js";
 
 /**
  * Answers a call. Returning completes the call, and throwing fails the attempt; the caller sees the error's message.
@@ -67,6 +69,8 @@ export class Call extends ActivityWriter {
   readonly endUser: string;
   /** The call whose handler has made this one, or "". */
   readonly parentId: string;
+  /** The event of which a trigger has made this call. */
+  readonly trigger: Trigger | undefined;
   /** In a child with `afterEnd`: "completed", "failed" or "cancelled". Otherwise "". */
   readonly parentStatus: string;
   /** The W3C trace context, or "". */
@@ -101,6 +105,7 @@ export class Call extends ActivityWriter {
     this.user = a.call?.user ?? "";
     this.endUser = a.call?.endUser ?? "";
     this.parentId = a.call?.parentId ?? "";
+    this.trigger = triggerOf(a.call?.trigger);
     this.parentStatus = a.call?.parentStatus ? TaskStatus[a.call.parentStatus].toLowerCase() : "";
     this.traceparent = a.call?.traceparent ?? "";
     this.deadline = a.call?.deadlineAtMs ? new Date(Number(a.call.deadlineAtMs)) : undefined;

@@ -14,6 +14,8 @@ import type { Rpc, RpcOptions } from "./rpc.js";
 export type WhenBusy =
   /** It waits for the earlier calls. */
   | "queue"
+  /** As "queue", but the later calls also wait while it sleeps, asks or is held. */
+  | "exclusive"
   /** The earlier calls are cancelled. */
   | "interrupt"
   /** It is rejected with ERR_CONVERSATION_BUSY. */
@@ -62,7 +64,7 @@ export interface Parent {
   afterEnd?: boolean;
 }
 
-const whenBusy: Record<WhenBusy, WireWhenBusy> = { queue: WireWhenBusy.QUEUE, interrupt: WireWhenBusy.INTERRUPT, reject: WireWhenBusy.REJECT, parallel: WireWhenBusy.PARALLEL };
+const whenBusy: Record<WhenBusy, WireWhenBusy> = { queue: WireWhenBusy.QUEUE, exclusive: WireWhenBusy.EXCLUSIVE, interrupt: WireWhenBusy.INTERRUPT, reject: WireWhenBusy.REJECT, parallel: WireWhenBusy.PARALLEL };
 const priorities: Record<Priority, TaskPriority> = { xlow: TaskPriority.XLOW, low: TaskPriority.LOW, normal: TaskPriority.NORMAL, high: TaskPriority.HIGH, preempt: TaskPriority.PREEMPT };
 
 /** Returns the wire value of an option, or 0 if it is not set. */

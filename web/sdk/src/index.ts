@@ -17,6 +17,7 @@ export type { CallRecord, ChatMessage, ConversationPage } from "./history.js";
 export type { Conversation, ConversationOptions, OpenQuestion } from "./conversations.js";
 export type { Callback, CallbackBody, CallbackWaitOptions, MessagesOptions } from "./input.js";
 export { InputRequired, Reply } from "./question.js";
+export type { Trigger } from "./trigger.js";
 export type { Question, QuestionOptions, WaitOptions } from "./question.js";
 export { Call } from "./call.js";
 export type { CallHandler } from "./call.js";

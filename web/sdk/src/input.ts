@@ -13,7 +13,7 @@ import type { Result } from "./journal/order.js";
 import { newResult } from "./journal/order.js";
 import { timeout } from "./journal/pauses.js";
 import type { InputCodec } from "./journal/receive.js";
-import { Receive } from "./journal/receive.js";
+import { joinedCalls, Receive } from "./journal/receive.js";
 import { invalid } from "./options.js";
 import { checkLabel } from "./output.js";
 import { Reply } from "./question.js";
@@ -104,8 +104,8 @@ export class Inputs {
       for (const event of fromBinary(InputPageSchema, data.slice()).inputs) events.push(await run.fetch(event));
     };
     const perform = async (signal: AbortSignal): Promise<Result> => {
-      const { inputs } = await run.request({ case: "readInput", value: { ...run.fence, after: position } }, "inputPage", { extension: journalExtension, signal });
-      const result: Result = newResult({ data: encodePage(inputs) });
+      const { inputs } = await run.request({ case: "readInput", value: { ...run.fence, after: position, joins: true } }, "inputPage", { extension: journalExtension, signal });
+      const result: Result = newResult({ data: encodePage(inputs), joined: joinedCalls(inputs) });
       await load(result);
       return result;
     };

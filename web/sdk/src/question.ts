@@ -4,6 +4,8 @@ import type { Files, StoredFile } from "./files.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { invalid } from "./options.js";
 import { maxDiagnostic } from "./text.js";
+import type { Trigger } from "./trigger.js";
+import { triggerOf } from "./trigger.js";
 
 /** A question of a call. */
 export interface Question {
@@ -76,14 +78,17 @@ export class Reply {
   /** The comment on a choice, from a reply such as `withNote("deny", "Later.")`; otherwise "". */
   readonly note: string;
   readonly files: readonly StoredFile[];
+  /** Set if this is an event that `call.messages` has read. */
+  readonly trigger?: Trigger | undefined;
 
   /** @internal */
-  constructor({ mediaType, data, by, note, files }: StoredEvent, source: Files) {
+  constructor({ mediaType, data, by, note, files, trigger }: StoredEvent, source: Files) {
     this.text = textOf(mediaType, data);
     this.data = data;
     this.mediaType = mediaType;
     this.by = by;
     this.note = note;
+    this.trigger = triggerOf(trigger);
     this.files = source.wrap(files);
   }
 

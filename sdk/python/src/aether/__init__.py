@@ -24,6 +24,7 @@ from ._calls.event import Content, Event, EventKind
 from ._calls.files import File, StoredFile
 from ._calls.question import CALLER, Question, Reply
 from ._calls.taskinfo import TaskInfo, TaskStatus
+from ._calls.trigger import Trigger
 from ._client import Client, connect
 from ._connection.card import Card, Skill
 from ._connection.options import Filter, Options, TokenSource
@@ -159,6 +160,7 @@ __all__ = [
     "Throttled",
     "TokenSource",
     "TooLarge",
+    "Trigger",
     "TurnEnded",
     "Unauthenticated",
     "Unavailable",

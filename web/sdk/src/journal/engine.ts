@@ -304,7 +304,7 @@ export class Engine {
     await this.work.idle();
     if (this.over) return this.log.storeLate();
     if (!this.replay || this.#outcomes > 0) this.transcript.settle();
-    if (!completing || this.transcript.diverged) await this.log.flush();
+    if (!completing || this.transcript.diverged || this.log.owesEvents) await this.log.flush();
   }
 
   /** Runs a function when the handler is quiet. What the handler does until it is quiet again is prompt. */

@@ -69,6 +69,11 @@ export class Log {
     return this.#confirmed.seq === 0n;
   }
 
+  /** The handler has got events whose calls would run unless the entries are stored. */
+  get owesEvents(): boolean {
+    return this.unstored.some(({ entry }) => entry.result?.joined.length);
+  }
+
   /** Reads the records that the cache lacks. Returns the last page, or undefined if the call has no order. */
   async open(): Promise<JournalPage | undefined> {
     const { run } = this;

@@ -10,6 +10,9 @@ import { newResult } from "./order.js";
 /** The time between two reads while other branches keep the call on its worker. */
 const pollMs: number = 1000;
 
+/** Returns the calls that the gateway completes once the handler has got these inputs. */
+export const joinedCalls = (inputs: StoredEvent[]): string[] => inputs.flatMap((input) => input.callId || []);
+
 /** How a result stores input. */
 export interface InputCodec extends Pick<Action, "load"> {
   encode(inputs: [StoredEvent, ...StoredEvent[]]): Uint8Array;
@@ -48,10 +51,10 @@ export class Receive implements Action {
     work.occupy(operation); // until the first read: a body that is there needs no release
     do {
       const beganMs: bigint = engine.nowMs();
-      const value = { ...run.fence, callback: this.callback, after: this.position };
+      const value = { ...run.fence, callback: this.callback, after: this.position, joins: true };
       const [body, ...more] = (await run.request({ case: "readInput", value }, "inputPage", { extension: journalExtension, signal })).inputs;
       if (body) {
-        const result: Result = newResult({ data: this.codec.encode([body, ...more]), atMs: body.atMs });
+        const result: Result = newResult({ data: this.codec.encode([body, ...more]), atMs: body.atMs, joined: joinedCalls([body, ...more]) });
         work.occupy(operation);
         await this.load(result);
         return result;

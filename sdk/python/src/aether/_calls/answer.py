@@ -20,13 +20,14 @@ from .feeds import Feeds, position_after
 from .files import Attachment, Files, StoredFile, content_limit
 from .taskinfo import MAX_ATTEMPTS, TaskInfo, TaskStatus
 
-WhenBusy: TypeAlias = Literal["queue", "interrupt", "reject", "parallel"]
+WhenBusy: TypeAlias = Literal["queue", "exclusive", "interrupt", "reject", "parallel"]
 """What happens to a call while an earlier call of its conversation is queued or running."""
 
 Priority: TypeAlias = Literal["xlow", "low", "normal", "high", "preempt"]
 
 WHEN_BUSY = {
     "queue": pb.WHEN_BUSY_QUEUE,
+    "exclusive": pb.WHEN_BUSY_EXCLUSIVE,
     "interrupt": pb.WHEN_BUSY_INTERRUPT,
     "reject": pb.WHEN_BUSY_REJECT,
     "parallel": pb.WHEN_BUSY_PARALLEL,

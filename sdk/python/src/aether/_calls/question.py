@@ -19,6 +19,7 @@ from ..errors import InvalidArgument
 from .answer import send_reply
 from .event import JSON, Content, decode_value, encode_value, text_of
 from .files import Attachment, Files, StoredFile
+from .trigger import Trigger, trigger_of
 
 _MAX_DATA = 256 << 10
 MAX_ITEMS = 64
@@ -42,6 +43,7 @@ class Reply:
         text: The content, if it is text.
         by: Who replied: a user's id, an approver's name, or the identity of another principal.
         note: The comment on a choice, from a reply such as `{"choice": "deny", "note": "Later."}`.
+        trigger: Set if this is an event that `Call.messages` has read.
     """
 
     text: str
@@ -51,6 +53,7 @@ class Reply:
     files: tuple[StoredFile, ...] = ()
     note: str = ""
     _decision: str = dataclasses.field(default="", repr=False)
+    trigger: Trigger | None = None
 
     def json(self) -> Any:
         """Parses `data` as JSON."""
@@ -66,6 +69,7 @@ class Reply:
             files.wrap(event.files),
             event.note,
             event.decision,
+            trigger_of(event),
         )
 
 

@@ -102,6 +102,11 @@ class Log:
     def is_empty(self) -> bool:
         return not self._stored.seq
 
+    @property
+    def owes_events(self) -> bool:
+        """The handler has got events whose calls would run unless the entries are stored."""
+        return any(item.entry.result.joined for item in self.unstored)
+
     def remember(self) -> None:
         if self._stored.seq and self.order.entries:
             self._cache.put(self._hold.call_id, self._stored)

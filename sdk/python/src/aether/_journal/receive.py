@@ -64,11 +64,12 @@ class Receive(Operation):
     async def _poll(self) -> pb.JournalResult | None:
         """Returns None if there is no input yet."""
         began_ms = self._run.now_ms()
-        request = pb.ReadInput(callback=self.callback, after=self.position)
+        request = pb.ReadInput(callback=self.callback, after=self.position, joins=True)
         page = await self._run.hold.request(pb.UpstreamMessage(read_input=request), JOURNAL)
         result = None
         if page.inputs:
             result = pb.JournalResult(data=await self._take(page), at_ms=page.inputs[0].at_ms)
+            result.joined.extend(event.call_id for event in page.inputs if event.call_id)
         self._read_ms = began_ms
         return result
 
@@ -98,8 +99,8 @@ class ReadMessages(Receive):
 
     async def perform(self) -> pb.JournalResult:
         if not self.is_wait:
-            found = await self._poll()
-            return pb.JournalResult(data=found.data if found else b"")
+            found = await self._poll() or pb.JournalResult()
+            return pb.JournalResult(data=found.data, joined=found.joined)
         if not self._can_wait:  # The journal keeps this error, so an upgrade changes no replay.
             raise Unsupported(
                 "call.messages(wait=True) needs a gateway of release 0.5.0 or later, "

@@ -344,6 +344,8 @@ class Run:
         await self.work.finish(completing=completing)
         if not self.replay or self._outcomes:
             self.transcript.settle()
+        if self.log.owes_events:
+            await self.log.flush()
         if not completing or self.transcript.diverged:
             await self.log.prepare_end()
 

@@ -20,6 +20,7 @@ from .._calls.hold import Hold
 from .._calls.output import Source
 from .._calls.question import Reply, build_question
 from .._calls.taskinfo import TaskStatus, status_of
+from .._calls.trigger import Trigger, trigger_of
 from .._journal import pauses
 from .._journal.children import Children
 from .._journal.inputs import Callback, Inputs
@@ -54,6 +55,7 @@ class CallFields:
         end_user: The person for whom a service made the call, or "". It gives no rights.
         parent_id: The call whose handler made this one, or "".
         parent_status: How the parent has ended, if it made this call with `after_end`; else None.
+        trigger: The event of which a trigger has made this call, or None.
         traceparent: The W3C trace context, or "".
         deadline: When the call fails unless it has ended.
         resumable: The call can have steps. It is False for a call that a handler without
@@ -79,6 +81,7 @@ class CallFields:
         self.parent_status: TaskStatus | None = (
             status_of(call.parent_status) if call.parent_status else None
         )
+        self.trigger: Trigger | None = trigger_of(call)
         self.traceparent: str = call.traceparent
         self.deadline: datetime | None = from_milliseconds(call.deadline_at_ms)
         self.resumable: bool = call.resumable
@@ -383,7 +386,8 @@ class Call(CallFields):
     async def messages(self, *, wait: bool = False) -> list[Reply]:
         """Returns what the caller has added with `Answer.send` since the last time, oldest first.
 
-        It needs `serve(strict=True, messages=True)`.
+        It needs `serve(strict=True, messages=True)`. For a trigger with `when_busy: join`,
+        it returns the events behind this call.
 
         Args:
             wait: Until there is a message, release the worker, as `ask` does. `timeout` limits it.

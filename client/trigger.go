@@ -1,0 +1,18 @@
+package client
+
+import aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+
+// Trigger describes the event of which a trigger has made a call. Only the gateway sets it.
+type Trigger struct {
+	// Name is the trigger's name in the gateway's configuration.
+	Name string
+	// Source is the verified sender of the event. Subject is its subject, or "".
+	Source, Subject string
+}
+
+func triggerOf(t *aetherv1.CallTrigger) *Trigger {
+	if t == nil {
+		return nil
+	}
+	return &Trigger{Name: t.GetName(), Source: t.GetSource(), Subject: t.GetSubject()}
+}
