@@ -157,6 +157,12 @@ groups:
         annotations:
           summary: A worker holds calls, but its event loop does not run.
           description: The gateway's log names the unresponsive worker. Restart it to move its calls.
+      - alert: AetherTriggerBehind
+        expr: max by (job, namespace, trigger) (aether_trigger_lag_seconds) > 600
+        labels: {severity: warning}
+        annotations:
+          summary: An event has waited for the trigger {{ $labels.trigger }} for more than ten minutes.
+          description: "`gateway triggers list` shows its last error."
       - alert: AetherWebhookFailing
         expr: max by (job, namespace) (aether_webhooks_oldest_age_seconds) > 600
         labels: {severity: warning}

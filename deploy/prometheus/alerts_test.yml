@@ -302,6 +302,19 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'aether_trigger_lag_seconds{job="a", trigger="chase"}', values: 0+60x15}
+    alert_rule_test:
+      - {alertname: AetherTriggerBehind, eval_time: 9m}
+      - alertname: AetherTriggerBehind
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, trigger: chase}
+            exp_annotations:
+              summary: An event has waited for the trigger chase for more than ten minutes.
+              description: "`gateway triggers list` shows its last error."
+
+  - interval: 1m
+    input_series:
       - {series: 'aether_webhooks_oldest_age_seconds{job="a"}', values: 0+60x15}
     alert_rule_test:
       - {alertname: AetherWebhookFailing, eval_time: 9m}

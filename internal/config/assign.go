@@ -91,6 +91,10 @@ func assign(k *Key, field, raw any) error {
 		topics, err := parseTopics(raw)
 		*to = topics // also after an error, so that they can be printed
 		return err
+	case *[]topology.Trigger:
+		triggers, err := parseTriggers(raw)
+		*to = triggers
+		return err
 	case *[]topology.Route:
 		routes, err := parseRoutes(raw)
 		*to = routes

@@ -91,6 +91,7 @@ func (c *Config) checkTopology(found Problems) (ps Problems) {
 	add("topics", topology.CheckTopics(c.Topics, int64(c.Runtime.MaxBytes)))
 	add("topics", topology.CheckRetention(c.Topics, c.Streams.Retention.MaxAge))
 	add("routes", topology.CheckRoutes(c.Routes))
+	add("triggers", topology.CheckTriggers(c.Triggers))
 	return ps
 }
 

@@ -173,6 +173,7 @@ type Config struct {
 		Endpoint          string
 		OneIn, CallsOneIn int64
 	}
+	Triggers []topology.Trigger
 	Topics   []topology.Topic
 	Routes   []topology.Route
 	Webhooks []Webhook

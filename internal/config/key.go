@@ -26,6 +26,7 @@ const (
 	TypeSize      Type = "size"
 	TypePlacement Type = "list of rules"
 	TypeEntries   Type = "list of entries"
+	TypeTriggers  Type = "list of triggers"
 	TypeTopics    Type = "list of topics"
 	TypeRoutes    Type = "list of routes"
 	TypeWebhooks  Type = "list of webhooks"
@@ -97,6 +98,8 @@ func (k *Key) example() string {
 	switch k.Type {
 	case TypeTopics:
 		return topicExample
+	case TypeTriggers:
+		return triggerExample
 	case TypeRoutes:
 		return routeExample
 	case TypeProviders:

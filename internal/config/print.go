@@ -75,6 +75,8 @@ func (c *Config) text(k *Key) string {
 		return certificatesText(*v)
 	case *[]topology.Topic:
 		return topicsText(*v)
+	case *[]topology.Trigger:
+		return triggersText(*v)
 	case *[]topology.Route:
 		return routesText(*v)
 	case *bool:

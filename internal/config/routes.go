@@ -91,6 +91,11 @@ func (f *fields) required(name, accepted string) (string, bool) {
 func parseFilter(f *fields) *subject.Pattern {
 	name := subject.Strict.String()
 	oneOf(f, "grammar", &name, subject.Strict.String(), subject.Subtree.String(), subject.Segmented.String())
+	return parseFilterIn(f, name)
+}
+
+// parseFilterIn reads a filter in the grammar with a name.
+func parseFilterIn(f *fields, name string) *subject.Pattern {
 	s, ok := f.text("filter", "a subject pattern")
 	if !ok {
 		return nil

@@ -201,6 +201,12 @@ var messageKeys = []Key{
 		field: func(c *Config) any { return &c.Routes },
 	},
 	{
+		Name: "triggers", Type: TypeTriggers,
+		Doc: "The rules that make a call of each event: a list of `{name: …, from: …, filter: …, call: …, key: …, when_busy: …, since: …, principal: …}`. " +
+			"One of the gateways that know a trigger runs it for all. See [events.md](../build/events.md).",
+		field: func(c *Config) any { return &c.Triggers },
+	},
+	{
 		Name: "webhooks", Type: TypeWebhooks,
 		Doc: "The endpoints that get a request when a call ends or asks: a list of `{name: …, url: …, secret_file: …, workspaces: […], events: […]}`. " +
 			"All gateways of a deployment need the same list. See [webhooks.md](webhooks.md).",

@@ -12,6 +12,7 @@ import (
 	"log/slog"
 	"net"
 	"slices"
+	"sync"
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -138,9 +139,10 @@ type Options struct {
 	AddressQuota int
 	// Tracer traces calls and messages. It may be nil. The caller closes it.
 	Tracer *tracing.Tracer
-	// Routes and Topics are the declarations of the configuration.
-	Routes []topology.Route
-	Topics []topology.Topic
+	// Triggers, Routes and Topics are the declarations of the configuration.
+	Triggers []topology.Trigger
+	Routes   []topology.Route
+	Topics   []topology.Topic
 
 	// Webhooks holds the endpoints. New fills in its dependencies.
 	Webhooks webhook.Options
@@ -190,6 +192,7 @@ const defaultKeepalive = 10 * time.Second
 type Gateway struct {
 	Router    *router.Router
 	Forwarder *forward.Forwarder
+	Triggers  []*forward.Trigger
 	Sessions  *session.Manager
 	Server    *server.Server
 	Presence  presence.Gateway
@@ -261,9 +264,10 @@ func New(o Options) *Gateway {
 	})
 	g.Router.Workspaces().SetErased(g.Trust.Erased)
 	g.Maintenance.Add(g.Quota.Start(g.Router)...)
-	g.Forwarder = forward.Start(forward.Options{
+	forwarding := forward.Options{
 		Routes: o.Routes, Router: g.Router, Driver: o.Driver, Placement: o.Placement, Positions: o.Store, Leases: o.Presence, Logger: o.Logger,
-	})
+	}
+	g.Forwarder = forward.Start(forwarding)
 	g.Peers = rpc.NewPeers(o.Presence, o.Logger)
 	g.Router.Outcomes().Connect(g.Peers)
 	g.announceMembers()
@@ -279,6 +283,7 @@ func New(o Options) *Gateway {
 		o.Workers = g.Tasks
 	}
 	g.startOrchestration(o)
+	g.startTriggers(o, forwarding)
 	g.startCards(o)
 	g.startSchedules(o)
 	o.Verifier = o.Verifier.WithTaskTokens(g.Orchestration)
@@ -293,7 +298,7 @@ func New(o Options) *Gateway {
 		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.startRelay(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV, Refusals: g.refusals,
 	})
 	g.Census = census.New(census.Options{
-		Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Storage: g.Quota.Report,
+		Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Storage: g.Quota.Report, HasTrigger: g.hasTrigger,
 		Limits: census.Limits{StoredBytes: o.ByteQuota, OpenTasks: int64(g.Tasks.MaxOpen())},
 	})
 	g.Maintenance.Add(g.Census.LogNearLimits(o.Logger))
@@ -303,7 +308,7 @@ func New(o Options) *Gateway {
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
 		State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, LogSegments: o.LogSegments, Keep: retentionSource(o),
-		DatabaseCopies: o.DatabaseCopies,
+		DatabaseCopies: o.DatabaseCopies, Triggers: g.Triggers, FailedTriggerCalls: g.Tasks.FailedTriggerCalls,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
 	g.Trust.OnChange(func() {
@@ -373,7 +378,11 @@ func (g *Gateway) Ready(ctx context.Context) error {
 	case <-ctx.Done():
 		return router.ErrUnready
 	}
-	for _, loaded := range []<-chan struct{}{g.Trust.Known(), g.Grants.Known(), g.Tasks.Controls().Known()} {
+	parts := []<-chan struct{}{g.Trust.Known(), g.Grants.Known(), g.Tasks.Controls().Known()}
+	for _, t := range g.Triggers {
+		parts = append(parts, t.Registered())
+	}
+	for _, loaded := range parts {
 		select {
 		case <-loaded:
 		case <-ctx.Done():
@@ -411,6 +420,10 @@ func (g *Gateway) Stop(ctx context.Context) error {
 		clients, cancel = context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/4))
 	}
 	defer cancel()
+	var triggers sync.WaitGroup
+	for _, t := range g.Triggers {
+		triggers.Go(func() { t.Stop(clients) })
+	}
 	g.frontend.Close(clients)
 	drained := g.Sessions.Drain(clients)
 	g.Proxy.Close()
@@ -418,6 +431,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	ends, cancelEnds := context.WithTimeout(clients, streamEndTimeout)
 	defer cancelEnds()
 	g.Server.Stop(ends)
+	triggers.Wait()
 	g.Maintenance.Close()
 	g.Webhooks.Close()
 	g.Census.Close()

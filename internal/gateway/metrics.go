@@ -18,6 +18,7 @@ func (g *Gateway) Counts() metrics.Counts {
 	g.countMessages(&c)
 	g.countBroadcasts(&c)
 	g.countServices(&c)
+	g.countTriggers(&c)
 	countDeployment(&c, g.Census, g.Quota.Limit())
 	return c
 }

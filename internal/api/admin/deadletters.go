@@ -46,10 +46,10 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 		f.Stale = deadPageStaleness
 	}
 	switch f.Reason {
-	case "", deadletter.Rejected, deadletter.Unfinished, deadletter.Unclaimed, deadletter.Crashed:
+	case "", deadletter.Rejected, deadletter.Unfinished, deadletter.Unclaimed, deadletter.Crashed, deadletter.Trigger:
 	default:
-		return nil, status.Errorf(codes.InvalidArgument, "unknown reason %.32q; expected %s, %s, %s or %s",
-			f.Reason, deadletter.Rejected, deadletter.Unfinished, deadletter.Unclaimed, deadletter.Crashed)
+		return nil, status.Errorf(codes.InvalidArgument, "unknown reason %.32q; expected %s, %s, %s, %s or %s",
+			f.Reason, deadletter.Rejected, deadletter.Unfinished, deadletter.Unclaimed, deadletter.Crashed, deadletter.Trigger)
 	}
 	within, cancel := partialTime(ctx, deadTimeout)
 	defer cancel()

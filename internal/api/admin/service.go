@@ -20,12 +20,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/router/forward"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/locate"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/schedule"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Sessions manages the sessions of this gateway.
@@ -72,6 +74,9 @@ type Options struct {
 	Rules       Rules
 	Spaces      Spaces
 	Schedules   *schedule.Service
+	// Triggers are those of the configuration. FailedTriggerCalls counts the failed calls of one.
+	Triggers           []*forward.Trigger
+	FailedTriggerCalls func(ctx context.Context, name string, to address.Address) (int, error)
 	// Store and Files hold the data of users.
 	Store store.Store
 	Files *file.Service
@@ -152,6 +157,7 @@ func New(o Options) *Service {
 	o.Peers.Handle(kindState, s.serveState)
 	s.reads.at = fifo.New[[3]string, time.Time](maxReads)
 	o.Peers.Handle(kindReplicas, s.serveReplicas)
+	o.Peers.Handle(kindTrigger, s.serveTrigger)
 	o.Peers.Handle(kindKick, s.serveKick)
 	return s
 }

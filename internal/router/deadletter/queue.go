@@ -30,6 +30,8 @@ const (
 	Unclaimed = "unclaimed"
 	// Crashed: its consumers died while they handled it.
 	Crashed = "crashed"
+	// Trigger: the trigger that FailedBy names cannot make a call of it.
+	Trigger = "trigger"
 )
 
 // The metadata of a record. Clients cannot set keys with this prefix.
@@ -74,7 +76,8 @@ type Options struct {
 // Queue is this gateway's access to the dead-letter queue. It is safe for concurrent use, and must
 // be closed.
 type Queue struct {
-	o Options
+	o        Options
+	triggers Triggers
 
 	// operation is a semaphore that admits one read or change of the queue. It guards index.
 	operation chan struct{}

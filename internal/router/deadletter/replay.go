@@ -21,9 +21,16 @@ import (
 // stored. duplicate reports that its message id was already stored.
 type Republisher func(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, err error)
 
+// Triggers has the trigger with a name make the call of an event, and returns the call's id.
+type Triggers func(ctx context.Context, name string, event *envelope.View) (callID string, rejected *wireerr.Error)
+
+// SetTriggers must precede the first [Queue.Replay].
+func (q *Queue) SetTriggers(triggers Triggers) { q.triggers = triggers }
+
 // Replay sends a dead letter to its address again in its sender's name, removes it, and returns the
 // new message id. The new message has no time to live and is flagged as redelivered. Its id derives
-// from the record, so concurrent replays store one message (delivery rule P6).
+// from the record, so concurrent replays store one message (delivery rule P6). A trigger's dead letter
+// goes only to that trigger, and the id is that of its call.
 //
 // Replay fails with [ErrReplayed], [ErrNotFound], or a [wireerr.Error] if the message was denied or
 // not stored. After any other error, the message may be both sent and still listed.
@@ -39,7 +46,12 @@ func (q *Queue) Replay(ctx context.Context, position uint64) (messageID, origina
 		return "", "", err
 	}
 	id := fmt.Sprintf("replay-%d-%s", position, strconv.FormatInt(r.At.UnixMilli(), 36))
-	duplicate, err := q.resend(ctx, r.Message, id)
+	var duplicate bool
+	if r.Reason == Trigger {
+		id, err = q.retrigger(ctx, r.FailedBy, r.Message)
+	} else {
+		duplicate, err = q.resend(ctx, r.Message, id)
+	}
 	if err != nil {
 		return "", "", err
 	}
@@ -50,6 +62,23 @@ func (q *Queue) Replay(ctx context.Context, position uint64) (messageID, origina
 		return "", "", ErrReplayed // concurrently, on another gateway
 	}
 	return id, r.Message.GetMessageId(), nil
+}
+
+func (q *Queue) retrigger(ctx context.Context, name string, m *aetherv1.MessageEnvelope) (callID string, err error) {
+	raw, err := proto.Marshal(m)
+	if err != nil {
+		return "", err
+	}
+	var event envelope.View
+	err = event.Parse(raw)
+	if err != nil {
+		return "", err
+	}
+	callID, rejected := q.triggers(ctx, name, &event)
+	if rejected != nil {
+		return "", rejected
+	}
+	return callID, nil
 }
 
 // resend republishes a message under a new id. It keeps the subject of a grant without checking

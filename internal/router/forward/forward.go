@@ -5,6 +5,9 @@
 // committed positions, and commits its progress under the lease's epoch. After a crash, the next
 // holder forwards the uncommitted messages again. They get the same message ids, so each is stored
 // once (delivery rule P6).
+//
+// A [Trigger] is a forwarder with one route, which makes calls in place of messages. Their idempotency
+// keys do what the message ids do for a route.
 package forward
 
 import (
@@ -29,7 +32,7 @@ import (
 )
 
 const (
-	// identity names the lease, and owns the routes' positions.
+	// identity is that of the routes' forwarder.
 	identity = "forwarder"
 	// window bounds the forwarded messages that are not committed, so that deduplication still
 	// knows them all after a crash.
@@ -69,7 +72,12 @@ type Stats struct {
 
 // Forwarder competes for the forwarding lease, and forwards while it holds it.
 type Forwarder struct {
-	o          Options
+	o Options
+	// identity names its lease, and owns its positions.
+	identity string
+	// consume runs a reader until the context ends or the lease is lost.
+	consume func(context.Context, *reader)
+
 	principals []acl.Principal // by route
 	stats      Stats
 	rejections rejectionLog
@@ -80,20 +88,34 @@ type Forwarder struct {
 // Start starts a forwarder once the router is ready. Without routes it does nothing. It must be
 // stopped before the router closes.
 func Start(o Options) *Forwarder {
+	f := newForwarder(o, identity)
+	f.rejections = rejectionLog{log: f.o.Logger, message: "messages are not forwarded"}
+	f.consume = func(ctx context.Context, r *reader) { r.run(ctx, r.forward) }
+	f.start(f.run)
+	return f
+}
+
+func newForwarder(o Options, identity string) *Forwarder {
 	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
-	ctx, cancel := context.WithCancel(context.Background())
-	f := &Forwarder{o: o, cancel: cancel, done: make(chan struct{})}
-	f.rejections.log = o.Logger
+	f := &Forwarder{o: o, identity: identity, done: make(chan struct{})}
 	for i := range o.Routes {
-		f.principals = append(f.principals, acl.Principal{Kind: acl.Service, Address: o.Routes[i].Principal, Workspaces: o.Routes[i].Covers()})
+		f.principals = append(f.principals, o.Routes[i].Sender())
 	}
+	return f
+}
+
+// start calls run in the background once the router is ready.
+func (f *Forwarder) start(run func(context.Context)) {
+	ctx, cancel := context.WithCancel(context.Background())
+	f.cancel = cancel
 	go func() {
 		defer close(f.done)
-		if len(o.Routes) > 0 {
-			f.run(ctx)
+		select {
+		case <-f.o.Router.Ready():
+			run(ctx)
+		case <-ctx.Done():
 		}
 	}()
-	return f
 }
 
 // Stop commits the routes' positions and releases the lease. It waits as long as ctx allows.
@@ -109,12 +131,7 @@ func (f *Forwarder) Stop(ctx context.Context) {
 func (f *Forwarder) Stats() *Stats { return &f.stats }
 
 func (f *Forwarder) run(ctx context.Context) {
-	select {
-	case <-f.o.Router.Ready():
-	case <-ctx.Done():
-		return
-	}
-	for {
+	for len(f.o.Routes) > 0 {
 		lease, err := f.acquire(ctx)
 		if err == nil {
 			err = f.hold(ctx, lease)
@@ -131,7 +148,7 @@ func (f *Forwarder) run(ctx context.Context) {
 func (f *Forwarder) acquire(ctx context.Context) (presence.Lease, error) {
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	return f.o.Leases.Acquire(ctx, uuid.NewString(), identity)
+	return f.o.Leases.Acquire(ctx, uuid.NewString(), f.identity)
 }
 
 func (f *Forwarder) release(lease presence.Lease) {
@@ -161,7 +178,7 @@ func (f *Forwarder) hold(ctx context.Context, lease presence.Lease) error {
 		tail := r.openTail(ctx, cancel)
 		running.Go(func() {
 			defer tail.Close()
-			r.run(ctx)
+			f.consume(ctx, r)
 		})
 	}
 	cancel(f.commitWhileHeld(ctx, lease, readers, commitDue))
@@ -220,7 +237,7 @@ func (f *Forwarder) commit(ctx context.Context, lease presence.Lease, readers []
 		}
 		for _, route := range r.routes {
 			if done[i].position > committed.position && done[i].position >= r.after[route] {
-				list = append(list, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(done[i].position), Epoch: lease.Epoch, Log: log})
+				list = append(list, store.Commit{Identity: r.f.identity, Address: r.key(route), Position: uint64(done[i].position), Epoch: lease.Epoch, Log: log})
 			}
 		}
 	}
@@ -253,7 +270,7 @@ func (f *Forwarder) openReaders(ctx context.Context, lease presence.Lease) ([]*r
 		readers = append(readers, r)
 	}
 	reading, cancel := context.WithTimeout(ctx, storeTimeout)
-	rows, err := f.o.Positions.PositionsOf(reading, identity)
+	rows, err := f.o.Positions.PositionsOf(reading, f.identity)
 	cancel()
 	if err != nil {
 		return nil, err
@@ -300,7 +317,7 @@ func (r *reader) resume(ctx context.Context, stored map[string]int64) (initial [
 				o.Logger.Error("a route's position is beyond the end of the log; resuming at the end", "route", o.Routes[route].Name, "partition", r.partition)
 			}
 			position = end
-			initial = append(initial, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(end), Epoch: r.lease.Epoch, Log: log})
+			initial = append(initial, store.Commit{Identity: r.f.identity, Address: r.key(route), Position: uint64(end), Epoch: r.lease.Epoch, Log: log})
 		}
 		r.after[route] = position
 		start = min(start, position)

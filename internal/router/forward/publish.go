@@ -26,11 +26,8 @@ const (
 	metaRoute  = "aether-route"
 )
 
-// The backoff after a retryable failure.
-const (
-	firstBackoff = 50 * time.Millisecond
-	maxBackoff   = 5 * time.Second
-)
+// backoff follows a retryable failure.
+var backoff = delay.Exponential{First: 50 * time.Millisecond, Max: 5 * time.Second}
 
 // batch collects the results of the messages in flight.
 type batch struct {
@@ -61,7 +58,6 @@ func (b *batch) settle(id uint64, err *wireerr.Error) {
 // forward publishes messages, and retries in order those that fail with a retryable error. It
 // reports false if ctx ends or the lease is lost first.
 func (r *reader) forward(ctx context.Context, list []match) bool {
-	backoff := delay.Exponential{First: firstBackoff, Max: maxBackoff}
 	for n := 0; !r.lease.Lost(); n++ {
 		b := r.publish(list)
 		select {
@@ -127,7 +123,7 @@ func (r *reader) republisher(source string) *router.Republisher {
 // derive returns the envelope that a route makes of a message. It returns neither an envelope nor
 // an error for a message that has expired or whose workspace was deleted.
 func (f *Forwarder) derive(route *topology.Route, principal *acl.Principal, v *envelope.View) (*envelope.Envelope, *wireerr.Error) {
-	if v.Expired(time.Now().UnixMilli()) || f.o.Router.Workspaces().Erased(v) || len(v.Workspace) > 0 && f.o.Router.Workspaces().Deleted(v.Workspace, v.Era) {
+	if f.obsolete(v) {
 		return nil, nil
 	}
 	hops, source := 0, string(v.Source)
@@ -139,13 +135,8 @@ func (f *Forwarder) derive(route *topology.Route, principal *acl.Principal, v *e
 	if hops >= topology.MaxHops {
 		return nil, wireerr.New(wireerr.PermissionDenied, "the message has been forwarded %d times, which is the limit", hops)
 	}
-	from, err := address.Parse(string(v.Topic))
-	if err != nil {
-		return nil, wireerr.New(wireerr.InvalidTopic, "%v", err)
-	}
-	// Declaring a route allows it to read its source, unless a rule denies that.
-	if f.o.Router.Rules().Effect(principal, acl.ActionObserve, from) == acl.Deny {
-		return nil, wireerr.New(wireerr.PermissionDenied, "a rule denies observing %s", from)
+	if denied := f.mayObserve(principal, v); denied != nil {
+		return nil, denied
 	}
 	if metadata == nil {
 		metadata = map[string]string{}
@@ -155,6 +146,23 @@ func (f *Forwarder) derive(route *topology.Route, principal *acl.Principal, v *e
 		Payload: v.Payload, Type: v.Type, Metadata: metadata, Workspace: route.To.Workspace(), MessageID: messageID(route.Name, v),
 		Subject: string(v.Subject), ExpiresAtMS: v.ExpiresAtMS, ByRetention: v.ByRetention, AgentScoped: v.AgentScoped, Hops: v.Hops,
 	}, nil
+}
+
+// obsolete reports whether a message has expired, or belongs to an erased user or a deleted workspace.
+func (f *Forwarder) obsolete(v *envelope.View) bool {
+	return v.Expired(time.Now().UnixMilli()) || f.o.Router.Workspaces().Erased(v) || len(v.Workspace) > 0 && f.o.Router.Workspaces().Deleted(v.Workspace, v.Era)
+}
+
+// mayObserve allows a route to read its source, unless a rule denies that.
+func (f *Forwarder) mayObserve(principal *acl.Principal, v *envelope.View) *wireerr.Error {
+	from, err := address.Parse(string(v.Topic))
+	if err != nil {
+		return wireerr.New(wireerr.InvalidTopic, "%v", err)
+	}
+	if f.o.Router.Rules().Effect(principal, acl.ActionObserve, from) == acl.Deny {
+		return wireerr.New(wireerr.PermissionDenied, "a rule denies observing %s", from)
+	}
+	return nil
 }
 
 // messageID returns the id of a forwarded message. It is the same on every attempt and gateway.
@@ -174,7 +182,8 @@ func messageID(route string, v *envelope.View) string {
 
 // rejectionLog logs rejected messages, at most once a minute for each route and error code.
 type rejectionLog struct {
-	log *slog.Logger
+	log     *slog.Logger
+	message string
 
 	mu     sync.Mutex
 	counts map[[2]string]rejections
@@ -195,7 +204,7 @@ func (l *rejectionLog) add(route string, err *wireerr.Error) {
 	c := l.counts[key]
 	c.since++
 	if now := time.Now(); now.Sub(c.loggedAt) >= time.Minute {
-		l.log.Warn("messages are not forwarded", "route", route, "code", key[1], "reason", err.Message, "messages", c.since)
+		l.log.Warn(l.message, "route", route, "code", key[1], "reason", err.Message, "messages", c.since)
 		c = rejections{loggedAt: now}
 	}
 	l.counts[key] = c

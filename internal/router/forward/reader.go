@@ -5,6 +5,7 @@ import (
 	"errors"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router"
@@ -52,6 +53,7 @@ type reader struct {
 	mu              sync.Mutex
 	queue           []match
 	bytes           int
+	batchMS         int64         // when the first message in flight was sent, or 0
 	last            store.Witness // the last entry that its tail has queued
 	done, committed progress
 }
@@ -92,7 +94,7 @@ func (r *reader) openTail(ctx context.Context, fail context.CancelCauseFunc) *st
 	if r.done.position >= 0 {
 		start = streams.From(streams.Position(r.done.position).Offset())
 	}
-	expected, check := start.Offset()
+	expected, check := streams.Position(r.done.position+1).Offset(), r.done.position >= 0
 	return streams.NewTail(streams.TailOptions{
 		Driver: r.f.o.Driver, Partition: r.partition, Start: start, Logger: r.f.o.Logger,
 		Handle: func(e streams.Entry) {
@@ -169,7 +171,10 @@ func (r *reader) dequeue() (list []match, upTo int64) {
 			r.bytes -= len(list[i].view.Raw())
 		}
 	}
-	r.queue = r.queue[n:]
+	r.queue, r.batchMS = r.queue[n:], 0
+	if n > 0 {
+		r.batchMS = list[0].view.TimestampMS
+	}
 	if len(r.queue) > 0 {
 		upTo = r.queue[0].position - 1
 	} else {
@@ -179,11 +184,11 @@ func (r *reader) dequeue() (list []match, upTo int64) {
 	return list, upTo
 }
 
-// run forwards until ctx ends or the lease is lost.
-func (r *reader) run(ctx context.Context) {
+// run passes each batch to deliver, until that reports false or ctx ends.
+func (r *reader) run(ctx context.Context, deliver func(context.Context, []match) bool) {
 	for {
 		list, upTo := r.dequeue()
-		if len(list) > 0 && (!r.awaitWindow(ctx) || !r.forward(ctx, list)) {
+		if len(list) > 0 && (!r.awaitWindow(ctx) || !deliver(ctx, list)) {
 			return
 		}
 		r.mu.Lock()
@@ -240,4 +245,18 @@ func (r *reader) setCommitted(p progress) {
 	defer r.mu.Unlock()
 	r.committed = progress{max(r.committed.position, p.position), max(r.committed.count, p.count)}
 	notify(r.windowMoved)
+}
+
+// lag returns the age of the oldest message that the reader has not finished, or 0.
+func (r *reader) lag() time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	oldestMS := r.batchMS
+	if oldestMS == 0 && len(r.queue) > 0 {
+		oldestMS = r.queue[0].view.TimestampMS
+	}
+	if oldestMS == 0 {
+		return 0
+	}
+	return max(time.Since(time.UnixMilli(oldestMS)), time.Millisecond)
 }

@@ -40,6 +40,8 @@ type Surveyed struct {
 	Retrying uint64
 	// Workers is the number of a pool's workers.
 	Workers int
+	// NoEngine marks an event address for which no workflow engine has a position.
+	NoEngine bool
 }
 
 // Survey passes visit every backlog of an address or a pool that has a message, in no order. It
@@ -138,6 +140,7 @@ type survey struct {
 	retries     map[string]store.RetryCount // of the addresses that were not visited yet
 	generations map[*Partition]int64
 	allEvents   map[string]uint64 // the positions of the engine for all workspaces
+	noEngine    map[string]bool   // by event address
 }
 
 func (s *survey) run(ctx context.Context) error {
@@ -171,6 +174,7 @@ func (s *survey) run(ctx context.Context) error {
 
 func (s *survey) prepare(ctx context.Context) error {
 	s.retries, s.generations, s.allEvents = map[string]store.RetryCount{}, map[*Partition]int64{}, map[string]uint64{}
+	s.noEngine = map[string]bool{}
 	for _, p := range s.x.o.Partitions {
 		mark, err := p.Index.Verify(ctx)
 		if err != nil {
@@ -211,6 +215,7 @@ func (s *survey) begin(t *counter, committed uint64, known bool) (after int64, o
 	if address.IsEvent(t.Address) {
 		all, has := s.allEvents[backlog.AllEventsKey(s.x.o.Placement.Of(t.Address))]
 		committed, known = max(committed, all), known || has
+		s.noEngine[t.Address] = !known
 	}
 	return backlog.ConsumedUpTo(committed, known, s.generations[s.x.partitionOf(t.Address)]), true
 }
@@ -263,7 +268,7 @@ func (s *survey) countSegments(ctx context.Context) error {
 
 // finish adds its retries to a backlog, and passes it on.
 func (s *survey) finish(counted Backlog) {
-	b := Surveyed{Backlog: counted}
+	b := Surveyed{Backlog: counted, NoEngine: s.noEngine[counted.Address]}
 	if r, ok := s.retries[b.Address]; ok {
 		delete(s.retries, b.Address)
 		b.Count, b.Retrying = b.Count+uint64(r.Retries), uint64(r.Retries)

@@ -62,6 +62,7 @@ type Counts struct {
 	Segments, IndexFailures, DeadLetters     uint64
 	IndexLag                                 uint64 // entries of the log, now
 	Forwarded, ForwardsRefused               uint64 // forwards, by outcome
+	Triggers                                 []Trigger
 	DamagedEntries, DamagedEnvelopes         uint64
 
 	// RouteEvicted and RouteOversize count the messages that fair queues dropped or could never hold,

@@ -28,7 +28,7 @@ func Families() []Family {
 	for _, m := range table {
 		all = append(all, m.Family)
 	}
-	return slices.Concat(all, []Family{firstToken}, agentFamilies, []Family{build})
+	return slices.Concat(all, []Family{firstToken}, agentFamilies, triggerFamilies, []Family{build})
 }
 
 var build = Family{Name: "aether_build_info", Type: "gauge", Help: "Always 1; the label names the program's version.", Label: "version"}

@@ -40,6 +40,7 @@ func TestHandler(t *testing.T) {
 		OpenCalls: &OpenCalls{Running: 90, Queued: 91, Waiting: 92, Age: 93 * time.Second}, EndedCalls: []uint64{94, 95, 96},
 		AgentCalls:     map[Agent]AgentCalls{{"w", "a"}: {Ended: []uint64{1, 2, 3}, Tokens: []uint64{4, 5}}},
 		AgentOpenCalls: map[Agent]OpenCalls{{"w", "a"}: {Queued: 6, Age: 7 * time.Second}}, PausedAgents: []Agent{{"w", "a"}},
+		Triggers:      []Trigger{{Name: "a", Running: true, Lag: time.Second, Called: 2, DeadLettered: 3, FailedCalls: new(4), LastErrorAt: time.Unix(5, 0)}},
 		FirstToken:    Histogram{Count: 98, Sum: 1, Buckets: map[float64]uint64{1: 97}},
 		Storage:       &Storage{Quota: 76, All: map[string]int64{"tasks": 77}, Fullest: map[string]int64{"keys": 78}},
 		MostOpenTasks: &Waiting{Items: 179}, OpenTaskLimit: 180,
@@ -58,6 +59,11 @@ aether_agent_tokens_total{agent="tb::w::a",type="output"} 5
 aether_agent_calls_open{agent="tb::w::a",state="queued"} 6
 aether_agent_queued_oldest_age_seconds{agent="tb::w::a"} 7
 aether_agent_paused{agent="tb::w::a"} 1
+aether_trigger_lag_seconds{trigger="a"} 1
+aether_trigger_events_total{trigger="a"} 2
+aether_trigger_dead_letters_total{trigger="a"} 3
+aether_trigger_failed_calls{trigger="a"} 4
+aether_trigger_last_error_timestamp_seconds{trigger="a"} 5
 aether_sessions 2
 aether_backlog_messages 70
 aether_backlog_addresses 71

@@ -24,7 +24,7 @@ var (
 	errReplayed = errors.New("the replayed messages are too many to count")
 )
 
-// Options configure a [Census]. All are required.
+// Options configure a [Census]. All but HasTrigger are required.
 type Options struct {
 	Store       store.Census
 	Inspector   *inspect.Inspector
@@ -32,6 +32,8 @@ type Options struct {
 	// Storage returns what each workspace stores.
 	Storage func(context.Context) (map[string]store.WorkspaceUsage, error)
 	Limits  Limits
+	// HasTrigger reports whether a trigger reads an address. Its events are no backlog unless an engine reads them too.
+	HasTrigger func(address string) bool
 }
 
 // Census is safe for concurrent use, and must be closed. Callers must not change its results.
@@ -66,7 +68,11 @@ func New(o Options) *Census {
 	}
 	c.backlogs.count = func(ctx context.Context) (*Ranking, error) {
 		r := &Ranking{limit: maxRanked}
-		exact, err := o.Inspector.Survey(ctx, o.Store, r.add)
+		exact, err := o.Inspector.Survey(ctx, o.Store, func(b inspect.Surveyed) {
+			if onlyTriggers := b.NoEngine && o.HasTrigger != nil && o.HasTrigger(b.Address); !onlyTriggers {
+				r.add(b)
+			}
+		})
 		if err != nil {
 			return nil, err
 		}

@@ -17,6 +17,7 @@ const reasons: Readonly<Record<string, string>> = {
   rejected: "Its consumer nacked the last attempt.",
   unfinished: "A pool worker nacked the last attempt.",
   crashed: "Its consumer lost its session during the last attempt.",
+  trigger: "A trigger could make no call of it.",
   unclaimed: "No worker claimed it in time.",
 };
 

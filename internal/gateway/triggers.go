@@ -1,0 +1,78 @@
+package gateway
+
+import (
+	"context"
+	"slices"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/router/forward"
+	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// startTriggers follows startOrchestration, because a call may launch its target.
+func (g *Gateway) startTriggers(o Options, forwarding forward.Options) {
+	for _, declared := range o.Triggers {
+		g.Triggers = append(g.Triggers, forward.StartTrigger(forwarding, declared, triggerCalls{g.Tasks}))
+	}
+	g.Router.DeadLetters().SetTriggers(g.replayToTrigger)
+}
+
+func (g *Gateway) replayToTrigger(ctx context.Context, name string, v *envelope.View) (string, *wireerr.Error) {
+	for _, t := range g.Triggers {
+		if t.Name == name {
+			return t.Replay(ctx, v)
+		}
+	}
+	return "", wireerr.New(wireerr.NotFound, "this gateway's configuration has no trigger %q", name)
+}
+
+// hasTrigger reports whether a trigger reads an address.
+func (g *Gateway) hasTrigger(topic string) bool {
+	return slices.ContainsFunc(g.Triggers, func(t *forward.Trigger) bool { return t.From.Takes(topic) })
+}
+
+func (g *Gateway) countTriggers(c *metrics.Counts) {
+	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
+	defer cancel()
+	for _, t := range g.Triggers {
+		status := t.Status()
+		counted := metrics.Trigger{
+			Name: t.Name, Running: status.Running, Lag: status.Lag, LastErrorAt: status.LastErrorAt,
+			Called: t.Stats().Forwarded.Load(), DeadLettered: t.Stats().Rejected.Load(),
+		}
+		if status.Running {
+			failed, err := g.Tasks.FailedTriggerCalls(ctx, t.Name, t.To)
+			if err == nil {
+				counted.FailedCalls = &failed
+			}
+		}
+		c.Triggers = append(c.Triggers, counted)
+		c.CommitFailures += t.Stats().CommitFailures.Load()
+	}
+}
+
+// triggerCalls adapts the task service to [forward.Calls].
+type triggerCalls struct{ tasks *task.Service }
+
+var triggerWhenBusy = map[topology.WhenBusy]aetherv1.WhenBusy{
+	topology.BusyQueue:     aetherv1.WhenBusy_WHEN_BUSY_QUEUE,
+	topology.BusyInterrupt: aetherv1.WhenBusy_WHEN_BUSY_INTERRUPT,
+	topology.BusyExclusive: aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE,
+	topology.BusyJoin:      aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE,
+}
+
+func (c triggerCalls) Check(ctx context.Context) *wireerr.Error { return c.tasks.CheckTriggers(ctx) }
+
+func (c triggerCalls) Call(ctx context.Context, t *topology.Trigger, e forward.Event) (string, *wireerr.Error) {
+	traceparent, _ := e.Meta("traceparent")
+	return c.tasks.CreateTriggered(ctx, &task.Triggered{
+		Trigger: machine.Trigger{Name: t.Name, Source: string(e.Source), Subject: string(e.Subject), Joins: t.WhenBusy == topology.BusyJoin},
+		Caller:  t.Sender(), To: t.To, WhenBusy: triggerWhenBusy[t.WhenBusy],
+		IdempotencyKey: e.IdempotencyKey, ContextID: e.ContextID, Payload: e.Payload, Hops: e.Hops, Traceparent: string(traceparent),
+	})
+}

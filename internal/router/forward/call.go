@@ -1,0 +1,143 @@
+package forward
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// maxCalling bounds the calls that a trigger creates at once. They share the store's commits.
+const maxCalling = 64
+
+// pending is an event of a batch.
+type pending struct {
+	Event
+	position int64
+	invalid  *wireerr.Error // why it has no key
+}
+
+func (t *Trigger) pendingOf(v *envelope.View, position int64) pending {
+	sum := sha256.Sum256([]byte(v.Key()))
+	p := pending{Event: Event{View: v, IdempotencyKey: fmt.Sprintf("trigger:%s:%x", t.Name, sum[:16])}, position: position}
+	var err error
+	p.ContextID, err = t.Key.Of(string(v.Subject), v.Payload)
+	if err != nil {
+		p.invalid = wireerr.New(wireerr.InvalidArgument, "%v", err)
+	}
+	return p
+}
+
+// byKey groups a batch into the sequences that must keep their order. Of an event and its repeats, it keeps the first.
+func (t *Trigger) byKey(list []match) (sequences [][]pending) {
+	seen, indexes := map[string]bool{}, map[string]int{}
+	for i := range list {
+		p := t.pendingOf(&list[i].view, list[i].position)
+		if seen[p.IdempotencyKey] || t.obsolete(p.View) {
+			continue
+		}
+		seen[p.IdempotencyKey] = true
+		key := cmp.Or(p.ContextID, p.IdempotencyKey)
+		if _, known := indexes[key]; !known {
+			indexes[key] = len(sequences)
+			sequences = append(sequences, nil)
+		}
+		sequences[indexes[key]] = append(sequences[indexes[key]], p)
+	}
+	return sequences
+}
+
+// callAll makes a call or a dead letter of each event. After a failure, it waits and continues with the
+// events that are left. It reports false if ctx ends or the lease is lost first.
+func (t *Trigger) callAll(ctx context.Context, r *reader, list []match) bool {
+	sequences := t.byKey(list)
+	for n := 0; ; n++ {
+		group, unfailed := errgroup.WithContext(ctx)
+		group.SetLimit(maxCalling)
+		for i := range sequences {
+			group.Go(func() error {
+				for ; len(sequences[i]) > 0; sequences[i] = sequences[i][1:] {
+					if unfailed.Err() != nil || r.lease.Lost() {
+						return context.Canceled
+					}
+					err := t.settle(ctx, &sequences[i][0])
+					if err != nil {
+						t.noteError(ctx, err)
+						return err
+					}
+				}
+				return nil
+			})
+		}
+		if group.Wait() == nil {
+			return true
+		}
+		if r.lease.Lost() || !delay.Sleep(ctx, backoff.Delay(n)) {
+			return false
+		}
+	}
+}
+
+// settle makes a call of an event, or a dead letter if the fault lies in the event. Any other error would meet
+// the next events too, so it only delays the trigger.
+func (t *Trigger) settle(ctx context.Context, p *pending) *wireerr.Error {
+	if t.obsolete(p.View) {
+		return nil
+	}
+	_, err := t.call(ctx, p)
+	switch {
+	case err == nil:
+		t.stats.Forwarded.Add(1)
+	case err.Code == wireerr.InvalidArgument, err.Code == wireerr.PayloadTooLarge, err.Code == wireerr.CallLimit:
+		t.noteError(ctx, err)
+		return t.deadLetter(ctx, p, err)
+	}
+	return err
+}
+
+func (t *Trigger) call(ctx context.Context, p *pending) (id string, rejected *wireerr.Error) {
+	if err := cmp.Or(t.mayObserve(&t.principals[0], p.View), p.invalid); err != nil {
+		return "", err
+	}
+	return t.calls.Call(ctx, &t.Trigger, p.Event)
+}
+
+// deadLetter returns once the queue has an event. One that the queue can never take is only logged.
+func (t *Trigger) deadLetter(ctx context.Context, p *pending, cause *wireerr.Error) *wireerr.Error {
+	failure := deadletter.Failure{Reason: deadletter.Trigger, Original: uint64(p.position), Attempts: 1, LastError: cause.Message, FailedBy: t.Name}
+	outcomes := make(chan streams.Outcome, 2) // Unknown, then Stored
+	err := t.o.Router.DeadLetters().Append(p.Raw(), failure, func(o streams.Outcome) { outcomes <- o })
+	if deadletter.Permanent(err) {
+		t.o.Logger.Error("an event can become neither a call nor a dead letter", "position", p.position, "reason", cause.Message, "error", err)
+		t.stats.Rejected.Add(1)
+		return nil
+	}
+	outcome := streams.Unknown
+	for err == nil && outcome == streams.Unknown {
+		select {
+		case outcome = <-outcomes:
+		case <-ctx.Done():
+			err = ctx.Err()
+		}
+	}
+	if outcome != streams.Stored {
+		return wireerr.New(wireerr.Unavailable, "the dead-letter queue is unavailable")
+	}
+	t.stats.Rejected.Add(1)
+	t.o.Router.Stats().DeadLetters.Add(1)
+	return nil
+}
+
+// Replay makes the call of one of the trigger's dead letters, on any gateway, and returns its id.
+func (t *Trigger) Replay(ctx context.Context, v *envelope.View) (id string, rejected *wireerr.Error) {
+	p := t.pendingOf(v, 0)
+	return t.call(ctx, &p)
+}

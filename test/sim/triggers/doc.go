@@ -1,0 +1,2 @@
+// Package triggers tests triggers and exclusive calls in a whole deployment, in virtual time.
+package triggers
