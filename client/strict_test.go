@@ -16,6 +16,7 @@ func TestAStrictServeSaysWhatItLacks(t *testing.T) {
 			"takes FailOnError":      {ServeStrict(), ServeOnError("retry")},
 			"needs ServeStrict":      {ServeResumable(), ServeVersion(2)},
 			"the version must be 1":  {ServeResumable(), ServeStrict(), ServeVersion(0)},
+			"release 0.6.0 or later": {ServeStrict(), ServeOldest(1)},
 			"release 0.4.0 or later": {ServeResumable(), ServeStrict()},
 		} {
 			err := c.Serve(t.Context(), func(context.Context, *Call) error { return nil }, options...)

@@ -41,7 +41,9 @@ func (r *Run) holdError(result error) bool {
 	}
 	r.hold("the handler "+describeResult(result), nil, result)
 	report := r.held.wait.GetWaitSpec().GetHold()
-	report.UntilRetry, report.HasFailure = stepFailed, slices.ContainsFunc(last, r.needsRetry)
+	// Such a step has no ABANDON yet, so each try of the held call would run it again.
+	interrupted := slices.ContainsFunc(r.open, func(op *Operation) bool { return op.Type == Step && op.phase != idle && op.isCancelled() })
+	report.UntilRetry, report.HasFailure = stepFailed || interrupted, slices.ContainsFunc(last, r.needsRetry)
 	return true
 }
 

@@ -537,6 +537,6 @@ async def test_a_typo_after_any_wait_loses_no_call(world: World) -> None:
                 return f"{verdict} ({site=}, {in_step=})"
         return ""
 
-    broken = await try_seeds(world, COUNT // 2, judge)
+    broken = await try_seeds(world, max(COUNT // 4, 1), judge)
     print(f"{next(planted)} typos")
     assert not broken

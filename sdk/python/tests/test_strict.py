@@ -582,3 +582,22 @@ async def test_run_holds_errors_and_ends_at_sigterm(world: World) -> None:
     await anext(event async for event in answer if event.held)
     process.terminate()
     assert await process.wait() == 0
+
+
+async def test_a_step_that_an_error_has_interrupted_waits_for_a_retry(shop: Shop) -> None:
+    started = asyncio.Event()
+
+    async def ship() -> None:
+        started.set()
+        await forever()
+
+    async def typo(call: aether.Call) -> None:
+        await shop.script("?ship")(call)
+        shipping = asyncio.create_task(call.step("ship", ship))
+        await started.wait()
+        shipping.cancel()
+        await asyncio.sleep(0)
+        raise NameError("typo")
+
+    await shop.approve_on(shop.script("?ship ship"), typo, on_error="hold")
+    assert (await shop.holds.get()).until_retry

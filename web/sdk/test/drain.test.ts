@@ -44,6 +44,21 @@ describe("SIGTERM", { concurrency: 3, timeout: 120_000 }, () => {
   });
   after(() => site.close());
 
+  test("ends run, which has held an error", async (t) => {
+    const connect = { url: site.gateway.url, token: site.gateway.agent("run"), agent: { workspace: "demo", implementation: "run", specifier: "1" }, connectTimeoutMs: 50_000 };
+    const program: string = `
+      import { run } from ${JSON.stringify(new URL("../src/index.js", import.meta.url))};
+      await run((call) => call.sleep(1).then(() => typo), ${JSON.stringify({ connect })});
+      process.exit(7);`;
+    const child: ChildProcess = spawn(process.execPath, ["--input-type=module", "--eval", program], { stdio: "ignore" });
+    t.after((): boolean => child.kill("SIGKILL"));
+    const exited: Promise<unknown[]> = once(child, "exit");
+    const answer = await (await site.user("run")).call("ag::demo::run::1", "");
+    for await (const event of answer) if (event.held) break;
+    child.kill("SIGTERM");
+    assert.deepEqual([answer.held, await exited], [true, [7, null]]);
+  });
+
   const cases: [name: string, extra: string, exit: unknown[]][] = [
     ["drains", "", [0, null]],
     ["still-ends-a-busy-process", "setInterval(() => {}, 1000);", [null, "SIGTERM"]],

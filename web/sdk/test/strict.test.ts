@@ -3,10 +3,12 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { after, before, describe, mock, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
+import type { Interceptor } from "@connectrpc/connect";
 import { readUIMessageStream } from "ai";
 import type { CallMessage } from "../src/ai/index.js";
 import { AetherChatTransport } from "../src/ai/index.js";
 import { deferred } from "../src/events.js";
+import type { BrowserSend } from "../src/gen/aether/v1/browser_pb.js";
 import type { AetherError, Answer, Call, CallHandler, ServeOptions, Session } from "../src/index.js";
 import { drop, InputRequired, retryAfter } from "../src/index.js";
 import { Accesses } from "../src/journal/accesses.js";
@@ -250,6 +252,30 @@ describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
       last = metadata;
     }
     assert.deepEqual([last?.status, last?.held], ["cancelled", false]);
+  });
+
+  test("holds a call below its oldest version, which a gateway of 0.5.0 would assign", async () => {
+    const answer: Answer = await start("pinned", shop);
+    await assert.rejects(answer.text(), InputRequired);
+    await replicas.get("pinned")?.close();
+    const withoutVersions: Interceptor = (next) => (request) => {
+      const { frame } = request.message as BrowserSend;
+      for (const { payload } of frame ? [frame, ...frame.batch] : []) if (payload.case === "serveCalls") delete payload.value.versions;
+      return next(request);
+    };
+    await (await site.replica("pinned", intercepted(withoutVersions))).serve(shop, { strict: true, version: 2, oldest: 2 });
+    await answer.reply("yes");
+    await held(answer);
+    assert.match(await site.gateway.command("calls", "errors", answer.id), /version 1, and the handler takes 2 to 2/);
+    await answer.cancel();
+  });
+
+  test("rejects oldest and onError without strict, and on an older gateway", async () => {
+    const replica: Session = await site.replica("older", intercepted(withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => !uri.includes("deploys")) }))));
+    for (const option of [{ oldest: 1 }, { onError: "hold" }] as const) {
+      await assert.rejects(replica.serve(shop, option), { code: "ERR_INVALID_ARGUMENT" });
+      await assert.rejects(replica.serve(shop, { strict: true, ...option }), { code: "ERR_NOT_IMPLEMENTED", message: /0\.6\.0/ });
+    }
   });
 
   test("rejects wrong options, and a gateway without the journal", async () => {

@@ -31,22 +31,28 @@ def report_of(run: Run, error: BaseException) -> pb.HoldReport | None:
         return None
     failures = [entry for entry in run.order.tail() if run.order.is_failure(entry)]
     causes = failed_within(run.errors, error)
-    if _is_outcome(run, error) or not all(_can_retry(run, op_id, failures) for op_id in causes):
+    if not all(_can_retry(run, op_id, failures) for op_id in causes):
         return None
+    if any(isinstance(leaf, Drop) for leaf in leaves(error)) or (
+        not causes and _is_outcome(run, error)
+    ):
+        return None
+    # Such a step has no ABANDON yet, so each try of the held call would run it again.
+    interrupted = any(type_of(o.id) == "step" and o.cancelled and o.task for o in run.open.values())
     return pb.HoldReport(
         description=check.diagnostic(f"the handler raises {check.describe(error)}"),
         traceback=traceback_of(error),
-        until_retry=bool(causes),
+        until_retry=bool(causes) or interrupted,
         has_failure=any(_needs_retry(run, entry) for entry in failures),
     )
 
 
 def _is_outcome(run: Run, error: BaseException) -> bool:
-    """Whether an exception is a regular end of the call, which no deploy mends."""
-    outcomes: tuple[type[BaseException], ...] = (Drop, QuestionExpired, CallFailed)
+    """Whether an exception or its cause is a regular end of the call, which no deploy mends."""
+    outcomes: tuple[type[BaseException], ...] = (QuestionExpired, CallFailed)
     if any(e.kind == END and type_of(e.id) == "timeout" for e in run.order.entries):
         outcomes += (TimeoutError,)
-    return any(isinstance(leaf, outcomes) for leaf in leaves(error))
+    return any(isinstance(e, outcomes) for leaf in leaves(error) for e in (leaf, leaf.__cause__))
 
 
 def _can_retry(run: Run, op_id: str, failures: list[Entry]) -> bool:
