@@ -6,6 +6,7 @@ import type { StateEntry } from "../callstate.js";
 import { digest } from "../journal/digests.js";
 import { decode, encode } from "./codec.js";
 import { whileOpen } from "./messages.js";
+import { validMessages } from "./thinking.js";
 
 const prefix: string = "ai/";
 /** About the memory of a cached entry beside its value. */
@@ -24,6 +25,8 @@ export type MemoryCache = BoundedCache<StateEntry[]>;
 export interface Exchange {
   callId: string;
   messages: ModelMessage[];
+  /** Their keys in the state, which identify their content. */
+  keys: string;
 }
 
 /**
@@ -35,6 +38,8 @@ export interface Exchange {
 export class Memory {
   /** The other calls, oldest first. */
   readonly exchanges: Exchange[];
+  /** The digest of the messages that `history` has returned. */
+  historyDigest: string = "";
   readonly #ownKeys: Set<string>;
   readonly #ownPrefix: string;
   readonly #encoded = new WeakMap<object, { data: Uint8Array; name: string }>();
@@ -50,7 +55,7 @@ export class Memory {
     const position: number = Number(others.at(-1)?.key.split("/")[1] ?? 0) + 1;
     this.#ownKeys = new Set(ownKeys);
     this.#ownPrefix = ownKeys[0] ? head(ownKeys[0], 3) : `${prefix}${padded(position)}/${call.id}`;
-    this.exchanges = [...groups(others, 3)].map(([key, entries]) => ({ callId: callOf(key), messages: [...groups(entries, 4).values()].map(messageOf) }));
+    this.exchanges = [...groups(others, 3)].map(([key, entries]) => ({ callId: callOf(key), messages: [...groups(entries, 4).values()].map(messageOf), keys: entries.map((entry) => entry.key).join() }));
   }
 
   static async load(call: Call, cache: MemoryCache, chunkBytes: number): Promise<Memory> {
@@ -66,7 +71,14 @@ export class Memory {
   async history(): Promise<ModelMessage[]> {
     const anyUnfinished: boolean = this.exchanges.some(({ messages }) => messages.at(-1)?.role === "tool");
     const open: string[] = anyUnfinished ? await this.call.state.openCalls() : [];
-    return this.exchanges.flatMap(({ callId, messages }) => (open.includes(callId) ? messages.map(whileOpen) : messages));
+    const history: ModelMessage[] = [];
+    this.historyDigest = "";
+    for (const { callId, messages, keys } of this.exchanges) {
+      const pending: boolean = open.includes(callId);
+      history.push(...validMessages(pending ? messages.map(whileOpen) : messages, this.historyDigest));
+      this.historyDigest = digest(this.historyDigest, keys, String(pending));
+    }
+    return history;
   }
 
   /** Makes these the messages of this call. No other step may be running. */

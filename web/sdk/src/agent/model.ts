@@ -2,15 +2,20 @@ import type { AssistantContent, LanguageModel, ModelMessage } from "ai";
 import { APICallError, gateway, wrapLanguageModel } from "ai";
 import type { Call } from "../call.js";
 import { reasonOf } from "../errors.js";
+import { HoldCall } from "../journal/hold.js";
 import { drop } from "../retry.js";
+import type { StepRun } from "../steprun.js";
 import type { Step } from "../steps.js";
 import { decode, encode } from "./codec.js";
 import type { Memory } from "./memory.js";
 import { closeToolCalls, outcomeUnknown } from "./messages.js";
+import { validParts, withPrefix } from "./thinking.js";
+import { faultsOf } from "./toolfit.js";
 import { excerpt } from "./tools.js";
 
 type Model = ReturnType<typeof wrapLanguageModel>;
 type StreamResult = Awaited<ReturnType<Model["doStream"]>>;
+type Tools = NonNullable<Parameters<Model["doStream"]>[0]["tools"]>;
 type StreamPart = StreamResult["stream"] extends ReadableStream<infer P> ? P : never;
 
 /** The result of a model's step. A request that failed before any output has no parts. */
@@ -19,6 +24,8 @@ interface Recording {
   wroteText?: boolean;
   /** The tools that the model has called, as far as the agent had them. */
   tools?: string[];
+  /** The model's own mistakes in the arguments of those tools. Release 0.5.0 stored none. */
+  faults?: string[];
 }
 
 /** Stands between the texts of two model responses in the main output. */
@@ -35,6 +42,7 @@ export class ModelSteps {
   constructor(
     private readonly call: Call,
     private readonly memory: Memory,
+    private readonly strict: boolean,
   ) {}
 
   /** `messages` are those of this call that precede the request. */
@@ -45,8 +53,7 @@ export class ModelSteps {
       middleware: {
         wrapStream: async ({ doStream, params }): Promise<StreamResult> => {
           this.structured = params.responseFormat?.type === "json";
-          const offered: string[] = params.tools?.map((tool) => tool.name) ?? [];
-          return { stream: streamOf(await this.#request(model.modelId, messages, offered, doStream)) };
+          return { stream: streamOf(await this.#request(model, messages, params.tools ?? [], doStream)) };
         },
       },
     });
@@ -55,33 +62,51 @@ export class ModelSteps {
   /**
    * A failure before any output is stored as a result, so that the AI SDK can retry it and no later run of the call repeats it.
    * A repeated request could propose a finished tool call again, under another id.
+   *
+   * A broken stream gets a second try. That streams too, because a guard may be a middleware that sees only streams.
    */
-  async #request(modelId: string, messages: readonly ModelMessage[], offered: string[], open: () => PromiseLike<StreamResult>): Promise<StreamPart[]> {
+  async #request({ modelId, provider }: Pick<Model, "modelId" | "provider">, messages: readonly ModelMessage[], offered: Tools, open: () => PromiseLike<StreamResult>): Promise<StreamPart[]> {
     for (;;) {
       let failure: { error: unknown } | undefined;
-      const stored: Uint8Array = await this.call.step(`model ${++this.requests}`, async (step: Step): Promise<Uint8Array> => {
+      const stored: Uint8Array = await this.call.step({ name: `model ${++this.requests}`, attempts: 2, backoffMs: 0 }, async (step: Step): Promise<Uint8Array> => {
         const recorder: Recorder = new Recorder(step, modelId, this.structured, this.#hasText ? separator : "");
         let parts: StreamPart[];
+        let opened: StreamResult | undefined;
         try {
-          parts = await recorder.read(await open());
+          opened = await open();
+          parts = withPrefix(await recorder.read(opened), this.memory.historyDigest);
+          requireWhole(parts, provider);
         } catch (error) {
-          if (recorder.wrote || step.signal.aborted) throw error;
+          const sdkDecides: boolean = !opened || isRefusal(error) || (APICallError.isInstance(error) && error.isRetryable);
+          if (recorder.wrote || !sdkDecides || step.signal.aborted) throw error;
+          (step as StepRun).mayRetry = false;
           failure = { error };
           // A message that the model refuses would make it refuse the rest of the conversation.
           await this.memory.save(isRefusal(error) && messages.at(-1)?.role === "user" ? messages.slice(0, -1) : messages);
           return encode({ reason: reasonOf(error) });
         }
+        (step as StepRun).mayRetry = false; // The memory cannot undo a write.
         await this.memory.save(closeToolCalls([...messages, ...responseOf(parts)], () => outcomeUnknown));
-        const tools: string[] = offered.filter((name) => parts.some((part) => part.type === "tool-call" && part.toolName === name));
-        return encode({ parts, wroteText: recorder.wroteText, tools } satisfies Recording);
+        const tools: string[] = offered.map(({ name }) => name).filter((name) => parts.some((part) => part.type === "tool-call" && part.toolName === name));
+        return encode({ parts, wroteText: recorder.wroteText, tools, faults: faultsIn(parts, offered) } satisfies Recording);
       });
       if (failure) throw failure.error;
-      const { parts, wroteText = false, tools = [] } = decode<Recording>(stored);
-      const removed: string | undefined = tools.find((name) => !offered.includes(name));
-      if (removed) throw drop(`the agent no longer has the tool ${removed}, which its model has called`);
-      this.#hasText ||= wroteText;
-      if (parts) return parts;
+      const recording: Recording = decode(stored);
+      this.#requireFit(recording, offered);
+      this.#hasText ||= recording.wroteText ?? false;
+      if (recording.parts) return validParts(recording.parts, this.memory.historyDigest);
     }
+  }
+
+  /** Throws if a deploy has changed a tool that a stored response calls. */
+  #requireFit({ parts = [], tools = [], faults }: Recording, offered: Tools): void {
+    const removed: string | undefined = tools.find((name) => !offered.some((tool) => tool.name === name));
+    if (removed) {
+      const reason: string = `the agent no longer has the tool ${removed}, which its model has called`;
+      throw this.strict ? new HoldCall(reason) : drop(reason);
+    }
+    const added: string[] = this.strict && faults ? faultsIn(parts, offered).filter((fault) => !faults.includes(fault)) : [];
+    if (added.length > 0) throw new HoldCall(added.join("; "));
   }
 }
 
@@ -137,6 +162,27 @@ class Recorder {
         return undefined;
     }
   }
+}
+
+/** The Messages and Responses APIs must send their end event. Other servers may never mark an end. */
+function requireWhole(parts: readonly StreamPart[], provider: string): void {
+  const ended: boolean = parts.some((part) => part.type === "finish" && (!["other", "interrupted"].includes(part.finishReason.unified) || part.finishReason.raw));
+  if (ended) return;
+  if (/\.(messages|responses)$/.test(provider)) throw new Error("the model's stream has stopped before its end event");
+  const uses = parts.filter((part) => part.type === "tool-call");
+  const begun: number = parts.filter((part) => part.type === "tool-input-start").length;
+  if (begun > uses.length || uses.some(({ input }) => input === "" || typeof argumentsOf(input) === "string")) {
+    throw new Error("the model's stream has stopped inside the arguments of a tool call");
+  }
+}
+
+function faultsIn(parts: readonly StreamPart[], offered: Tools): string[] {
+  return parts.flatMap((part) => {
+    if (part.type !== "tool-call") return [];
+    const tool = offered.find(({ name }) => name === part.toolName);
+    const faults: string[] = tool?.type === "function" ? faultsOf(argumentsOf(part.input), tool.inputSchema) : [];
+    return faults.map((fault) => `the model has called the tool ${part.toolName}, which ${fault}`);
+  });
 }
 
 function isRefusal(error: unknown): boolean {

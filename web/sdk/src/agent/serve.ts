@@ -6,7 +6,7 @@ import type { Call } from "../call.js";
 import { jsonType } from "../content.js";
 import type { ChatMessage } from "../history.js";
 import { digest } from "../journal/digests.js";
-import { invalid } from "../options.js";
+import { invalid, milliseconds } from "../options.js";
 import { encodeQuestion } from "../question.js";
 import { drop } from "../retry.js";
 import type { CallServer, ServeOptions } from "../serve.js";
@@ -31,7 +31,13 @@ export const CALLER: unique symbol = Symbol.for("aether.caller");
 export type Approvers = readonly string[] | typeof CALLER;
 
 /** The options of {@link serveAgent}. A function may be async, and runs again on a replay. */
-export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState" | "strict" | "version"> {
+export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState" | "strict" | "onError"> {
+  /** Holds a call whose tools a deploy has changed, or whose agent throws after a question. */
+  strict?: boolean;
+  /** Returns the text of a tool call's approval, or undefined for the default. The result is stored with the question. */
+  approvalText?: (call: Call, toolCall: ToolInvocation) => string | undefined | Promise<string | undefined>;
+  /** The time after which an unanswered approval fails the call. */
+  questionTimeoutMs?: number;
   /** Returns the content of the user message. The default has the request's text and files. */
   input?: (call: Call) => UserContent | Promise<UserContent>;
   /** Returns the text of an earlier message that the caller has supplied, or null to drop it. */
@@ -57,15 +63,17 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   if ("streamRetries" in settings && settings.streamRetries) throw invalid("use the option attempts in place of the agent's streamRetries");
   const mapsInput: boolean = options.input !== undefined;
   const hasHooks: boolean = Boolean(settings.prepareCall ?? settings.prepareStep);
-  const { input = readRequest, history = uncheckedHistory(mapsInput || hasHooks), callOptions: _, approvers, ...serveOptions } = options;
+  const { input = readRequest, history = uncheckedHistory(mapsInput || hasHooks), callOptions: _, approvers, approvalText, questionTimeoutMs, ...serveOptions } = options;
   if (typeof history !== "function") throw invalid("history must be a function that takes a message");
   if (approvers && approvers !== CALLER && typeof approvers !== "function") encodeQuestion("", { approvers }); // checks them
+  if (approvalText !== undefined && typeof approvalText !== "function") throw invalid("approvalText must be a function of the call and a tool call");
+  if (questionTimeoutMs !== undefined) milliseconds("questionTimeoutMs", questionTimeoutMs);
   const cache: MemoryCache = new BoundedCache(maxCacheBytes);
   const handler = async (call: Call): Promise<void> => {
     const memory: Memory = await Memory.load(call, cache, session.maxPayloadBytes);
     await new AgentRun(call, memory, settings, options).answer(await input(call), { mapsInput, history });
   };
-  return session.serve(handler, { ...serveOptions, resumable: true, ordered: false, keepState: true });
+  return session.serve(handler, { ...serveOptions, onError: options.strict ? "hold" : "fail", resumable: true, ordered: false, keepState: true });
 }
 
 /** One run of a call's handler. */
@@ -82,7 +90,7 @@ class AgentRun {
     settings: Settings,
     private readonly options: AgentOptions,
   ) {
-    this.#models = new ModelSteps(call, memory);
+    this.#models = new ModelSteps(call, memory, options.strict ?? false);
     this.#tools = new ToolSteps(call, memory);
     // The agent's own prepareCall may replace its model and its tools.
     const prepareCall: Settings["prepareCall"] = async (given) => this.#withSteps((await settings.prepareCall?.(given)) ?? given);
@@ -172,9 +180,11 @@ class AgentRun {
     const approvers: readonly string[] = await this.#approversOf({ id, name, arguments: input }, position);
     // Some models repeat their ids, so the number of the request tells equal questions apart.
     const data = { tool_call: { id, name, arguments: input }, request: this.#models.requests, reads_note: true };
-    const reply = await this.call.ask(reason ?? `Run the tool ${name}?`, { data, choices: ["approve", "deny"], ...(approvers.length > 0 && { approvers }) });
+    const { approvalText, questionTimeoutMs: timeoutMs } = this.options;
+    const worded = approvalText && (await this.call.step(`approval text ${this.#models.requests} ${position}`, () => approvalText(this.call, data.tool_call)));
+    const reply = await this.call.ask((worded || reason) ?? `Run the tool ${name}?`, { data, choices: ["approve", "deny"], ...(approvers.length > 0 && { approvers }), ...(timeoutMs && { timeoutMs }) });
     const approved: boolean = reply.text === "approve";
-    const denial = !approved && reply.note && { reason: `The tool call was denied. The user said: ${reply.note}` };
+    const denial = !approved && reply.note && { reason: `The tool call was denied. The ${approvers.length > 0 ? "approver" : "user"} said: ${reply.note}` };
     return { type: "tool-approval-response", approvalId, approved, ...denial, ...(providerExecuted && { providerExecuted }) };
   }
 }

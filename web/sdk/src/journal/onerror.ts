@@ -16,11 +16,16 @@ export function holdError({ run, order, waits, hasWait }: Engine, error: unknown
   const wanted: HoldCall | undefined = causes.find((cause) => is(cause, HoldCall));
   if (wanted) waits.holdCall({ description: wanted.message, traceback: tracebackOf(error), untilRetry: wanted.untilRetry });
   const attemptsRemain: boolean = run.assignment.attempt < (run.assignment.call?.maxAttempts ?? 0);
-  if (!(run.mode.holdsErrors && order.strict && hasWait) || attemptsRemain || nextAttemptOf(error).dropped) return;
+  if (wanted || !run.mode.holdsErrors || attemptsRemain || nextAttemptOf(error).dropped) return;
+  const isOutcome = (cause: unknown): boolean => is(cause, AetherError) && outcomes.includes(cause.code);
+  if (!run.mode.ordered && waits.anyEnded && !causes.some(isOutcome)) {
+    // An adapter's journal has no order, so it cannot tell which failures are final.
+    waits.holdCall({ description: `the agent throws: ${reasonOf(error)}`, traceback: tracebackOf(error), untilRetry: true });
+  }
+  if (!(order.strict && hasWait)) return;
 
   const failures: Entry[] = order.tail().filter((entry) => order.isFailure(entry));
   const isFinal = (step: string): boolean => order.results.get(step)?.error?.code === stepCodes.unstorable || !failures.some(({ id }) => id === step);
-  const isOutcome = (cause: unknown): boolean => is(cause, AetherError) && outcomes.includes(cause.code);
   const untilRetry: boolean = failedSteps.length > 0;
   if (untilRetry ? failedSteps.some(isFinal) : causes.some(isOutcome)) return;
   const hasFailure: boolean = failures.some((entry) => needsRetry(order, entry));

@@ -84,6 +84,11 @@ export class Waits {
     for (const wait of waits) this.#ended.set(wait.key, [...(this.#ended.get(wait.key) ?? []), wait]);
   }
 
+  /** Whether a call without an order has waited in an earlier turn. */
+  get anyEnded(): boolean {
+    return this.#ended.size > 0;
+  }
+
   /** Removes and returns the oldest ended wait with a key, in a call without an order. */
   takeEnded(key: string): EndedWait | undefined {
     return this.#ended.get(key)?.shift();

@@ -1,0 +1,132 @@
+// An agent of the AI SDK meets the rules and faults of real providers, and deploys.
+import assert from "node:assert/strict";
+import { after, before, describe, test } from "node:test";
+import { ToolLoopAgent, tool } from "ai";
+import { z } from "zod";
+import type { AgentOptions } from "../src/agent/index.js";
+import { serveAgent } from "../src/agent/index.js";
+import type { Answer, Session } from "../src/index.js";
+import { InputRequired, withNote } from "../src/index.js";
+import { Bank, overloaded } from "./bank.js";
+import { Provider } from "./provider.js";
+import { collect, Site } from "./sessions.js";
+
+describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_000 }, () => {
+  let site: Site;
+  let user: Session;
+  const replicas = new Map<string, Session>();
+  before(async () => {
+    site = await Site.start();
+    user = await site.user("ann");
+  });
+  after(() => site.close());
+
+  async function deploy(name: string, { agent }: { agent: { settings: object } }, options: AgentOptions = {}): Promise<void> {
+    await replicas.get(name)?.close();
+    const replica: Session = await site.replica(name);
+    replicas.set(name, replica);
+    await serveAgent(replica, agent, { strict: true, ...options });
+  }
+  const ask = (name: string, text: string): Promise<Answer> => user.call(`tb::demo::${name}`, text, { contextId: name });
+  const say = async (name: string, text: string): Promise<string> => (await ask(name, text)).text();
+
+  async function waiting(name: string): Promise<Answer> {
+    const answer: Answer = await ask(name, "Pay.");
+    await assert.rejects(answer.text(), InputRequired);
+    return answer;
+  }
+
+  async function reported(answer: Answer, cause: RegExp): Promise<void> {
+    let report: string = "";
+    while (!cause.test(report)) report = await site.gateway.command("calls", "errors", answer.id);
+  }
+
+  for (const api of ["messages", "responses", "chat"] as const) {
+    test(`a stream of the ${api} API is cut at each event`, async () => {
+      const provider = new Provider(api);
+      const paid: number[] = [];
+      const pay = tool({ inputSchema: z.object({ amount: z.number().default(0) }), execute: ({ amount }) => paid.push(amount) });
+      const agent = new ToolLoopAgent({ model: provider.model, tools: { pay } });
+      const control = [await (await agent.stream({ prompt: "Pay." })).text, paid.splice(0)];
+      await deploy(api, { agent });
+      provider.cut = api === "chat" ? 1 : 0;
+      do {
+        provider.cutRequests.clear();
+        const text: string = await (await user.call(`tb::demo::${api}`, "Pay.")).text();
+        assert.deepEqual(paid.splice(0), control[1], `cut ${provider.cut}`);
+        // A server of Chat Completions need not mark the end of a text.
+        if (api !== "chat") assert.equal(text, control[0], `cut ${provider.cut}`);
+        provider.cut++;
+      } while (provider.cutRequests.size > 0);
+    });
+  }
+
+  test("a plain chat keeps its thinking", async () => {
+    const provider = new Provider("messages");
+    const bank = new Bank([], { model: provider.model });
+    bank.limit = 2000;
+    await deploy("plain", bank);
+    for (const text of ["Hi.", "Pay.", "Thanks.", "Bye."]) await say("plain", text);
+    assert.deepEqual(provider.thinking, [0, 1, 2, 3, 4]);
+  });
+
+  for (const [end, thinking] of [["approve", [0, 1, 2, 1, 1, 2]], ["cancel", [0, 1, 2, 2, 3]]] as const) {
+    test(`a chat goes on beside an approval, and after ${end}`, async () => {
+      const provider = new Provider("messages");
+      await deploy(end, new Bank([], { model: provider.model }), { approvers: [end] });
+      await say(end, "Start.");
+      const answer: Answer = await waiting(end);
+      await say(end, "Hi.");
+      if (end === "cancel") await answer.cancel();
+      else {
+        const [question] = await collect((await site.user(end)).questions());
+        await question?.reply("approve");
+        await answer.text();
+      }
+      for (const text of ["Thanks.", "Bye."]) await say(end, text);
+      assert.deepEqual(provider.thinking, thinking);
+    });
+  }
+
+  test("a changed tool holds its call until a rollback", async () => {
+    const bank = new Bank([[500], "Done."]);
+    const taking = (shape: z.ZodRawShape) => tool({ inputSchema: z.object(shape), execute: () => bank.paid.push(0) });
+    await deploy("changed", bank);
+    const answer: Answer = await waiting("changed");
+    await deploy("changed", new Bank([], { tools: { pay: taking({ euros: z.number().default(0) }) } }));
+    await answer.reply("approve");
+    await reported(answer, /has no argument "amount"/);
+    await deploy("changed", new Bank([], { tools: { pay: taking({ amount: z.number(), account: z.string() }) } }));
+    await reported(answer, /requires the argument "account"/);
+    await deploy("changed", new Bank([], { tools: {} }));
+    await reported(answer, /no longer has the tool pay/);
+    await deploy("changed", bank);
+    assert.deepEqual([await answer.text(), bank.paid], ["Wait.\n\nDone.", [500]]);
+  });
+
+  test("an error after a reply holds the call until a retry", async () => {
+    const bank = new Bank([overloaded, [500], overloaded, "Done."], { maxRetries: 0 });
+    await deploy("error", bank);
+    await assert.rejects(say("error", "Hi."), /overloaded/);
+    const answer: Answer = await waiting("error");
+    await answer.reply("approve");
+    await reported(answer, /the agent throws.*overloaded/);
+    await site.gateway.command("calls", "retry", answer.id);
+    assert.deepEqual([await answer.text(), bank.paid], ["Wait.\n\nDone.", [500]]);
+  });
+
+  test("an approval has the team's text and timeout, and its note names the approver", async () => {
+    const bank = new Bank([[500], "Denied.", [500]]);
+    await deploy("worded", bank, { approvers: ["maria"], approvalText: (_, { name }) => `May I ${name}?` });
+    const answer: Answer = await waiting("worded");
+    const [question] = await collect((await site.user("maria")).questions());
+    assert.equal(question?.text, "May I pay?");
+    await question?.reply(withNote("deny", "Too much."));
+    await answer.text();
+    assert.match(JSON.stringify(bank.prompts[1]), /The approver said: Too much/);
+    await deploy("worded", bank, { questionTimeoutMs: 10 });
+    const expired: Answer = await ask("worded", "Pay.");
+    await reported(expired, /EXPIRED/);
+    await assert.rejects((await user.attach(expired.id)).text(), { code: "CLIENT_CALL_FAILED" });
+  });
+});
