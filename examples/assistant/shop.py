@@ -38,4 +38,4 @@ agent = create_agent(
     middleware=[HumanInTheLoopMiddleware({"refund": True})],
 )
 
-aether.langgraph.run(agent, approvers=managers)
+aether.langgraph.run(agent, approvers=managers, strict=True)

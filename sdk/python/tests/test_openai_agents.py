@@ -373,7 +373,7 @@ async def test_tool_of_an_mcp_server(stage: Stage) -> None:
     server = Server({"command": sys.executable, "args": program})
     server.client_session_timeout_seconds = 60
     agent = stage.agent(handoffs=[stage.agent("bank", mcp_servers=[server])])
-    async with aether.openai_agents._connected_servers(agent):
+    async with aether.openai_agents.connected_servers(agent):
         await stage.play(agent, [use("transfer_to_bank"), use("wire"), "Done."], "Wire.")
     assert "served by wire" in str(stage.model.prompts()[-1][-1])
 

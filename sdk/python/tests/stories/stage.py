@@ -7,20 +7,23 @@ from collections.abc import Sequence
 from typing import Any
 
 import agents
+from anthropic import AsyncAnthropic
 from langchain_openai import ChatOpenAI
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.store.memory import InMemoryStore
 from langgraph.types import Command
 from openai import AsyncOpenAI, DefaultAsyncHttpxClient, DefaultHttpxClient
 from pydantic_ai import Agent, DeferredToolRequests, DeferredToolResults
-from pydantic_ai.models.openai import OpenAIChatModel
+from pydantic_ai.models.anthropic import AnthropicModel
+from pydantic_ai.models.openai import OpenAIChatModel, OpenAIResponsesModel
+from pydantic_ai.providers.anthropic import AnthropicProvider
 from pydantic_ai.providers.openai import OpenAIProvider
 from scripted_model import ScriptedModel
 
 import aether
 import aether.langgraph
 import aether.pydantic_ai
-from versions import resuming
+from versions import require_newest, resuming
 from world import World, crash
 
 
@@ -71,6 +74,8 @@ class Stage:
     def __init__(self, world: World, model: ScriptedModel, openai: AsyncOpenAI) -> None:
         self.world = world
         self.model = model
+        self.api = "chat"
+        """What new models use: "chat", "responses" or "messages"."""
         self.paid: list[int] = []
         self.connection: dict[str, Any] = {}
         """Options of the workers' connections."""
@@ -84,17 +89,40 @@ class Stage:
         self.paid.append(amount)
         return f"paid {amount}"
 
-    def langchain_model(self, name: str = "main", **options: Any) -> ChatOpenAI:
+    def langchain_model(self, name: str = "main", **options: Any) -> Any:
+        if self.api == "messages":
+            require_newest("langchain-anthropic")
+            from langchain_anthropic import ChatAnthropic
+
+            client = self._anthropic()
+            options |= {"api_key": "none", "max_tokens": 2048, "thinking": {"type": "adaptive"}}
+            model = ChatAnthropic(model="claude", base_url=str(client.base_url), **options)
+            vars(model)["_async_client"] = client
+            return model
+        if self.api == "responses":
+            options["use_responses_api"] = True
         clients = {"root_async_client": self._openai, "async_client": self._openai.chat.completions}
         clients["http_client"] = BLOCKING_HTTP
         return ChatOpenAI(model=name, base_url=self.model.url, api_key="none", **clients, **options)
 
-    def pydantic_model(self, name: str = "main") -> OpenAIChatModel:
-        return OpenAIChatModel(name, provider=OpenAIProvider(openai_client=self._openai))
+    def pydantic_model(self, name: str = "main") -> Any:
+        if self.api == "messages":
+            provider = AnthropicProvider(anthropic_client=self._anthropic())
+            return AnthropicModel("claude", provider=provider, settings={"max_tokens": 2048})
+        kind = OpenAIResponsesModel if self.api == "responses" else OpenAIChatModel
+        return kind(name, provider=OpenAIProvider(openai_client=self._openai))
 
     def openai_agent(self, **options: Any) -> agents.Agent:
-        model = agents.OpenAIChatCompletionsModel("main", self._openai)
+        """This framework reaches Anthropic through LiteLLM, in the form of Chat Completions."""
+        name = "claude" if self.api == "messages" else "main"
+        model = agents.OpenAIChatCompletionsModel(name, self._openai)
+        if self.api == "responses":
+            model = agents.OpenAIResponsesModel(name, self._openai)
         return agents.Agent("main", model=model, **options)
+
+    def _anthropic(self) -> AsyncAnthropic:
+        url = self.model.url.removesuffix("/v1")
+        return AsyncAnthropic(base_url=url, api_key="none", http_client=self._openai._client)
 
     async def play(self, agent: Any, script: Any, *story: Any, **options: Any) -> Played:
         """Requires the same final text, payments and requests to the model in both runs."""

@@ -3,6 +3,7 @@
 import asyncio
 import textwrap
 
+import agents
 import pytest
 from chats import bank
 from langgraph.types import interrupt
@@ -98,7 +99,7 @@ async def test_replies_to_an_approval(stage: Stage, line, build, paid):
 
 @pytest.mark.parametrize(("reply", "paid"), [("yes", [500]), ("no", [])])
 async def test_interrupt_with_choices(stage: Stage, reply, paid):
-    asking = excerpts("frameworks.md", "Approvals")[1]
+    asking = excerpts("frameworks.md", "Approvals")[2]
     node = function("state", asking, interrupt=interrupt, pay=lambda: stage.pay(500))
     played = await stage.play(chain(ask=node).compile(), [], "Pay.", Decide(reply, reply))
     assert (list(played.questions[0].choices), stage.paid) == (["yes", "no"], paid)
@@ -135,3 +136,28 @@ async def test_agent_as_a_tool(stage: Stage):
     notes = aether.File(b"tea", name="notes.txt", media_type="text/plain")
     await (await (await stage.world.user()).call(address, "Look.", files=[notes])).text()
     assert stage.model.prompts()[-1][-1] == ("tool", "Read notes.txt")
+
+
+async def test_worded_approval(stage: Stage, monkeypatch):
+    options, agent = {}, reviewed_agent(stage)
+    monkeypatch.setattr(aether.pydantic_ai, "run", lambda _, **given: options.update(given))
+    await function("agent", excerpts("frameworks.md", "Approvals")[1])(agent)
+    played = await stage.play(agent, SCRIPT, "Pay.", Decide("approve", True), **options)
+    assert played.questions[0].message == "Pay 500 euros?"
+
+
+async def test_several_agents_in_turn(stage: Stage, agent_tester):
+    @agents.input_guardrail(run_in_parallel=False)
+    def check(_, __, text):
+        return agents.GuardrailFunctionOutput(None, text == "Bad.")
+
+    [defining] = excerpts("frameworks.md", "An agent of the OpenAI Agents SDK")
+    names = {name: getattr(agents, name) for name in ("Runner", "InputGuardrailTripwireTriggered")}
+    names |= {
+        "outliner": stage.openai_agent(input_guardrails=[check]),
+        "writer": stage.openai_agent(),
+    }
+    story = await function("", defining + "return story", **names)()
+    stage.model.play(["Outline.", "Story."])
+    for request, text in (("Tea.", "Story."), ("Bad.", "I cannot help with that.")):
+        assert (await agent_tester.acall(story, request, strict=True)).text == text

@@ -188,3 +188,21 @@ async def test_prompt_is_the_text_of_a_question(
         assert (await asked(answer)).message == "The agent needs input."
     await answer.reply("yes")
     assert await answer.text() == "yes"
+
+
+async def test_message_read_as_a_dict_names_the_option(stage: Stage) -> None:
+    class Untyped(TypedDict):
+        messages: list
+
+    graph = chain(Untyped, read=lambda state: state["messages"][-1]["content"]).compile()
+    with pytest.raises(aether.CallFailed, match=r"TypeError.*the option `input`"):
+        await stage.serve_and_play(graph, [], "Hi.")
+
+
+@pytest.mark.parametrize("value", [{}, {"tool_call": {"name": "pay"}}])
+async def test_description_is_the_text_of_a_question(stage: Stage, value: dict) -> None:
+    def ask(_: object) -> Any:
+        return {"messages": [("ai", interrupt(value | {"description": "Refund 4711?"}))]}
+
+    played = await stage.play(chain(ask=ask).compile(), [], "Go.", Decide("approve", "approve"))
+    assert played.questions[0].message == "Refund 4711?"

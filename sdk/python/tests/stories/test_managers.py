@@ -10,7 +10,7 @@ from test_memory import WIRE, every, last_prompt, managed
 
 import aether
 from aether._adapter.opentools import DENIED, NOT_RUN, PENDING
-from world import asked
+from world import asked, until
 
 
 @every
@@ -66,3 +66,33 @@ async def test_bad_approvers_fail_the_call(stage: Stage, framework: str) -> None
         with pytest.raises(aether.CallFailed, match="approver" if request in results else request):
             await chat.say(request, WIRE)
     assert stage.paid == []
+
+
+@every
+async def test_worded_approval_and_a_managers_note(stage: Stage, framework: str) -> None:
+    chat = await Served(stage, bank(stage, framework)).start(
+        approvers=[f"bob-{stage.world.name}"],
+        approval_text=lambda _, tool_call: f"Wire {tool_call['arguments']['amount']} euros?",
+    )
+    await chat.say("Wire.", WIRE)
+    [question] = [q async for q in (await stage.world.user("bob")).questions()]
+    assert question.text == "Wire 900 euros?"
+    await stage.serve(chat.agent, approvers=question.approvers)  # The reply outlives the wording.
+    stage.model.play(["Denied."])
+    await question.reply({"choice": "deny", "note": "Too much."})
+    assert await chat.answer.text() == "Denied."
+    assert last_prompt(stage)[-1].endswith("The approver said: Too much.")
+
+
+async def test_question_expires(stage: Stage) -> None:
+    chat = await Served(stage, bank(stage, "pydantic_ai")).start(question_timeout=0.01)
+    answer = await chat.send("Wire.", WIRE)
+
+    async def has_failed() -> bool:
+        return "no reply" in await stage.world.command("calls", "errors", answer.id)
+
+    await until(has_failed)
+    with pytest.raises(aether.CallFailed, match="no reply"):
+        await (await chat.user.attach(answer.id)).text()
+    await chat.say("Well?", "It has expired.")
+    assert last_prompt(stage) == ["Wire.", NOT_RUN, "Well?"]

@@ -200,12 +200,17 @@ FALLBACKS = {
 }
 
 
+def main_breaks(request: dict) -> Response | str:
+    if request["messages"][-1]["content"] == "Greet.":
+        return "Hi."
+    return Response("You owe 1", breaks=True) if request["model"] == "main" else "You owe 120."
+
+
 @pytest.mark.parametrize("kind", FALLBACKS)
 async def test_fallback_replaces_a_broken_stream(stage: Stage, kind: str) -> None:
-    script = [Response("You owe 1", breaks=True), "You owe 120."]
-    played = await stage.play(FALLBACKS[kind](stage), script, "How much?")
+    played = await stage.play(FALLBACKS[kind](stage), main_breaks, "How much?")
     assert (played.text, played.seen) == ("You owe 120.", "You owe 1You owe 120.")
-    assert [request["model"] for request in stage.model.requests] == ["main", "spare"]
+    assert [request["model"] for request in stage.model.requests] == ["main", "main", "spare"]
 
 
 async def test_broken_stream_leaves_the_nodes_other_text(stage: Stage) -> None:
@@ -215,8 +220,7 @@ async def test_broken_stream_leaves_the_nodes_other_text(stage: Stage) -> None:
         await model.ainvoke("Greet.")
         await model.ainvoke("Answer.")
 
-    script = ["Hi.", Response("You owe 1", breaks=True), "You owe 120."]
-    played = await stage.play(chain(talk=talk).compile(), script, "How much?", nodes=["talk"])
+    played = await stage.play(chain(talk=talk).compile(), main_breaks, "How much?", nodes=["talk"])
     assert played.text == "Hi.\n\nYou owe 120."
 
 

@@ -5,12 +5,12 @@ from typing import Any
 
 import pytest
 from langchain.agents import create_agent
-from scripted_model import use
+from scripted_model import Response, use
 from stage import Decide, Stage
 from test_approvals import SCRIPT, reviewed_agent, reviewed_graph, reviewed_openai_agent
 
 import aether
-from aether.testing import STOP, AgentTester, agent_tester
+from aether.testing import STOP, AgentTester, CallHeld, agent_tester
 
 __all__ = ["agent_tester"]
 
@@ -57,3 +57,18 @@ async def test_graph_with_a_child_and_an_end_user(stage: Stage, agent_tester: Ag
     script = {"children": {"tb::test::child": child}, "replies": ["yes"], "end_user": "ann"}
     assert (await agent_tester.acall(graph, "Go.", **script)).text == "Done."
     assert stage.model.prompts()[-1][-1] == ("tool", "ann says yes")
+
+
+async def test_question_expires(stage: Stage, agent_tester: AgentTester) -> None:
+    stage.model.play(SCRIPT)
+    with pytest.raises(aether.CallFailed, match="no reply"):
+        await agent_tester.acall(
+            reviewed_agent(stage), "Pay.", strict=True, replies={"Run the tool pay?": None}
+        )
+    assert stage.paid == []
+
+
+async def test_hold_fails_the_test(stage: Stage, agent_tester: AgentTester) -> None:
+    stage.model.play([SCRIPT[0], Response(status=429)])
+    with pytest.raises(CallHeld, match="429"):
+        await agent_tester.acall(reviewed_graph(stage), "Pay.", strict=True, replies=["approve"])

@@ -10,7 +10,7 @@ import functools
 import itertools
 import pickle
 from collections.abc import Callable, Sequence
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 
 from .contents import Contents, contents_of
 from .memo import Memo
@@ -29,6 +29,8 @@ class Change(TypedDict):
     moved: list[str]
     """These keys go to the end of the earlier messages, in this order."""
     turn: list[bytes]
+    prefix: NotRequired[str]
+    """The digest of the messages before the turn. Release 0.5.0 stored none."""
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -40,6 +42,13 @@ class Format:
     id_of: Callable[[Any], object] = lambda _: None
     while_open: Callable[[bytes], bytes] = json_while_open
     """Returns a stored message as it reads while its call has not ended."""
+    without_thinking: Callable[[Any], Any] = lambda message: message
+    """Returns a copy without Anthropic's thinking blocks, or the message itself if it has none."""
+
+    def strip_thinking(self, data: bytes) -> bytes:
+        message = self.decode(data)
+        stripped = self.without_thinking(message)
+        return data if stripped is message else self.encode(stripped)
 
 
 def apply(messages: dict[str, bytes], call_id: str, change: Change) -> None:
@@ -107,6 +116,8 @@ class Chat:
     ) -> None:
         self.untouched = False
         """Set while no code of the agent has got the messages since `earlier`. It saves checks."""
+        self.prefix_changed = False
+        """The earlier messages are not those with which this call last ran."""
         self._form = form
         self._run = run
         self._store = store

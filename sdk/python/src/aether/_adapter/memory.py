@@ -11,6 +11,7 @@ from .. import proto as pb
 from .chat import Chat, Format, apply, author_of
 from .chunks import MissingChunk
 from .records import SHARED, STANDALONE, Records, digest
+from .thinking import Prefix
 
 # The name of a record continues with RUN/NAME. A base has the messages to which changes apply.
 _BASE, _CHANGE, _VALUE = STANDALONE + "base/", STANDALONE + "change/", SHARED + "value/"
@@ -27,6 +28,8 @@ class Memory:
         self._call_id = records.call.id
         self._run = f"{records.next_position():014}{digest(self._call_id)[:6]}"
         self._chats: dict[str, Chat] = {}
+        self._prefixes: dict[str, dict[str, str]] = {}
+        """The digest of the messages before each turn, by chat and call."""
         self._messages = self._join_chats()
         self._open_calls: set[str] = set()
 
@@ -48,9 +51,20 @@ class Memory:
             for key in earlier if self._open_calls else ():
                 if author_of(key) in self._open_calls:
                     earlier[key] = form.while_open(earlier[key])
-            store = functools.partial(self.records.put, f"{_CHANGE}{self._run}/{name}")
-            self._chats[name] = Chat(name, earlier, form, self._run, store, self.records.memo)
+            digests = self._prefixes.get(name, {})
+            prefix = Prefix(earlier, digests, form, self._open_calls)
+            put = functools.partial(self.records.put, f"{_CHANGE}{self._run}/{name}")
+            store = functools.partial(prefix.store, put)
+            chat = Chat(name, prefix.messages, form, self._run, store, self.records.memo)
+            chat.prefix_changed = digests.get(self._call_id) not in (None, prefix.digest)
+            self._chats[name] = chat
         return self._chats[name]
+
+    async def forget_turn(self) -> None:
+        """Follows a request that the model has refused, as it would refuse each later one."""
+        for chat in self._chats.values():
+            chat.set_turn([])
+        await self.records.flush()
 
     def value(self, name: str) -> Any:
         return self.values(only=name).get(name)
@@ -108,7 +122,10 @@ class Memory:
         await self.records.finish()
 
     def _put_base(self, name: str, messages: dict[str, bytes], includes: list[str]) -> None:
-        self.records.put(f"{_BASE}{self._run}/{name}", {"messages": messages, "includes": includes})
+        digests = self._prefixes.get(name, {})
+        prefixes = {author: digests.get(author, "") for author in map(author_of, messages)}
+        base = {"messages": messages, "includes": includes, "prefixes": prefixes}
+        self.records.put(f"{_BASE}{self._run}/{name}", base)
 
     def _records_of(self, call_ids: list[str]) -> list[Any]:
         found = []
@@ -129,6 +146,7 @@ class Memory:
         for name, record, base in bases:
             if record not in included:
                 chats.setdefault(name, {}).update(base["messages"])
+                self._prefixes.setdefault(name, {}).update(base.get("prefixes", {}))
         has_turn = {(name, author_of(key)) for name, messages in chats.items() for key in messages}
         for name, record, call_id in self._stored(_CHANGE):
             if record in included:
@@ -139,6 +157,7 @@ class Memory:
             change = self.records.read(call_id, record)
             has_turn.update((name, author_of(key)) for key in change["added"])
             apply(chats.setdefault(name, {}), call_id, change)
+            self._prefixes.setdefault(name, {})[call_id] = change.get("prefix", "")
         return chats
 
 

@@ -20,6 +20,12 @@ class StepPreviews:
     def begin(self, step: str) -> None:
         self._step, self._pieces, self._reasoned = step, [], False
 
+    async def withdraw(self) -> None:
+        """Withdraws what the current step has shown so far."""
+        if self._pieces or self._reasoned:
+            await self._call._hold.void(step=self._step)
+            self.begin(self._step)
+
     def written(self) -> str:
         """Returns the digest of the current step's text, or "" if it has shown none."""
         return digest("".join(self._pieces)) if self._pieces else ""

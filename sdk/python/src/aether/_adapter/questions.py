@@ -17,6 +17,7 @@ from .records import Records, digest
 from .serving import AdapterOptions, jsonable, resolve
 
 APPROVE, DENY = "approve", "deny"
+USER, APPROVER = "user", "approver"
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -30,6 +31,8 @@ class Approval:
     """The other members of the question's data."""
     decisions: Mapping[str, str] = dataclasses.field(default_factory=dict)
     """The choice for each type of JSON decision that the framework takes."""
+    caption: str = ""
+    """As in `Questions.ask`."""
 
 
 class Questions:
@@ -43,6 +46,10 @@ class Questions:
         self._records = records
         self._call = records.call
         self._approvers = options.get("approvers")
+        self._approval_text = options.get("approval_text")
+        self._timeout = options.get("question_timeout")
+        self._replier = USER
+        """Who answers the last question."""
         self._cleared: list[tuple[str, str]] = []
 
     def clear_tool(self, occasion: str, tool_id: str) -> None:
@@ -72,7 +79,7 @@ class Questions:
         would otherwise get the reply to one of those.
 
         Args:
-            caption: A text from `data` that the user sees in place of `text`. The question keeps
+            caption: A text that the user sees in place of `text`. The question keeps
                 its key, so a reply to an older worker's question stays valid.
         """
         if len(text.encode()) > check.MAX_REASON:
@@ -80,7 +87,8 @@ class Questions:
             text = check.diagnostic(text, check.MAX_REASON)
         subject = digest(occasion, build_question(text, data, choices, None, None).key)
         approvers = await self._approvers_of(subject, tool_call)
-        spec = build_question(text, data, choices, approvers, None)
+        self._replier = APPROVER if approvers else USER
+        spec = build_question(text, data, choices, approvers, self._timeout)
         spec.key = digest(occasion, spec.key)
         if decisions:
             spec.question.decisions.update(decisions)
@@ -89,23 +97,38 @@ class Questions:
         await self.flush()
         return await self._call._ask(spec, check.diagnostic(caption, check.MAX_REASON) or text)
 
-    async def approve(self, occasion: str, approval: Approval, read: Callable[[Reply], Any]) -> Any:
-        """Returns the framework's decision. Asks again while `read` raises a ValueError."""
+    async def approve(
+        self, occasion: str, approval: Approval, read: Callable[[Reply, str], Any]
+    ) -> Any:
+        """Returns the framework's decision. Asks again while `read` raises a ValueError.
+
+        `read` gets the reply, and whether it comes from the USER or an APPROVER.
+        """
         question = approval.text or f"Run the tool {approval.tool_call['name']}?"
         data = jsonable({**approval.details, "tool_call": approval.tool_call})
         if approval.decisions:
             data["reads_note"] = True  # A chat then sends a typed message as the note of a denial.
-        text, current, mistakes, choices = question, occasion, 0, [APPROVE, DENY]
+        caption = await resolve(self._approval_text, self._call, jsonable(approval.tool_call))
+        if not isinstance(caption, str | None):
+            raise Drop(f"`approval_text` must return a str or None, not a {type(caption).__name__}")
+        caption = caption or approval.caption or question
+        complaint, current, mistakes, choices = "", occasion, 0, [APPROVE, DENY]
         self.open_tools.withhold(occasion, [approval.tool_call["id"]])
         while True:
             reply = await self.ask(
-                current, text, data, choices, approval.decisions, tool_call=approval.tool_call
+                current,
+                complaint + question,
+                data,
+                choices,
+                approval.decisions,
+                caption=complaint + caption,
+                tool_call=approval.tool_call,
             )
             try:
-                decision = read(reply)
+                decision = read(reply, self._replier)
             except ValueError as error:
                 mistakes += 1
-                text = f"The reply is not valid: {_describe(error)}.\n\n{question}"
+                complaint = f"The reply is not valid: {_describe(error)}.\n\n"
                 current = f"{occasion} {mistakes}"
             else:
                 if reply.text == APPROVE:
@@ -129,6 +152,10 @@ class Questions:
             raise Drop("`approvers` must return aether.CALLER or 1 to 64 names") from error
         self._records.put(name, approvers)
         return approvers or None
+
+
+def denial_text(note: str, replier: str) -> str:
+    return f"The tool call was denied. The {replier} said: {note}"
 
 
 def decision_of(reply: Reply) -> Any:

@@ -70,11 +70,11 @@ class Cache:
         self._bytes = 0
 
     def first_read(self, assignment: pb.TaskAssignment) -> pb.CallStateOperation:
-        cached = self._conversations.get(_conversation_of(assignment))
+        cached = self._conversations.get(conversation_of(assignment))
         return _list_after(self.prefix, cached.segments if cached else [])
 
     def take(self, call: Call) -> _Cached:
-        return self._remove(_conversation_of(call._assignment))
+        return self._remove(conversation_of(call._assignment))
 
     def put(self, call: Call, segments: list[Segment], memo: Memo) -> None:
         self.take(call)
@@ -86,7 +86,7 @@ class Cache:
         if memo.size > _MAX_MEMO:
             memo = Memo()
         cached = _Cached(segments[:end], Memo(memo), size + memo.size)
-        self._conversations[_conversation_of(call._assignment)] = cached
+        self._conversations[conversation_of(call._assignment)] = cached
         self._bytes += cached.size
         while self._bytes > _CACHE_BYTES:
             self._remove(next(iter(self._conversations)))
@@ -148,6 +148,6 @@ def _decode(prefix: str, parts: dict[str, bytes]) -> Iterator[Segment]:
         yield segment
 
 
-def _conversation_of(assignment: pb.TaskAssignment) -> object:
+def conversation_of(assignment: pb.TaskAssignment) -> object:
     call = assignment.call
     return assignment.workspace, call.conversation_scope, call.key_owner, call.context_id

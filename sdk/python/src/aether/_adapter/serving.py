@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import dataclasses
+import functools
 import gc
 import inspect
 import json
@@ -20,8 +21,10 @@ from .._connection.card import Card
 from .._worker.call import Call
 from .._worker.turn import CallHandler
 from ..errors import InvalidArgument
+from .holds import answer_or_hold
 from .segments import Cache
 
+_PASSED = ("concurrency", "attempts", "when_busy", "strict", "version", "oldest")
 _MAX_REPORT = 64 << 10
 _GC_DEFAULTS, _GC_THRESHOLD = (700, 2000), 10_000
 """The new objects that start a garbage collection: in the versions of Python, and in `run`."""
@@ -39,6 +42,15 @@ class AdapterOptions(TypedDict, total=False):
 
     A function gets the call, and the tool call or None. Its result is stored with the question.
     """
+    approval_text: Callable[[Call, dict[str, Any]], Any]
+    """Gets the call and a tool call. Returns the text of its approval, or None for the default."""
+    question_timeout: float
+    """The seconds after which an unanswered question fails the call."""
+    strict: bool
+    """Holds a call that the agent no longer fits, or whose agent raises after a question."""
+    version: int
+    oldest: int
+    """As in `Client.serve`, like `version`. Both need `strict`."""
     stream: bool
     """False shows no text or reasoning before the agent has ended, so its guards see it first."""
     concurrency: int
@@ -65,13 +77,17 @@ class Service:
             raise InvalidArgument(f"unknown option {min(unknown)!r}")
         if "history" in options and not callable(options["history"]):
             raise InvalidArgument("history must be a function that takes a message")
+        if "approval_text" in options and not callable(options["approval_text"]):
+            raise InvalidArgument("approval_text must be a function of the call and a tool call")
+        check.milliseconds("question_timeout", options.get("question_timeout"))
         approvers = options.get("approvers", CALLER)
         if approvers is not CALLER and not callable(approvers):
             build_question("?", None, None, approvers, None)  # Checks them.
-        passed: Any = {
-            k: v for k, v in options.items() if k in ("concurrency", "attempts", "when_busy")
-        }
-        client.serve(self.handler, resumable=True, strict=False, keep_state=True, **passed)
+        passed: Any = {"strict": False} | {k: v for k, v in options.items() if k in _PASSED}
+        handler = self.handler
+        if passed["strict"]:
+            handler, passed["on_error"] = functools.partial(answer_or_hold, handler), "hold"
+        client.serve(handler, resumable=True, keep_state=True, **passed)
         client._server.shared.ordered = False  # An adapter names each of its operations.
         client._server.shared.first_read = self.cache.first_read
 

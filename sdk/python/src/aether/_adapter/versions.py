@@ -19,5 +19,13 @@ def require_version(package: str, lowest: str, below: str) -> None:
         )
 
 
+def minor_version(package: str) -> list[int]:
+    """Returns the first two numbers of a package's version, or none if it has no metadata."""
+    try:
+        return _numbers(importlib.metadata.version(package))[:2]
+    except importlib.metadata.PackageNotFoundError:
+        return []
+
+
 def _numbers(version: str) -> list[int]:
     return [int(number) for number in re.findall(r"\d+", version)[:3]]

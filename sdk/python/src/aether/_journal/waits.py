@@ -420,6 +420,8 @@ class Waits:
             spec.showing = showing.label
             if run.rehearsal and wait.text in run.rehearsal.unanswered:
                 self._skip_question(spec, showing)
+        elif wait and not run.ordered and run.rehearsal and wait.text in run.rehearsal.unanswered:
+            spec.timeout_ms = self._skip(spec.timeout_ms or _QUESTION_TIMEOUT_MS)
         # The parents above a call cannot pass a reply down to it while it is awake.
         may_wake = bool(spec.showing) and not run.has_parent
         if may_wake and run.work.holds_back():

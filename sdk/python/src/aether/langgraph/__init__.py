@@ -30,6 +30,7 @@ from .._connection.card import Card
 from ..errors import CallFailed, InvalidArgument
 from ._graph import answer, running
 from ._nodes import Nodes
+from ._streams import hook_models
 from ._toolserver import tools
 
 __all__ = ["Options", "run", "serve", "tool", "tools"]
@@ -48,6 +49,7 @@ def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> Non
 
 def _prepare(client: Client, graph: GraphSource, options: Options) -> Service:
     check_source(graph, options)
+    hook_models()
     cache = Cache("langgraph/")
     handler = functools.partial(answer, client, graph, options, cache)
     return Service(client, handler, cache, options, Options)

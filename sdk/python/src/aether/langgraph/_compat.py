@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from langchain_core.messages import BaseMessage
+from langchain_core.utils._merge import merge_lists
 from langgraph import channels, types
 from langgraph._internal._constants import (
     CONFIG_KEY_CHECKPOINTER,
@@ -28,6 +29,7 @@ __all__ = [
     "CONFIG_KEY_SEND",
     "MISSING",
     "DeltaChannel",
+    "merge_lists",
 ]
 
 if TYPE_CHECKING or hasattr(channels, "DeltaChannel"):

@@ -20,8 +20,9 @@ from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
 from ._compat import streaming_handler
+from ._fit import note_nodes, require_nodes, require_tools
 from ._forgotten import forgotten
-from ._input import intake_of, read_input
+from ._input import explain_message_type, intake_of, read_input
 from ._interrupts import Interrupts
 from ._messages import chat_of
 from ._nodes import NodeCall, Nodes
@@ -31,6 +32,7 @@ from ._reporter import Reporter
 from ._result import mark_earlier, write_result
 from ._review import Denials
 from ._runtime import default_context, runtime_config
+from ._shown import BINDS
 from ._speech import Speaker
 from ._store import Store
 from ._thread import CALL, with_whole_values
@@ -39,8 +41,6 @@ running = contextvars.ContextVar[Nodes | None]("nodes", default=None)
 
 _EARLIER = "earlier"
 """The record with the call's messages that precede its answer. Release 0.3.0 wrote none."""
-_WAITING = "waiting"
-"""The record with the `_next_nodes` at the call's last question."""
 _THREAD = "thread"
 
 
@@ -100,7 +100,7 @@ async def _run(
     own: RunnableConfig = {"callbacks": [denials, reporter], "metadata": {CALL: call.id}}
     config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
-    async def advance(value: Any) -> StateSnapshot:
+    async def run_graph(value: Any) -> None:
         stream: Any = graph.astream(
             value,
             merge_configs(config, {"callbacks": [streaming_handler()]}) if streams else config,
@@ -115,9 +115,21 @@ async def _run(
                     pass
         finally:
             await saver.stop(reporter.tools)
+
+    async def advance(value: Any) -> StateSnapshot:
+        try:
+            await run_graph(value)
+        except Exception as error:
+            if reporter.refused and saver.has_only_request():
+                await saver.memory.forget_turn()
+            if "input" not in options:
+                explain_message_type(graph, error)
+            raise
         return await graph.aget_state(thread, subgraphs=True)
 
-    if (state.metadata or {}).get(CALL) != call.id:
+    resumed = (state.metadata or {}).get(CALL) == call.id
+    if not resumed:
+        records.put(BINDS, options.get("strict") or None)
         if "input" in options:
             request = await resolve(options["input"], inner)
         else:
@@ -129,31 +141,24 @@ async def _run(
         earlier = of_other_calls + earlier
     questions = Questions(records, options, saver.flush)
     interrupts = Interrupts(questions, denials, old_call=earlier is None)
-    _require_nodes(state, records.get(_WAITING) or {})
+    if resumed:
+        require_nodes(saver, state)
+    must_show_again, passed = resumed and records.get(BINDS), None
     while state.tasks:
-        records.put(_WAITING, _next_nodes(state))
-        await _pass_breakpoint(graph, state, questions)
+        note_nodes(records, state)
+        if options.get("strict"):
+            require_tools(records, graph, state)
+        if state.config != passed:
+            await _pass_breakpoint(graph, state, questions)
+            passed = state.config
         replies = await interrupts.collect_replies(state, saver)
+        if must_show_again:  # The replies were read first, so that a denial stops its tool.
+            saver.forget_replies()
+            must_show_again, replies = False, {}
         await saver.flush()
         state = await advance(Command(resume=replies) if replies else None)
     output = _output(graph, state)
     return await write_result(call, output, earlier, forgotten(records), speaker.said(), options)
-
-
-def _next_nodes(state: StateSnapshot) -> dict[str, list[str]]:
-    """Returns the nodes that follow the checkpoints of a graph and of its subgraphs, by id."""
-    nodes = {state.config["configurable"].get("checkpoint_id", ""): [t.name for t in state.tasks]}
-    for task in state.tasks:
-        if isinstance(task.state, StateSnapshot):
-            nodes |= _next_nodes(task.state)
-    return nodes
-
-
-def _require_nodes(state: StateSnapshot, waiting: dict[str, list[str]]) -> None:
-    """LangGraph would skip a node that a deploy has removed, and leave its tool call open."""
-    for checkpoint, names in _next_nodes(state).items():
-        if removed := set(waiting.get(checkpoint, ())).difference(names):
-            raise Drop(f"the graph no longer has the node {min(removed)!r}, where the call waited")
 
 
 def _earlier(graph: Graph, state: StateSnapshot, request: object, known: list[str]) -> list[str]:

@@ -66,6 +66,15 @@ def as_declared(graph: Graph, message: BaseMessage) -> Any:
     return DictMessage(convert_to_openai_messages(message), message) if is_dict else message
 
 
+def explain_message_type(graph: Graph, error: Exception) -> None:
+    """Raises a clearer error if a node has read the request's message as a dict."""
+    converts = getattr(graph.channels.get("messages"), "operator", None) is add_messages
+    if not converts and isinstance(error, TypeError) and "HumanMessage" in str(error):
+        raise TypeError(
+            f"{error}; declare `messages` as list[dict], or build them with the option `input`"
+        ) from error
+
+
 def _plain_type(declared: Any) -> Any:
     while get_origin(declared) in (Annotated, Required, NotRequired, Union, UnionType):
         declared = get_args(declared)[0]

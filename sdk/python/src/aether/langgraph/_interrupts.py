@@ -16,7 +16,8 @@ from .._calls.question import MAX_ITEMS
 from ._compat import AnyInterrupt, response_schema
 from ._messages import last_tool_ids
 from ._review import CHOICES, Denials, allowed_by, read_decision
-from ._saver import Saver
+from ._shown import BINDS
+from ._thread import ThreadSaver
 
 _BEFORE_TOOLS = (".after_model", "post_model_hook")
 """End the names of the nodes that LangChain's agents run between a response and its tools."""
@@ -29,15 +30,25 @@ class Interrupts:
         self._questions = questions
         self._denials = denials
         self._old_call = old_call
+        self._replies: dict[str, Any] = {}
+        """Those of a strict call, by occasion. The journal gives each to a run only once."""
 
-    async def collect_replies(self, state: StateSnapshot, saver: Saver) -> dict[str, Any]:
+    async def collect_replies(self, state: StateSnapshot, saver: ThreadSaver) -> dict[str, Any]:
         """Asks about each pending interrupt, and returns the values that resume them, by id."""
         answered = saver.answered_interrupts()
-        pending = {
-            item.id: (dataclasses.replace(item, id=saver.unique_id(item.id)), values, node)
+        raised = {
+            item.id: (item, values, node)
             for item, values, node in _pending(state)
             if item.id not in answered
         }
+        binds = saver.memory.records.get(BINDS)
+        pending, replies = {}, {}
+        for key, (item, values, node) in raised.items():
+            occasion = await saver.shown.occasion_of(item) if binds else saver.unique_id(key)
+            if occasion in self._replies:
+                replies[key] = self._replies[occasion]
+            elif occasion:
+                pending[key] = dataclasses.replace(item, id=occasion), values, node
         for interrupt, values, node in pending.values():
             tool_ids = [tool_call["id"] for tool_call in _tool_calls(interrupt, values)]
             self._questions.open_tools.withhold(interrupt.id, tool_ids)
@@ -46,9 +57,10 @@ class Interrupts:
                 self._questions.open_tools.withhold(interrupt.id, others)
                 for tool_id in others:
                     self._questions.clear_tool(interrupt.id, tool_id)
-        replies = {
-            key: await self._reply(item, values) for key, (item, values, _) in pending.items()
-        }
+        for key, (item, values, _) in pending.items():
+            replies[key] = await self._reply(item, values)
+            if binds:
+                self._replies[item.id] = replies[key]
         self._questions.end_round()
         return replies
 
@@ -56,8 +68,9 @@ class Interrupts:
         data, tool_calls = jsonable(interrupt.value), _tool_calls(interrupt, values)
         match data:
             case {"tool_call": {"name": str()}}:
-                approval = Approval(tool_calls[0], _text_of(data), {} if self._old_call else data)
-                return await self._questions.approve(interrupt.id, approval, lambda r: r.text)
+                details = {} if self._old_call else data
+                approval = Approval(tool_calls[0], _text_of(data), details, caption=_caption(data))
+                return await self._questions.approve(interrupt.id, approval, lambda r, _: r.text)
             case {"action_requests": list(actions), "review_configs": list(configs)}:
                 return await self._review_all(interrupt.id, actions, configs, tool_calls)
         if tool_calls and not self._old_call:
@@ -72,8 +85,7 @@ class Interrupts:
         choices = data.get("choices") if isinstance(data, dict) else None
         labels = _labels(choices)
         shown = None if isinstance(data, str) else data
-        caption = "" if _text_of(data) else _text_of(data, ["prompt"])
-        reply = await self._questions.ask(interrupt.id, text, shown, labels, caption=caption)
+        reply = await self._questions.ask(interrupt.id, text, shown, labels, caption=_caption(data))
         if choices and labels:
             choice = choices[labels.index(reply.text)]
             if not isinstance(choice, str):
@@ -130,6 +142,11 @@ def _pending(state: StateSnapshot) -> Iterator[tuple[AnyInterrupt, Any, str]]:
 def _text_of(data: object, keys: Sequence[str] = ("question", "message", "text")) -> str:
     candidates = [data.get(key) for key in keys] if isinstance(data, dict) else [data]
     return next((text for text in candidates if isinstance(text, str)), "")
+
+
+def _caption(data: object) -> str:
+    """These texts are no part of a question's key, because earlier releases did not show them."""
+    return "" if _text_of(data) else _text_of(data, ["prompt", "description"])
 
 
 def _labels(choices: object) -> list[str] | None:

@@ -11,6 +11,7 @@ from pydantic import BaseModel
 
 from .._adapter.answer import SEPARATOR
 from .._adapter.content import Attachment
+from .._adapter.thinking import is_anthropic
 
 
 def human_message(parts: list[str | Attachment], message_id: str) -> HumanMessage:
@@ -49,6 +50,31 @@ def is_spoken(message: BaseMessage) -> bool:
     return by_assistant and bool(message.text) and not is_notice
 
 
+def without_thinking(item: Any) -> Any:
+    """Returns a copy without Anthropic's thinking blocks, or any other value as it is."""
+    fields = vars(item) if isinstance(item, BaseMessage) else item
+    if not isinstance(fields, dict) or not isinstance(fields.get("content"), list):
+        return item
+    metadata = fields.get("response_metadata") or {}
+    kinds = ["thinking", "redacted_thinking"]
+    if is_anthropic(*map(metadata.get, ("model_provider", "model_name", "model_id"))):
+        kinds += ["reasoning", "reasoning_content"]  # LangChain's standard form, and Bedrock's.
+    elif metadata.get("model_provider"):  # Gemini's blocks have the same type.
+        return item
+    content = [block for block in fields["content"] if _type_of(block) not in kinds]
+    if len(content) == len(fields["content"]):
+        return item
+    update = {"content": content}
+    return item | update if isinstance(item, dict) else item.model_copy(update=update)
+
+
+def _type_of(block: object) -> object:
+    match block:
+        case {"type": "non_standard", "value": {"type": kind}} | {"type": kind}:
+            return kind
+    return getattr(block, "type", None)
+
+
 def chat_of(value: Any) -> list[BaseMessage] | None:
     """Returns the messages of a graph's input or output, or None if it is no chat."""
     if isinstance(value, BaseMessage):
@@ -62,11 +88,15 @@ def chat_of(value: Any) -> list[BaseMessage] | None:
 
 
 def last_tool_ids(state: Any, key: str = "messages") -> list[str]:
-    """Returns the ids of the tool calls in the response with which a state's chat ends."""
+    return [use["id"] for use in last_tool_calls(state, key)]
+
+
+def last_tool_calls(state: Any, key: str = "messages") -> list[Any]:
+    """Returns the tool calls in the response with which a state's chat ends."""
     items = state.get(key) if isinstance(state, dict) else getattr(state, key, None)
     messages = map(as_message, reversed(items if isinstance(items, list) else []))
     response = next((m for m in messages if m and m.type != "tool"), None)
-    return [use["id"] for use in getattr(response, "tool_calls", ()) if use["id"]]
+    return [use for use in getattr(response, "tool_calls", ()) if use["id"]]
 
 
 def last_request(chat: Sequence[BaseMessage]) -> int:

@@ -83,6 +83,7 @@ class NodeSaver(ThreadSaver):
     ) -> None:
         if self._nodes.call.cancelled:
             return
+        self.shown.note_writes(task_id, writes)
         outcome = self._loop.create_future()
         self._ending[outcome] = namespace_of(config)
         try:

@@ -16,8 +16,9 @@ from langgraph.checkpoint.serde.types import RESUME
 from langgraph.config import get_config
 from langgraph.errors import GraphInterrupt
 
-from .._adapter.records import Records, digest
+from .._adapter.records import digest
 from ._compat import CONFIG_KEY_CHECKPOINTER, CONFIG_KEY_SEND, Scratchpad
+from ._nodes import task_id_of
 from ._thread import ThreadSaver
 
 _NODE = "(node)"
@@ -52,7 +53,7 @@ def _enter(
         # The method of a subclass calls that of its base, or a tool runs another ToolNode.
         return None if counter.tool_id == use["id"] else counter.replies.claim(use, batch)
     if not isinstance(counter, _Replies):
-        counter = _Replies(loop, saver.memory.records, config, scratchpad)
+        counter = _Replies(loop, saver, config, scratchpad)
         scratchpad.set_counter(counter)
     return counter.claim(use, batch)
 
@@ -76,9 +77,11 @@ class _Replies:
     """Those of one run of a node. It is the counter of the interrupts outside the node's tools."""
 
     def __init__(
-        self, loop: asyncio.AbstractEventLoop, records: Records, config: Any, pad: Scratchpad
+        self, loop: asyncio.AbstractEventLoop, saver: ThreadSaver, config: Any, pad: Scratchpad
     ) -> None:
         self.count = len(pad.replies)
+        self._shown, self._task = saver.shown, task_id_of(config["metadata"])
+        records = saver.memory.records
         self._loop, self._records, self._scratchpad = loop, records, pad
         self._node = digest(config["metadata"]["langgraph_checkpoint_ns"])
         self._send = config["configurable"][CONFIG_KEY_SEND]
@@ -183,6 +186,7 @@ class _Replies:
         if asker == self._stored:
             return
         self._stored, askers = asker, [*self._askers, asker]
+        self._shown.askers[self._task] = asker, self._actions.get(asker, "")
         actions = {name: self._actions[name] for name in askers if name in self._actions}
         self._loop.call_soon_threadsafe(self._records.put, f"askers of {self._node}", askers)
         self._loop.call_soon_threadsafe(self._records.put, f"actions of {self._node}", actions)

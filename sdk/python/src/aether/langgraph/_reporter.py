@@ -17,6 +17,7 @@ from langgraph.constants import START, TAG_NOSTREAM
 from langgraph.errors import ParentCommand
 
 from .._adapter.hints import hint
+from .._adapter.modelerrors import is_refusal
 from .._adapter.records import digest
 from .._adapter.serving import excerpt, jsonable
 from .._calls.event import JSON
@@ -76,12 +77,14 @@ class Reporter(BaseCallbackHandler):
         saver: NodeSaver,
     ) -> None:
         self.loop = asyncio.get_running_loop()
+        self.refused = False
+        """A provider has rejected the content of the last model request."""
         self._nodes = nodes
         self._answering = answering
         self._runs: dict[UUID | None, _Run] = {}
         self._speaker = speaker
         self._saver = saver
-        self.tools = ToolWatch(graph, self._finish_tool, saver.progress.take_output)
+        self.tools = ToolWatch(graph, self._finish_tool, self._earlier_output)
         self._stored = _by_identity(state)
         self._internal: set[str] = set()
         """The digests of the texts that got no preview. They appear only if the result has them."""
@@ -141,6 +144,10 @@ class Reporter(BaseCallbackHandler):
         ):
             self._nodes.write(own.node, lambda: self._saver.note_finished_tool(output.tool_call_id))
 
+    def _earlier_output(self, task: str, tool_id: str, replies: int) -> object:
+        self._saver.shown.skippable_tools.add(tool_id)
+        return self._saver.progress.take_output(task, tool_id, replies)
+
     @_in_loop
     def _finish_tool(self, tool: FinishedTool) -> None:
         self._saver.keep_finished_tool(tool)
@@ -171,7 +178,15 @@ class Reporter(BaseCallbackHandler):
             self._say(own, piece)
 
     @_in_loop
+    def withdraw_preview(self, run_id: UUID) -> None:
+        """Precedes the second try of a model request."""
+        if own := self._runs.get(run_id):
+            _end_speech(own, None)
+            own.speech, own.streamed = None, False
+
+    @_in_loop
     def on_llm_end(self, response: LLMResult, **run: Any) -> None:
+        self.refused = False
         if not (own := self._runs.pop(run["run_id"], None)):
             return
         first = next((g for generations in response.generations for g in generations), None)
@@ -192,6 +207,7 @@ class Reporter(BaseCallbackHandler):
 
     @_in_loop
     def on_llm_error(self, error: BaseException, **run: Any) -> None:
+        self.refused = is_refusal(error)
         if own := self._runs.pop(run["run_id"], None):
             # A node that stops reading a stream may still use its beginning.
             _end_speech(own, None if isinstance(error, Exception) else _ABANDONED)

@@ -7,7 +7,7 @@ from typing import Annotated, Any, Literal
 from langchain_core.callbacks import BaseCallbackHandler
 from pydantic import BaseModel, Field, TypeAdapter
 
-from .._adapter.questions import APPROVE, DENY, decision_of
+from .._adapter.questions import APPROVE, DENY, USER, decision_of, denial_text
 from .._adapter.records import Records, digest
 from .._adapter.serving import jsonable
 from .._calls.question import Reply
@@ -46,7 +46,9 @@ _decisions = TypeAdapter[Any](
 )
 
 
-def read_decision(tool_call: dict[str, Any], allowed: Sequence[str], reply: Reply) -> Any:
+def read_decision(
+    tool_call: dict[str, Any], allowed: Sequence[str], reply: Reply, replier: str
+) -> Any:
     """Returns the allowed decision that does what a reply says."""
     if decision := decision_of(reply):
         _decisions.validate_python(decision)
@@ -56,9 +58,10 @@ def read_decision(tool_call: dict[str, Any], allowed: Sequence[str], reply: Repl
         unchanged = {"name": tool_call["name"], "args": tool_call["arguments"]}
         candidates = [{"type": "approve"}, {"type": "edit", "edited_action": unchanged}]
     else:
+        note = reply.note if replier == USER else reply.note and denial_text(reply.note, replier)
         candidates = [
-            {"type": "reject", "message": reply.note} if reply.note else {"type": "reject"},
-            {"type": "respond", "message": reply.note or "The user denied the tool call."},
+            {"type": "reject", "message": note} if note else {"type": "reject"},
+            {"type": "respond", "message": note or f"The {replier} denied the tool call."},
         ]
     for candidate in candidates:
         if candidate["type"] in allowed:

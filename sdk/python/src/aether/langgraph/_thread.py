@@ -13,6 +13,7 @@ from langgraph.checkpoint.base import (
     CheckpointTuple,
     empty_checkpoint,
 )
+from langgraph.checkpoint.serde.types import TASKS
 
 from .._adapter.chat import Chat
 from .._adapter.memory import Memory
@@ -24,6 +25,7 @@ from ._input import as_declared
 from ._messages import as_message, human_message, is_spoken
 from ._options import Graph, find_subgraph
 from ._saver import CHECKPOINTS, DELTA_COUNTERS, WRITES, Saver, has_memory, namespace_of
+from ._shown import Shown
 from ._subgraphs import OF_SUBGRAPH, TRIGGERS, Subgraphs, take_input_unless_begun
 from ._unfinished import Progress
 from ._values import id_of
@@ -35,6 +37,7 @@ CALL = "aether_call"
 _CHANNEL, _STEP = "channel ", "step"
 
 _CHECKPOINT_FORMAT = 4
+_EDGE = "branch:to:"
 
 
 def with_whole_values(graph: Graph) -> Graph:
@@ -61,6 +64,7 @@ class ThreadSaver(Saver):
         self._channels = graph.channels
         self.thread = thread
         self.progress = Progress(graph, memory.records, self._values)
+        self.shown = Shown(memory.records)
         self._subgraphs = Subgraphs(memory, self._values, self.progress)
         self._untouched: list[Chat] = []
         self._state: dict[str, Any] = {}
@@ -75,6 +79,10 @@ class ThreadSaver(Saver):
         values = self.memory.values()
         if old_records:
             values |= await self._adopt(old_records, steps)
+        checkpoints = self._records.names(CHECKPOINTS)
+        if checkpoints and any(self._chat(n).prefix_changed for n in self.memory.chat_names()):
+            for name in (*checkpoints, *self._records.names(WRITES)):
+                self._records.put(name, self._values.strip_thinking(self._records.get(name)))
         own = await self.aget_tuple(self.thread)
         if own is None:
             await self._begin(values, intake)
@@ -108,6 +116,18 @@ class ThreadSaver(Saver):
             return []
         messages: list[Any] = self._state["messages"]
         return messages[: len(messages) - len(self._turns["messages"])]
+
+    def removed_nodes(self) -> set[str]:
+        """Returns the nodes that the graph's last checkpoint starts, and that it no longer has."""
+        names = {key.removeprefix(_EDGE) for key in self._state if key.startswith(_EDGE)}
+        names |= {send.node for send in self._state.get(TASKS, ())}
+        return names - self._graph.nodes.keys()
+
+    def has_only_request(self) -> bool:
+        """Whether the call's turn has no response and no result of a tool."""
+        turns = self.progress.close("", self._turns).values()
+        messages = (as_message(item) for turn in turns for item in turn)
+        return all(message and message.type in ("human", "system") for message in messages)
 
     def remember_progress(self) -> None:
         # A graph that takes JSON may get its first messages from a subgraph.

@@ -47,7 +47,9 @@ class ToolWatch:
         """The ids of the unfinished tool calls, by the namespace of their node."""
         _watch.set(self)
         hook_tool_classes(_begin_batch, _surround_tool)
-        for name, tools in _tool_nodes(graph):
+        for name, tools in tool_nodes(graph):
+            if type(tools) is not ToolNode:  # A subclass may change the results.
+                continue
             if not hasattr(tools, _NAMES):
                 setattr(tools, _NAMES, _observe(tools))
             getattr(tools, _NAMES).add(name)
@@ -105,16 +107,16 @@ def _surround_tool(use: Any, input_type: str, runtime: Any) -> Iterator[Callable
         yield lambda output: output
 
 
-def _tool_nodes(graph: Graph) -> Iterator[tuple[str, ToolNode]]:
+def tool_nodes(graph: Graph) -> Iterator[tuple[str, ToolNode]]:
     for name, node in graph.nodes.items():
         bound = node.bound
         while isinstance(bound, RunnableBinding | RunnableWithFallbacks):
             bound = bound.bound if isinstance(bound, RunnableBinding) else bound.runnable
-        if type(bound) is ToolNode:  # A subclass may change the results.
+        if isinstance(bound, ToolNode):
             yield name, bound
         for inner in node.subgraphs:
             if isinstance(inner, Pregel):
-                yield from _tool_nodes(inner)
+                yield from tool_nodes(inner)
 
 
 def _observe(tools: ToolNode) -> set[str]:

@@ -19,6 +19,7 @@ from .._adapter.opentools import OpenTools
 from .._adapter.records import Records, digest
 from ._compat import MISSING, DeltaChannel
 from ._options import Graph, find_subgraph
+from ._shown import BINDS
 from ._turn import Turn
 from ._values import Values, id_of
 
@@ -100,7 +101,8 @@ class Progress:
             return
         encoded = [[channel, self._values.encode(value)] for channel, value in tool.writes]
         name = _TOOL + digest(task, tool.id)
-        if name in self._tools and self._tools[name].get("replies") != tool.replies:
+        after_reply = name in self._tools and self._tools[name].get("replies") != tool.replies
+        if after_reply and not self._records.get(BINDS):
             remedy = "ask in an earlier node, or start each tool call with its own Send"
             hint(self._records.call, f"a finished tool has run again with its ToolNode; {remedy}")
         self._tools[name] = {"task": task, "writes": encoded, "replies": tool.replies}
@@ -108,8 +110,11 @@ class Progress:
         self._records.put(name, self._tools[name])
 
     def take_output(self, task: str, tool_id: str, replies: int) -> Any:
-        """Returns a tool's output of an earlier turn, unless its node has got a reply since."""
-        tool = self._earlier_tools.pop(_TOOL + digest(task, tool_id), {})
+        """Returns a tool's output of an earlier run. Only a strict call keeps it after a reply."""
+        name = _TOOL + digest(task, tool_id)
+        if self._records.get(BINDS) and name in self._tools:  # Its node runs more often.
+            return self._values.decode(self._tools[name]["output"])
+        tool = self._earlier_tools.pop(name, {})
         return self._values.decode(tool["output"]) if tool.get("replies") == replies else None
 
     def forget_tools(self, namespace: str) -> None:

@@ -10,6 +10,7 @@ from .._adapter.chat import Format
 from .._adapter.opentools import WHILE_OPEN
 from ._compat import has_timeout
 from ._dictmessage import DictMessage, restored
+from ._messages import without_thinking
 
 _MAX_DEPTH = 3
 _SCALARS = (int, float, bool, type(None))
@@ -20,7 +21,9 @@ class Values:
 
     def __init__(self, serde: SerializerProtocol) -> None:
         self.serde = serde
-        self.messages = Format(self.serialize, self.decode, id_of, self._while_open)
+        self.messages = Format(
+            self.serialize, self.decode, id_of, self._while_open, without_thinking
+        )
 
     def encode(self, value: Any, depth: int = _MAX_DEPTH) -> Any:
         if depth and type(value) is list and value and not isinstance(value[0], _SCALARS):
@@ -51,6 +54,19 @@ class Values:
     def serialize(self, value: Any) -> bytes:
         kind, data = self.serde.dumps_typed(value.stored() if type(value) is DictMessage else value)
         return b"%s\0%s" % (kind.encode(), data)
+
+    def strip_thinking(self, encoded: Any) -> Any:
+        """Removes Anthropic's thinking blocks from all messages in a record."""
+        match encoded:
+            case bytes():
+                return self.messages.strip_thinking(encoded)
+            case [str(), bytes()]:  # The form of release 0.3.0.
+                return encoded
+            case list():
+                return [self.strip_thinking(item) for item in encoded]
+            case dict():
+                return {key: self.strip_thinking(item) for key, item in encoded.items()}
+        return encoded
 
     def _while_open(self, data: bytes) -> bytes:
         match message := self.decode(data):

@@ -4,9 +4,7 @@ The conversation is the agent's session. Each model request, tool, guardrail and
 step, so any replica continues a call without repeating a finished one.
 """
 
-import contextlib
 import functools
-from collections.abc import AsyncIterator
 from typing import Any, Unpack
 
 from .._adapter.versions import require_version
@@ -23,8 +21,11 @@ from .._adapter.segments import Cache
 from .._adapter.serving import Service, run_until_stopped
 from .._client import Client
 from .._connection.card import Card
+from ._compat import warn_if_untested
+from ._context import with_warning
 from ._nested import intercept_runs
-from ._options import Options, check, reachable
+from ._options import Options, check
+from ._servers import connected_servers
 from ._tools import child_tool
 from ._toolserver import tools
 from ._turn import answer
@@ -35,11 +36,11 @@ __all__ = ["Options", "run", "serve", "tool", "tools"]
 def run(agent: Agent[Any], *, card: Card | None = None, **options: Unpack[Options]) -> None:
     """Connects with the environment's address, identity and token, and serves until SIGTERM.
 
-    It also connects the MCP servers of the agents.
+    It also connects the MCP servers of the agents, and reconnects one that has restarted.
     """
     check(agent, options)
     card = card or Card(description=agent.handoff_description or "")
-    servers = functools.partial(_connected_servers, agent)
+    servers = functools.partial(connected_servers, agent)
     run_until_stopped(lambda client: serve(client, agent, **options), card, servers)
 
 
@@ -63,19 +64,10 @@ def tool(
 
 def _prepare(client: Client, agent: Agent[Any], options: Options) -> Service:
     check(agent, options)
+    warn_if_untested()
     intercept_runs()
     cache = Cache("openai_agents/")
     options = {"run_config": RunConfig(), **options}  # The calls share its model client.
+    options["context"] = with_warning(options.get("context"))
     handler = functools.partial(answer, agent, options, cache)
     return Service(client, handler, cache, options, Options)
-
-
-@contextlib.asynccontextmanager
-async def _connected_servers(agent: Agent[Any]) -> AsyncIterator[None]:
-    agents = reachable(agent, through_tools=True)
-    servers: dict[int, Any] = {id(server): server for each in agents for server in each.mcp_servers}
-    async with contextlib.AsyncExitStack() as stack:
-        for server in servers.values():
-            await server.connect()
-            stack.push_async_callback(server.cleanup)
-        yield

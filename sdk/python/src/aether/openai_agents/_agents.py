@@ -6,9 +6,11 @@ from typing import Any
 
 from agents import Agent, RunConfig
 
-from .._messages.message import Drop
-from ._compat import Proxy, target_of
+from .._adapter.holds import Misfit
+from .._adapter.proxy import Proxy
+from ._compat import target_of
 from ._guardrails import durable_guardrails
+from ._hooks import durable_hooks
 from ._models import durable_model, durable_provider
 from ._options import check_agent, check_config
 from ._steps import Run, awaited, durable
@@ -34,6 +36,7 @@ def durable_agent(run: Run, agent: Agent[Any]) -> Any:
 
     copied.get_all_tools = get_all_tools
     copied.model = agent.model
+    copied.hooks = durable_hooks(run, agent.hooks)
     copied.tools = [_with_stored_switch(tool, tool.name) for tool in agent.tools]
     copied.handoffs = [_durable_handoff(run, handoff) for handoff in agent.handoffs]
     durable_guardrails(copied)
@@ -79,7 +82,9 @@ def _durable_handoff(owner: Run, handoff: Any) -> Any:
         first = await run.journal.step(name, perform)
         with run.journal.failing_turn():
             if not fixed and first != target.name:
-                raise Drop(f"{handoff.tool_name} first selected {first!r}, and now {target.name!r}")
+                raise Misfit(
+                    f"{handoff.tool_name} first selected {first!r}, and now {target.name!r}"
+                )
             return durable_agent(run, target)
 
     copied = copy.copy(_with_stored_switch(handoff, handoff.tool_name))

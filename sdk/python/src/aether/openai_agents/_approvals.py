@@ -1,15 +1,16 @@
 """Turns the interruptions of a run into questions."""
 
+import copy
 from typing import Any
 
 from agents import FunctionTool
 
-from .._adapter.questions import APPROVE, Approval, Questions
+from .._adapter.questions import APPROVE, USER, Approval, Questions, denial_text
 from .._adapter.serving import jsonable
 from .._calls.question import Reply
 from ._compat import REJECTS_WITH_MESSAGE
 from ._history import describe
-from ._steps import Journal, Run, awaited
+from ._steps import Journal, Run, awaited, durable
 
 _ASKED, _DECISION = "questions about ", "decision of "
 
@@ -31,6 +32,24 @@ def keep_questions(run: Run, tool: FunctionTool) -> None:
         return await awaited(rule(context, arguments, tool_id)) if callable(rule) else rule
 
     tool.needs_approval = rule is True or needs_approval
+
+
+def with_stored_decisions(tool: Any) -> Any:
+    """Makes the `on_approval_request` of a hosted tool a step, so a replay decides the same."""
+    rule = getattr(tool, "on_approval_request", None)
+    if rule is None:
+        return tool
+
+    async def decide_once(run: Run, request: Any) -> Any:
+        async def perform() -> Any:
+            return jsonable(await awaited(rule(request)))
+
+        key = run.key(f"approval of {request.data.name}", request.data.id)
+        return await run.journal.step(run.next_name(key), perform)
+
+    copied = copy.copy(tool)
+    copied.on_approval_request = durable(rule, decide_once)
+    return copied
 
 
 async def decide(journal: Journal, questions: Questions, result: Any) -> Any:
@@ -57,7 +76,7 @@ async def decide(journal: Journal, questions: Questions, result: Any) -> Any:
         if decision["approved"]:
             state.approve(item)
         elif decision["note"] and REJECTS_WITH_MESSAGE:
-            message = f"The tool call was denied. The user said: {decision['note']}"
+            message = denial_text(decision["note"], decision.get("replier", USER))
             state.reject(item, rejection_message=message)
         else:
             state.reject(item)
@@ -76,5 +95,5 @@ async def _ask(journal: Journal, questions: Questions, uses: dict[str, Any]) -> 
     await questions.flush()
 
 
-def _read(reply: Reply) -> dict[str, Any]:
-    return {"approved": reply.text == APPROVE, "note": reply.note}
+def _read(reply: Reply, replier: str) -> dict[str, Any]:
+    return {"approved": reply.text == APPROVE, "note": reply.note, "replier": replier}

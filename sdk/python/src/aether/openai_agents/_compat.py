@@ -1,6 +1,7 @@
 """The private names of the OpenAI Agents SDK, and the differences between its versions."""
 
 import inspect
+import logging
 import sys
 from collections.abc import Callable
 from typing import Any, cast
@@ -8,6 +9,16 @@ from typing import Any, cast
 import agents
 import agents.run
 import agents.tool
+
+from .._adapter.proxy import Proxy
+from .._adapter.versions import minor_version
+from ..errors import InvalidArgument
+
+log = logging.getLogger("aether")
+
+_TESTED = [0, 30]
+_REMEDY = "upgrade aether-gateway, or install 'openai-agents=={}.{}.*'".format(*_TESTED)
+HANDLES_ERRORS = "error_handlers" in inspect.signature(agents.Runner.run).parameters
 
 _HOSTED = (
     "FileSearch",
@@ -26,26 +37,40 @@ REJECTS_WITH_MESSAGE = (
 )
 
 
-class Proxy:
-    """Replaces some methods of an object. The framework still finds its class and private hooks."""
-
-    def __init__(self, original: Any, **methods: Any) -> None:
-        vars(self).update(methods, _original=original)
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(object.__getattribute__(self, "_original"), name)
-
-    @property  # type: ignore[misc]
-    def __class__(self) -> Any:
-        return self._original.__class__
-
-
 class _Invoker(Proxy):
     def __call__(self, context: Any, arguments: str) -> Any:
         return self._replacement(context, arguments)
 
     def __agents_bind_function_tool__(self, _: object) -> "_Invoker":
         return self
+
+
+def warn_if_untested() -> None:
+    if minor_version("openai-agents") > _TESTED:
+        log.warning("this openai-agents is newer than the adapter was tested with; %s", _REMEDY)
+
+
+def require_private_names() -> None:
+    """The functions below take a missing name for an old version, which is wrong in a new one."""
+    if minor_version("openai-agents") < _TESTED:
+        return
+    agent = agents.Agent[None]("probe")
+    tool = agent.as_tool("probe", "")
+    for owner, name in (
+        (agent, "get_all_tools"),
+        (tool, "_agent_instance"),
+        (tool, "timeout_seconds"),
+        (tool.on_invoke_tool, "__agents_bind_function_tool__"),
+        (agents.handoff(agent), "_agent_ref"),
+        (agents.ItemHelpers, "_convert_tool_output"),
+        (agents.Model, "with_turn_decision"),
+        (agents.run, "get_default_agent_runner"),
+        (agents.run, "set_default_agent_runner"),
+        (agents.tool, "invoke_function_tool"),
+        (sys.modules.get("agents.agent_tool_state"), "drop_agent_tool_run_result"),
+    ):
+        if not hasattr(owner, name):
+            raise InvalidArgument(f"the adapter needs `{name}` of openai-agents; {_REMEDY}")
 
 
 def wrap_runner(wrapper: type[Proxy]) -> None:

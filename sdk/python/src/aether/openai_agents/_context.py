@@ -5,14 +5,19 @@ A field that the run never changes is not stored, so it may hold a secret or a c
 
 import copy
 import dataclasses
+import logging
 from typing import Any
 
 from .._adapter.deps import plain_data
 from .._adapter.hints import hint
+from .._adapter.holds import Misfit
 from .._adapter.memory import Memory
+from .._adapter.serving import resolve
 from .._adapter.typed import decode_typed, encode_exactly
 from .._messages.message import Drop
-from .._worker.call import CallFields
+from .._worker.call import Call, CallFields
+
+log = logging.getLogger("aether")
 
 _KEPT, _START, _AFTER = "context", "context at the start", "context after "
 _WHOLE = ""
@@ -105,9 +110,38 @@ class Context:
             try:
                 _set_field(self.value, name, decode_typed(stored))
             except LookupError:
-                raise Drop(
+                raise Misfit(
                     f"the stored field {name!r} of `context` no longer fits its class"
                 ) from None
+
+
+def describe_objects(context: Any) -> str:
+    """Names the fields that are not plain data. Returns "" if there are none."""
+    fields = _fields_of(context).items()
+    names = [repr(n) if n else "its items" for n, value in fields if not encode_exactly(value)]
+    return f"`context` has more than plain data in {', '.join(names)}" if names else ""
+
+
+def with_warning(option: Any) -> Any:
+    """Warns of the objects in a context at once, or for a function at its first call."""
+    checked = False
+
+    def warn(context: Any, consequence: str) -> None:
+        nonlocal checked
+        if not checked and (objects := describe_objects(context)):
+            remedy = "that suits a client, but data needs a dataclass or a Pydantic model"
+            log.warning("%s, %s; %s", objects, consequence, remedy)
+        checked = True
+
+    async def build(call: Call) -> Any:
+        context = await resolve(option, call)
+        warn(context, "whose changes are lost at a question or a crash")
+        return context
+
+    if callable(option):
+        return build
+    warn(option, "which all users share")
+    return option
 
 
 def copy_of(context: Any) -> Any:

@@ -5,10 +5,15 @@ from typing import Any
 
 import agents
 
+from .._adapter.hints import hint
 from .._adapter.serving import jsonable
 from ._steps import Run, awaited, durable
 
 _KINDS = ("input", "output", "tool_input", "tool_output")
+_GETS_LIST = (
+    "an input guardrail gets a list of items and not a text, because the request has files or "
+    "earlier messages; make sure that it checks both forms"
+)
 
 
 def durable_guardrails(owner: object) -> None:
@@ -26,6 +31,8 @@ def _durable(kind: str, guardrail: Any) -> Any:
     async def check(run: Run, *args: Any) -> Any:
         subject = args[0].context.tool_call_id if of_tool else ""
         verdict = None
+        if kind == "input" and isinstance(args[-1], list):
+            hint(run.journal.call, _GETS_LIST)
 
         async def perform() -> Any:
             nonlocal verdict

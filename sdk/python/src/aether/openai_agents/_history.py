@@ -1,6 +1,7 @@
 """An agent's items in the memory of its conversation."""
 
 import base64
+import itertools
 import json
 from typing import Any
 
@@ -11,15 +12,32 @@ from .._adapter.opentools import OpenTools
 from .._adapter.records import SHARED
 from .._adapter.request import CONTENT
 from .._adapter.serving import jsonable
+from .._adapter.thinking import is_anthropic, outdated_steps
 from .._adapter.unstored import Intake, unstored_messages
 
 Item = dict[str, Any]
+
+
+def without_thinking(item: Item) -> Item:
+    """Empties a reasoning item from which the framework would rebuild Anthropic's blocks."""
+    if item.get("type") != "reasoning":
+        return item
+    origin = dict(item.get("provider_data") or {})
+    # Older versions name no model, but give only the items of other providers this id.
+    is_unnamed = "model" not in origin and item.get("id") == "__fake_id__"
+    if not is_unnamed and not is_anthropic(origin.get("model")):
+        return item
+    origin.pop("thinking_blocks", None)
+    kept: Item = {key: item[key] for key in ("id", "summary", "type") if key in item}
+    return kept | {"provider_data": origin} if origin else kept
+
 
 _FORMAT = Format(
     encode=lambda item: json.dumps(item, ensure_ascii=False, default=jsonable).encode(
         errors="surrogatepass"
     ),
     decode=json.loads,
+    without_thinking=without_thinking,
 )
 _ROUNDS, _RESULT = "rounds", "result of "
 _OUTPUT = "function_call_output"
@@ -37,17 +55,24 @@ class History:
         self._chat = memory.chat("items", _FORMAT)
         self._memory = memory
         self._request: list[Item] = []
+        self.outdated = outdated_steps(self.records, prefix_changed=self._chat.prefix_changed)
+        if self._chat.prefix_changed and (rounds := self.records.get(_ROUNDS)):
+            self.records.put(_ROUNDS, [_FORMAT.strip_thinking(item) for item in rounds])
 
     async def add_unstored(self, intake: Intake) -> None:
         for found in await unstored_messages(self._memory, self._chat, said, intake):
             role = "assistant" if found.by_agent else "user"
             self._chat.append({"role": role, "content": content_of(found.parts)}, found.request_of)
 
-    def begin(self, request: str | list[Item]) -> Any:
-        """Returns the input of the run."""
+    def begin(self, request: str | list[Item], limit: int | None) -> Any:
+        """Returns the input of the run, with the last whole turns that fit into `limit` items."""
         is_text = isinstance(request, str)
         self._request = jsonable([{"content": request, "role": "user"}] if is_text else request)
         earlier = self._chat.earlier()
+        if limit is not None and len(earlier) > limit:
+            last = earlier[len(earlier) - limit :]
+            turns = itertools.dropwhile(lambda item: item.get("role") != "user", last)
+            earlier = [without_thinking(item) for item in turns]
         return [*earlier, *self._request] if earlier else request
 
     async def admit(self) -> None:
@@ -55,6 +80,12 @@ class History:
         if self.records.get(_ROUNDS) is None:
             self.records.put(_ROUNDS, [])
             await self.flush()
+
+    async def forget_request(self) -> None:
+        """Follows a refusal by the model. A turn that has called a tool stays."""
+        if not self.records.get(_ROUNDS):
+            self.records.put(_ROUNDS, None)
+            await self._memory.forget_turn()
 
     def add_round(self, items: list[Item]) -> None:
         """Takes a response whose tools have not run."""

@@ -5,13 +5,17 @@ import functools
 from collections.abc import AsyncGenerator, AsyncIterator
 from typing import Any
 
-from agents import Model, ModelBehaviorError, ModelResponse, Usage
+from agents import FunctionTool, Model, ModelResponse, Usage
 from openai.types.responses import Response, ResponseCompletedEvent
 
 from .._adapter.hints import hint
+from .._adapter.modelerrors import BrokenStream, breaks_stream, log_repeat, require_whole_arguments
+from .._adapter.proxy import Proxy
 from .._adapter.serving import jsonable
-from ._compat import Proxy, decisions_of
-from ._history import tool_calls
+from .._adapter.toolfit import require_fit
+from ._approvals import tool_key
+from ._compat import decisions_of
+from ._history import describe, said, tool_calls, without_thinking
 from ._steps import Run, durable
 
 _PARAMETERS = (
@@ -85,11 +89,30 @@ class _Request:
         stored = await run.journal.step(name, functools.partial(self._perform, streams))
         run.round += 1
         run.tool_calls = tool_calls(stored["output"])
+        if run.journal.strict:
+            self._require_tools(name)
+        if reporter and name in run.journal.history.outdated:
+            stored["output"] = [without_thinking(item) for item in stored["output"]]
         if reporter:
             reporter.previews.add(name, stored["preview"])
             handoffs = self._named["handoffs"]
             reporter.begin_round(stored["output"], handoffs, structured=self._structured)
         return stored
+
+    def _schemas(self, name: str) -> list[dict[str, Any]]:
+        """Returns the parameters of the tools and handoffs with a name."""
+        tools = (tool for tool in self._named["tools"] if isinstance(tool, FunctionTool))
+        handoffs = [h.input_json_schema for h in self._named["handoffs"] if h.tool_name == name]
+        return [tool.params_json_schema for tool in tools if tool.name == name] + handoffs
+
+    def _require_tools(self, step: str) -> None:
+        run = self._run
+        for use in run.tool_calls:
+            schemas = self._schemas(use["name"])
+            if run.has_finished(tool_key(run, use["name"], use["call_id"], use["arguments"])):
+                schemas = [{} for _ in schemas]  # Its replay needs only the name.
+            with run.journal.failing_turn():
+                require_fit(run.journal.records, step, describe(use), schemas)
 
     def _name(self) -> str:
         """The framework may retry a request. A replay skips the tries that have failed."""
@@ -102,7 +125,7 @@ class _Request:
     async def _perform(self, streams: bool) -> dict[str, Any]:
         call, reporter = self._run.journal.call, self._run.reporter
         if streams:
-            response = await self._stream()
+            response = await self._stream_or_repeat()
         else:
             response = await self._model.get_response(*self._args, **self._kwargs)
         self.response, usage = response, response.usage
@@ -122,6 +145,22 @@ class _Request:
             "preview": reporter.previews.written() if reporter else "",
         }
 
+    async def _stream_or_repeat(self) -> ModelResponse:
+        try:
+            return await self._stream()
+        except Exception as error:
+            if not breaks_stream(error):
+                raise
+            log_repeat(error)
+        self.events, reporter = [], self._run.reporter
+        if reporter:
+            await reporter.previews.withdraw()
+        response = await self._model.get_response(*self._args, **self._kwargs)
+        if reporter:
+            text = "".join(map(said, jsonable(response.to_input_items())))
+            await reporter.write_text(text, structured=self._structured)
+        return response
+
     async def _stream(self) -> ModelResponse:
         events = self._model.stream_response(*self._args, **self._kwargs)
         try:
@@ -134,10 +173,13 @@ class _Request:
                 await events.aclose()
         end = next((e for e in reversed(self.events) if e.type == "response.completed"), None)
         if end is None:
-            last = self.events[-1].type if self.events else "no event"
-            raise ModelBehaviorError(f"the model's stream has ended with {last}")
+            raise BrokenStream
         done = [event.item for event in self.events if event.type == "response.output_item.done"]
         end.response.output = end.response.output or done
+        for use in end.response.output:
+            if use.type == "function_call":
+                has_parameters = any(schema.get("properties") for schema in self._schemas(use.name))
+                require_whole_arguments(use.arguments, may_be_empty=not has_parameters)
         return _convert(end.response, decisions_of(end))
 
 

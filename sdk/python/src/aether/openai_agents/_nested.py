@@ -5,10 +5,12 @@ from typing import Any
 
 from agents import RunConfig
 
+from .._adapter.proxy import Proxy
 from .._journal.scope import current_step
 from .._messages.message import Drop
 from ._agents import durable_agent, durable_config
-from ._compat import Proxy, wrap_runner
+from ._compat import wrap_runner
+from ._hooks import durable_hooks
 from ._steps import Run, entering, running
 
 
@@ -57,4 +59,5 @@ def _prepare(run: Run, agent: Any, options: dict[str, Any]) -> tuple[Any, dict[s
                 "run that agent inside a function tool"
             )
         config = durable_config(options.get("run_config") or RunConfig())
-        return durable_agent(run, agent), options | {"run_config": config}
+        hooks = durable_hooks(run, options.get("hooks"))
+        return durable_agent(run, agent), options | {"run_config": config, "hooks": hooks}

@@ -1,6 +1,6 @@
 """The adapter's options, and what it refuses."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from agents import Agent, FunctionTool, RunConfig, RunHooks
@@ -8,6 +8,7 @@ from agents import Agent, FunctionTool, RunConfig, RunHooks
 from .._adapter.serving import AdapterOptions
 from ..errors import InvalidArgument
 from . import _compat
+from ._context import describe_objects
 
 
 class Options(AdapterOptions, total=False):
@@ -25,11 +26,21 @@ class Options(AdapterOptions, total=False):
     """As in `Runner.run`, like the next options. Each may also be a function of the call."""
     hooks: RunHooks[Any] | Callable[..., Any]
     max_turns: int | Callable[..., Any] | None
+    error_handlers: Mapping[str, Any] | Callable[..., Any]
 
 
 def check(agent: Agent[Any], options: Options) -> None:
     if not isinstance(agent, Agent):
         raise InvalidArgument(f"expected an agents.Agent, not a {type(agent).__name__}")
+    _compat.require_private_names()
+    if "error_handlers" in options and not _compat.HANDLES_ERRORS:
+        raise InvalidArgument("error_handlers needs a newer openai-agents")
+    context = options.get("context")
+    if options.get("strict") and not callable(context) and (objects := describe_objects(context)):
+        raise InvalidArgument(
+            f"{objects}, which all users would share; use a dataclass or a Pydantic model for "
+            "data, and pass a function as `context` if it holds a client"
+        )
     for each in reachable(agent, through_tools=True):
         check_agent(each)
     if "run_config" in options and not callable(options["run_config"]):
@@ -59,7 +70,7 @@ def check_tool(tool: object) -> None:
 def check_config(config: object) -> None:
     if not isinstance(config, RunConfig):
         raise InvalidArgument(f"run_config must be a RunConfig, not a {type(config).__name__}")
-    for name in ("session_input_callback", "session_settings", "input_queue"):
+    for name in ("session_input_callback", "input_queue"):
         if getattr(config, name, None) is not None:
             raise InvalidArgument(
                 f"the adapter supplies the agent's input, so `{name}` cannot work; "

@@ -49,10 +49,15 @@ class Reporter:
 
     async def write_event(self, event: Any, *, structured: bool) -> None:
         await self.admit()
-        if event.type == "response.output_text.delta" and self.speaks and not structured:
-            await self.previews.write_text(event.delta)
+        if event.type == "response.output_text.delta":
+            await self.write_text(event.delta, structured=structured)
         elif event.type in _REASONING:
             await self.previews.write_reasoning(event.delta)
+
+    async def write_text(self, text: str, *, structured: bool) -> None:
+        await self.admit()
+        if self.speaks and not structured:
+            await self.previews.write_text(text)
 
     async def write_response(self, items: list[Item]) -> None:
         await self.admit()

@@ -21,7 +21,8 @@ Body = Callable[[], Awaitable[Any]]
 class Journal:
     """What the runs of one turn share."""
 
-    def __init__(self, history: History, context: Context) -> None:
+    def __init__(self, history: History, context: Context, *, strict: bool) -> None:
+        self.strict = strict
         self.history = history
         self.records = history.records
         self.call = history.records.call

@@ -11,7 +11,7 @@ from .._adapter.delegate import Delegate
 from .._adapter.records import digest
 from ..errors import CallFailed, InvalidArgument
 from . import _compat
-from ._approvals import keep_questions, tool_key
+from ._approvals import keep_questions, tool_key, with_stored_decisions
 from ._guardrails import durable_guardrails
 from ._options import check_tool
 from ._steps import Run, durable, entering, running
@@ -53,7 +53,7 @@ def child_tool(delegate: Delegate) -> FunctionTool:
 def durable_tool(run: Run, tool: Any) -> Any:
     check_tool(tool)
     if not isinstance(tool, FunctionTool):
-        return tool
+        return with_stored_decisions(tool)
     copied = copy.copy(tool)
     original = functools.partial(_compat.invoke, tool)
     _compat.replace_invoker(copied, durable(original, functools.partial(_use, tool)))

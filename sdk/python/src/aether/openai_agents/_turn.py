@@ -7,9 +7,10 @@ from agents import Agent, Runner
 
 from .._adapter.answer import conclude, has_concluded, stored_answer
 from .._adapter.memory import Memory
+from .._adapter.modelerrors import is_refusal
 from .._adapter.questions import Questions
-from .._adapter.records import Records
-from .._adapter.segments import Cache
+from .._adapter.records import Records, digest
+from .._adapter.segments import Cache, conversation_of
 from .._adapter.serving import resolve
 from .._adapter.unstored import Intake, read_prompt
 from .._messages.message import Drop
@@ -19,11 +20,13 @@ from ._approvals import decide
 from ._compat import interruptions_of
 from ._context import Context, copy_of
 from ._history import History, Item, content_of
+from ._hooks import durable_hooks
 from ._models import end_round
 from ._options import Options, reachable
 from ._reporter import Reporter
 from ._steps import Journal, Run, entering
 
+_PASSED = ("hooks", "max_turns", "error_handlers")
 _AGENT = "agent"
 """The record with the name of the call's first agent, and the value with that of its last."""
 
@@ -36,17 +39,23 @@ async def answer(agent: Agent[Any], options: Options, cache: Cache, call: Call) 
     if options.get("keep_agent"):
         agent = _kept_agent(agent, memory)
     config = durable_config(await resolve(options["run_config"], call))
+    # The framework derives the key of OpenAI's prompt cache from the group.
+    group = digest(conversation_of(call._assignment)) if call.context_id else call.id
+    config.group_id = config.group_id or group
     guards = len(agent.input_guardrails) + len(config.input_guardrails or ())
     history = History(memory)
     await history.add_unstored(
         Intake(mapped="input" in options, guarded=guards > 0, history=options.get("history"))
     )
-    start = history.begin(await _request(records, options))
+    limit = getattr(getattr(config, "session_settings", None), "limit", None)
+    start = history.begin(await _request(records, options), limit)
     context = await _context(memory, options)
     speaks = "output" not in options and not config.output_guardrails
     reporter = Reporter(history, speaks=speaks, streams=options.get("stream", True), guards=guards)
-    run = Run(Journal(history, context), path="", agent=None, reporter=reporter)
-    passed = {k: await resolve(v, call) for k, v in options.items() if k in ("hooks", "max_turns")}
+    journal = Journal(history, context, strict=options.get("strict", False))
+    run = Run(journal, path="", agent=None, reporter=reporter)
+    passed = {k: await resolve(v, call) for k, v in options.items() if k in _PASSED}
+    passed["hooks"] = durable_hooks(run, passed.get("hooks"))
     questions = Questions(records, options, history.flush)
     with run.journal.cleanup as cleanup:
         cleanup.callback(reporter.close)
@@ -83,6 +92,8 @@ async def _advance(run: Run, agent: Agent[Any], start: Any, **options: Any) -> A
         journal.failure = Drop(f"the guardrail {name!r} has stopped the agent")
     except Exception as error:
         journal.failure = journal.failure or error
+        if is_refusal(error) and not run.round:
+            await journal.history.forget_request()
     if journal.failure:
         raise journal.failure
     return result

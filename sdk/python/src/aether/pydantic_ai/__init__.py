@@ -27,6 +27,7 @@ from .._adapter.answer import conclude, has_concluded, stored_answer
 from .._adapter.delegate import Delegate
 from .._adapter.deps import DepsGuard
 from .._adapter.memory import Memory
+from .._adapter.modelerrors import is_refusal
 from .._adapter.questions import Questions
 from .._adapter.records import Records
 from .._adapter.segments import Cache
@@ -147,11 +148,17 @@ async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: 
     capabilities.append(_engine(agent, options))
     if history.lacks_start:
         capabilities.append(ReinjectSystemPrompt())
-    rounds, limits = Rounds(history, journal, previews), options.get("usage_limits")
-    with replay_scope():
-        result = await rounds.run(
-            agent, prompt, deps=deps, usage_limits=limits, capabilities=capabilities
-        )
+    rounds = Rounds(history, journal, previews, strict=options.get("strict", False))
+    limits = options.get("usage_limits")
+    try:
+        with replay_scope():
+            result = await rounds.run(
+                agent, prompt, deps=deps, usage_limits=limits, capabilities=capabilities
+            )
+    except Exception as error:
+        if is_refusal(error):
+            await history.forget_request()
+        raise
     output = (
         await resolve(options["output"], result.output) if "output" in options else result.output
     )

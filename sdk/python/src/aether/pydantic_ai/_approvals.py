@@ -17,7 +17,15 @@ from pydantic_ai import (
 from pydantic_ai.capabilities import AbstractCapability
 from pydantic_ai.messages import ToolCallPart
 
-from .._adapter.questions import APPROVE, DENY, Approval, Questions, decision_of, value_of
+from .._adapter.questions import (
+    APPROVE,
+    DENY,
+    Approval,
+    Questions,
+    decision_of,
+    denial_text,
+    value_of,
+)
 from .._adapter.records import Records
 from .._adapter.serving import jsonable
 from .._calls.question import Reply
@@ -72,14 +80,14 @@ class Approvals(AbstractCapability[Any]):
         self._questions.open_tools.withhold(occasion, [p.tool_call_id for p in requests.approvals])
         for part in requests.approvals:
             details = self._remember(_key("approval", ctx, part), part, requests)
-            approval = Approval(_fields(part), details=details, decisions=decisions)
+            approval = Approval(describe(part), details=details, decisions=decisions)
             decision = await self._questions.approve(occasion, approval, _read_decision)
             results.approvals[part.tool_call_id] = decision
         for part in requests.calls:
             details = self._remember(_key("result", ctx, part), part, requests)
             text = f"What is the result of the tool {part.tool_name}?"
-            data = {**details, "tool_call": _fields(part)}
-            reply = await self._questions.ask(occasion, text, data, tool_call=_fields(part))
+            data = {**details, "tool_call": describe(part)}
+            reply = await self._questions.ask(occasion, text, data, tool_call=describe(part))
             results.calls[part.tool_call_id] = value_of(reply)
         self._questions.end_round()
         await self._questions.flush()
@@ -105,7 +113,7 @@ def _key(kind: str, ctx: RunContext[Any], part: ToolCallPart) -> str:
     return f"{kind} {ctx.run_step} {part.tool_call_id}"
 
 
-def _read_decision(reply: Reply) -> ToolApproved | ToolDenied:
+def _read_decision(reply: Reply, replier: str) -> ToolApproved | ToolDenied:
     decision = decision_of(reply)
     if reply.text == APPROVE:
         edit = _Approved.model_validate(decision).override_args if decision else None
@@ -113,11 +121,11 @@ def _read_decision(reply: Reply) -> ToolApproved | ToolDenied:
     if decision:
         message = _Denied.model_validate(decision).message
     else:
-        message = reply.note and f"The tool call was denied. The user said: {reply.note}"
+        message = reply.note and denial_text(reply.note, replier)
     return ToolDenied(message) if message else ToolDenied()
 
 
-def _fields(part: ToolCallPart) -> dict[str, Any]:
+def describe(part: ToolCallPart) -> dict[str, Any]:
     return {
         "id": part.tool_call_id,
         "name": part.tool_name,

@@ -70,6 +70,7 @@ class Journal:
             return result | {_NOTE: {"preview": self.previews.written()}}
 
         result = await self._run(step, request)
+        self.history.strip_outdated(step, result.get("response", result))
         self.old_round = _NOTE not in result
         if self.old_round:
             self.previews.add_old(step, result.get("response", result))

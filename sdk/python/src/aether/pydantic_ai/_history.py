@@ -12,6 +12,7 @@ from pydantic_ai.messages import (
     ModelResponse,
     SystemPromptPart,
     TextPart,
+    ThinkingPart,
     ToolCallPart,
     ToolReturnPart,
     UserPromptPart,
@@ -22,12 +23,22 @@ from .._adapter.content import Attachment
 from .._adapter.memory import Memory
 from .._adapter.opentools import OpenTools
 from .._adapter.request import CONTENT
+from .._adapter.thinking import is_anthropic, outdated_steps
 from .._adapter.unstored import Intake, unstored_messages
 from ._released import read_old_conversation
+
+
+def _without_thinking(message: ModelMessage) -> ModelMessage:
+    if message.kind != "response" or not is_anthropic(message.provider_name, message.model_name):
+        return message
+    parts = [part for part in message.parts if not isinstance(part, ThinkingPart)]
+    return dataclasses.replace(message, parts=parts) if parts != message.parts else message
+
 
 _FORMAT = Format(
     encode=lambda message: ModelMessagesTypeAdapter.dump_json([message]),
     decode=lambda data: ModelMessagesTypeAdapter.validate_json(data)[0],
+    without_thinking=_without_thinking,
 )
 _MESSAGES, _RESULT, _CONVERSATION = "messages", "result of ", "conversation"
 _FINAL = "final results"
@@ -45,6 +56,7 @@ class History:
         """The caller has given the earlier messages, or the first call was stopped or erased."""
         self._memory = memory
         self._chat = memory.chat(_MESSAGES, _FORMAT)
+        self._outdated = outdated_steps(self.records, prefix_changed=self._chat.prefix_changed)
         self._open_tools = OpenTools(self.records)
         self._own: list[ModelMessage] = []
         self._pinned: dict[str, Any] = {}
@@ -61,13 +73,15 @@ class History:
         history = cls(memory, stored_id or (old.conversation_id if old else call_id))
         if not stored_id:
             memory.set_value(_CONVERSATION, history.conversation_id)
-        for found in await unstored_messages(memory, history._chat, _said, intake):
+        unstored = await unstored_messages(memory, history._chat, _said, intake)
+        begins_with_unstored = unstored and not history._chat.earlier()
+        for found in unstored:
             if found.by_agent:
                 history._chat.append(ModelResponse([TextPart(str(found.parts[0]))]))
             else:
                 request = ModelRequest([UserPromptPart(user_content(found.parts))])
                 history._chat.append(request, found.request_of)
-        if not stored_id and not old and history._chat.earlier():
+        if begins_with_unstored or (not stored_id and not old and history._chat.earlier()):
             memory.set_value(_LACKS_START, True)
             history.lacks_start = True
         else:
@@ -81,6 +95,8 @@ class History:
         """Returns the messages of the other calls, and then those of the last stored round."""
         earlier = self._chat.earlier()
         own = [_FORMAT.decode(data) for data in self.records.get(_MESSAGES)]
+        if self._chat.prefix_changed:
+            own = [_without_thinking(message) for message in own]
         if earlier and isinstance(own[0], ModelRequest) and not _system_parts(earlier[0]):
             # The call began the conversation, and its turn now follows later ones.
             prompts = _system_parts(own[0])
@@ -94,6 +110,22 @@ class History:
         if not self._own and not self.records.get(_MESSAGES):
             self._own = self._unmerged(messages[-1:])[-1:]
             await self.flush()
+
+    async def forget_request(self) -> None:
+        """Follows a refusal by the model. A turn that has called a tool stays."""
+        if not self.records.get(_MESSAGES):
+            await self._memory.forget_turn()
+
+    def strip_outdated(self, step: str, response: dict[str, Any]) -> None:
+        """Changes the encoded response of a step that a crash has kept out of its round."""
+        names = response.get("provider_name"), response.get("model_name")
+        if step in self._outdated and is_anthropic(*names):
+            response["parts"] = [p for p in response["parts"] if p["part_kind"] != "thinking"]
+
+    def unfinished_tools(self) -> list[ToolCallPart]:
+        """Returns the tool calls of the last round that have no result."""
+        uses = getattr(self._own[-1], "tool_calls", ()) if self._own else ()
+        return [use for use in uses if not self.records.get(_RESULT + use.tool_call_id)]
 
     def add_round(self, messages: Sequence[ModelMessage]) -> None:
         """Takes all messages, up to a response whose tools have not run."""
@@ -185,6 +217,21 @@ def user_content(request: list[str | Attachment]) -> str | list[str | BinaryCont
             parts.append(f"The file {part.name!r}:")
         parts.append(BinaryContent(part.data, media_type=part.media_type, identifier=part.name))
     return parts[0] if len(parts) == 1 and isinstance(parts[0], str) else parts
+
+
+def with_one_system_prompt(messages: list[ModelMessage]) -> list[ModelMessage]:
+    """Calls that begin a conversation at once each store it. A second would void all thinking."""
+    result = messages[:1]
+    prompts = {p.content for m in result for p in _system_parts(m)}
+    if not prompts:
+        return messages
+    for message in messages[1:]:
+        parts: Any = [
+            p for p in message.parts if p.part_kind != "system-prompt" or p.content not in prompts
+        ]
+        has_copy = 0 < len(parts) < len(message.parts)
+        result.append(dataclasses.replace(message, parts=parts) if has_copy else message)
+    return result
 
 
 def _system_parts(message: ModelMessage) -> list[SystemPromptPart]:

@@ -18,6 +18,11 @@ from pydantic_ai.models.fallback import FallbackModel
 from pydantic_ai.models.wrapper import WrapperModel
 from pydantic_ai.settings import ModelSettings
 
+from .._adapter.modelerrors import BrokenStream, breaks_stream, log_repeat, require_whole_arguments
+
+_STREAMS_WITH_END = ("AnthropicStreamedResponse", "OpenAIResponsesStreamedResponse")
+"""Importing these classes would need the packages of both providers."""
+
 Reader: TypeAlias = Callable[[StreamedResponse], Awaitable[None]]
 
 
@@ -54,7 +59,7 @@ class WholeResponses(WrapperModel):
 
 
 class _Streamed(WrapperModel):
-    """Answers a plain request from a stream."""
+    """Answers a plain request from a stream, or without one if the stream breaks."""
 
     def __init__(self, wrapped: Model, read: Reader, context: RunContext[Any] | None) -> None:
         super().__init__(wrapped)
@@ -67,11 +72,38 @@ class _Streamed(WrapperModel):
         model_settings: ModelSettings | None,
         model_request_parameters: ModelRequestParameters,
     ) -> ModelResponse:
-        async with self.wrapped.request_stream(
-            messages, model_settings, model_request_parameters, self._context
-        ) as stream:
-            await self._read(stream)
-        return stream.get()
+        request = messages, model_settings, model_request_parameters
+        try:
+            async with self.wrapped.request_stream(*request, self._context) as stream:
+                await self._read(stream)
+            return _whole_response(stream)
+        except Exception as error:
+            if not breaks_stream(error):
+                raise
+            log_repeat(error)
+        response = await self.wrapped.request(*request)
+        _, prepared = self.wrapped.prepare_request(model_settings, model_request_parameters)
+        await self._read(
+            CompletedStreamedResponse(
+                response, model_request_parameters=prepared, replay_events=True
+            )
+        )
+        return response
+
+
+def _whole_response(stream: StreamedResponse) -> ModelResponse:
+    response = stream.get()
+    # Pydantic AI makes up a `finish_reason`. The details have only the provider's own.
+    ended = (response.provider_details or {}).keys() & {"finish_reason", "refusal"}
+    is_local = response.provider_url is None
+    if ended or is_local or response.state == "suspended":
+        return response
+    if any(kind.__name__ in _STREAMS_WITH_END for kind in type(stream).__mro__):
+        raise BrokenStream
+    for use in response.tool_calls:
+        if not isinstance(use.args, dict):
+            require_whole_arguments(use.args, may_be_empty=False)
+    return response
 
 
 def _wrap_candidates(model: Model, wrap: Callable[[Model], Model]) -> Model:

@@ -11,9 +11,7 @@ from .._adapter.records import digest
 
 class Previews(StepPreviews):
     async def write(self, stream: StreamedResponse) -> None:
-        if self._pieces or self._reasoned:  # A FallbackModel tries its next model in the same step.
-            await self._call._hold.void(step=self._step)
-            self.begin(self._step)
+        await self.withdraw()  # A repeated request and a fallback run in the same step.
         async for event in stream:
             match getattr(event, "delta", None) or (
                 event.part if isinstance(event, messages.PartStartEvent) else None

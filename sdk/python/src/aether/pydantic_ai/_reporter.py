@@ -8,6 +8,7 @@ from pydantic_ai.models import Model, ModelRequestContext
 
 from .._adapter.serving import excerpt
 from ._durability import Journal
+from ._history import with_one_system_prompt
 from ._models import WholeResponses
 from ._previews import Previews
 
@@ -34,6 +35,12 @@ class Reporter(AbstractCapability[Any]):
             await self._write_result(part)
         self._results.clear()
         return result
+
+    async def before_model_request(
+        self, ctx: RunContext[Any], request_context: ModelRequestContext
+    ) -> ModelRequestContext:
+        request_context.messages = with_one_system_prompt(request_context.messages)
+        return request_context
 
     async def after_model_request(
         self,

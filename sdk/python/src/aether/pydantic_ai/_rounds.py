@@ -10,6 +10,8 @@ from pydantic_ai.usage import RunUsage
 
 from .._adapter.answer import Preview
 from .._adapter.bookmark import bookmark, skip_to
+from .._adapter.toolfit import require_fit
+from ._approvals import describe
 from ._durability import Journal
 from ._history import History
 from ._previews import Previews
@@ -35,7 +37,9 @@ _rounds = TypeAdapter(_Round)
 
 
 class Rounds:
-    def __init__(self, history: History, journal: Journal, previews: Previews) -> None:
+    def __init__(
+        self, history: History, journal: Journal, previews: Previews, *, strict: bool
+    ) -> None:
         self.remarks: list[str] = []
         """The text of each response with tool calls. A history processor may drop those."""
         self._history = history
@@ -43,6 +47,7 @@ class Rounds:
         self._journal = journal
         self._previews = previews
         self._call = journal.call
+        self._strict = strict
 
     async def run(self, agent: Agent[Any, Any], prompt: Any, **options: Any) -> AgentRunResult[Any]:
         # The steps of release 0.3.0 are numbered from the start of their call, which replays.
@@ -98,7 +103,15 @@ class Rounds:
         self._records.put(_SHOWN, [dataclasses.astuple(shown) for shown in self._previews.shown])
         self._records.put(_REMARKS, list(self.remarks))
         self._history.add_round(run.all_messages())
+        self._require_tools(run)
         await self._history.flush()
+
+    def _require_tools(self, run: AgentRun[Any, Any]) -> None:
+        tools = run.ctx.deps.tool_manager.tools or {}
+        for use in self._history.unfinished_tools() if self._strict else ():
+            tool = tools.get(use.tool_name)
+            schemas = [tool.tool_def.parameters_json_schema] if tool else []
+            require_fit(self._records, run.ctx.state.run_step, describe(use), schemas)
 
     async def _resume(self, run: AgentRun[Any, Any], last: _Round) -> Any:
         """Returns the node that runs the tools of the last round."""
@@ -114,6 +127,7 @@ class Rounds:
         for encoded, priority, placement in last.enqueued:
             messages = ModelMessagesTypeAdapter.validate_json(encoded)
             run.enqueue(*messages, priority=priority, placement=placement)
+        self._require_tools(run)
         self._history.pin_results_except(run.ctx.deps.tool_manager.tools or {})
         self._journal.skip_steps(None, last.steps)
         self._previews.shown = [Preview(*fields) for fields in self._records.get(_SHOWN)]

@@ -166,8 +166,10 @@ class AgentTester:
         strict = script.setdefault("strict", bool(implying))
         if implying and not strict:
             raise InvalidArgument(f"{min(implying)} needs strict=True")
-        if adapter and strict:
-            raise InvalidArgument(f"an adapter does not take {min(implying, default='strict')}")
+        if adapter and (unfit := implying - {"version"}):
+            raise InvalidArgument(f"an adapter does not take {min(unfit)}")
+        if adapter:
+            options |= {"strict": strict, "version": script.get("version", 1)}
         if script.keys() & {"begun_by", "begun_version"} and not callable(script.get("begun_by")):
             raise InvalidArgument("begun_by must be a handler")
 

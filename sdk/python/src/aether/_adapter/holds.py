@@ -1,0 +1,35 @@
+"""Holds the call of a strict adapter, where any other adapter would fail it."""
+
+from .._base import checks as check
+from .._messages.failure import leaves
+from .._messages.message import Drop
+from .._worker.call import Call
+from .._worker.onerror import HoldCall
+from .._worker.turn import CallHandler
+from ..errors import CallFailed, QuestionExpired
+
+_OUTCOMES = (Drop, QuestionExpired, CallFailed)
+"""The regular ends of a call, which no deploy mends."""
+
+
+class Misfit(Drop):
+    """This code cannot continue the call, although the code that began it could."""
+
+
+async def answer_or_hold(handler: CallHandler, call: Call) -> object:
+    run = call._require_replay("an agent")
+    try:
+        return await handler(call)
+    except Exception as error:
+        if misfits := [leaf for leaf in leaves(error) if isinstance(leaf, Misfit)]:
+            raise HoldCall(str(misfits[0])) from None
+        is_outcome = any(isinstance(leaf, _OUTCOMES) for leaf in _with_causes(error))
+        if is_outcome or run.attempts_remain or not run.waits.ended:
+            raise
+        # The node or tool may have had its effect, so no restart may run it again.
+        raise HoldCall(f"the agent raises {check.describe(error)}", until_retry=True) from error
+
+
+def _with_causes(error: Exception) -> list[BaseException | None]:
+    """The OpenAI Agents SDK wraps the exception of a tool."""
+    return [each for leaf in leaves(error) for each in (leaf, leaf.__cause__)]

@@ -1,0 +1,107 @@
+"""Repeats a model's request without streaming if its stream breaks.
+
+The adapter makes `invoke` stream, and a provider's client does not retry a stream that has begun.
+A callback cannot repeat a request, so this module wraps private methods of LangChain's models.
+The wrappers do nothing outside a call.
+"""
+
+import contextlib
+import functools
+from collections.abc import AsyncIterator, Iterator
+from typing import Any
+
+from langchain_core.language_models import BaseChatModel
+from langchain_core.outputs import ChatGenerationChunk
+from langgraph.errors import GraphBubbleUp
+
+from .._adapter.modelerrors import BrokenStream, breaks_stream, log_repeat, require_whole_arguments
+from .._adapter.proxy import Proxy
+from ._compat import merge_lists
+from ._reporter import Reporter
+
+_END_MARKS = ("finish_reason", "stop_reason", "stopReason", "status")
+
+
+@functools.cache
+def hook_models() -> None:
+    kind: Any = BaseChatModel
+    generate, agenerate = kind._generate_with_cache, kind._agenerate_with_cache
+
+    def blocking(model: Any, *args: Any, **kwargs: Any) -> Any:
+        request = _Request(model, kwargs.get("run_manager"))
+        with request.first_try():
+            return generate(request.model(), *args, **kwargs)
+        return generate(request.model(), *args, **kwargs)
+
+    async def awaited(model: Any, *args: Any, **kwargs: Any) -> Any:
+        request = _Request(model, kwargs.get("run_manager"))
+        with request.first_try():
+            return await agenerate(request.model(), *args, **kwargs)
+        return await agenerate(request.model(), *args, **kwargs)
+
+    kind._generate_with_cache, kind._agenerate_with_cache = blocking, awaited
+
+
+class _Request:
+    def __init__(self, model: Any, manager: Any) -> None:
+        self._model = model
+        self._manager = manager
+        handlers = manager.handlers if manager else ()
+        self._reporter = next((h for h in handlers if isinstance(h, Reporter)), None)
+        self._has_streamed = False
+
+    def model(self) -> Any:
+        """Its streams raise if they end early, so LangChain's cache gets no shortened response."""
+        if self._reporter is None:
+            return self._model
+        methods: dict[str, Any] = {"_stream": self._stream, "_astream": self._astream}
+        if self._has_streamed:
+            methods["_should_stream"] = self._streams_by_itself
+        return Proxy(self._model, **methods)
+
+    @contextlib.contextmanager
+    def first_try(self) -> Iterator[None]:
+        """Suppresses the error of a broken stream."""
+        try:
+            yield
+        except GraphBubbleUp:
+            raise
+        except Exception as error:
+            if not (self._reporter and self._has_streamed and breaks_stream(error)):
+                raise
+            log_repeat(error)
+            self._reporter.withdraw_preview(self._manager.run_id)
+
+    def _streams_by_itself(self, **options: Any) -> Any:
+        return self._model._should_stream(**options | {"run_manager": None})
+
+    def _stream(self, *args: Any, **kwargs: Any) -> Iterator[ChatGenerationChunk]:
+        self._has_streamed, chunks = True, []
+        for chunk in self._model._stream(*args, **kwargs):
+            chunks.append(chunk)
+            yield chunk
+        self._require_whole(chunks)
+
+    async def _astream(self, *args: Any, **kwargs: Any) -> AsyncIterator[ChatGenerationChunk]:
+        self._has_streamed, chunks = True, []
+        async for chunk in self._model._astream(*args, **kwargs):
+            chunks.append(chunk)
+            yield chunk
+        self._require_whole(chunks)
+
+    def _require_whole(self, chunks: list[ChatGenerationChunk]) -> None:
+        pieces = [chunk.message for chunk in chunks]
+        ended = any(p.response_metadata.get(mark) for p in reversed(pieces) for mark in _END_MARKS)
+        if not ended and pieces and self._must_end(pieces[0]):
+            raise BrokenStream
+        # LangChain would complete the JSON, and so read `{"amount": 1` as a whole call.
+        parts = filter(None, (getattr(piece, "tool_call_chunks", None) for piece in pieces))
+        for use in merge_lists([], *parts) or ():
+            require_whole_arguments(use["args"], may_be_empty=ended)
+
+    def _must_end(self, first: Any) -> bool:
+        if getattr(self._model, "require_finish_signal", None) is False:
+            return False
+        provider = first.response_metadata.get("model_provider")
+        # Only the Responses API begins with the id of its response.
+        return provider == "anthropic" or (provider == "openai" and "id" in first.response_metadata)

@@ -1,0 +1,143 @@
+"""The options, warnings and refusals of the adapter for the OpenAI Agents SDK."""
+
+import importlib.metadata
+import os
+import signal
+import sys
+from pathlib import Path
+from typing import Any
+
+import agents
+import pytest
+from agents import Agent, function_tool
+from agents.mcp import MCPServerStdio
+
+import aether
+from aether.openai_agents._servers import connected_servers
+from stories.scripted_model import Response, use
+from test_openai_agents import PAY, Cart, Stage, stage
+
+__all__ = ["stage"]
+
+
+class Basket:
+    def __init__(self) -> None:
+        self.items: list[str] = []
+
+
+async def chat(stage: Stage, *texts: str, name: str = "chat") -> list[str]:
+    return [await (await stage.call(text, name)).text() for text in texts]
+
+
+async def test_object_in_the_context_is_named(
+    stage: Stage, caplog: pytest.LogCaptureFixture
+) -> None:
+    stage.model.play(lambda _: "Yes.")
+    await stage.serve(stage.agent(), context=Cart(), strict=True)
+    assert "plain data" not in caplog.text
+    await stage.serve(stage.agent(), context=Cart(client=Basket()))
+    assert "in 'client', which all users share" in caplog.text
+    with pytest.raises(aether.InvalidArgument, match="in 'client'"):
+        await stage.serve(stage.agent(), context=Cart(client=Basket()), strict=True)
+    await stage.serve(stage.agent(), context=lambda _: Cart(client=Basket()), strict=True)
+    await chat(stage, "One.", "Two.")
+    assert caplog.text.count("in 'client', whose changes are lost") == 1
+
+
+async def test_denial_of_a_hosted_tool_outlives_a_replay(stage: Stage) -> None:
+    def decide(_: object) -> dict[str, bool]:
+        stage.effects.append("decided")
+        return {"approve": len(stage.effects) > 1}
+
+    config = {"type": "mcp", "server_label": "bank", "server_url": stage.model.url}
+    request = {"type": "mcp_approval_request", "id": "mcpr_1", "server_label": "bank"}
+    script = [Response(items=[request | {"name": "wire", "arguments": "{}"}]), "Denied."]
+    agent = Agent("main", model="main", tools=[agents.HostedMCPTool(config, decide)])
+    await stage.play(agent, script, "Wire.")
+    assert stage.model.requests[-1]["input"][-1]["approve"] is False
+
+
+async def test_strict_hooks_run_once(stage: Stage) -> None:
+    class Billing(agents.RunHooks):
+        async def on_llm_end(self, *_: object) -> None:
+            stage.effects.append("billed")
+
+        async def on_handoff(self, context: Any, from_agent: Agent, to_agent: Agent) -> None:
+            stage.effects.append(to_agent.name)
+
+    class Audit(agents.AgentHooks):
+        async def on_tool_end(self, *_: object) -> None:
+            stage.effects.append("audited")
+
+    bank = stage.agent("bank", tools=[function_tool(stage.pay, needs_approval=True)], hooks=Audit())
+    agent, script = stage.agent(handoffs=[bank]), [use("transfer_to_bank"), PAY, "Done."]
+    await stage.play(agent, script, "Pay.", replies="approve", hooks=Billing(), strict=True)
+    assert stage.effects.count("billed") == 3
+
+
+async def test_conversation_has_one_cache_key(stage: Stage) -> None:
+    class Official(agents.OpenAIResponsesModel):
+        def _supports_default_prompt_cache_key(self) -> bool:
+            return True
+
+    stage.model.play(lambda _: "Yes.")
+    await stage.serve(Agent("main", model=Official("main", stage.client)))
+    await chat(stage, "One.", "Two.")
+    await chat(stage, "One.", name="other")
+    first, second, other = (request["prompt_cache_key"] for request in stage.model.requests)
+    assert first == second != other
+
+
+async def test_limit_keeps_whole_turns(stage: Stage) -> None:
+    stage.config.session_settings = agents.SessionSettings(limit=4)
+    stage.model.play([PAY, "Paid.", "Hello.", "Bye."])
+    await stage.serve(stage.agent(tools=[function_tool(stage.pay)]))
+    await chat(stage, "Pay.", "Hi.", "Bye.")
+    assert [len(prompt) for prompt in stage.model.prompts()] == [1, 3, 5, 3]
+
+
+async def test_error_handler_gives_the_answer(stage: Stage) -> None:
+    agent = stage.agent(tools=[function_tool(stage.pay)])
+    options = {"max_turns": 1, "error_handlers": {"max_turns": lambda _: "Too long."}}
+    stage.model.play(lambda _: PAY)
+    control = await agents.Runner.run(agent, "Pay.", **options)
+    await stage.serve(agent, **options)
+    assert await chat(stage, "Pay.", "Again.") == [control.final_output] * 2
+
+
+async def test_guardrail_that_gets_a_list_warns(
+    stage: Stage, caplog: pytest.LogCaptureFixture
+) -> None:
+    check = agents.input_guardrail(lambda *_: agents.GuardrailFunctionOutput(None, False))
+    stage.model.play(lambda _: "Yes.")
+    await stage.serve(stage.agent(input_guardrails=[check]))
+    for warnings in (0, 1, 1):
+        await chat(stage, "Hi.")
+        assert caplog.text.count("gets a list") == warnings
+
+
+@pytest.mark.parametrize("cached", [False, True])
+async def test_mcp_server_restarts(stage: Stage, tmp_path: Path, cached: bool) -> None:
+    program, pid = Path(__file__).parent / "stories/mcp_server.py", tmp_path / "pid"
+    arguments = ["-c", 'echo $$ >"$0"; exec "$@"', str(pid), sys.executable, str(program), "wire"]
+    server = MCPServerStdio({"command": "sh", "args": arguments}, cache_tools_list=cached)
+    server.client_session_timeout_seconds = 60
+    agent = stage.agent(mcp_servers=[server])
+    stage.model.play([use("wire"), "Done."] * 2)
+    async with connected_servers(agent):
+        await stage.serve(agent)
+        await chat(stage, "Wire.")
+        os.kill(int(pid.read_text()), signal.SIGKILL)
+        await chat(stage, "Again.")
+    assert "served by wire" in str(stage.model.prompts()[-1][-1])
+
+
+async def test_newer_version_warns_or_is_refused(
+    stage: Stage, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    monkeypatch.setattr(importlib.metadata, "version", lambda _: "0.999.0")
+    await stage.serve(stage.agent())
+    assert "newer than the adapter was tested with" in caplog.text
+    monkeypatch.delattr(agents.ItemHelpers, "_convert_tool_output")
+    with pytest.raises(aether.InvalidArgument, match="needs `_convert_tool_output`"):
+        await stage.serve(stage.agent())
