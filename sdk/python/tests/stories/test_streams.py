@@ -15,6 +15,7 @@ import aether
 from test_langgraph import chain
 
 OWED = Response("1 250")
+LONG = os.environ.get("AETHER_TEST_LONG")
 FAULTS = ("end", "drop", "error")
 
 
@@ -44,8 +45,14 @@ async def test_stream_is_cut_at_each_event(stage: Stage, framework: str, api: st
         # A server of Chat Completions need not mark the end of a text.
         assert text == control.text or (api, fault) == ("chat", "end"), (cut, fault)
 
+    if not LONG:
+        in_arguments = 7 if api == "messages" else 3
+        for fault in FAULTS:
+            await play(in_arguments, fault)
+        await play(in_arguments - 1, "end")
+        return
     for cut in itertools.count(2 if api == "chat" else 0):
-        for fault in FAULTS if cut == 3 or os.environ.get("AETHER_TEST_LONG") else FAULTS[:1]:
+        for fault in FAULTS:
             await play(cut, fault)
         if not stage.model.has_cut:
             break

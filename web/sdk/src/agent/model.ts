@@ -171,8 +171,10 @@ function requireWhole(parts: readonly StreamPart[], provider: string): void {
   if (/\.(messages|responses)$/.test(provider)) throw new Error("the model's stream has stopped before its end event");
   const uses = parts.filter((part) => part.type === "tool-call");
   const begun: number = parts.filter((part) => part.type === "tool-input-start").length;
-  if (begun > uses.length || uses.some(({ input }) => input === "" || typeof argumentsOf(input) === "string")) {
-    throw new Error("the model's stream has stopped inside the arguments of a tool call");
+  // The AI SDK runs no tool of an interrupted response, so the call would end without it.
+  const interrupted: boolean = parts.some((part) => part.type === "finish" && part.finishReason.unified === "interrupted");
+  if (begun > uses.length || uses.some(({ input }) => interrupted || input === "" || typeof argumentsOf(input) === "string")) {
+    throw new Error("the model's stream has stopped inside a tool call");
   }
 }
 
