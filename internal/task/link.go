@@ -108,7 +108,7 @@ func (s *Service) keepApart(c *Caller, parent, t *store.Task) {
 	}
 	worker := s.actor(c)
 	worker.KeepApart(t, parent)
-	if parent.IsCall() && parent.State != store.TaskCompleted && parent.Workspace == t.Workspace && machine.Claimable(worker, parent) {
+	if parent.IsCall() && parent.State != store.TaskCompleted && machine.Claimable(worker, parent) {
 		spec := machine.SpecOf(t)
 		spec.Inherit(t, parent)
 		t.Spec = spec.Encode()

@@ -29,13 +29,14 @@ func BudgetOf(t *store.Task) *store.Budget {
 	return SpecOf(t).Budget
 }
 
-// Inherit puts the new call t, which has this spec, under the call rules and the budget of its parent.
+// Inherit puts the new call t, which has this spec, under the call rules and the budget of its parent. A budget
+// does not leave its workspace.
 func (s *Spec) Inherit(t, parent *store.Task) {
 	if person := MadeFor(parent); person != t.RootCaller {
 		s.MadeFor = person
 	}
-	s.Budget = BudgetOf(parent)
-	if s.Budget != nil {
+	if budget := BudgetOf(parent); budget != nil && parent.Workspace == t.Workspace {
+		s.Budget = budget
 		s.Budget.Cleanup = s.Budget.Cleanup || s.AfterEnd
 		t.RootID = parent.RootID // by which the budget finds the calls to cancel
 	}
