@@ -181,13 +181,16 @@ func newGroup[T any](ctx context.Context, call *Call, function string, branches 
 	return g, nil
 }
 
-// runBranch fails the attempt at a panic, like one in the handler's own goroutine.
+// runBranch holds the call or fails the attempt at a panic, like one in the handler's own goroutine.
 func (g *group[T]) runBranch(name string) error {
 	m, returned := g.members[name], false
 	defer func() {
 		if !returned {
 			call := g.run.turn.call
 			m.err = call.crashed(recover(), "a branch of a call handler")
+			if g.run.turn.server.mayHold(m.err) {
+				g.run.HoldError(m.err)
+			}
 			g.run.Fail(m.err)
 		}
 	}()

@@ -191,6 +191,7 @@ func (s *stepRun) tryOnce(ctx context.Context) (*aetherv1.CallStep, error) {
 	defer func() {
 		if !returned { // the panic goes on, and the handler may recover it
 			inner.out.endStep(s.try)
+			s.run.Panicked(s.op, errHandlerPanic)
 			details := map[string]string{detailEnd: endPanic}
 			_, _ = s.storeFailure(&aetherv1.JournalError{Code: string(CodeStepFailed), Message: errHandlerPanic.Error(), Details: details})
 		}
@@ -315,6 +316,7 @@ func (s *stepRun) errorOf(stored *aetherv1.JournalError) error {
 	text := stored.GetMessage()
 	switch end := stored.GetDetails()[detailEnd]; {
 	case end == endPanic:
+		s.run.Panicked(s.op, errHandlerPanic)
 		panic(fmt.Sprintf("the step %q panicked in an earlier run", s.Name))
 	case end != "":
 		return cmp.Or(s.cause, error(&finalError{reason: text, rejects: end == endReject}))

@@ -2,9 +2,12 @@ package client
 
 import (
 	"cmp"
+	"errors"
 	"math"
+	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 // ServeStrict makes deploys safe for the open calls of a resumable handler. A run starts, stores and shows nothing
@@ -96,6 +99,10 @@ func (s *callServer) strictVersion() int {
 func (r *resumption) reportHold(report *aetherv1.HoldReport, cause, result error) {
 	if err := cmp.Or(cause, result); err != nil && CodeOf(err) != CodeReleased {
 		report.Traceback = handlerFailure(r.turn.server.handler, err).GetTraceback()
+	}
+	if p, ok := errors.AsType[*panicError](cause); ok { // only operators read the report, so it may have the value
+		value, _, _ := strings.Cut(p.stack, "\n")
+		report.Description = diagnostic.Clean(report.GetDescription()+"; "+value, diagnostic.MaxReason)
 	}
 	text := "a call is held until a handler fits it"
 	if report.GetUntilRetry() {

@@ -21,8 +21,9 @@ type failure struct {
 }
 
 type failures struct {
-	all   []*failure
-	fatal error // of the attempt, whatever the handler does
+	all    []*failure
+	panics []*failure // of steps; the handler may not get their outcome
+	fatal  error      // of the attempt, whatever the handler does
 }
 
 // commit notes the begin of an operation that may be a fallback.

@@ -21,17 +21,25 @@ func (r *Run) HoldError(result error) {
 	}
 }
 
+// Panicked notes the panic of a step, and the error that the handler has if it does not recover.
+func (r *Run) Panicked(step *Operation, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.failures.panics = append(r.failures.panics, &failure{op: step, err: err})
+}
+
 // holdError reports whether it has held the call. An expired time limit and a step's final failure do not.
 func (r *Run) holdError(result error) bool {
 	last := tail(r.order.entries)
+	settled := r.order.entries[:len(r.order.entries)-len(last)]
 	var stepFailed, expired bool
-	for _, f := range r.failures.all {
+	for _, f := range slices.Concat(r.failures.all, r.failures.panics) {
 		expired = expired || f.op.Type == Timeout && errors.Is(result, context.DeadlineExceeded)
 		if f.op.Type != Step || f.err == nil || !errors.Is(result, f.err) {
 			continue
 		}
-		inTail := slices.ContainsFunc(last, func(e *entry) bool { return e.GetId() == f.op.ID })
-		if !inTail || f.op.result.GetError().GetCode() == CodeUnstorable {
+		final := slices.ContainsFunc(settled, func(e *entry) bool { return e.GetKind() == kindEnd && e.GetId() == f.op.ID })
+		if final || f.op.result.GetError().GetCode() == CodeUnstorable {
 			return false
 		}
 		stepFailed = true

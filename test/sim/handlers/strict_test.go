@@ -373,3 +373,27 @@ func TestAnotherWorkerReplaysMoreThanAThousandSteps(t *testing.T) {
 		s.want(answer, fmt.Sprint(count), "")
 	})
 }
+
+func TestAPanicAfterAWaitHoldsTheCall(t *testing.T) {
+	for want, faulty := range map[string]func(context.Context, *client.Call){
+		"until a handler fits it": func(ctx context.Context, call *client.Call) {
+			_, _ = client.All(ctx, call, client.Branches[int]{"a": func(context.Context) (int, error) { panic("a typo") }})
+		},
+		"until `gateway calls retry`": func(ctx context.Context, call *client.Call) {
+			_, _ = client.RunStep(ctx, call, "ship", func(context.Context, *client.Call) (int, error) { panic("a typo") })
+		},
+	} {
+		inScene(t, func(s *scene) {
+			answer, next := s.replyAfterDeploy(s.deploy(nil, s.script("?")), func(ctx context.Context, call *client.Call) error {
+				_ = s.script("?")(ctx, call)
+				faulty(ctx, call)
+				return nil
+			}, client.ServeOnError(client.HoldOnError))
+			s.wantHeld(answer)
+			s.check(next.Close(s.ctx))
+			if log := next.log.String(); !strings.Contains(log, want) || !strings.Contains(log, "; panic: a typo") {
+				s.t.Errorf("the call is not held %s, or without the cause:\n%s", want, log)
+			}
+		})
+	}
+}
