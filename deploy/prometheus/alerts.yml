@@ -149,7 +149,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The code of {{ $labels.agent }} does not fit some of its open calls.
-          description: "`gateway calls list --held` shows the cause. The calls go on after a rollback or a fix."
+          description: "`gateway calls list --held` shows the cause. The calls go on after a rollback or a fix; after a failed step they also need `gateway calls retry`."
       - alert: AetherWorkerUnresponsive
         expr: sum by (job, namespace) (aether_calls_unresponsive) > 0
         for: 2m

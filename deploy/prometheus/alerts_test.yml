@@ -241,7 +241,7 @@ tests:
           - exp_labels: {severity: warning, job: a, agent: "tb::w::changed"}
             exp_annotations:
               summary: The code of tb::w::changed does not fit some of its open calls.
-              description: "`gateway calls list --held` shows the cause. The calls go on after a rollback or a fix."
+              description: "`gateway calls list --held` shows the cause. The calls go on after a rollback or a fix; after a failed step they also need `gateway calls retry`."
       - {alertname: AetherWorkerUnresponsive, eval_time: 1m}
       - alertname: AetherWorkerUnresponsive
         eval_time: 10m

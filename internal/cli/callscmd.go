@@ -95,6 +95,12 @@ func (c *callsListCmd) Run(p *program) error {
 		if err != nil {
 			return err
 		}
+		if len(calls) == 0 && c.Version != nil && c.To != nil { // the operator may now stop that version's replicas
+			others, err := listCalls(ctx, o, &adminv1.CallFilter{Target: f.GetTarget()}, 1)
+			if err == nil && len(others) == 0 {
+				fmt.Fprintf(p.stderr, "warning: %s has no stored call of any version; check the address\n", f.GetTarget())
+			}
+		}
 		if c.Held {
 			return printHeldCalls(p, c.Output, calls)
 		}

@@ -75,6 +75,10 @@ func (c *callsContinueCmd) continueOne(ctx context.Context, o *operator, call *a
 	hold := call.GetHold()
 	printHold(o.p.stdout, call)
 	switch inserted := insertedBy(hold); {
+	case hold.GetUntilRetry():
+		return errors.New("a step has failed, so only `gateway calls retry` continues the call")
+	case len(hold.GetMissing()) == 0 && call.GetVersion() <= hold.GetHandlerVersion():
+		return fmt.Errorf("the handler has left out no operation, so only other code can continue the call; its `oldest` must be at most %d", call.GetVersion())
 	case inserted != "" && c.OnlyDropped:
 		return fmt.Errorf("the call stays held, because %s", inserted)
 	case inserted != "":
@@ -161,7 +165,11 @@ func printHeldCalls(p *program, output string, calls []*adminv1.Call) error {
 		if others := c.GetHold().GetMissingCount() - 1; others > 0 {
 			missing += fmt.Sprintf(" and %d more", others)
 		}
-		return []string{c.GetCallId(), c.GetTarget(), c.GetCaller(), fmt.Sprint(c.GetVersion()), missing, c.GetHold().GetDescription()}
+		cause := c.GetHold().GetDescription()
+		if c.GetHold().GetUntilRetry() {
+			cause = "needs `calls retry`: " + cause
+		}
+		return []string{c.GetCallId(), c.GetTarget(), c.GetCaller(), fmt.Sprint(c.GetVersion()), missing, cause}
 	})
 	if len(calls) > 0 && output != "json" {
 		fmt.Fprintf(p.stderr, "`%s calls errors CALL` shows all operations and the traceback\n", p.name())

@@ -59,8 +59,8 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 	}
 	err := printRows(o.p, []string{"WAITING", "COUNT", "OLDEST"}, rows)
 	if held := t.GetCalls().GetHeld(); held > 0 {
-		fmt.Fprintf(o.p.stdout, "\nwarning: the agents' code does not fit the journal of %s\n", countOfCalls(held))
-		fmt.Fprintf(o.p.stdout, "    fix: roll the agent back, or deploy a fix; `%s calls list --held` shows the cause\n", o.p.name())
+		fmt.Fprintf(o.p.stdout, "\nwarning: the agents' code cannot continue %s\n", countOfCalls(held))
+		fmt.Fprintf(o.p.stdout, "    fix: roll the agent back, or deploy a fix; `%[1]s calls list --held` shows the cause, and which calls then need `%[1]s calls retry`\n", o.p.name())
 	}
 	for _, n := range t.GetNearLimits() {
 		text, fix := describeLimit(census.NearLimit{Workspace: n.GetWorkspace(), Key: n.GetKey(), Used: n.GetUsed(), Limit: n.GetLimit()})

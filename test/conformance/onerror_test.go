@@ -52,6 +52,7 @@ func failedStepWaitsForARetry(w *world) {
 	eventually(w.T, "the caller's notice", func() bool { return caller.notices() > 0 })
 	held := w.deployment.operate(w.T, "calls", "list", "--held", "--workspace", w.ws)
 	equal(w.T, "the held children and parents", []int{strings.Count(held, w.pool()), strings.Count(held, parent.address)}, []int{1, 0})
+	equal(w.T, "the list advises a retry", strings.Contains(held, "needs `calls retry`"), true)
 
 	r.replace(1, shop(step("charge")))
 	if within(settle, func() bool { return len(r.workers[1].all("run")) > 0 }) {

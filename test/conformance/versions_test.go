@@ -65,6 +65,10 @@ func versionWithoutAHandler(w *world) {
 
 	next := w.pinned(2)
 	r.wantHeld("the call has version 1, which no connected handler takes")
+	preview := w.deployment.gateways[0].Operator(w.T).Expect(w.T, 1, "calls", "continue", r.call.Task, "--timeout", "1m")
+	equal(w.T, "the preview names the option", strings.Contains(preview, "`oldest` must be at most 1"), true)
+	mistyped := w.deployment.operate(w.T, "calls", "list", "--to", w.pool()+"s", "--version", "1")
+	equal(w.T, "a mistyped address gets a warning", strings.Contains(mistyped, "check the address"), true)
 	w.pinned(1)
 	caller.want("read", r.call, Frame{Text: "yes1"})
 	equal(w.T, "the runs of version 2", len(next.all("run")), 0)

@@ -190,7 +190,7 @@ class Client:
         if messages and not resumable:
             raise InvalidArgument("messages needs strict=True")
         check.integer("version", version, 1, _MAX_VERSION)
-        check.integer("oldest", oldest, 0, version)
+        check.integer(f"with version={version}, oldest", oldest, 0, version)
         holds_errors = check.choice("on_error", on_error, {"fail": False, "hold": True})
         if (oldest or holds_errors) and not strict:
             raise InvalidArgument(f"{'oldest' if oldest else 'on_error'} needs strict=True")
