@@ -47,6 +47,7 @@ func (r *report) sections() []section {
 		{"Chat turns at scale", aboutChatScale, r.chatScale()},
 		{"Long chats, paced tokens, arguments and sleeps", aboutRealistic, r.realistic()},
 		{"Triggers, rules and budgets", aboutFeatures, r.featureCosts()},
+		{"Tool calls", aboutTools, r.toolCosts()},
 		{"Against the previous release", aboutRelease, r.againstRelease()},
 		{"Calls by HTTP", aboutRest, r.restCalls()},
 		{"Calls from Python", aboutPython, r.python(pythonWorks)},

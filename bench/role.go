@@ -21,7 +21,7 @@ const roleRelay = "relay"
 // takeRole is a child's main: it serves until SIGTERM.
 func takeRole(role string) error {
 	serve := map[string]func(context.Context, net.Listener) error{
-		roleRelay: serveRelay, roleOrigin: serveOrigin, roleProxy: serveProxy, roleLimit: serveLimit,
+		roleRelay: serveRelay, roleOrigin: serveOrigin, roleProxy: serveProxy, roleLimit: serveLimit, roleTools: serveTools,
 	}[role]
 	if serve == nil {
 		return fmt.Errorf("there is no role %q", role)
