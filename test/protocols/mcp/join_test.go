@@ -226,11 +226,17 @@ func testLaunch(t *testing.T, g, remote *gateway) {
 	if err := call(func(a *client.Assignment) { must(t, orchestrator.RejectStart(bounded(t), a, "no room")) }); err == nil || !strings.Contains(err.Error(), "no room") {
 		t.Errorf("a rejected launch: %v", err)
 	}
+	launch := func(a *client.Assignment) {
+		command := append([]string{testservices.Gateway(t), "join", "--addr", remote.GRPC, "--timeout", "60s", "--idle", "1m"}, args...)
+		connector = start(t, []string{"AETHER_TASK_TOKEN=" + a.Token, "AETHER_IDENTITY=" + a.Identity}, command...)
+	}
 	for range 5 {
-		must(t, call(func(a *client.Assignment) {
-			command := append([]string{testservices.Gateway(t), "join", "--addr", remote.GRPC, "--timeout", "60s", "--idle", "1m"}, args...)
-			connector = start(t, []string{"AETHER_TASK_TOKEN=" + a.Token, "AETHER_IDENTITY=" + a.Identity}, command...)
-		}))
+		must(t, call(launch))
 		connector.stop(syscall.SIGTERM)
 	}
+	ann := (&shop{gateway: g}).customer("ann")
+	answer := ann.send("ag::shop::files::1", `{"name":"whoami"}`)
+	eventually(t, "the launch for a tool call", func() bool { return len(launches) > 0 })
+	launch(<-launches)
+	wantPrefix(t, ann.read(answer), "us::ann::test")
 }
