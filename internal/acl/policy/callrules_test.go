@@ -118,3 +118,14 @@ func TestUserAgents(t *testing.T) {
 		}
 	}
 }
+
+func TestExplainSaysWhetherAgentsMayCallForAUser(t *testing.T) {
+	t.Parallel()
+	b := bookWith(t, UserAgents{}, "deny us::mallory::* call tb::shop::billing")
+	for user, may := range map[string]bool{"us::ann::1": true, "us::mallory::1": false} {
+		e := b.Set().Explain(inShop(t, user), parse(t, "tb::shop::billing"), nil)
+		if e.ThroughAgents != may || strings.Contains(e.Text, "a call rule denies") == may {
+			t.Errorf("%s: %+v", user, e)
+		}
+	}
+}

@@ -34,7 +34,13 @@ func (s *Set) Explain(p *acl.Principal, a address.Address, m acl.Members) Explan
 	e.Rules = append(s.Matching(p.Name(), acl.ActionSend, target), s.callRulesFor(who, a)...)
 	oneHop := e.Decision.Reason == acl.ReasonRule || e.Decision.Reason == acl.ReasonUnlisted
 	isAgent := acl.ReachesAgents(a) && a.Prefix() != address.PrefixAllAgents
-	e.ThroughAgents = oneHop && isAgent && who != (acl.Person{}) && s.DecideCall(who, a).Allowed
+	if oneHop && isAgent && who != (acl.Person{}) {
+		indirect := s.DecideCall(who, a)
+		e.ThroughAgents = indirect.Allowed
+		if !indirect.Allowed {
+			e.Text += "; other agents may not call it for this user either: " + indirect.Reason.String()
+		}
+	}
 	return e
 }
 

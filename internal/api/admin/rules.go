@@ -13,6 +13,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Rules are the policy rules: a [policy.Book].
@@ -62,7 +64,22 @@ func (s *Service) AddRule(ctx context.Context, r *adminv1.AddRuleRequest) (*admi
 	for _, w := range added.Warnings {
 		response.Warnings = append(response.Warnings, &adminv1.RuleWarning{Code: w.Code, Text: w.Text, RuleIds: w.Rules})
 	}
+	if x.GetAction() == acl.ActionCall.String() && s.isUnknownPool(ctx, x.GetAddress()) {
+		text := "no worker of " + x.GetAddress() + " has connected; check the address"
+		response.Warnings = append(response.Warnings, &adminv1.RuleWarning{Code: policy.MatchesNothing, Text: text})
+	}
 	return response, nil
+}
+
+// isUnknownPool reports whether a pattern names one pool, of which no worker has ever connected.
+func (s *Service) isUnknownPool(ctx context.Context, pattern string) bool {
+	pool, err := address.Parse(pattern)
+	if err != nil {
+		return false
+	}
+	queue := store.CallQueue{Pool: store.Pool{Workspace: pool.Workspace(), Implementation: pool.Implementation()}}
+	known, err := s.o.Store.KnownWorker(ctx, dispatch.IdentitiesOf(queue))
+	return err == nil && !known
 }
 
 // requirePermissionsSchema rejects a feature while a gateway that would not enforce it can use the database.
