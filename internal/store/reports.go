@@ -21,9 +21,14 @@ type Tokens struct {
 	Output int64 `json:"output_tokens"`
 }
 
+// IsReport reports whether an event is a report of tokens by the call itself.
+func (e *TaskEvent) IsReport() bool {
+	return e.MediaType == UsageMediaType && e.Kind == EventData && e.Detail.Child == ""
+}
+
 // ReportedTokens returns the tokens that an event reports. A relayed, repeated or malformed report has none.
 func (e *TaskEvent) ReportedTokens() Tokens {
-	if e.MediaType != UsageMediaType || e.Kind != EventData || e.Detail.Child != "" || e.Origin() != 0 {
+	if !e.IsReport() || e.Detail.Replayed || e.Origin() != 0 && !e.Detail.Late {
 		return Tokens{}
 	}
 	var n Tokens

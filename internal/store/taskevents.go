@@ -59,6 +59,10 @@ type EventDetail struct {
 	ChildSeq int64  `json:"child_seq,omitempty"`
 	// Origin is the seq at which repeated output first ended.
 	Origin int64 `json:"origin,omitempty"`
+	// Replayed marks a report of tokens that an earlier attempt has counted. Late marks one that counts although
+	// it has an Origin, because its step has ended after the call.
+	Replayed bool `json:"replayed,omitempty"`
+	Late     bool `json:"late,omitempty"`
 	// By is the principal that gave an input, and Operation the digest of its operation id.
 	By        string `json:"by,omitempty"`
 	Operation string `json:"operation,omitempty"`
@@ -106,7 +110,7 @@ func (e *TaskEvent) Size() int64 {
 // Repeated returns output as it follows a reset again, without a number.
 func (e *TaskEvent) Repeated() TaskEvent {
 	r := TaskEvent{Kind: e.Kind, Name: e.Name, MediaType: e.MediaType, Data: e.Data, At: e.At, Detail: e.Detail}
-	r.Detail.Origin = cmp.Or(e.Origin(), e.Seq)
+	r.Detail.Origin, r.Detail.Late = cmp.Or(e.Origin(), e.Seq), false
 	return r
 }
 

@@ -210,6 +210,9 @@ func (s *Service) number(ctx context.Context, t *store.Task, last *store.TaskEve
 	if err := s.placeRelayed(ctx, t, events, rows); err != nil {
 		return nil, err
 	}
+	if err := s.markReplayed(ctx, t, rows); err != nil {
+		return nil, err
+	}
 	return rows, nil
 }
 

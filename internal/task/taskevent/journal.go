@@ -25,6 +25,8 @@ type Journal struct {
 	asks bool       // that wait is a question
 
 	standing *EndedWait // the question at which the call was last woken
+
+	counted reports
 }
 
 // EndedWait is a question or a sleep that is over.
@@ -67,6 +69,9 @@ func (j *Journal) take(e *store.TaskEvent) {
 	switch {
 	case isOutput(e):
 		j.Output = appendRepeated(j.Output, e, previous.Seq)
+		if e.ReportedTokens() != (store.Tokens{}) {
+			j.counted.add(e)
+		}
 	case e.Kind == store.EventReset:
 		j.Output, j.open = nil, nil
 	case e.Kind == store.EventInput && j.open != nil && j.asks:

@@ -28,8 +28,11 @@ func (s *Service) VoidAndComplete(j *Journal, void func(*store.EventDetail) bool
 	for _, row := range rows {
 		if lacking[row.Detail.Step] > 0 {
 			row.Detail.Origin = last.Seq + 1
+			if row.IsReport() {
+				row.Detail.Late = !j.counted.claim(&row)
+			}
 			row.Follow(&last)
-			events, j.Output, last = append(events, row), append(j.Output, row), row
+			events, j.Output, last = append(events, row), append(j.Output, row.Repeated()), row
 		}
 	}
 	return events

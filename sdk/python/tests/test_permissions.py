@@ -1,6 +1,8 @@
 """A user's permissions and budget, as the handlers below the user's call meet them."""
 
 import asyncio
+import contextlib
+import threading
 from collections.abc import Awaitable, Callable
 
 import pytest
@@ -96,3 +98,41 @@ async def test_a_retry_under_a_higher_budget_pays_for_no_step_again(world: World
         "usage", "--by", "model", "--workspace", world.name, "--output", "csv"
     )
     assert usage.splitlines()[1:] == ["large,4,0,280,120"]
+
+
+async def test_a_retry_counts_each_report_once(world: World) -> None:
+    user, pool = await world.user(), f"tb::{world.name}::bot"
+    ended, runs = threading.Event(), []
+
+    def write(call: aether.blocking.Call) -> str:
+        def outlast() -> None:
+            runs.append("outlast")
+            call.usage("inside", 100, 0)
+            ended.wait(60)
+            with contextlib.suppress(aether.TurnEnded):
+                call.usage("inside", 100, 0)
+
+        call.step("outlast", outlast)
+        for page in range(call.attempt):
+            call.step(f"page {page}", lambda: None)
+            call.usage("outside", 1000, 0)
+        if call.attempt == 2:
+            raise aether.Drop("out of paper")
+        return "done"
+
+    await world.serving(write, strict=True)
+    await world.command("agents", "limit", pool, "--tokens-per-call", "50")
+    answer = await user.call(pool, "")
+    with pytest.raises(aether.CallFailed, match="ERR_BUDGET_EXCEEDED"):
+        await answer.text()
+    ended.set()
+    await world.command("agents", "limit", pool, "--tokens-per-call", "0")
+    for _ in range(2):
+        await world.command("calls", "retry", answer.id)
+        with contextlib.suppress(aether.CallFailed):
+            await (await user.attach(answer.id)).text()
+    usage = await world.command(
+        "usage", "--by", "model", "--workspace", world.name, "--output", "csv"
+    )
+    assert runs == ["outlast"]
+    assert usage.splitlines()[1:] == ["inside,1,0,200,0", "outside,1,0,3000,0"]
