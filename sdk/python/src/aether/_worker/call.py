@@ -25,7 +25,7 @@ from .._journal import pauses
 from .._journal.children import Children
 from .._journal.inputs import Callback, Inputs
 from .._journal.run import Run
-from .._journal.scope import current_step, require_outside_step
+from .._journal.scope import Step, current_step, require_outside_step
 from .._journal.sends import Send
 from .._journal.state import CallState
 from .._journal.steps import StepOptions, Steps, passes_keywords
@@ -230,7 +230,7 @@ class Call(CallFields):
         check.text("key", key, check.MAX_NAME, required=True)
         _, payload = encode_content(content, "", self._hold.connection.session.max_payload)
         options = SendOptions(subject=subject, metadata=metadata, ttl=ttl)
-        step = current_step(self._hold)
+        step = self._current_step()
         run = self._run if step else self._require_replay("call.send")
         assert run is not None
         assert self._steps is not None
@@ -326,7 +326,7 @@ class Call(CallFields):
     @property
     def step_key(self) -> str:
         """An idempotency key for the current step. It is a UUID, and the same in every run."""
-        if step := current_step(self._hold):
+        if step := self._current_step():
             return step.key
         raise InvalidArgument("call.step_key exists only inside a step")
 
@@ -425,6 +425,9 @@ class Call(CallFields):
         require_outside_step(self._hold, operation)
         return self._run
 
+    def _current_step(self) -> Step | None:
+        return current_step(self._hold)
+
     def _source(self) -> Source:
-        step = current_step(self._hold)
+        step = self._current_step()
         return step.source if step else self._hold.output.handler

@@ -16,7 +16,6 @@ from langgraph.config import get_config
 from .. import proto as pb
 from .._adapter.records import Records
 from .._calls.event import JSON
-from .._calls.output import Source
 from .._journal.log import StateChange
 from .._journal.scope import Step
 from .._journal.steps import MAX_STEPS
@@ -38,18 +37,14 @@ class NodeCall(Call):
     def __getattr__(self, name: str) -> Any:
         return getattr(object.__getattribute__(self, "_call"), name)
 
-    @property
-    def step_key(self) -> str:
-        return self._node().step.key
-
     async def call(self, *args: Any, **options: Any) -> NoReturn:
         raise InvalidArgument("a node calls an agent with aether.langgraph.tool")
 
     def _require_replay(self, operation: str) -> NoReturn:
         raise InvalidArgument(f"{operation} cannot be used in a graph; use a node or interrupt()")
 
-    def _source(self) -> Source:
-        return self._node().step.source
+    def _current_step(self) -> Step:
+        return self._node().step
 
 
 class Node:
