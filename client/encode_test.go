@@ -52,6 +52,7 @@ func setField(t *testing.T, m protoreflect.Message, f protoreflect.FieldDescript
 		value, known := map[protoreflect.Kind]any{
 			protoreflect.StringKind: "text", protoreflect.BytesKind: make([]byte, 300), protoreflect.BoolKind: true,
 			protoreflect.EnumKind: protoreflect.EnumNumber(-1), protoreflect.Int64Kind: int64(-1), protoreflect.Uint64Kind: uint64(1 << 40),
+			protoreflect.Uint32Kind: uint32(1 << 20),
 		}[f.Kind()]
 		if !known {
 			t.Fatalf("the test has no value for %s", f.FullName())

@@ -111,6 +111,7 @@ var scenarios = []scenario{
 	{run: sendsSurviveCrashes, shows: "`call.send` delivers one message, with a crash before, during and after it", scaled: true},
 	{run: reportsSurviveCrashes, shows: "`call.report` is shown once, with a crash before and after it"},
 	{run: refusedSend, shows: "A replay repeats the refusal of `call.send`, with its code"},
+	{run: loopOfEvents, shows: "`call.send` counts hops, so that a loop through a trigger ends", own: true, settings: loopSettings},
 	{run: droppedRequest, shows: "A tracked request outlasts a failed attempt, and ends at a drop"},
 	{run: approvals, shows: "Questions with data, choices and approvers; the list of questions"},
 	{run: callbacks, shows: "Callbacks: early, equal and late bodies, and time limits"},

@@ -91,6 +91,26 @@ func refusedSend(w *world) {
 	caller.want("read", call, Frame{Text: "ERR_PERMISSION_DENIED" + "ERR_NOT_FOUND" + "ERR_INVALID_ARGUMENT" + "tool ok"})
 }
 
+var loopSettings = []string{"AETHER_TASKS_MAX_TREE_DEPTH=3", "AETHER_TRIGGERS=[{name: again, from: 'event::loop', call: 'ag::loop::agent::a'}]"}
+
+func loopOfEvents(w *world) {
+	w.ws = "loop"
+	agent := w.connect(w.agent("a"))
+	agent.do("serve", Frame{Concurrency: 1, Scripted: true, Resumable: true, Strict: true, Number: 1, Script: []Frame{send("event::loop", "again")}})
+	agent.do("send", Frame{To: "event::loop", Text: "first"})
+	calls := func() int {
+		ids := map[string]bool{}
+		for _, run := range agent.all("run") {
+			ids[run.Task] = true
+		}
+		return len(ids)
+	}
+	eventually(w.T, "the dead letter", func() bool {
+		return calls() > 4 || calls() == 4 && strings.Contains(w.deployment.operate(w.T, "dead-letters", "list", "--output", "json"), "4 hops")
+	})
+	equal(w.T, "the calls, with 0 to 3 hops", calls(), 4)
+}
+
 func droppedRequest(w *world) {
 	requester, responder := w.connect(w.agent("a")), w.connect(w.agent("b"))
 	pending := requester.submit("request", Frame{To: responder.address, Text: "hold", Track: true})

@@ -1,7 +1,10 @@
 """Sends and reports of a handler, message keys, and workflow engines."""
 
 import asyncio
+import hmac
+import json
 import subprocess
+import urllib.request
 import uuid
 
 import pytest
@@ -10,7 +13,7 @@ import aether
 from aether._journal import sends
 from aether.testing import RunsDiffer, agent_tester
 from gateway import clean_environment
-from world import World, notice, texts
+from world import World, notice, take, texts
 
 __all__ = ["agent_tester"]
 
@@ -25,6 +28,35 @@ async def other_world(world):
     other = World(world.gateway)
     yield other
     await other.close()
+
+
+async def test_repeated_request_to_a_hook_makes_no_second_call(own_world, tmp_path):
+    (tmp_path / "secret").write_text("words")
+    hook = {"name": "git", "scheme": "github", "secret_file": f"{tmp_path}/secret"}
+    trigger = {"name": "review", "from": "event::dev", "call": "ag::dev::bot::1", "key": "subject"}
+    world = await own_world(
+        AETHER_HOOKS=json.dumps([hook | {"to": "event::dev"}]),
+        AETHER_TRIGGERS=json.dumps([trigger]),
+    )
+    world.name, calls = "dev", asyncio.Queue()
+
+    def post(delivery):
+        signature = hmac.digest(b"words", delivery.encode(), "sha256").hex()
+        headers = {"X-GitHub-Delivery": delivery, "X-Hub-Signature-256": f"sha256={signature}"}
+        url = f"http://{world.gateway.http_addr}/v1/hooks/git"
+        urllib.request.urlopen(urllib.request.Request(url, delivery.encode(), headers)).close()
+
+    async def handle(call):
+        calls.put_nowait((call.text, call.trigger.source))
+
+    await asyncio.to_thread(post, "first")
+    await asyncio.to_thread(post, "first")
+    await asyncio.to_thread(world.gateway.stop)
+    await asyncio.to_thread(world.gateway.start)
+    await asyncio.to_thread(post, "first")
+    await asyncio.to_thread(post, "second")
+    await world.serving(handle, strict=True)
+    assert await take(calls, 2) == [("first", "br::hook::git"), ("second", "br::hook::git")]
 
 
 async def test_id_belongs_to_the_process_unless_it_is_agent_scoped(world):
@@ -112,7 +144,7 @@ async def test_report_is_checked_and_stays_out_of_the_history(world):
         for wrong in (50, -1, float("nan"), "0.5"):
             with pytest.raises(aether.InvalidArgument):
                 await call.report(wrong)
-        with pytest.raises(aether.InvalidArgument, match="resumable"):
+        with pytest.raises(aether.InvalidArgument, match="send needs a call that began"):
             await call.send(call.caller, "", key="k")
         await call.report(1)
         return ",".join(message.role for message in await call.history())

@@ -27,6 +27,10 @@ scenario('chat: on a phone, a user picks an agent, sees its tool calls, and rena
   await call.standard('tool-result', { id: '<img src=x>', error: 'timed out' });
   await call.standard('tool-result', { id: 'find', result: 'in Leeds' });
   await call.standard('usage', { model: 'm', input_tokens: 1, output_tokens: 1 });
+  await call.standard('report', { completion: 0.5, summary: 'Packing' });
+  await c.says('chat-progress', 'Packing 50 %');
+  await page.reload();
+  await c.says('chat-progress', 'Packing 50 %');
   await call.write('In Leeds.');
   await call.complete();
   for (const reload of [false, true]) {
