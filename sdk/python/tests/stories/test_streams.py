@@ -7,6 +7,8 @@ import os
 import pytest
 from chats import Served, bank
 from langchain_core.caches import InMemoryCache
+from pydantic_ai import Agent, ModelResponse, TextPart
+from pydantic_ai.models.function import FunctionModel
 from scripted_model import Response, use
 from stage import Stage
 from test_memory import PAY, every, last_prompt
@@ -98,3 +100,8 @@ async def test_refusal_after_a_payment_keeps_the_turn(stage: Stage, framework: s
         await chat.say("Pay.", PAY, Response(status=400))
     await chat.say("Paid?", "Yes.")
     assert last_prompt(stage) == ["Pay.", "paid 500", "Paid?"]
+
+
+async def test_model_that_cannot_stream(stage: Stage) -> None:
+    agent = Agent(FunctionModel(lambda *_: ModelResponse([TextPart("Hello.")])))
+    assert (await stage.play(agent, [], "Hi.")).text == "Hello."
