@@ -7,6 +7,7 @@ from typing import Any
 import agents
 import pytest
 from langchain.agents import create_agent
+from langchain_core.tools import StructuredTool
 from langgraph.func import entrypoint, task
 from langgraph.graph import MessagesState
 from langgraph.prebuilt import ToolNode
@@ -207,3 +208,21 @@ async def test_renamed_node_that_waits_for_a_child(stage: Stage) -> None:
     await stage.serve(chain(new=delegate).compile(), strict=True)
     await answer.reply("yes")
     await held(stage, answer, "no longer has the node 'old'")
+
+
+async def test_limit_after_a_reply_fails_the_call(stage: Stage) -> None:
+    answer = await begin(stage, original(stage, "openai_agents"), max_turns=1)
+    await answer.reply("approve")
+    with pytest.raises(aether.CallFailed, match="MaxTurnsExceeded"):
+        await answer.text()
+
+
+async def test_tool_before_an_interrupt_warns(
+    stage: Stage, caplog: pytest.LogCaptureFixture
+) -> None:
+    def act(_: object) -> None:
+        StructuredTool.from_function(stage.pay).invoke({"amount": 5})
+        interrupt("Go on?")
+
+    await begin(stage, chain(act=act).compile())
+    assert "has run a tool before its interrupt" in caplog.text

@@ -10,6 +10,16 @@ from ..errors import CallFailed, QuestionExpired
 
 _OUTCOMES = (Drop, QuestionExpired, CallFailed)
 """The regular ends of a call, which no deploy mends."""
+_LIMITS = (
+    "GraphRecursionError",
+    "MaxTurnsExceeded",
+    "ModelCallLimitExceededError",
+    "ToolCallLimitExceededError",
+    "ToolInputGuardrailTripwireTriggered",
+    "ToolOutputGuardrailTripwireTriggered",
+    "UsageLimitExceeded",
+)
+"""The same for the frameworks, of which a program may have only one."""
 
 
 class Misfit(Drop):
@@ -23,7 +33,10 @@ async def answer_or_hold(handler: CallHandler, call: Call) -> object:
     except Exception as error:
         if misfits := [leaf for leaf in leaves(error) if isinstance(leaf, Misfit)]:
             raise HoldCall(str(misfits[0])) from None
-        is_outcome = any(isinstance(leaf, _OUTCOMES) for leaf in _with_causes(error))
+        is_outcome = any(
+            isinstance(leaf, _OUTCOMES) or type(leaf).__name__ in _LIMITS
+            for leaf in _with_causes(error)
+        )
         if is_outcome or run.attempts_remain or not run.waits.ended:
             raise
         # The node or tool may have had its effect, so no restart may run it again.

@@ -63,6 +63,8 @@ class Node:
         """The ids of the tool calls in its input, if one may finish long before the node."""
         self.unstored_tools: set[str] = set()
         """The ids of its tool calls that would run again with it."""
+        self.repeats_tool = False
+        """It has finished a tool that its next run cannot skip."""
         self.requests = collections.Counter[str]()
         self.awaited_children = 0
         self.last_write: asyncio.Task[None] | None = None

@@ -14,7 +14,7 @@ from langchain_core.messages import AIMessage, BaseMessage, ToolMessage
 from langchain_core.outputs import LLMResult
 from langgraph.config import get_config
 from langgraph.constants import START, TAG_NOSTREAM
-from langgraph.errors import ParentCommand
+from langgraph.errors import GraphInterrupt, ParentCommand
 
 from .._adapter.hints import hint
 from .._adapter.modelerrors import is_refusal
@@ -30,6 +30,10 @@ from ._speech import Speaker, Speech, reasoning_of
 from ._toolnodes import ToolWatch
 from ._unfinished import FinishedTool
 
+_REPEATS_TOOL = (
+    "a node has run a tool before its interrupt, so that tool runs again after each reply, and "
+    "more often with `strict`; use a ToolNode, or ask in an earlier node"
+)
 _ABANDONED = AIMessage("")
 """Stands for the message of a model that neither ended nor failed."""
 
@@ -44,6 +48,8 @@ class _Run:
     """The messages in the input, by id. It is None unless the run is the node itself."""
     model: str = ""
     quiet: bool = False
+    skippable: bool = False
+    """It is a tool whose result its ToolNode keeps."""
     streamed: bool = False
     speech: Speech | None = None
 
@@ -123,6 +129,8 @@ class Reporter(BaseCallbackHandler):
     def on_chain_error(self, error: BaseException, **run: Any) -> None:
         if (own := self._runs.pop(run["run_id"], None)) and own.given is not None:
             own.node.failed = True
+            if isinstance(error, GraphInterrupt) and own.node.repeats_tool:
+                hint(self._nodes.call, _REPEATS_TOOL)
             self._report(own, error.args[0] if isinstance(error, ParentCommand) else None)
 
     @_in_loop
@@ -131,10 +139,13 @@ class Reporter(BaseCallbackHandler):
             own.in_tool = True
             if (unfinished := self.tools.unfinished(run["metadata"])) is not None:
                 own.node.parallel_tools, own.node.unstored_tools = [], unfinished
+                own.skippable = True
 
     @_in_loop
     def on_tool_end(self, output: Any, **run: Any) -> None:
         own = self._runs.get(run["run_id"])
+        if own and not own.skippable:
+            own.node.repeats_tool = True
         succeeded = isinstance(output, ToolMessage) and output.status == "success"
         if (
             own
