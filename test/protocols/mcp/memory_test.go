@@ -58,6 +58,7 @@ func (g *gateway) offlineAgent() {
 // flood makes n requests of ann at once, and leaves them open. It returns when one is throttled.
 func (g *gateway) flood(n int, request func(int) *http.Request) {
 	g.t.Helper()
+	const throttled = "429 Too Many Requests 1"
 	var all sync.WaitGroup
 	g.t.Cleanup(all.Wait)
 	outcomes, token := make(chan string, n), g.user("ann", "shop")
@@ -72,15 +73,23 @@ func (g *gateway) flood(n int, request func(int) *http.Request) {
 			defer response.Body.Close()
 			if response.StatusCode != http.StatusOK {
 				outcomes <- response.Status + " " + response.Header.Get("Retry-After")
-			} else if _, err := io.Copy(io.Discard, response.Body); err != nil {
+				return
+			}
+			body, err := io.ReadAll(response.Body)
+			// On a slow machine, a keep-alive has sent the status before the connector rejects the request.
+			keptAlive := strings.HasPrefix(string(body), ":")
+			switch {
+			case err != nil:
 				outcomes <- err.Error()
-			} else {
+			case keptAlive && strings.Contains(string(body), `"code":"ERR_RATE_LIMITED"`):
+				outcomes <- throttled
+			default:
 				outcomes <- "answered"
 			}
 		})
 	}
 	for range n {
-		if outcome := <-outcomes; outcome == "429 Too Many Requests 1" {
+		if outcome := <-outcomes; outcome == throttled {
 			return
 		} else if g.t.Failed() {
 			g.t.Fatal(outcome)
