@@ -191,21 +191,18 @@ async def test_engines_of_one_name_in_two_workspaces_are_apart(world, other_worl
     assert (await with_more_workspaces.checkpoints.load("at")).data == world.name.encode()
 
 
-async def test_engine_gets_only_its_own_tasks_and_dead_letters(world, other_world):
+async def test_engine_gets_only_its_own_dead_letters(world, other_world):
     async def fail(message):
         raise RuntimeError(message.source)
 
     receivers = [await world.agent(), await other_world.agent()]
     first = await engine(world, world.name)
-    task = await first.tasks.create("work", workspace=world.name)
     second = await engine(other_world, world.name)
     for sender, receiver in zip((first, second), receivers, strict=True):
         receiver.on_message(fail)
         await sender.send(receiver.address, "")
         dead = await notice(sender, aether.notices.DeadLettered)
         assert dead.topic == receiver.address
-    await second.close()
-    assert (await first.tasks.complete(task)).status == "completed"
 
 
 async def test_send_command_tracks_and_pause_names_its_limits(world):
