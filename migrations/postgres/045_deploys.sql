@@ -4,6 +4,7 @@ alter table tasks add column version bigint not null default 0;
 alter table tasks add column polling bigint not null default 0;
 alter table tasks add column held_below bigint not null default 0;
 alter table tasks add column spared text not null default '';
+alter table tasks add column is_exclusive bigint not null default 0;
 
 -- Release 0.5.0 sends task_insert and task_update by position, so these replace them.
 create type task_insert_v2 as (
@@ -16,7 +17,7 @@ create type task_insert_v2 as (
 	turn bigint, rev bigint, told bigint, write_id text, payload bytea, tree_id text, link text, root_caller text, conversation_owner text,
 	resumable bigint, needs_resumable bigint, plain bigint, steps bigint, losses bigint, repeated_bytes bigint, deadline_at bigint,
 	parent_attempt bigint, kept bigint, precedence bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint, polling bigint,
-	held_below bigint, spared text
+	held_below bigint, spared text, is_exclusive bigint
 );
 create type task_update_v2 as (
 	id text, rev bigint, max_attempts bigint, state text, attempt bigint, assigned_to text, holder text, holder_session text,
@@ -24,11 +25,12 @@ create type task_update_v2 as (
 	started_at bigint, ended_at bigint, disconnected_at bigint, paused_at bigint, due_at bigint, holder_instance text, operations text,
 	turn bigint, told bigint, write_id text, resumable bigint, needs_resumable bigint, plain bigint, steps bigint, losses bigint,
 	repeated_bytes bigint, deadline_at bigint, parent_attempt bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint,
-	polling bigint, held_below bigint, spared text
+	polling bigint, held_below bigint, spared text, is_exclusive bigint
 );
 
 -- +goose Down
 drop type task_insert_v2, task_update_v2;
+alter table tasks drop column is_exclusive;
 alter table tasks drop column spared;
 alter table tasks drop column held_below;
 alter table tasks drop column polling;
