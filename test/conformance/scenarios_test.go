@@ -119,6 +119,8 @@ var scenarios = []scenario{
 	{run: messagesToACall, shows: "Messages to a running call and to a child; the mark of an unread one"},
 	{run: inputAcrossLanguages, shows: "Another SDK continues a call with callbacks and messages"},
 	{run: whenBusy, shows: "A busy conversation queues, rejects or interrupts"},
+	{run: exclusiveCalls, shows: "An exclusive call keeps its conversation at a question"},
+	{run: triggeredCalls, shows: "A trigger makes calls, and one of them reads the events behind it", own: true, settings: []string{joinTrigger}},
 	{run: finishedHistory, shows: "A history without failed calls, whose roles alternate"},
 	{run: conversationState, shows: "A conversation's state has no trace of failed or replaced calls"},
 	{run: listedConversations, shows: "Listing, renaming and deleting conversations"},

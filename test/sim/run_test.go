@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/gateway"
+	"github.com/aether-gateway/gateway/test/eventload"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -36,7 +37,7 @@ type workload interface {
 
 var workloads = map[string]func(*run) workload{
 	"messages": newMessages, "probes": newProbes, "tasks": newTasks, "calls": newCalls, "applications": newApplications, "bursts": newBursts,
-	"orders": newOrders, "wide": newWideTrees,
+	"orders": newOrders, "wide": newWideTrees, eventload.Queue: newTriggered(eventload.Queue), eventload.Join: newTriggered(eventload.Join),
 }
 
 // plan is what a seed has chosen for a run.
@@ -81,15 +82,22 @@ var soleFaults = []string{"restore", "blocked", clientFreezes}
 func newRun(seed uint64, all *tally) *run {
 	r := &run{seed: seed, tally: all, violations: map[string][]string{}}
 	d := r.dice("plan")
+	// The workloads of triggers are not drawn. They run beside the others in every eighth run.
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(workloads)), func(name string) bool {
+		return *workloadsFlag == "" && slices.Contains(eventWorkloads, name)
+	})
 	r.plan = plan{
 		gateways: oneOf(d, 1, 2, 2, 3), partitions: oneOf(d, 1, 2, 4), cacheBytes: oneOf(d, 500, 5000, 16<<20),
 		// A run with few kinds of fault reaches states that a run with all kinds leaves too soon.
 		faults:    someOf(d, slices.Sorted(maps.Keys(faultKinds)), oneOf(d, 0.15, 0.35, 0.8), *faultsFlag),
-		workloads: someOf(d, slices.Sorted(maps.Keys(workloads)), 0.65, *workloadsFlag),
+		workloads: someOf(d, names, 0.65, *workloadsFlag),
 		proxy:     d.IntN(2) == 0,
 	}
 	if seed%4 == 3 && *faultsFlag == "" && *workloadsFlag == "" {
 		r.plan.workloads, r.plan.faults = []string{"orders"}, []string{soleFaults[seed/4%uint64(len(soleFaults))]}
+	}
+	if seed%8 == 1 && *workloadsFlag == "" {
+		r.plan.workloads = append(r.plan.workloads, eventWorkloads...)
 	}
 	if seed%8 == 0 && seed > usualRuns {
 		r.plan.gateways = 6 // a gateway then compares only some others for a pool's call
@@ -100,9 +108,11 @@ func newRun(seed uint64, all *tally) *run {
 func (r *run) run(t *testing.T) {
 	r.t = t
 	began := time.Now()
+	triggers := slices.DeleteFunc(slices.Clone(eventWorkloads), func(name string) bool { return !slices.Contains(r.plan.workloads, name) })
 	r.w = world.New(t, world.Options{
-		Gateways: r.plan.gateways, Logger: r.trace.logger(), Settings: map[string]string{"streams.partitions": fmt.Sprint(r.plan.partitions)},
-		Proxy: r.plan.proxy, Tune: func(o *gateway.Options) { o.CacheBytes = r.plan.cacheBytes },
+		Gateways: r.plan.gateways, Logger: r.trace.logger(),
+		Settings: map[string]string{"streams.partitions": fmt.Sprint(r.plan.partitions), "triggers": eventload.Setting(triggers...)},
+		Proxy:    r.plan.proxy, Tune: func(o *gateway.Options) { o.CacheBytes = r.plan.cacheBytes },
 	})
 	var endStorm, endWork, end context.CancelFunc
 	r.ctx, end = context.WithCancel(context.Background())

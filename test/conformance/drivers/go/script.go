@@ -114,6 +114,8 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		return value, call.State().Put(ctx, f.Key, []byte(value))
 	case "receive":
 		return p.receiveBody(ctx, call, f)
+	case "trigger":
+		return origin(call.Trigger), nil
 	case "messages":
 		read := call.Messages
 		if f.Kind == "wait" {
@@ -122,7 +124,7 @@ func (p *performer) act(ctx context.Context, call *client.Call, f frame) (string
 		messages, err := read(ctx)
 		var texts []string
 		for _, m := range messages {
-			texts = append(texts, m.Text)
+			texts = append(texts, m.Text+origin(m.Trigger))
 		}
 		return "[" + strings.Join(texts, ",") + "]", err
 	case "raise":
@@ -283,4 +285,11 @@ func (p *peer) callFrom(ctx context.Context, call *client.Call, f frame) (string
 		text = ""
 	}
 	return text, err
+}
+
+func origin(t *client.Trigger) string {
+	if t == nil {
+		return ""
+	}
+	return fmt.Sprintf("(%s %s %s)", t.Name, t.Source, t.Subject)
 }

@@ -186,9 +186,11 @@ class Peer:
                 return await self.call_from(call, f)
             case "receive":
                 return await self.receive_body(call, f)
+            case "trigger":
+                return origin(call.trigger)
             case "messages":
                 messages = await call.messages(wait=f.kind == "wait")
-                return f"[{','.join(message.text for message in messages)}]"
+                return f"[{','.join(m.text + origin(m.trigger) for m in messages)}]"
             case "send":
                 try:
                     return await call.send(f.to, f.text, key=f.key, subject=f.subject)
@@ -411,6 +413,10 @@ def task_result(info):
 
 def summary(c):
     return "|".join((c.context_id, c.title, c.target, c.question.text if c.question else ""))
+
+
+def origin(trigger: aether.Trigger | None) -> str:
+    return f"({trigger.name} {trigger.source} {trigger.subject})" if trigger else ""
 
 
 def transcript(messages):

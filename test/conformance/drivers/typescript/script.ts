@@ -64,8 +64,10 @@ async function act(call: Call, c: Command, stage: Stage): Promise<string> {
     }
     case "receive":
       return receive(call, c, stage);
+    case "trigger":
+      return originOf(call.trigger);
     case "messages":
-      return `[${(await call.messages({ wait: c.kind === "wait" })).map(({ text }): string => text).join(",")}]`;
+      return `[${(await call.messages({ wait: c.kind === "wait" })).map(({ text, trigger }): string => text + originOf(trigger)).join(",")}]`;
     case "fill":
       await call.state.put(c.key, new Uint8Array(c.number));
       return "";
@@ -172,4 +174,8 @@ async function callFrom(call: Call, c: Command, session: Session): Promise<strin
   for (const message of c.texts ?? []) await answer.send(message);
   const text: string = await (c.delayMs ? call.timeout(c.delayMs, (signal: AbortSignal): Promise<string> => answer.text({ signal })) : answer.text());
   return relay ? "" : text;
+}
+
+function originOf(trigger: Call["trigger"]): string {
+  return trigger ? `(${trigger.name} ${trigger.source} ${trigger.subject})` : "";
 }
