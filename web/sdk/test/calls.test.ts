@@ -44,7 +44,10 @@ describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
     const caller = await user("gatherer");
     await (await agent("prompt")).serve((call) => call.write(call.text));
     // A session has 1,024 subscriptions.
-    const answers = await Promise.all(Array.from({ length: 1100 }, () => caller.call("ag::demo::belated::1", "late")));
+    const answers: Answer[] = [];
+    while (answers.length < 1100) {
+      answers.push(...(await Promise.all(Array.from({ length: 100 }, () => caller.call("ag::demo::belated::1", "late")))));
+    }
     let gathered: Promise<string[]> | undefined;
     await new Promise((onQueued) => {
       gathered = Promise.all(answers.map((answer) => answer.text({ onQueued })));
