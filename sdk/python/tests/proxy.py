@@ -38,8 +38,14 @@ class Proxy:
         self._deaf.update(writers[0] for writers in self._connections.values())
 
     async def close(self):
-        self._server.close()
+        # asyncio leaks a socket that it has accepted, if the server closes during the few turns
+        # of the loop that take the socket to its handler.
+        for listener in self._server.sockets:
+            asyncio.get_running_loop().remove_reader(listener)
         self.go_offline()
+        for _ in range(5):
+            await asyncio.sleep(0)
+        self._server.close()
         await asyncio.gather(*self._connections)
         await self._server.wait_closed()
 
