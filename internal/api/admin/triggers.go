@@ -2,6 +2,7 @@ package admin
 
 import (
 	"context"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/grpc/codes"
@@ -10,6 +11,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/router/forward"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 )
 
 const (
@@ -54,7 +56,23 @@ func (s *Service) describeTrigger(ctx context.Context, t *forward.Trigger) (*adm
 			proto.Merge(described, &progress)
 		}
 	}
-	return described, nil
+	if described.GetLastError() == "" {
+		err = s.noteUnknownTarget(ctx, described)
+	}
+	return described, err
+}
+
+// noteUnknownTarget reports a target that may be misspelt. The trigger itself has no error, because it stores its calls.
+func (s *Service) noteUnknownTarget(ctx context.Context, t *adminv1.Trigger) error {
+	queue, err := controlledQueue(&adminv1.ControlAgentRequest{Address: t.GetCall()})
+	if err != nil {
+		return err
+	}
+	known, err := s.o.Store.KnownWorker(ctx, dispatch.IdentitiesOf(queue))
+	if err == nil && !known {
+		t.LastError, t.LastErrorAtMs = "no worker of "+t.GetCall()+" has connected yet", time.Now().UnixMilli()
+	}
+	return err
 }
 
 func (s *Service) serveTrigger(_ context.Context, name []byte) []byte {

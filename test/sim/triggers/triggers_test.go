@@ -191,3 +191,16 @@ func TestMemoryDoesNotGrowWithTheLag(t *testing.T) {
 		t.Errorf("the trigger holds %d and %d bytes", few, many)
 	}
 }
+
+func TestTheListNamesATargetThatNoWorkerHasServed(t *testing.T) {
+	t.Parallel()
+	inShop(t, settings{"triggers": trigger("key: subject")}, func(s *shop) {
+		s.sendAll("1")
+		s.expectText(s.status().GetLastError(), "no worker of tb::w::clerk has connected")
+		s.noteRequests()
+		s.expect("1")
+		if got := s.status().GetLastError(); got != "" {
+			s.t.Errorf("with a worker, the last error is %q", got)
+		}
+	})
+}
