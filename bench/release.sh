@@ -20,5 +20,6 @@ ln -sfn "$root/.cache/python-bench" "$tree/.cache/python-bench"
 
 rm -rf "$tree"/bench/*.go "$tree/bench/python"
 cp -R bench/*.go bench/python "$tree/bench"
-scripts/go.sh build -C "$tree/bench" -buildvcs=false -tags previous -o ../bin/bench .
+# The workloads may import a module that the release's benchmark does not list.
+scripts/go.sh build -C "$tree/bench" -mod=mod -buildvcs=false -tags previous -o ../bin/bench .
 echo "$tree"

@@ -36,7 +36,7 @@ class Caller:
 @contextlib.asynccontextmanager
 async def caller(addr: str, cell: str) -> AsyncIterator[Caller]:
     if token := os.environ["BENCH_USER_TOKEN"]:
-        connection = aether.connect(addr=addr, token=token)
+        connection = aether.connect(addr=addr, token=token, user="alice")
     else:
         connection = aether.connect(addr=addr, agent=f"{_NAME}/caller")
     async with connection as client:
