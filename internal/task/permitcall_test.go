@@ -2,6 +2,7 @@ package task_test
 
 import (
 	"testing"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -92,6 +93,7 @@ func TestCallRuleLetsOpenCallsGoOnButNotBeginAgain(t *testing.T) {
 		f.want(f.retry(f.user, own.id), wireerr.PermissionDenied)
 
 		root.fail()
+		time.Sleep(time.Second) // the gateway follows up ended calls in batches
 		f.wantState(store.TaskCancelled, child)
 		f.want(f.retry(f.user, root.id), "")
 		_, err := f.try(front, f.run(front).request(linkChild, billingAgent, "child"))
