@@ -136,8 +136,8 @@ func TestTable(t *testing.T) {
 			t.Errorf("%s: Lookup gives %+v, %v", e.Code, got, ok)
 		}
 	}
-	if len(seen) != 29 {
-		t.Errorf("%d codes, want 29", len(seen))
+	if len(seen) != 30 {
+		t.Errorf("%d codes, want 30", len(seen))
 	}
 	if _, ok := Lookup("ERR_SOMETHING"); ok {
 		t.Error("an unknown code is found")
