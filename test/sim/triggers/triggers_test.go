@@ -204,3 +204,25 @@ func TestTheListNamesATargetThatNoWorkerHasServed(t *testing.T) {
 		}
 	})
 }
+
+func TestSpentBudgetOnlyDelaysATrigger(t *testing.T) {
+	t.Parallel()
+	inShop(t, settings{"triggers": trigger("key: subject")}, func(s *shop) {
+		limit := func(tokens int64) {
+			_, err := s.admin.ControlAgent(s.ctx, &adminv1.ControlAgentRequest{Address: "tb::w::clerk", TokensPerCallerDay: &tokens})
+			s.check(err)
+			time.Sleep(2 * time.Second)
+		}
+		s.serve(func(_ context.Context, call *client.Call) error {
+			return errors.Join(call.Usage("model", 100, 0), s.note("%s", call.Text))
+		})
+		limit(100)
+		s.sendAll("1")
+		s.expect("1")
+		s.sendAll("2", "3")
+		s.expect()
+		s.expectText(s.status().GetLastError(), "daily budget")
+		limit(1000)
+		s.expect("2", "3")
+	})
+}
