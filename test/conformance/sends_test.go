@@ -3,6 +3,7 @@ package conformance
 import (
 	"encoding/json"
 	"strings"
+	"time"
 )
 
 // send sends its key as the text.
@@ -44,13 +45,17 @@ func sendsSurviveCrashes(w *world) {
 
 	// The gateway has the message, but its sender dies without the receipt.
 	replace(w.driver, w.replica())
-	call = caller.start(w.pool(), hold("sending"), send(to, "paid"), send(to, "last"))
+	call = caller.start(w.pool(), hold("sending"), send(to, "paid"), hold("sent"), send(to, "last"))
 	sending := worker.held("sending")
-	worker.loseResponses()
+	// The responses are only late, because a worker may have to confirm its turn before the step.
+	for _, proxy := range worker.proxies {
+		proxy.DelayDown(500 * time.Millisecond)
+	}
 	worker.finish(sending)
 	receiver.wantMessages("paid")
 	replace(w.driver, w.replica())
 	worker.finish(worker.held("sending"))
+	worker.finish(worker.held("sent"))
 	caller.want("read", call, Frame{})
 	receiver.wantMessages("last")
 }
