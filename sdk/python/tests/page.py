@@ -123,6 +123,7 @@ class Reader:
             ready = await self.first.match(r"ready grpc=\S+ http=(\S+)\s")
             self._http = ready[1]
             self.first.type(f"export AETHER_HTTP_ADDR={self._http}\n")  # For a restart.
+            await self.first.wait()
         if "gateway join" in script:
             await self.first.wait("joined as")
 
