@@ -1,10 +1,11 @@
 -- +goose Up
 -- The columns are described with store.Task. A column with a constant default rewrites no row.
-alter table tasks add column version bigint not null default 0;
-alter table tasks add column polling bigint not null default 0;
-alter table tasks add column held_below bigint not null default 0;
+-- Their types are narrow, because every stored call has them.
+alter table tasks add column version integer not null default 0;
+alter table tasks add column polling smallint not null default 0;
+alter table tasks add column held_below smallint not null default 0;
 alter table tasks add column spared text not null default '';
-alter table tasks add column is_exclusive bigint not null default 0;
+alter table tasks add column is_exclusive smallint not null default 0;
 
 -- Release 0.5.0 sends task_insert and task_update by position, so these replace them.
 create type task_insert_v2 as (

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/google/uuid"
-
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -108,7 +106,7 @@ func (t *Tables) WriteJournals(ctx context.Context, writes []*store.JournalWrite
 		write = t.db.Transact
 	}
 	err = write(ctx, "write the journals of calls", func(w Writer) (err error) {
-		steps := t.journalSteps(writes, uuid.NewString())
+		steps := t.journalSteps(writes, newWriteID())
 		if view == nil {
 			err = w.Pipeline(steps...)
 		} else {

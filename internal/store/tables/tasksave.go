@@ -5,8 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/google/uuid"
-
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -206,7 +204,7 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 		}
 		// A try whose response was lost may have committed, even while this one waited for its locks.
 		// Each try has its own id, so that this one then adds no events.
-		writeID := uuid.NewString()
+		writeID := newWriteID()
 		steps := t.writeSteps(ws, ids, writeID)
 		for _, earlier := range tried {
 			steps = append(steps, Step{selectWritten, len(ids), ws.markDoneEarlier, []any{ids, earlier}})

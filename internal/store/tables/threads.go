@@ -10,8 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/google/uuid"
-
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -260,7 +258,7 @@ func (t *Tables) applyDecision(w Writer, view *store.ThreadView, decide store.Th
 		byID[write.Task.ID], ids = write, append(ids, write.Task.ID)
 	}
 	slices.Sort(ids) // concurrent transactions lock in one order
-	if err := w.Pipeline(t.writeSteps(byID, ids, uuid.NewString())...); err != nil {
+	if err := w.Pipeline(t.writeSteps(byID, ids, newWriteID())...); err != nil {
 		return nil, err
 	}
 	for _, write := range writes {
