@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -79,7 +80,10 @@ func triggeredCalls(calls int) prepareFunc {
 		pair := calling{site: d.site, measure: func(ctx context.Context, caller, agent *client.Client) (o outcome, err error) {
 			begun := make(chan string, calls)
 			handler := func(_ context.Context, call *client.Call) error {
-				begun <- call.Text
+				// The end of the previous round may have interrupted its last calls, which had another caller.
+				if strings.HasPrefix(call.Text, caller.Address()+" ") {
+					begun <- call.Text
+				}
 				return nil
 			}
 			err = whileServing(ctx, agent, tasksWindow, handler, func(ctx context.Context) (err error) {
@@ -104,7 +108,7 @@ func startCalls(ctx context.Context, caller *client.Client, calls int, byEvent b
 	for lane := range tasksWindow {
 		lanes.Go(func() {
 			for i := lane; i < calls && errs[lane] == nil; i += tasksWindow {
-				text, key := strconv.Itoa(i), strconv.Itoa(i%triggerKeys)
+				text, key := caller.Address()+" "+strconv.Itoa(i), strconv.Itoa(i%triggerKeys)
 				if byEvent {
 					_, errs[lane] = caller.Send(ctx, eventAddress, []byte(text), client.WithSubject(key))
 				} else {
