@@ -9,8 +9,10 @@ from page import parse, reader_in
 from shell import install, install_go_module, install_node_modules
 
 INDEX = (ROOT / "docs/README.md").read_text()
+# This last section of a guide starts a gateway of its own.
+TRACING = "\n## Prompts and costs\n"
 GUIDES = {
-    guide.stem: guide.read_text()
+    guide.stem: guide.read_text().partition(TRACING)[0]
     for guide in sorted(ROOT.glob("docs/*/*.md"))
     if "[Start a gateway](../README.md#running-the-examples)" in guide.read_text()
 }
@@ -38,7 +40,6 @@ RUN_ELSEWHERE = {
 PROGRAMS = ("go", "js", "python", "ts", "tsx")
 REFERENCE = {
     "a2a.md": (1, "test/protocols/a2a/reference_test.go"),
-    "identity-providers.md": (1, "web/sdk/test/snippets.test.ts"),
     "journal.md": (1, "sdk/python/tests/test_docs.py"),
     "python.md": (4, "sdk/python/tests/test_docs.py"),
     "sdk-go.md": (3, "docs/sdkgoreference_test.go"),
@@ -94,4 +95,4 @@ async def test_tracing(program: str, tmp_path: Path) -> None:
     async with reader_in(tmp_path) as reader:
         await reader.run(f"{pip} -r '{ROOT}/tools/python-tracing.txt' || exit\n")
         await reader.run('export PYTHONPATH="$PYTHONPATH:$PWD/packages"\n')
-        await reader.follow((ROOT / "docs/operate/tracing.md").read_text())
+        await reader.follow((ROOT / "docs/operate/monitoring.md").read_text().split(TRACING)[1])

@@ -90,7 +90,7 @@ test("the snippets of the README and the reference, for two users", { timeout: 1
   });
 });
 
-test("the reference encodes a user's name as the gateway does", async () => {
-  const [encoding] = snippetsOf("docs/reference/identity-providers.md", "js");
+test("the manual encodes a user's name as the gateway does", async () => {
+  const [encoding] = snippetsOf("docs/operate/identity-providers.md", "js");
   assert.equal(await run(`${encoding}return userId;`, { name: "jö\u3000%20:*>\0" }), "jö%E3%80%80%2520%3A%2A%3E%00");
 });
