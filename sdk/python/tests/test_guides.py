@@ -29,7 +29,9 @@ I have refunded 40 EUR.
 
 # The code blocks that `Reader` does not run: their number, and the test that does.
 RUN_ELSEWHERE = {
-    "build/frameworks.md": (9, "sdk/python/tests/stories/test_guide_excerpts.py"),
+    "build/frameworks.md": (6, "sdk/python/tests/stories/test_guide_excerpts.py"),
+    "build/langgraph.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
+    "build/openai-agents.md": (1, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/python.md": (4, "sdk/python/tests/test_docs.py"),
     "build/resumable.md": (3, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/sdk-go.md": (5, "docs/sdkgo_test.go"),

@@ -1,4 +1,4 @@
-"""The excerpts of frameworks.md and resumable.md, each inside the program that it leaves out."""
+"""The excerpts of the guides, each inside the program that it leaves out."""
 
 import asyncio
 import textwrap
@@ -99,7 +99,7 @@ async def test_replies_to_an_approval(stage: Stage, line, build, paid):
 
 @pytest.mark.parametrize(("reply", "paid"), [("yes", [500]), ("no", [])])
 async def test_interrupt_with_choices(stage: Stage, reply, paid):
-    asking = excerpts("frameworks.md", "Approvals")[2]
+    asking = excerpts("langgraph.md", "Questions")[0]
     node = function("state", asking, interrupt=interrupt, pay=lambda: stage.pay(500))
     played = await stage.play(chain(ask=node).compile(), [], "Pay.", Decide(reply, reply))
     assert (list(played.questions[0].choices), stage.paid) == (["yes", "no"], paid)
@@ -151,7 +151,7 @@ async def test_several_agents_in_turn(stage: Stage, agent_tester):
     def check(_, __, text):
         return agents.GuardrailFunctionOutput(None, text == "Bad.")
 
-    [defining] = excerpts("frameworks.md", "An agent of the OpenAI Agents SDK")
+    [defining] = excerpts("openai-agents.md", "Several agents in turn")
     names = {name: getattr(agents, name) for name in ("Runner", "InputGuardrailTripwireTriggered")}
     names |= {
         "outliner": stage.openai_agent(input_guardrails=[check]),

@@ -192,7 +192,7 @@ async def test_repeat_of_a_finished_tool_names_its_remedy(
         """Pays or asks."""
         return stage.pay(5) if action == "pay" else interrupt("Close?")
 
-    routing = excerpts("frameworks.md", "Approvals")[3]
+    routing = excerpts("langgraph.md", "Questions")[1]
     route = await function("", routing + "return route", Send=Send)()
     graph = chain(model=lambda _: response(actions=("pay", "close"))).add_node(ToolNode([act]))
     graph.add_conditional_edges("model", route if sends else lambda _: "tools")
