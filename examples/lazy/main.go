@@ -3,7 +3,9 @@
 // it again. Three launches without progress in ten minutes cause a ten-minute cooldown, so a real
 // agent should idle for longer.
 //
-//	see docs/reference/launches.md
+// Start examples/process-orchestrator as its comment says, and then send a message:
+//
+//	bin/gateway send --as us::alice::cli --to ag::demo::lazy::1 --text 'Wake up' --wait
 package main
 
 import (

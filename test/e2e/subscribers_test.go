@@ -8,7 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// recovery is the recovery time after a fault that docs/reference/guarantees.md promises. For a broker
+// recovery is the recovery time after a fault that docs/failures.md promises. For a broker
 // restart, it counts from when the broker serves its streams.
 const recovery = 15 * time.Second
 

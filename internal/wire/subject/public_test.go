@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// The table of docs/reference/delivery.md, "Subject filters".
+// The rules of docs/build/delivery.md, "Subject filters".
 func TestPublicGrammar(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
