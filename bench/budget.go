@@ -2,19 +2,20 @@ package main
 
 import "slices"
 
-// shorten gives some systems only one round in a run of all cells.
+// shorten gives some systems fewer rounds in a run of all cells. They are far from the gateway on RabbitMQ,
+// so that noise does not change their message.
 func (c *cell) shorten() {
-	// These baselines are far from the gateway, so that noise does not change their message.
-	c.once = []string{nameLimit, nameClaim, nameGraph, nameDBOS, nameJetStreamSync}
-	if c.Name != cellDialogue { // its target refers to them
-		c.once = append(c.once, nameRelayStream, nameRelaySQLite)
+	c.minor = []string{nameLimit, nameClaim, nameGraph, nameDBOS, nameJetStreamSync, nameRelaySQLite, nameHTTPTwo, nameHTTPTwoJoin}
+	if c.subject() == nameRabbitMQ {
+		c.minor = append(c.minor, nameEmbedded)
 	}
-	if slices.Contains(namesOf(pythonWorks), c.Name) {
-		c.once = append(c.once, nameEmbedded)
-	}
-	// These cells are slow, and either have a fixed rate or resemble another cell.
-	if slices.Contains([]string{cellFarTurns, cellPacedTurns, cellPaced, cellTwo, cellForeign, "token-1", "token-200", "steps", "python-calls"}, c.Name) {
-		c.once = append(c.once, nameRelease)
+	switch c.Name {
+	case cellReturn, cellReturn10x: // their last round checks the messages of all rounds
+		c.minor = nil
+	case cellSmall, cellFleet:
+		c.minor = append(c.minor, nameJetStream, nameRelayStream)
+	case cellLarge, cellDialogue: // their targets refer to the limit
+		c.minor = append(c.minor, nameJetStream)
 	}
 }
 

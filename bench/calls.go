@@ -24,7 +24,7 @@ const (
 func callsCell() cell {
 	return cell{
 		Name: cellCalls, Title: fmt.Sprintf("empty calls, %d in flight", tasksWindow), Systems: []string{nameRabbitMQ, nameRiver, nameEmbedded}, Aside: []string{nameEmbedded},
-		takes: tasksFor + time.Second,
+		rounds: someRounds, takes: tasksFor + betweenRuns,
 		open: func(_ context.Context, s *site, _ cell, _ int) (stage, error) {
 			return &calling{site: s, measure: emptyCalls}, nil
 		},

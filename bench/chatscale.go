@@ -21,14 +21,14 @@ const (
 func chatScaleCells(o options) []cell {
 	turns := manyTurns
 	turns.size = shrunk(turns.size, o.shrink)
-	far := isolated(cell{
+	far := inShortRounds(cell{
 		Name: cellFarTurns, Title: fmt.Sprintf(turns.title+", PostgreSQL %v away", turns.size, databaseDelay),
-		Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, takes: deployTime + 12*time.Second,
-	}, func(ctx context.Context, d *deployment) (outcome, error) {
+		Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, rounds: someRounds, takes: 3 * time.Second,
+	}, func(ctx context.Context, d *deployment) (roundFunc, error) {
 		if err := d.delayDatabase(ctx); err != nil {
-			return outcome{}, err
+			return nil, err
 		}
-		return turns.measure(ctx, d)
+		return turns.prepare(ctx, d)
 	})
 	around := func(name string, turn int, peers ...string) cell {
 		work := pythonWork{name: "long-chat", size: shrunk(turn, o.shrink)}

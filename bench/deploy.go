@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 )
 
@@ -20,6 +21,8 @@ type deployment struct {
 	sdk    messaging
 	// withFeature is set for the system nameFeature, which otherwise is nameRabbitMQ.
 	withFeature bool
+	// tree holds the gateway and the Python SDK of another commit, if it is set.
+	tree string
 	// userToken makes the Python caller a user, if it is set.
 	userToken string
 	// cleanups end the workload's clients, the last first.
@@ -33,12 +36,15 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 	if err != nil {
 		return nil, err
 	}
-	withFeature := system == nameFeature
-	if withFeature {
+	withFeature, tree := system == nameFeature, s.trees[system]
+	if withFeature || tree != "" {
 		system = nameRabbitMQ
 	}
-	d := &deployment{site: newSite(dir, s.options), system: system, withFeature: withFeature}
+	d := &deployment{site: newSite(dir, s.options), system: system, withFeature: withFeature, tree: tree}
 	d.self, d.token, d.key, d.binary, d.broker = s.self, s.token, s.key, s.binary, s.broker
+	if tree != "" {
+		d.binary, d.options.profile = filepath.Join(tree, "bin", "gateway"), ""
+	}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, d.close())

@@ -10,8 +10,9 @@ import (
 // fanoutCell measures the rate of deliveries of broadcasts to a thousand listeners, against a relay
 // that encodes each message once and sends it in a loop.
 func fanoutCell(l load) cell {
+	l.Duration *= 3 // for several windows of broadcasts
 	return cell{
-		Name: cellFanout, Title: fmt.Sprintf("1 → %d", crowdSize), Load: l, rounds: 2,
+		Name: cellFanout, Title: fmt.Sprintf("1 → %d", crowdSize), Load: l, rounds: fewRounds,
 		Systems: []string{namePrepared, nameRabbitMQ}, takes: 4*time.Second + l.Warmup + l.Duration,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) {
 			return &fanout{s, c.Load}, nil

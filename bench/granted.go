@@ -12,14 +12,14 @@ import (
 // grant. Both use the Go SDK and the same window.
 func grantsCell() cell {
 	return cell{
-		Name: cellGrants, Title: "1 → 1, under a grant", Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1,
-		setup: time.Second, takes: 2*grantedFor + time.Second,
+		Name: cellGrants, Title: "1 → 1, under a grant", Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded},
+		setup: time.Second, takes: 2*grantedFor + betweenRuns,
 		open: func(_ context.Context, s *site, _ cell, _ int) (stage, error) { return &granted{site: s}, nil },
 	}
 }
 
 const (
-	grantedFor    = 2 * time.Second
+	grantedFor    = 400 * time.Millisecond
 	grantedWindow = 512 // sends in flight
 	grantedChain  = 3   // grants, each derived from the previous one
 )

@@ -27,8 +27,8 @@ const (
 	smallResponse = 1 << 10
 	largeResponse = 20_000_000
 	// httpFor is the duration of each of the two measurements of a round.
-	httpFor    = time.Second
-	httpWarmup = 200 * time.Millisecond
+	httpFor    = 400 * time.Millisecond
+	httpWarmup = 100 * time.Millisecond
 )
 
 // httpCell measures the HTTP proxy against a chain of two reverse proxies.

@@ -16,7 +16,7 @@ import (
 func keysCell() cell {
 	return cell{
 		Name: cellKeys, Title: fmt.Sprintf("a ConfigSnapshot with %d keys", manyKeys),
-		Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1, setup: 40 * time.Second, takes: 2 * time.Second,
+		Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: someRounds, setup: 40 * time.Second, takes: 2 * time.Second,
 		open: func(ctx context.Context, s *site, c cell, _ int) (stage, error) { return openKeys(ctx, s, c.Systems) },
 	}
 }

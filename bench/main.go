@@ -27,7 +27,7 @@ type options struct {
 	strangers, mute             int // sessions
 	churn                       int // identities
 	shrink                      int // divides the sizes of the isolated cells
-	systems, cells              []string
+	systems, cells, commits     []string
 	binary, profile, json       string
 	report                      string
 	role                        string
@@ -44,10 +44,10 @@ func parseFlags(args []string) (options, error) {
 	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 40 minutes")
 	set.BoolVar(&o.quick, "quick", false, "run all cells, with few samples: about 6 minutes")
 	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file")
-	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 2, with -full 3, with -quick 1; at least 3 against JetStream at full size)")
-	set.DurationVar(&o.throughput, "throughput", 0, "duration of a saturated run (default 2s, with -quick 1s)")
-	set.DurationVar(&o.latency, "latency", 0, "duration of a fixed-rate run, per round (default 4s, with -full 8.5s, with -quick 2s)")
-	set.DurationVar(&o.warmup, "warmup", 500*time.Millisecond, "warm-up time before each measurement")
+	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 6, with -full 10, with -quick 1; at full size, the shortest cells have at least 20, and slow ones fewer)")
+	set.DurationVar(&o.throughput, "throughput", 0, "duration of a saturated run (default 500ms, with -quick 1s)")
+	set.DurationVar(&o.latency, "latency", 0, "duration of a fixed-rate run, per round (default 1.5s, with -full 2.55s, with -quick 2s)")
+	set.DurationVar(&o.warmup, "warmup", 200*time.Millisecond, "warm-up time before each measurement")
 	set.IntVar(&o.rate, "rate", 200, "messages per second in fixed-rate runs")
 	set.IntVar(&o.window, "window", 1000, "maximum sends in flight per pair")
 	set.IntVar(&o.payload, "payload", 256, "payload size in bytes")
@@ -59,6 +59,10 @@ func parseFlags(args []string) (options, error) {
 	set.IntVar(&o.churn, "churn", 0, "identities that connect and disconnect (default 5000, with -full 20000, with -quick 500)")
 	set.IntVar(&o.shrink, "shrink", 0, "divide the sizes of the Python, JetStream, stalled and offline cells by this; only full size has targets (default 1, with -quick 50)")
 	cells := set.String("cells", "", "a comma-separated subset of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream from Go, "+fromPython+" the six from Python, and "+defaultPath+" those of default calls and chat turns")
+	set.Func("commits", "also run the gateways and Python SDKs of these comma-separated commits, in the cells that start their own servers", func(text string) error {
+		o.commits = strings.Split(text, ",")
+		return nil
+	})
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
 	set.StringVar(&o.profile, "cpuprofile-gateway", "", "write CPU and heap profiles of the gateways, and CPU profiles of the clients, to this directory")
 	set.StringVar(&o.json, "json", "", "also write the report to this file, as JSON")
@@ -106,10 +110,10 @@ func parseFlags(args []string) (options, error) {
 
 // The default sizes of each kind of run.
 var (
-	usualSizes = options{rounds: 2, throughput: 2 * time.Second, latency: 4 * time.Second, waiting: 100_000, foreign: 200_000, mute: 100, churn: 5000, shrink: 1}
-	// A round of fullSizes at 200 messages per second is 1,700 samples: three
+	usualSizes = options{rounds: someRounds, throughput: 500 * time.Millisecond, latency: 1500 * time.Millisecond, waiting: 100_000, foreign: 200_000, mute: 100, churn: 5000, shrink: 1}
+	// A round of fullSizes at 200 messages per second is 510 samples: ten
 	// are enough for a p99.
-	fullSizes  = options{rounds: 3, throughput: 2 * time.Second, latency: 8500 * time.Millisecond, waiting: 100_000, foreign: 1_000_000, mute: 100, churn: 20_000, shrink: 1}
+	fullSizes  = options{rounds: 10, throughput: 500 * time.Millisecond, latency: 2550 * time.Millisecond, waiting: 100_000, foreign: 1_000_000, mute: 100, churn: 20_000, shrink: 1}
 	quickSizes = options{rounds: 1, throughput: time.Second, latency: 2 * time.Second, waiting: 20_000, foreign: 200_000, mute: 20, churn: 500, shrink: 50}
 )
 
@@ -200,6 +204,9 @@ func bench(ctx context.Context, o options) (err error) {
 		if err != nil {
 			return err
 		}
+	}
+	if err := s.buildCommits(ctx); err != nil {
+		return err
 	}
 	save := func() error {
 		r.Facts.Took = time.Since(r.Facts.Time)

@@ -28,24 +28,25 @@ type cell struct {
 	rounds int
 	// leastRounds is the cell's minimum number of rounds.
 	leastRounds int
-	// once lists the systems that run only in the first round.
-	once []string
+	// minor lists the systems that run only in the first fifth of the rounds.
+	minor []string
 }
 
 // turnsOf is a system's number of rounds in a run with the given default.
 func (c *cell) turnsOf(system string, rounds int) int {
-	if slices.Contains(c.once, system) {
-		return 1
+	if slices.Contains(c.minor, system) {
+		return max(c.turns(rounds)/5, 1)
 	}
 	return c.turns(rounds)
 }
 
 // turns is the cell's number of rounds in a run with the given default.
 func (c *cell) turns(rounds int) int {
+	rounds = max(rounds, c.leastRounds)
 	if c.rounds > 0 {
 		return min(c.rounds, rounds)
 	}
-	return max(rounds, c.leastRounds)
+	return rounds
 }
 
 // judged returns a target if it applies at the cell's size, or else none.
@@ -135,7 +136,7 @@ func plan(o options) []cell {
 	paced.Rate, paced.Duration = o.rate, o.latency
 	fast := paced
 	fast.Rate = fastRate
-	fast.Duration = max(o.latency/4, time.Second) // as many samples, in less time
+	fast.Duration = max(o.latency/4, 500*time.Millisecond) // as many samples, in less time
 	cells := []cell{
 		{Name: cellOne, Title: "1 → 1, saturated", Load: saturated, Systems: []string{nameRelay, nameRabbitMQ, nameRaw, nameEmbedded}},
 		{Name: cellMany, Title: "8 → 8, saturated", Load: many, Systems: []string{nameRelay, nameRabbitMQ, nameEmbedded}},
@@ -172,6 +173,11 @@ func plan(o options) []cell {
 		withRelease := slices.Contains(o.systems, nameRelease) || o.full && len(o.systems) == 0
 		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease {
 			c.Systems = slices.Insert(systems, i+1, nameRelease)
+		}
+		for _, commit := range o.commits {
+			if c.Isolated && c.subject() == nameRabbitMQ {
+				c.Systems = append(c.Systems, commitPrefix+commit)
+			}
 		}
 		if len(systems) > 0 {
 			chosen = append(chosen, c)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -44,10 +45,10 @@ type pythonWork struct {
 var pythonWorks = []pythonWork{
 	{"token-1", "write to reader, %d answer at 50 tokens/s, p50", 1, "token", []string{nameJetStream}, []float64{0.5}},
 	{"token-200", "write to reader, %d answers at 50 tokens/s, p50", 200, "token", []string{nameJetStream}, []float64{0.25}},
-	{"first-token", "call to first token, p50 of %d", 500, "call", []string{nameJetStream, nameLimit, nameClaim}, []float64{0.4}},
-	{"python-calls", "%d calls of one token, 32 at a time", 3200, "call", []string{nameJetStream, nameLimit}, []float64{0.4}},
-	{"messages", "%d messages of 256 B, 256 in flight", 20_000, "message", []string{nameJetStream}, []float64{1.2}},
-	{"steps", "%d calls of ten empty steps, 32 at a time", 320, "call", []string{nameDBOS}, []float64{2}},
+	{"first-token", "call to first token, p50 of %d", 75, "call", []string{nameJetStream, nameLimit, nameClaim}, []float64{0.4}},
+	{"python-calls", "%d calls of one token, 32 at a time", 480, "call", []string{nameJetStream, nameLimit}, []float64{0.4}},
+	{"messages", "%d messages of 256 B, 256 in flight", 4000, "message", []string{nameJetStream}, []float64{1.2}},
+	{"steps", "%d calls of ten empty steps, 32 at a time", 96, "call", []string{nameDBOS}, []float64{2}},
 }
 
 var pythonRoles = []string{"caller", "agent", "server", roleDatabase}
@@ -69,10 +70,10 @@ func pythonCells(o options, works []pythonWork, gateways ...string) (cells []cel
 	for _, w := range works {
 		w.size = shrunk(w.size, o.shrink)
 		c := w.cell(o, gateways...)
-		if !c.Shrunk {
-			c.leastRounds = versusRounds
+		if w.unit == "token" { // an answer streams for four seconds
+			c.rounds = fewRounds
 		}
-		cells = append(cells, isolated(c, w.measure))
+		cells = append(cells, inShortRounds(c, w.prepare))
 	}
 	return cells
 }
@@ -170,7 +171,7 @@ func (w pythonWork) start(ctx context.Context, d *deployment, library, role, add
 		return nil, fmt.Errorf("install the Python packages: %w", err)
 	}
 	environ := []string{
-		"PYTHONPATH=" + filepath.Join(p.root, "sdk", "python", "src"),
+		"PYTHONPATH=" + filepath.Join(cmp.Or(d.tree, p.root), "sdk", "python", "src"),
 		"BENCH_ADDR=" + addr, "BENCH_AGENT=" + workspace + "/" + implementation, "AETHER_TOKEN=" + d.token,
 		"BENCH_USER_TOKEN=" + d.userToken,
 	}

@@ -15,15 +15,15 @@ const (
 func realisticCells(o options) []cell {
 	newCell := func(name, title string, size, rounds int, systems ...string) cell {
 		work := pythonWork{name: name, size: shrunk(size, o.shrink)}
-		return isolated(cell{
+		return inShortRounds(cell{
 			Name: name, Title: fmt.Sprintf(title, work.size), Systems: systems,
-			Shrunk: o.shrink > 1, rounds: rounds, takes: deployTime + 6*time.Second,
-		}, work.measure)
+			Shrunk: o.shrink > 1, rounds: rounds, takes: 2 * time.Second,
+		}, work.prepare)
 	}
 	return []cell{
-		newCell(cellPacedTurns, "%d chat turns of 100 tokens 20 ms apart, 16 at a time", 32, 2, nameRabbitMQ, nameCheckpointer),
-		newCell(cellArgumentSteps, "%d calls of ten steps with 50 messages, 32 at a time", 480, 1, nameRabbitMQ, nameRestate),
-		newCell(cellSleep, "lateness of a sleep of 200 ms, p50 of %d", 9, 1, nameRabbitMQ),
+		newCell(cellPacedTurns, "%d chat turns of 100 tokens 20 ms apart, 16 at a time", 32, fewRounds, nameRabbitMQ, nameCheckpointer),
+		newCell(cellArgumentSteps, "%d calls of ten steps with 50 messages, 32 at a time", 160, someRounds, nameRabbitMQ, nameRestate),
+		newCell(cellSleep, "lateness of a sleep of 200 ms, p50 of %d", 3, someRounds, nameRabbitMQ),
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 // reads as many messages.
 func reconnectCell(o options, l load) cell {
 	return cell{
-		Name: cellReconnect, Title: fmt.Sprintf("backlog of %d messages", o.waiting), Load: l, rounds: 2,
+		Name: cellReconnect, Title: fmt.Sprintf("backlog of %d messages", o.waiting), Load: l, rounds: someRounds,
 		Systems: []string{nameRaw, nameRabbitMQ, nameEmbedded}, takes: 4 * time.Second,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) {
 			return &reconnect{s, c.Load, uint64(o.waiting)}, nil

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -60,22 +61,30 @@ func headlines(cell string) []headline {
 	return []headline{{"time", "ms", tookMillis}}
 }
 
-// againstRelease returns the headlines of the cells in which the previous release has run.
+// againstRelease returns the headlines of the cells in which the previous release or another commit has run.
 func (r *report) againstRelease() (rows []row) {
 	for _, result := range r.Results {
-		c := result.Cell
-		for _, h := range headlines(c.Name) {
-			ours, theirs := r.rounds(c.Name, c.subject(), h.of), r.rounds(c.Name, nameRelease, h.of)
-			rounds := min(len(ours), len(theirs))
-			w := compare(fmt.Sprintf("`%s`: %s (rounds: %d)", c.Name, h.name, rounds), h.unit, ours[:rounds], releaseVersion, theirs)
-			if !strings.HasSuffix(h.unit, "/s") {
-				w.divide(theirs, ours)
+		for _, system := range slices.Sorted(maps.Keys(result.Rounds)) {
+			if title, ok := otherVersion(system); ok {
+				rows = append(rows, r.againstVersion(result.Cell, system, title)...)
 			}
-			w.Target = c.judged(atLeast(floorRelease))
-			rows = append(rows, w)
 		}
 	}
 	return shown(rows)
+}
+
+func (r *report) againstVersion(c cell, system, title string) (rows []row) {
+	for _, h := range headlines(c.Name) {
+		ours, theirs := r.rounds(c.Name, c.subject(), h.of), r.rounds(c.Name, system, h.of)
+		rounds := min(len(ours), len(theirs))
+		w := compare(fmt.Sprintf("`%s`: %s (rounds: %d)", c.Name, h.name, rounds), h.unit, ours[:rounds], title, theirs)
+		if !strings.HasSuffix(h.unit, "/s") {
+			w.divide(theirs, ours)
+		}
+		w.Target = c.judged(atLeast(floorRelease))
+		rows = append(rows, w)
+	}
+	return rows
 }
 
 // subject returns the system of a cell that the previous release also runs, or "".

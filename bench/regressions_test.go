@@ -21,7 +21,7 @@ func TestSomeSystemsRunOnlyTheFirstRound(t *testing.T) {
 	t.Parallel()
 	st := &scripted{}
 	cells := []cell{{
-		Name: "short", Systems: []string{"a", "b"}, once: []string{"b"}, Isolated: true,
+		Name: "short", Systems: []string{"a", "b"}, minor: []string{"b"}, Isolated: true,
 		open: func(context.Context, *site, cell, int) (stage, error) { return st, nil },
 	}}
 	var r report

@@ -38,13 +38,9 @@ type roundRequest struct {
 }
 
 func buildRelease(ctx context.Context, tempDir string) (*release, error) {
-	root, err := productDir(ctx)
+	tree, err := buildCommit(ctx, releaseCommit, "workloads")
 	if err != nil {
 		return nil, err
-	}
-	tree, err := goOutput(exec.CommandContext(ctx, filepath.Join(root, "bench", "release.sh"), releaseCommit))
-	if err != nil {
-		return nil, fmt.Errorf("build release %s from the git history: %w", releaseVersion, err)
 	}
 	return &release{tree: tree, tempDir: tempDir}, nil
 }

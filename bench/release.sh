@@ -1,17 +1,19 @@
 #!/bin/sh
-# Builds a release for the benchmark in .cache/release, and prints its directory. There, bin/gateway is the
-# release's gateway, and bin/bench has the working tree's workloads on the release's SDKs.
+# Builds a commit for the benchmark in .cache/release, and prints its directory. There, bin/gateway is the
+# commit's gateway. With "workloads", bin/bench has the working tree's workloads on the commit's SDKs.
 #
-#   bench/release.sh COMMIT
+#   bench/release.sh COMMIT [workloads]
 set -eu
 cd "$(dirname "$0")/.."
 root=$PWD
-tree=$root/.cache/release/$1
+tree=$root/.cache/release/$(git rev-parse --verify "$1^{commit}")
 if [ ! -e "$tree/bin/gateway" ]; then
 	mkdir -p "$tree/.cache"
 	git archive "$1" | tar -x -C "$tree"
 	scripts/go.sh build -C "$tree" -buildvcs=false -o bin/gateway ./cmd/gateway
 fi
+echo "$tree"
+[ "${2:-}" = workloads ] || exit 0
 
 # Both versions use the same Python packages.
 cp tools/python-bench.txt "$tree/tools"
@@ -22,4 +24,3 @@ rm -rf "$tree"/bench/*.go "$tree/bench/python"
 cp -R bench/*.go bench/python "$tree/bench"
 # The workloads may import a module that the release's benchmark does not list.
 scripts/go.sh build -C "$tree/bench" -mod=mod -buildvcs=false -tags previous -o ../bin/bench .
-echo "$tree"

@@ -20,10 +20,10 @@ const (
 
 // restCell compares the default call by the HTTP API with the same call by the Go SDK.
 func restCell(o options) cell {
-	calls := shrunk(300, o.shrink)
+	calls := shrunk(100, o.shrink)
 	return isolated(cell{
 		Name: cellRest, Title: fmt.Sprintf("a call by HTTP, p50 of %d", calls),
-		Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, takes: deployTime + 4*time.Second,
+		Systems: []string{nameRabbitMQ}, Shrunk: o.shrink > 1, rounds: someRounds, takes: deployTime + time.Second,
 	}, func(ctx context.Context, d *deployment) (outcome, error) {
 		pair := calling{site: d.site, measure: func(ctx context.Context, caller, agent *client.Client) (o outcome, err error) {
 			err = whileServing(ctx, agent, tasksWindow, echoCall, func(ctx context.Context) (err error) {

@@ -10,6 +10,8 @@ import (
 const (
 	// shortRounds is the least number of rounds of such a cell at full size.
 	shortRounds = 20
+	// someRounds is the least number that gives an interval, and fewRounds is for slower cells still.
+	someRounds, fewRounds = 6, 3
 	// roundsPerDeployment bounds the effect of one process's luck, such as its layout in memory.
 	roundsPerDeployment = 10
 )
@@ -24,8 +26,8 @@ type prepareFunc func(context.Context, *deployment) (roundFunc, error)
 // about a second. The systems of a round then run so close together that the machine's speed changes little.
 func inShortRounds(c cell, prepare prepareFunc) cell {
 	c.Isolated = true
-	if !c.Shrunk {
-		c.leastRounds, c.takes = shortRounds, 2*time.Second
+	if !c.Shrunk && c.rounds == 0 {
+		c.leastRounds, c.takes = shortRounds, time.Second
 	}
 	c.open = func(_ context.Context, s *site, _ cell, _ int) (stage, error) {
 		return &shortStage{site: s, prepare: prepare, deployments: map[string]*deployment{}, rounds: map[string]roundFunc{}}, nil

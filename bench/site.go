@@ -41,6 +41,7 @@ type site struct {
 	options  options
 	broker   *broker // shared with the deployments
 	release  *release
+	trees    map[string]string // of the systems of the flag -commits
 	services *services
 	children []*child
 	systems  map[string]system

@@ -14,14 +14,14 @@ import (
 // and completes them, and the first gets the notice. It has no baseline.
 func tasksCell() cell {
 	return cell{
-		Name: cellTasks, Title: "create → assign → run → complete", Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1,
-		setup: time.Second, takes: 2*tasksFor + time.Second,
+		Name: cellTasks, Title: "create → assign → run → complete", Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: someRounds,
+		setup: time.Second, takes: tasksFor + betweenRuns,
 		open: func(_ context.Context, s *site, _ cell, _ int) (stage, error) { return &tasking{site: s}, nil },
 	}
 }
 
 const (
-	tasksFor = 2 * time.Second
+	tasksFor = time.Second
 	// tasksWindow bounds the tasks in flight, below a worker's limit.
 	tasksWindow = 32
 )

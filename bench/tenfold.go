@@ -60,7 +60,7 @@ func stalledCell(name string, readers int) cell {
 func offlineCell(name string, addresses int) cell {
 	c := cell{
 		Name: name, Title: fmt.Sprintf("%d offline addresses", addresses), Systems: []string{nameRabbitMQ, nameEmbedded},
-		rounds: 1, takes: deployTime + 3*time.Second + time.Duration(addresses)*50*time.Microsecond,
+		rounds: fewRounds, takes: deployTime + 3*time.Second + time.Duration(addresses)*50*time.Microsecond,
 	}
 	return isolated(c, func(ctx context.Context, d *deployment) (outcome, error) {
 		return runTeam(ctx, d.sdk, 256, func(t *team) (outcome, error) {

@@ -13,7 +13,7 @@ import (
 func twoCell(o options, l load) cell {
 	l.Rate, l.Duration = o.rate, o.latency/3 // enough for a median
 	return cell{
-		Name: cellTwo, Title: fmt.Sprintf("1 → 1 across two gateways, %d msg/s", o.rate), Load: l, rounds: 2,
+		Name: cellTwo, Title: fmt.Sprintf("1 → 1 across two gateways, %d msg/s", o.rate), Load: l,
 		Systems: []string{nameRelay, nameRabbitMQ, nameRaw}, setup: secondStart, takes: l.Warmup + l.Duration + betweenRuns,
 		open: func(ctx context.Context, s *site, c cell, _ int) (stage, error) { return openTwo(ctx, s, c.Load, true) },
 	}
@@ -25,7 +25,7 @@ func foreignCell(l load) cell {
 	l.Duration *= 2 // the kernel counts CPU time in ticks
 	return cell{
 		Name: cellForeign, Title: "1 → 1, saturated, beside a second gateway", Load: l,
-		Systems: []string{nameRabbitMQ}, rounds: 2, setup: secondStart, takes: l.Warmup + l.Duration + betweenRuns,
+		Systems: []string{nameRabbitMQ}, rounds: someRounds, setup: secondStart, takes: l.Warmup + l.Duration + betweenRuns,
 		open: func(ctx context.Context, s *site, c cell, _ int) (stage, error) {
 			return openTwo(ctx, s, c.Load, false)
 		},

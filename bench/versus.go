@@ -10,9 +10,6 @@ import (
 // versusJetStream is the name of the six cells below in the flag -cells.
 const versusJetStream = "jetstream"
 
-// versusRounds is the least number of rounds of a comparison at full size.
-const versusRounds = 3
-
 // versus is a workload that the gateway and JetStream both run.
 type versus struct {
 	name, title string
@@ -45,7 +42,7 @@ func comparisons(shrink int) []versus {
 		},
 		{
 			name: cellLarge, title: fmt.Sprintf("one pair, %d × 32 KiB", large),
-			payload: 32 << 10, workload: onePair(large), target: 0.8, takes: 1500 * time.Millisecond,
+			payload: 32 << 10, workload: onePair(large), target: 0.8, ofLimit: 0.75, takes: 1500 * time.Millisecond,
 		},
 		{
 			name: cellDialogue, title: fmt.Sprintf("dialogue, %d turns of 1 KiB", turns),
@@ -81,11 +78,14 @@ func versusCells(o options) []cell {
 			c.Systems = append(c.Systems, nameJetStreamSync)
 		}
 		if !c.Shrunk {
-			c.leastRounds = versusRounds
+			c.leastRounds = fewRounds
+		}
+		if v.name == cellFleet { // its agents need seconds to connect
+			c.rounds = someRounds
 		}
 		c = isolated(c, v.measure)
 		if v.returning != nil {
-			c.takes /= versusRounds // a system stores its traffic once
+			c.takes /= time.Duration(o.rounds) // a system stores its traffic once
 			c.open = func(_ context.Context, s *site, _ cell, rounds int) (stage, error) {
 				return &returnStage{site: s, versus: v, rounds: rounds, stored: map[string]*traffic{}}, nil
 			}

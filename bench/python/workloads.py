@@ -43,6 +43,7 @@ class Agent:
             case ["await", count]:
                 while len(self._received) < int(count):  # noqa: ASYNC110
                     await asyncio.sleep(0.001)
+                self._received.clear()
                 await write(request)
             case _:
                 await write(request)
