@@ -516,8 +516,10 @@ type OpenConsoleResponse struct {
 	Code      string `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`
 	ExpiresAt int64  `protobuf:"varint,2,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
 	// The HTTP address of the responding gateway, and whether it uses TLS.
-	HttpAddr      string `protobuf:"bytes,3,opt,name=http_addr,json=httpAddr,proto3" json:"http_addr,omitempty"`
-	Tls           bool   `protobuf:"varint,4,opt,name=tls,proto3" json:"tls,omitempty"`
+	HttpAddr string `protobuf:"bytes,3,opt,name=http_addr,json=httpAddr,proto3" json:"http_addr,omitempty"`
+	Tls      bool   `protobuf:"varint,4,opt,name=tls,proto3" json:"tls,omitempty"`
+	// The configured URL of the HTTP port behind its proxy, or "".
+	PublicUrl     string `protobuf:"bytes,5,opt,name=public_url,json=publicUrl,proto3" json:"public_url,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -580,6 +582,13 @@ func (x *OpenConsoleResponse) GetTls() bool {
 	return false
 }
 
+func (x *OpenConsoleResponse) GetPublicUrl() string {
+	if x != nil {
+		return x.PublicUrl
+	}
+	return ""
+}
+
 var File_aether_admin_v1_console_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_console_proto_rawDesc = "" +
@@ -621,13 +630,15 @@ const file_aether_admin_v1_console_proto_rawDesc = "" +
 	"\x05count\x18\x03 \x01(\x03R\x05count\"n\n" +
 	"\x12OpenConsoleRequest\x12/\n" +
 	"\x13operator_credential\x18\x01 \x01(\tR\x12operatorCredential\x12'\n" +
-	"\x0fuser_credential\x18\x02 \x01(\tR\x0euserCredential\"w\n" +
+	"\x0fuser_credential\x18\x02 \x01(\tR\x0euserCredential\"\x96\x01\n" +
 	"\x13OpenConsoleResponse\x12\x12\n" +
 	"\x04code\x18\x01 \x01(\tR\x04code\x12\x1d\n" +
 	"\n" +
 	"expires_at\x18\x02 \x01(\x03R\texpiresAt\x12\x1b\n" +
 	"\thttp_addr\x18\x03 \x01(\tR\bhttpAddr\x12\x10\n" +
-	"\x03tls\x18\x04 \x01(\bR\x03tlsB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
+	"\x03tls\x18\x04 \x01(\bR\x03tls\x12\x1d\n" +
+	"\n" +
+	"public_url\x18\x05 \x01(\tR\tpublicUrlB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_aether_admin_v1_console_proto_rawDescOnce sync.Once
