@@ -13,7 +13,7 @@ import pytest
 import aether
 from gateway import ROOT
 from page import DEFAULT_HTTP, parse
-from world import task_state, texts
+from world import asked, task_state, texts
 
 PAGES = "".join((ROOT / "docs" / part / "python.md").read_text() for part in ("build", "reference"))
 SNIPPETS = {
@@ -25,9 +25,10 @@ BILLING = "ag::shop::billing::1"
 USERS = ("alice", "bob")
 
 
-def reference(page, language):
-    blocks = parse((ROOT / "docs/reference" / page).read_text())
-    return [block.code for block in blocks if block.language == language]
+def excerpts(page):
+    """Returns the code of a guide that is not part of its complete example."""
+    blocks = parse((ROOT / "docs/build" / page).read_text())
+    return [block.code for block in blocks if block.is_code and not block.is_followed]
 
 
 async def run(snippet, names):
@@ -111,7 +112,7 @@ async def test_question(world, shop, capsys):
 
 @pytest.mark.parametrize(("version", "audits"), [(1, 0), (2, 2)])
 async def test_step_of_a_later_version(world, version, audits):
-    [snippet], audited = reference("journal.md", "python"), []
+    [snippet], audited = excerpts("changing-code.md"), []
 
     async def handler(call):
         await run(snippet, {"call": call, "audit": lambda: audited.append(call.id)})
@@ -122,8 +123,19 @@ async def test_step_of_a_later_version(world, version, audits):
     assert len(set(audited)) == audits
 
 
+async def test_concurrent_steps_in_a_replay(world):
+    [snippet] = excerpts("replay.md")
+    names = {"asyncio": asyncio, "look_up": {"tea": 3, "milk": 1}.pop}  # A second lookup fails.
+    await run(snippet, names)
+    agent = await world.serving(names["quote"], strict=True)
+    answer = await (await world.user()).call(agent.address, ["tea", "milk", "tea"])
+    assert (await asked(answer)).message == "Pay 4 EUR?"
+    await answer.reply("yes")
+    assert await answer.text() == "Ordered milk, tea."
+
+
 async def test_upload_with_curl(world, shop, tmp_path):
-    [command] = reference("files.md", "sh")
+    [command] = excerpts("files.md")
     command = command.replace(DEFAULT_HTTP, world.gateway.http_addr).replace("/demo/", "/shop/")
     await world.connect(identity=BILLING)
     uploads = []

@@ -29,10 +29,14 @@ I have refunded 40 EUR.
 
 # The code blocks that `Reader` does not run: their number, and the test that does.
 RUN_ELSEWHERE = {
+    "build/changing-code.md": (1, "sdk/python/tests/test_docs.py"),
+    "build/files.md": (1, "sdk/python/tests/test_docs.py"),
     "build/frameworks.md": (6, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/langgraph.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/openai-agents.md": (1, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/python.md": (4, "sdk/python/tests/test_docs.py"),
+    "build/recipes.md": (9, "sdk/python/tests/test_recipes.py"),
+    "build/replay.md": (1, "sdk/python/tests/test_docs.py"),
     "build/resumable.md": (3, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/sdk-go.md": (5, "docs/sdkgo_test.go"),
     "integrate/join.md": (1, "test/protocols/a2a/demonstration_test.go"),
@@ -42,7 +46,6 @@ RUN_ELSEWHERE = {
 PROGRAMS = ("go", "js", "python", "ts", "tsx")
 REFERENCE = {
     "a2a.md": (1, "test/protocols/a2a/reference_test.go"),
-    "journal.md": (1, "sdk/python/tests/test_docs.py"),
     "python.md": (4, "sdk/python/tests/test_docs.py"),
     "sdk-go.md": (3, "docs/sdkgoreference_test.go"),
     "typescript.md": (3, "web/sdk/test/snippets.test.ts"),
