@@ -29,7 +29,7 @@ func block(t *testing.T, page, language string) string {
 	return code
 }
 
-// The program in protocol-example.md, with stubs generated as the page describes, replies and
+// The program in protocol.md, with stubs generated as the page describes, replies and
 // acknowledges its messages. Its acks and its counter survive a restart.
 func TestPythonQuickStart(t *testing.T) {
 	t.Parallel()
@@ -43,7 +43,7 @@ func TestPythonQuickStart(t *testing.T) {
 		t.Fatalf("the stubs could not be made (scripts/deps.sh installs what that needs): %v\n%s", err, out)
 	}
 	program := filepath.Join(dir, "hello.py")
-	if err := os.WriteFile(program, []byte(block(t, "integrate/protocol-example.md", "python")), 0o600); err != nil {
+	if err := os.WriteFile(program, []byte(block(t, "reference/protocol.md", "python")), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	g := gatewaytest.Start(t)

@@ -75,15 +75,17 @@ func book(ctx context.Context, call *client.Call) error {
 	return err
 }
 
-func TestGoGuideShowsTheseFunctions(t *testing.T) {
+func TestGoGuideShowsThisCode(t *testing.T) {
 	t.Parallel()
-	functions := regexp.MustCompile("(?s)```go\n(func .*?)```").FindAllStringSubmatch(read(t, goGuide), -1)
-	if len(functions) == 0 {
-		t.Fatal("the guide shows no function")
+	tested := read(t, "sdkgo_test.go") + read(t, "sdkgocalls_test.go") + read(t, "../examples/echo/main.go")
+	tested = strings.ReplaceAll(tested, "\t", "")
+	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(read(t, goGuide), -1)
+	if len(blocks) == 0 {
+		t.Fatal("the guide shows no code")
 	}
-	for _, shown := range functions {
-		if !strings.Contains(read(t, "sdkgo_test.go"), shown[1]) {
-			t.Errorf("this function of the guide is not tested:\n%s", shown[1])
+	for _, shown := range blocks {
+		if !strings.Contains(tested, strings.ReplaceAll(shown[1], "\t", "")) {
+			t.Errorf("this code of the guide is not tested:\n%s", shown[1])
 		}
 	}
 }

@@ -26,7 +26,7 @@ look() {
 	[ "$found" = yes ] || packages="$packages postgresql"
 	command -v redis-server >/dev/null || packages="$packages redis-server"
 	command -v haproxy >/dev/null || packages="$packages haproxy"
-	# For the Python SDK, and for docs/integrate/protocol-example.md, which a test runs.
+	# For the Python SDK, and for docs/reference/protocol.md, which a test runs.
 	/usr/bin/python3 -c "import google.protobuf" 2>/dev/null || packages="$packages python3-protobuf"
 	/usr/bin/python3 -c "import ensurepip" 2>/dev/null || packages="$packages python3-venv"
 	command -v openssl >/dev/null || packages="$packages openssl"

@@ -15,10 +15,10 @@ from gateway import ROOT
 from page import DEFAULT_HTTP, parse
 from world import asked, task_state, texts
 
-PAGES = "".join((ROOT / "docs" / part / "python.md").read_text() for part in ("build", "reference"))
+PAGE = (ROOT / "docs/build/python.md").read_text()
 SNIPPETS = {
     section.partition("\n")[0]: snippets
-    for section in PAGES.split("\n## ")
+    for section in PAGE.split("\n## ")
     if (snippets := re.findall(r"```python\n(.*?)```", section, re.DOTALL))
 }
 BILLING = "ag::shop::billing::1"

@@ -29,27 +29,24 @@ I have refunded 40 EUR.
 
 # The code blocks that `Reader` does not run: their number, and the test that does.
 RUN_ELSEWHERE = {
+    "build/browsers.md": (1, "web/sdk/test/snippets.test.ts"),
     "build/changing-code.md": (1, "sdk/python/tests/test_docs.py"),
     "build/files.md": (1, "sdk/python/tests/test_docs.py"),
     "build/frameworks.md": (6, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/langgraph.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/openai-agents.md": (1, "sdk/python/tests/stories/test_guide_excerpts.py"),
-    "build/python.md": (4, "sdk/python/tests/test_docs.py"),
+    "build/python.md": (8, "sdk/python/tests/test_docs.py"),
     "build/recipes.md": (9, "sdk/python/tests/test_recipes.py"),
     "build/replay.md": (1, "sdk/python/tests/test_docs.py"),
     "build/resumable.md": (3, "sdk/python/tests/stories/test_guide_excerpts.py"),
-    "build/sdk-go.md": (5, "docs/sdkgo_test.go"),
+    "build/sdk-go.md": (8, "docs/sdkgo_test.go"),
+    "build/typescript.md": (5, "web/sdk/test/snippets.test.ts"),  # The worker: readme.test.ts.
+    "integrate/a2a.md": (1, "test/protocols/a2a/guide_test.go"),
     "integrate/join.md": (1, "test/protocols/a2a/demonstration_test.go"),
-    "integrate/protocol-example.md": (3, "docs/python_test.go"),
 }
 # The same for the programs of the reference pages.
 PROGRAMS = ("go", "js", "python", "ts", "tsx")
-REFERENCE = {
-    "a2a.md": (1, "test/protocols/a2a/reference_test.go"),
-    "python.md": (4, "sdk/python/tests/test_docs.py"),
-    "sdk-go.md": (3, "docs/sdkgoreference_test.go"),
-    "typescript.md": (3, "web/sdk/test/snippets.test.ts"),
-}
+REFERENCE = {"protocol.md": (1, "docs/python_test.go")}
 
 
 def test_each_example_runs() -> None:

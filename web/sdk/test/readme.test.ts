@@ -28,10 +28,12 @@ function program(name: string, source: string, env: Record<string, string>, unti
   });
 }
 
-test("the programs of the README do what it shows", { timeout: 60_000 }, async (t) => {
+test("the programs of the README, and the guide's worker, do what they show", { timeout: 60_000 }, async (t) => {
   const page = readFileSync(join(root, "web/sdk/README.md"), "utf8");
-  const [ask, agent, worker] = [...page.matchAll(/^```js\n(.*?)^```$/gms)].map((m) => m[1] as string);
+  const [ask, agent] = [...page.matchAll(/^```js\n(.*?)^```$/gms)].map((m) => m[1] as string);
   const [shown] = [...page.matchAll(/^```console\n\$ [^\n]*\n(.*?)^```$/gms)].map((m) => m[1] as string);
+  const guide: string = readFileSync(join(root, "docs/build/typescript.md"), "utf8");
+  const worker: string | undefined = guide.match(/^## Messages and workers$.*?^```js\n(.*?)^```$/ms)?.[1];
   assert.ok(ask && agent && worker && shown);
   const gateway = await Gateway.start();
   try {

@@ -1,4 +1,4 @@
-// The snippets of the README and the reference pages that are not whole programs.
+// The snippets of the manual that are not whole programs.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -20,11 +20,11 @@ function snippetsOf(page: string, language: string = "ts"): string[] {
   return [...text.matchAll(/^```(\w*)\n(.*?)^```$/gms)].filter((match) => match[1] === language).map((match) => match[2] ?? "");
 }
 
-test("the snippets of the README and the reference, for two users", { timeout: 120_000 }, async (t) => {
-  const [streaming, booking, ...untested] = snippetsOf("web/sdk/README.md");
-  const [retrying, planning, chatting, ...untestedOfReference] = snippetsOf("docs/reference/typescript.md");
+test("the snippets of the guides, for two users", { timeout: 120_000 }, async (t) => {
+  const [streaming, planning, booking, retrying, ...untested] = snippetsOf("docs/build/typescript.md");
+  const [chatting, ...untestedOfBrowsers] = snippetsOf("docs/build/browsers.md");
   assert.ok(streaming && booking && retrying && planning && chatting);
-  assert.deepEqual([...untested, ...untestedOfReference], []);
+  assert.deepEqual([...untested, ...untestedOfBrowsers], []);
   const site: Site = await Site.start();
   t.after(() => site.close());
   const users: Session[] = [await site.user("alice"), await site.user("bob")];

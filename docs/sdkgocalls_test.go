@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -75,17 +74,7 @@ func sendMail(ctx context.Context, facts, key string) (int, error) {
 	return 1, ctx.Err()
 }
 
-func TestGoReferenceShowsThisCode(t *testing.T) {
-	t.Parallel()
-	tested := strings.ReplaceAll(read(t, "sdkgoreference_test.go"), "\t", "")
-	for _, shown := range regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(read(t, "reference/sdk-go.md"), -1) {
-		if !strings.Contains(tested, strings.ReplaceAll(shown[1], "\t", "")) {
-			t.Errorf("this code of the reference is not tested:\n%s", shown[1])
-		}
-	}
-}
-
-func TestGoReferenceForTwoUsers(t *testing.T) {
+func TestGoGuideQuestionAndChild(t *testing.T) {
 	t.Parallel()
 	researcher := func(_ context.Context, call *client.Call) error {
 		_, err := fmt.Fprint(call, "facts for ", call.Text)

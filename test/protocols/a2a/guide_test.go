@@ -12,10 +12,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-func TestProgramOfTheReferenceForTwoUsers(t *testing.T) {
+func TestProgramOfTheGuideForTwoUsers(t *testing.T) {
 	testtier.Infra(t)
 	t.Parallel()
-	page, err := os.ReadFile("../../../docs/reference/a2a.md")
+	page, err := os.ReadFile("../../../docs/integrate/a2a.md")
 	must(t, err)
 	_, program, _ := strings.Cut(string(page), "```python\n")
 	program, _, _ = strings.Cut(program, "```")
