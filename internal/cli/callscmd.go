@@ -69,7 +69,7 @@ func findCall(ctx context.Context, o *operator, id string) (*adminv1.Call, error
 
 type callsListCmd struct {
 	callFilterFlags
-	Search  *string `placeholder:"WORDS" help:"Only root calls with all these words in their request, final answer or metadata. It needs search.enabled."`
+	Search  *string `placeholder:"WORDS" help:"Only root calls with all these words, or the call with this id. It needs search.enabled."`
 	Held    bool    `help:"Only calls that wait for code that fits their journal, with the cause."`
 	Version *uint32 `placeholder:"N" help:"Only open calls that a strict handler of this version has begun; 0 means any other resumable handler."`
 	Limit   int     `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`

@@ -82,7 +82,7 @@ var taskKeys = []Key{
 	},
 	{
 		Name: "search.enabled", Type: TypeBool, Default: "false",
-		Doc:   "Keep a full-text index of the requests, final answers and metadata of root calls, also of those that are already stored. Set it on every gateway.",
+		Doc:   "Keep a full-text index of the requests, questions, answers and metadata of root calls, also of those that are already stored. Set it on every gateway.",
 		field: func(c *Config) any { return &c.Search.Enabled },
 	},
 }

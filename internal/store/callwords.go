@@ -11,6 +11,16 @@ type CallWords struct {
 	Call *Task
 	// Terms stand for the words. They have one length, and consist of lower-case ASCII letters and digits.
 	Terms []string
+	// Title is the [ChatTitle.Chosen] whose words the terms include.
+	Title string
+}
+
+// ChatTitle is the title of a call's conversation.
+type ChatTitle struct {
+	// Shown may be cut inside a character.
+	Shown string
+	// Chosen equals Shown if the owner has set the title, and is empty otherwise.
+	Chosen string
 }
 
 // Size returns the bytes that an entry counts for. The store has each term twice: in the entry, and in the index.
@@ -20,9 +30,11 @@ func (w CallWords) Size() int64 { return 2 * int64(len(strings.Join(w.Terms, " "
 type SearchIndex interface {
 	// TaskIDsBefore returns the ids of up to limit tasks, in descending order. An empty id begins at the highest.
 	TaskIDsBefore(ctx context.Context, id string, limit int) ([]string, error)
-	// UnindexedCalls returns the root calls among some tasks that have no entry, one from before their end, or
-	// one that does not count against the quota yet.
+	// UnindexedCalls returns the root calls among some tasks whose entry is missing, is from an earlier release,
+	// or predates their end, their open question or their conversation's title.
 	UnindexedCalls(ctx context.Context, ids []string) ([]Task, error)
+	// ChatTitles returns the titles of some calls' conversations, by call id.
+	ChatTitles(ctx context.Context, calls []Task) (map[string]ChatTitle, error)
 	// IndexCalls stores entries and returns their number. It skips a call that another writer has locked, and
 	// one that has ended or was deleted since it was read.
 	IndexCalls(ctx context.Context, entries []CallWords) (int64, error)

@@ -155,9 +155,11 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	if effects.Has(machine.CheckDependencies) {
 		s.later.checkWait(after.ID)
 	}
+	if effects.Has(machine.Ended) || after.State == store.TaskWaitingInput {
+		s.index.Observe(after)
+	}
 	if effects.Has(machine.Ended) {
 		s.recordEnd(before, after)
-		s.index.Observe(after)
 		s.emitCompletion(after)
 		s.open.drop(after.Workspace)
 		s.noteEnded(after)

@@ -58,7 +58,21 @@ func (s *Service) ChangeConversation(ctx context.Context, c *Caller, r *aetherv1
 	if rejected != nil {
 		return rejected
 	}
-	return s.rejection(s.conversations.Change(ctx, s.actor(c), key, r))
+	err := s.conversations.Change(ctx, s.actor(c), key, r)
+	if err == nil && s.index != nil && r.GetOp() == aetherv1.ConversationOperation_OP_TYPE_RENAME {
+		s.indexTitle(ctx, key)
+	}
+	return s.rejection(err)
+}
+
+// indexTitle renews the search entries of a conversation's last calls. The index's sweep finds the others.
+func (s *Service) indexTitle(ctx context.Context, key store.ConversationKey) {
+	const lastCalls = 200
+	calls, err := s.o.Store.Tasks(ctx, conversation.CallsOf(key), store.TaskPage{}, lastCalls)
+	s.logFailure("listing the calls of a renamed conversation failed", err)
+	for i := range calls {
+		s.index.Observe(&calls[i])
+	}
 }
 
 // ownConversation returns the key of one of the caller's conversations.

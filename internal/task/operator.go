@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -88,8 +89,8 @@ func (s *Service) ConversationOf(ctx context.Context, call *store.Task, token st
 	return page, s.rejection(err)
 }
 
-// SearchTerms returns the [store.TaskFilter.Terms] of a query.
-func (s *Service) SearchTerms(query string) ([]string, *wireerr.Error) { return s.index.Query(query) }
+// Search returns the search index, which is nil if search is off.
+func (s *Service) Search() *search.Index { return s.index }
 
 // Controls returns the pauses and limits of agents.
 func (s *Service) Controls() *control.Controls { return s.controls }

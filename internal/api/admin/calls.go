@@ -95,8 +95,7 @@ func callMessage(t *store.Task, i *aetherv1.TaskInfo) *adminv1.Call {
 
 // ListCalls implements the service.
 func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*adminv1.ListCallsResponse, error) {
-	t, err := s.tasks()
-	if err != nil {
+	if _, err := s.tasks(); err != nil {
 		return nil, err
 	}
 	f, err := callFilter(r.GetFilter())
@@ -104,12 +103,14 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 		return nil, err
 	}
 	f.Active = f.Active || r.Version != nil
-	terms, rejected := t.SearchTerms(r.GetSearch())
-	if rejected != nil {
-		return nil, taskStatus(rejected)
+	if err := s.addSearch(ctx, &f, r); err != nil {
+		return nil, err
 	}
-	f.Terms, f.NotReplaced = terms, len(terms) > 0
 	page, err := s.pageOfCalls(ctx, f, r.GetPageToken(), pageSize(r.GetPageSize()))
+	chats := r.GetChats() && r.GetSearch() != ""
+	if err == nil && chats {
+		page, err = s.newestOfEachChat(ctx, f, page, r.GetPageToken() == "")
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +122,7 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 	var rows []store.Task
 	for i, info := range page.Tasks {
 		call := callMessage(&page.Rows[i], info)
-		if len(terms) > 0 || isViewer(ctx) { // a match and a reason say something about the content
+		if r.GetSearch() != "" || isViewer(ctx) { // a match and a reason say something about the content
 			s.recordRead(ctx, "calls read list", call.GetCaller(), "")
 		}
 		version, known := versions[call.GetCallId()]
@@ -132,11 +133,14 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 			response.Calls, rows = append(response.Calls, call), append(rows, page.Rows[i])
 		}
 	}
-	if r.Version != nil || len(terms) > 0 {
+	if r.Version != nil || r.GetSearch() != "" {
 		response.Total, response.TotalExact = int64(len(rows)), r.GetPageToken() == "" && page.Next == ""
 	}
 	if r.GetDetails() {
 		err = cmp.Or(s.addDetails(ctx, response.GetCalls(), rows), s.addHolds(ctx, response.GetCalls(), len(f.IDs) > 0))
+	}
+	if err == nil && chats {
+		err = s.addExcerpts(ctx, response.GetCalls(), rows, r.GetSearch())
 	}
 	return masked(ctx, response), err
 }

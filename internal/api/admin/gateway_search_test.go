@@ -80,19 +80,21 @@ func (d desk) finds(query string, want ...string) {
 	gatewaytest.Eventually(d.t, "the result for "+query, func() bool { return slices.Equal(found(d.t, d.operator, query), want) })
 }
 
-func TestSearchFindsWhatTheUserHasSeen(t *testing.T) {
+func onBothStores(t *testing.T, test func(*testing.T, desk)) {
 	t.Parallel()
 	t.Run("SQLite", func(t *testing.T) {
 		t.Parallel()
-		searchChats(t, openDesk(t))
+		test(t, openDesk(t, gatewaytest.WithFiles(t)))
 	})
 	t.Run("PostgreSQL", func(t *testing.T) {
 		t.Parallel()
 		testtier.SkipShort(t)
 		postgres := gatewaytest.OnPostgres(t)
-		searchChats(t, openDesk(t, gatewaytest.Shared(t), func(o *gateway.Options) { postgres(o, time.Now) }))
+		test(t, openDesk(t, gatewaytest.Shared(t), gatewaytest.WithFiles(t), func(o *gateway.Options) { postgres(o, time.Now) }))
 	})
 }
+
+func TestSearchFindsWhatTheUserHasSeen(t *testing.T) { onBothStores(t, searchChats) }
 
 func searchChats(t *testing.T, d desk) {
 	bot := d.serve("shop", func(ctx context.Context, call *client.Call) (err error) {
@@ -150,7 +152,7 @@ func TestSearchIndexesStoredCallsAndForgetsErasedOnes(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	g := gatewaytest.StartIn(t, dir)
-	for user, text := range map[string]string{"ann": "xylophone", "bob": "zeppelin"} {
+	for user, text := range map[string]string{"ann": "Xylophoné7", "bob": "zeppelin"} {
 		c, err := client.Connect(t.Context(), client.Options{Addr: g.Addr, Identity: client.User(user, "tab"), Token: g.UserToken(user, "shop")})
 		httpapitest.Check(t, err)
 		_, err = c.Call(t.Context(), "ag::shop::bot::1", text)

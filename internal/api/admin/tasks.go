@@ -22,6 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -40,7 +41,7 @@ type Tasks interface {
 	Stats() *task.Stats
 	Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*task.Page, *wireerr.Error)
 	PublicPage(ctx context.Context, f store.TaskFilter, token string, limit int) (*task.Page, *wireerr.Error)
-	SearchTerms(query string) ([]string, *wireerr.Error)
+	Search() *search.Index
 	ConversationOf(ctx context.Context, call *store.Task, token string) (*aetherv1.ConversationResponse, *wireerr.Error)
 	Stored(ctx context.Context, id string) (*store.Task, *wireerr.Error)
 	Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo

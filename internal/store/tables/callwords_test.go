@@ -62,7 +62,7 @@ func TestTheSearchIndexCountsAgainstTheQuota(t *testing.T) {
 		e.succeeds(e.IndexCalls(ctx, []store.CallWords{{Call: first, Terms: short.Terms}}))
 		want("after a replacement", 2*short.Size(), 0)
 		e.exec("update call_words set terms = 'one two three'")
-		want("after replacements by the previous release", 2*long.Size(), 0)
+		want("after replacements by the previous release", 2*long.Size(), 2)
 		e.must(e.DeleteTasks(ctx, []string{first.ID, second.ID}))
 		if left := e.number("select coalesce(sum(bytes), 0) from workspace_bytes"); left != 0 {
 			t.Errorf("%d bytes count after the deletion", left)

@@ -197,6 +197,7 @@ func growthJobs() []job {
 		list("long conversation, open", filter{ContextID: "long", Active: true}),
 		list("four common values", filter{Person: "busy", ContextID: "long", Implementation: "bot", Workspaces: demo}),
 		{name: "console: an order number", single: true, run: console(filter{Terms: []string{"order471x"}}, store.TaskPage{})},
+		{name: "title and index entry of a match", single: true, run: (*engine).titlesOfMatches},
 		list("rare word", filter{Terms: []string{"rare"}, Workspaces: demo}),
 		list("rare and common word", filter{Terms: []string{"common", "rare"}}),
 		list("common word", filter{Terms: []string{"common"}, Workspaces: demo}),
@@ -209,6 +210,18 @@ func growthJobs() []job {
 		{name: "erasure of an end user", run: (*engine).erase},
 		{name: "scrape of the metrics", run: (*engine).scrape},
 	}
+}
+
+func (e *engine) titlesOfMatches(s *tables.Tables) int {
+	ctx := e.t.Context()
+	calls, _, err := s.SearchTasks(ctx, store.TaskFilter{Calls: true, Terms: []string{"order471x"}}, store.TaskPage{}, 50, 50)
+	e.must(err)
+	titles, err := s.ChatTitles(ctx, calls)
+	e.must(err)
+	for id := range titles {
+		e.succeeds(s.UnindexedCalls(ctx, []string{id}))
+	}
+	return len(titles)
 }
 
 // worstOf returns the blocks and the result of a job. PostgreSQL may change to a generic plan after five runs of a

@@ -18,8 +18,8 @@ const (
 	maxChanged = 50_000
 	// page is the number of calls that one statement checks, and batch the number that are read together.
 	page, batch = 2000, 50
-	// maxWriteTerms bounds the terms of one write, because each is an insertion into the database's index. The
-	// largest entry has as many.
+	// maxWriteTerms bounds the terms of one write, because each is an insertion into the database's index. A
+	// larger entry is written alone.
 	maxWriteTerms = 3 * maxWords
 )
 
@@ -49,14 +49,14 @@ func (x *Index) Query(text string) ([]string, *wireerr.Error) {
 	case len(text) > maxQueryBytes || !utf8.ValidString(text):
 		return nil, wireerr.New(wireerr.InvalidArgument, "the query must be UTF-8 of at most %d bytes", maxQueryBytes)
 	}
-	terms := Terms(text)
-	if len(terms) == 0 || len(terms) > maxQueryWords {
-		return nil, wireerr.New(wireerr.InvalidArgument, "the query has %d words; it needs 1 to %d, each of letters or digits", len(terms), maxQueryWords)
+	text = normalise(text)
+	if n := len(termsOf(words(text), maxWords)); n == 0 || n > maxQueryWords {
+		return nil, wireerr.New(wireerr.InvalidArgument, "the query has %d words; it needs 1 to %d, each of letters or digits", n, maxQueryWords)
 	}
-	return terms, nil
+	return termsOf(wanted(text), maxQueryWords), nil
 }
 
-// Observe notes a task that has been created or has ended. It does not block.
+// Observe notes a task whose entry may be missing or outdated. It does not block.
 func (x *Index) Observe(t *store.Task) {
 	if x != nil && t.IsCall() && t.Link == "" {
 		select {
@@ -115,9 +115,14 @@ func (x *Index) update(ctx context.Context, ids []string) (bool, error) {
 		return false, err
 	}
 	for calls := range slices.Chunk(outdated, batch) {
+		titles, err := x.store.ChatTitles(ctx, calls)
+		if err != nil {
+			return false, err
+		}
 		var entries []store.CallWords
-		err := x.read(ctx, calls, func(call *store.Task, content *aetherv1.ConversationEntry) {
-			entries = append(entries, store.CallWords{Call: call, Terms: termsOf(content)})
+		err = x.read(ctx, calls, func(call *store.Task, content *aetherv1.ConversationEntry) {
+			title := titles[call.ID].Chosen
+			entries = append(entries, store.CallWords{Call: call, Title: title, Terms: Terms(textsOf(content, title)...)})
 		})
 		if err != nil {
 			return false, err

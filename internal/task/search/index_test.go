@@ -21,6 +21,10 @@ func (*batches) UnindexedCalls(_ context.Context, ids []string) ([]store.Task, e
 	return make([]store.Task, len(ids)), nil
 }
 
+func (*batches) ChatTitles(context.Context, []store.Task) (map[string]store.ChatTitle, error) {
+	return nil, nil
+}
+
 func (b *batches) IndexCalls(_ context.Context, entries []store.CallWords) (int64, error) {
 	b.written = append(b.written, entries)
 	return int64(len(entries)), nil
@@ -42,14 +46,16 @@ func TestLargeCallsAreIndexedInSmallBatches(t *testing.T) {
 		Events:  []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_TEXT, Data: csv("a")}},
 		Task:    &aetherv1.TaskInfo{Status: aetherv1.TaskStatus_TASK_STATUS_COMPLETED, Metadata: map[string]string{"k": string(csv("m"))}},
 	}
+	numbers := &aetherv1.ConversationEntry{Request: &aetherv1.StoredEvent{Data: csv("")}}
 	small := &aetherv1.ConversationEntry{Request: &aetherv1.StoredEvent{Data: []byte(strings.Repeat("same ", 5000) + "last")}}
 	for _, c := range []struct {
 		content              *aetherv1.ConversationEntry
 		words                string
 		calls, terms, writes int
 	}{
-		{request, "r0 r1999", 60, 2000, 21},
-		{everything, "r0 a0 m0", 3, 6000, 3},
+		{request, "r0 r1999", 6, 4000, 6},
+		{everything, "r0 a0 m0", 3, 8002, 3},
+		{numbers, "0 1999", 60, 2000, 21},
 		{small, "last", 60, 2, 2},
 	} {
 		s := &batches{}
@@ -66,7 +72,8 @@ func TestLargeCallsAreIndexedInSmallBatches(t *testing.T) {
 		if len(entries) != c.calls || len(entries[0].Terms) != c.terms || len(s.written) != c.writes {
 			t.Errorf("%s: %d entries of %d terms in %d writes, want %d of %d in %d", c.words, len(entries), len(entries[0].Terms), len(s.written), c.calls, c.terms, c.writes)
 		}
-		for _, term := range Terms(c.words) {
+		query, _ := x.Query(c.words)
+		for _, term := range query {
 			if !slices.Contains(entries[0].Terms, term) {
 				t.Errorf("the entry lacks one of %s", c.words)
 			}

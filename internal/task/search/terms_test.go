@@ -5,6 +5,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode/utf8"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
 func TestWords(t *testing.T) {
@@ -15,7 +18,11 @@ func TestWords(t *testing.T) {
 		"नमस्ते दुनिया":                     "नमस्ते दुनिया",
 		"\"a\" OR b* ❤\ufe0fc\x00d\xffe":    "a or b c d e",
 	} {
-		if got := strings.Join(words(text), " "); got != want {
+		var found []string
+		for _, word := range words(normalise(text)) {
+			found = append(found, word.text)
+		}
+		if got := strings.Join(found, " "); got != want {
 			t.Errorf("%q has the words %q, want %q", text, got, want)
 		}
 	}
@@ -28,12 +35,91 @@ func TestTermsKeepTheirStoredForm(t *testing.T) {
 	}
 }
 
+func finds(query string, texts ...string) bool {
+	terms, _ := (&Index{}).Query(query)
+	stored := Terms(texts...)
+	return !slices.ContainsFunc(terms, func(term string) bool { return !slices.Contains(stored, term) })
+}
+
+func TestOtherSpellingsFindAText(t *testing.T) {
+	for _, c := range []struct{ text, found, missed string }{
+		{"Frau Müller", "muller|MÜLLER|Mueller|Mu\u0308ller", "mull|miller"},
+		{"Jose Nunez", "José|núñez jose", "josef"},
+		{"Søren Łukasz İpek Yıldız Nguyễn Đặng Σοφία", "soren|soeren|lukasz|ipek|YILDIZ|nguyen dang|σοφια", "sren"},
+		{"O’Brien sent a follow up e-mail", "o'brien|obrien|brien|follow-up|email", "senta"},
+		{"ORD4714", "4714|ORD-4714|ord 4714|#4714|ord_4714|ORD‑4714|４７１４", "471|14|INV-4714"},
+		{"ORD-4714, order #55 and SKU 77", "ORD4714|order#55|SKU-77|sku77|4714,55", "ORD-55|4714-55"},
+		{"AB12CD34 for 88.42", "ab12cd34|AB-12-CD-34|88.42|88,42", "8842|42.88|AB34"},
+		{"INV-2025-001 was paid in 2026", "INV-2025-001|inv/2025/001|2025-001|INV2025001|inv 2026 001", "INV-2026-001|2026-001|INV2026"},
+		{"INV-2026-002 and PO-2026-001", "PO-2026-001|INV-2026", "INV-2026-001"},
+		{"ann@example.com, bob@example.org", "ann@example.com|example.org", "ann@example.org"},
+		{"Delivery_9931.pdf", "9931|delivery-9931|Delivery_9931.PDF", "9931.doc"},
+		{"49bc220cf56a3831", "49BC220CF56A3831", "3831"},
+		{"订单号是4711 कुल", "订单4711|कुल", "कल"},
+	} {
+		for queries, want := range map[string]bool{c.found: true, c.missed: false} {
+			for query := range strings.SplitSeq(queries, "|") {
+				if finds(query, c.text) != want {
+					t.Errorf("%q finds %q: %v", query, c.text, !want)
+				}
+			}
+		}
+	}
+}
+
+func TestAnEntryKeepsTheTermsOfTheEarlierRelease(t *testing.T) {
+	stored := Terms("MÜLLER AB12CD34")
+	for _, term := range termsOf([]span{{text: "müller"}, {text: "ab12cd34"}}, 2) {
+		if !slices.Contains(stored, term) {
+			t.Errorf("%q lacks %s", stored, term)
+		}
+	}
+}
+
+// marked returns an excerpt with bars around its matches.
+func marked(query string, texts ...string) string { return strings.Join(excerpt(texts, query), "|") }
+
+func TestExcerptsMarkTheMatches(t *testing.T) {
+	long := strings.Repeat("é", 100)
+	texts := []string{"Müller asks about INV-2026-001-B today", long + " ORD4714 " + long}
+	for query, want := range map[string]string{
+		"inv/2026/001/b muller": "|Müller| asks about |INV-2026-001-B| today",
+		"4714 today":            "Müller asks about INV-2026-001-B |today| · …" + long[:48] + " |ORD4714| " + long[:48] + "…",
+		"absent":                "",
+	} {
+		if got := marked(query, texts...); got != want {
+			t.Errorf("%s: got %q, want %q", query, got, want)
+		}
+	}
+}
+
+func TestSearchHidesTheSignaturesOfCallbacks(t *testing.T) {
+	const link, signature = "https://shop.example/x-0123456789ab.0123456789abcdef01234567.", "beef1234"
+	texts := textsOf(&aetherv1.ConversationEntry{
+		Task: &aetherv1.TaskInfo{Status: aetherv1.TaskStatus_TASK_STATUS_COMPLETED},
+		Events: []*aetherv1.StoredEvent{
+			{Kind: aetherv1.StoredEvent_KIND_TEXT, Data: []byte(link)},
+			{Kind: aetherv1.StoredEvent_KIND_STATUS, Data: []byte(link + signature + " question")},
+			{Kind: aetherv1.StoredEvent_KIND_TEXT, Data: []byte(signature + " output")},
+		},
+	}, "")
+	if got := marked("question output", texts...); strings.Count(got, "xxxxxxxx |") != 2 || finds("1234", texts...) {
+		t.Errorf("the signature shows: %s", got)
+	}
+}
+
 func FuzzQuery(f *testing.F) {
 	f.Add("ORD-4711 %_' \"NEAR(\" 订单")
 	form, index := regexp.MustCompile(`^[a-z2-7]{10}( [a-z2-7]{10}){0,31}$`), &Index{}
 	f.Fuzz(func(t *testing.T, query string) {
 		if terms, err := index.Query(query); err == nil && query != "" && !form.MatchString(strings.Join(terms, " ")) {
 			t.Errorf("%q has the terms %q", query, terms)
+		}
+		if _, err := index.Query(query); err == nil && !finds(query, query) {
+			t.Errorf("%q does not find itself", query)
+		}
+		if got := marked(query, query); !utf8.ValidString(got) {
+			t.Errorf("%q has the excerpt %q", query, got)
 		}
 	})
 }

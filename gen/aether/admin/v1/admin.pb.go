@@ -4393,7 +4393,7 @@ func (x *ExplainSendResponse) GetAllowedThroughAgents() bool {
 // ListAuditRequest selects records; empty fields match all.
 type ListAuditRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// connect, refusal, grant, rule, operator, task or audit.
+	// connect, refusal, grant, rule, operator, task, cleanup or audit.
 	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The actor: an identity, or the subject of an operator credential.
 	Actor string `protobuf:"bytes,2,opt,name=actor,proto3" json:"actor,omitempty"`

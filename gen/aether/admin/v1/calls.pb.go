@@ -236,7 +236,12 @@ type Call struct {
 	// Of a root: a failed call of its tree.
 	FailedDescendant *Call `protobuf:"bytes,27,opt,name=failed_descendant,json=failedDescendant,proto3" json:"failed_descendant,omitempty"`
 	// Of a held call. Only a request for one call gets the traceback and more than ten operations.
-	Hold          *CallHold `protobuf:"bytes,30,opt,name=hold,proto3" json:"hold,omitempty"`
+	Hold *CallHold `protobuf:"bytes,30,opt,name=hold,proto3" json:"hold,omitempty"`
+	// With ListCallsRequest.chats: the title of its conversation.
+	ChatTitle string `protobuf:"bytes,41,opt,name=chat_title,json=chatTitle,proto3" json:"chat_title,omitempty"`
+	// With ListCallsRequest.chats: the text around the match, in pieces. The second piece matches, and so does
+	// every other one after it.
+	Excerpt       []string `protobuf:"bytes,42,rep,name=excerpt,proto3" json:"excerpt,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -484,6 +489,20 @@ func (x *Call) GetFailedDescendant() *Call {
 func (x *Call) GetHold() *CallHold {
 	if x != nil {
 		return x.Hold
+	}
+	return nil
+}
+
+func (x *Call) GetChatTitle() string {
+	if x != nil {
+		return x.ChatTitle
+	}
+	return ""
+}
+
+func (x *Call) GetExcerpt() []string {
+	if x != nil {
+		return x.Excerpt
 	}
 	return nil
 }
@@ -948,8 +967,12 @@ type ListCallsRequest struct {
 	Details bool `protobuf:"varint,4,opt,name=details,proto3" json:"details,omitempty"`
 	// Only the open calls with this Call.version. A page may then be empty although another one follows.
 	Version *uint32 `protobuf:"varint,5,opt,name=version,proto3,oneof" json:"version,omitempty"`
-	// Only the root calls whose request, final answer and metadata have all words of this text. It needs search.enabled.
-	Search        string `protobuf:"bytes,6,opt,name=search,proto3" json:"search,omitempty"`
+	// Only the root calls that have all words of this text, which needs search.enabled. If the text has the id of
+	// a call, only that call.
+	Search string `protobuf:"bytes,6,opt,name=search,proto3" json:"search,omitempty"`
+	// With search: only the newest match of each conversation, and a child's root in place of the child. A page may
+	// then be empty although another one follows.
+	Chats         bool `protobuf:"varint,7,opt,name=chats,proto3" json:"chats,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1024,6 +1047,13 @@ func (x *ListCallsRequest) GetSearch() string {
 		return x.Search
 	}
 	return ""
+}
+
+func (x *ListCallsRequest) GetChats() bool {
+	if x != nil {
+		return x.Chats
+	}
+	return false
 }
 
 // GetTranscriptRequest asks for a page of the conversation of a call. The audit log records the reader.
@@ -2341,7 +2371,7 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\tend_users\x18\f \x01(\bR\bendUsers\x12\x1d\n" +
 	"\n" +
 	"context_id\x18\r \x01(\tR\tcontextId\x12\x12\n" +
-	"\x04held\x18\x0e \x01(\bR\x04held\"\x9f\b\n" +
+	"\x04held\x18\x0e \x01(\bR\x04held\"\xd8\b\n" +
 	"\x04Call\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\tR\x06status\x12\x1c\n" +
@@ -2377,7 +2407,10 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x06launch\x18\x19 \x01(\v2\x1b.aether.admin.v1.LastLaunchR\x06launch\x12B\n" +
 	"\x11queued_descendant\x18\x1a \x01(\v2\x15.aether.admin.v1.CallR\x10queuedDescendant\x12B\n" +
 	"\x11failed_descendant\x18\x1b \x01(\v2\x15.aether.admin.v1.CallR\x10failedDescendant\x12-\n" +
-	"\x04hold\x18\x1e \x01(\v2\x19.aether.admin.v1.CallHoldR\x04holdB\n" +
+	"\x04hold\x18\x1e \x01(\v2\x19.aether.admin.v1.CallHoldR\x04hold\x12\x1d\n" +
+	"\n" +
+	"chat_title\x18) \x01(\tR\tchatTitle\x12\x18\n" +
+	"\aexcerpt\x18* \x03(\tR\aexcerptB\n" +
 	"\n" +
 	"\b_version\"\xd3\x02\n" +
 	"\bCallHold\x12\x13\n" +
@@ -2414,7 +2447,7 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x17\n" +
 	"\afile_id\x18\x02 \x01(\tR\x06fileId\"*\n" +
 	"\x14LinkCallFileResponse\x12\x12\n" +
-	"\x04path\x18\x01 \x01(\tR\x04path\"\xe0\x01\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\"\xf6\x01\n" +
 	"\x10ListCallsRequest\x123\n" +
 	"\x06filter\x18\x01 \x01(\v2\x1b.aether.admin.v1.CallFilterR\x06filter\x12\x1b\n" +
 	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +
@@ -2422,7 +2455,8 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"page_token\x18\x03 \x01(\tR\tpageToken\x12\x18\n" +
 	"\adetails\x18\x04 \x01(\bR\adetails\x12\x1d\n" +
 	"\aversion\x18\x05 \x01(\rH\x00R\aversion\x88\x01\x01\x12\x16\n" +
-	"\x06search\x18\x06 \x01(\tR\x06searchB\n" +
+	"\x06search\x18\x06 \x01(\tR\x06search\x12\x14\n" +
+	"\x05chats\x18\a \x01(\bR\x05chatsB\n" +
 	"\n" +
 	"\b_version\"N\n" +
 	"\x14GetTranscriptRequest\x12\x17\n" +

@@ -2312,7 +2312,7 @@ export const ExplainSendResponseSchema: GenMessage<ExplainSendResponse> = /*@__P
  */
 export type ListAuditRequest = Message<"aether.admin.v1.ListAuditRequest"> & {
   /**
-   * connect, refusal, grant, rule, operator, task or audit.
+   * connect, refusal, grant, rule, operator, task, cleanup or audit.
    *
    * @generated from field: string kind = 1;
    */
