@@ -51,8 +51,9 @@ type Routes struct {
 func NewRoutes(o RoutesOptions) *Routes {
 	r := &Routes{o: o, web: newWeb(o.Config), Codes: &console.Codes{}}
 	r.Frontend = newFrontend(o.Config, o.ListenerURL, r.web)
+	site := console.New(r.Codes)
 	r.Handlers = map[string]http.Handler{
-		"/":                console.New(r.Codes),
+		"/":                site,
 		a2a.Path:           a2a.New(r.Frontend, o.Logger),
 		rest.Path:          rest.New(r.Frontend),
 		openai.Pattern:     openai.New(r.Frontend),
@@ -64,7 +65,8 @@ func NewRoutes(o RoutesOptions) *Routes {
 	}
 	r.mountChat()
 	r.mountMCP()
-	r.mountDirect()
+	site.ServeUnder(o.Config.HTTP.PublicURL, r.Handlers)
+	r.mountDirect() // only gateways use it, so it is not under the public path
 	return r
 }
 

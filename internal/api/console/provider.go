@@ -70,9 +70,9 @@ func (p *Provider) discover(ctx context.Context) (*discovery, error) {
 }
 
 // config returns the OAuth client of the page at an origin. The provider checks its redirect URI.
-func (p *Provider) config(d *discovery, origin string) *oauth2.Config {
+func (p *Provider) config(d *discovery, pageURL string) *oauth2.Config {
 	c := &oauth2.Config{
-		ClientID: p.ClientID, ClientSecret: p.ClientSecret, RedirectURL: origin + "/", Scopes: p.Scopes,
+		ClientID: p.ClientID, ClientSecret: p.ClientSecret, RedirectURL: pageURL, Scopes: p.Scopes,
 		Endpoint: oauth2.Endpoint{AuthURL: d.AuthURL, TokenURL: d.TokenURL},
 	}
 	if !slices.Contains(c.Scopes, "openid") {

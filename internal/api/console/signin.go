@@ -8,7 +8,9 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"path"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -49,6 +51,8 @@ type signInTrust struct {
 // signInRequest finishes a sign-in if it has a code, renews one if it has a refresh token, and begins one otherwise.
 type signInRequest struct {
 	Issuer string `json:"issuer"`
+	// Path is that of the page, to which the provider returns.
+	Path string `json:"path"`
 	// Prompt asks the provider to authenticate the user again.
 	Prompt   bool   `json:"prompt"`
 	Code     string `json:"code"`
@@ -133,7 +137,7 @@ func (q *signInRequest) perform(ctx context.Context, p *Provider, v Verifier, or
 	if err != nil {
 		return nil, fmt.Errorf("discovery: %w", err)
 	}
-	client := p.config(d, origin)
+	client := p.config(d, origin+strings.TrimSuffix(path.Clean("/"+q.Path), "/")+"/")
 	ctx = context.WithValue(ctx, oauth2.HTTPClient, p.client())
 	var tokens *oauth2.Token
 	switch {

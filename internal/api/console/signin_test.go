@@ -71,6 +71,8 @@ func TestSignIn(t *testing.T) {
 		"neither token":        {own, "", `"verifier":"v","code":"a,b"`, 403, "another audience"},
 		"an agent's token":     {own, "", `"verifier":"v","code":"good agent,"`, 403, "of kind agent"},
 		"a used code":          {own, "", `"verifier":"v","code":"used"`, 403, "invalid_grant"},
+		"a page under a path":  {own, "", `"path":"/ai/desk"`, 200, "example.com%2Fai%2Fdesk%2F"},
+		"a path with a host":   {own, "", `"path":"@other.example"`, 200, "example.com%2F%40other"},
 		"no verifier":          {own, "", `"code":"good user,"`, 403, "PKCE"},
 		"another responder":    {own, "", `"verifier":"v","code":"good user,","iss":"x"`, 403, "another provider"},
 		"another origin":       {"http://other.example", "", `"code":""`, 403, "own page"},

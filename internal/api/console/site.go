@@ -34,6 +34,9 @@ type Site struct {
 	files map[string]*file // by path
 	// exchange is nil if the site has no codes.
 	exchange *exchangeHandler
+	// prefixed serves the other paths that begin with prefix. It is nil unless [Site.ServeUnder] has set it.
+	prefixed http.Handler
+	prefix   string
 }
 
 type file struct {
@@ -75,17 +78,11 @@ func load(assets fs.FS) (map[string]*file, error) {
 		if err != nil {
 			return err
 		}
-		hash := sha256.Sum256(plain)
-		f := &file{
-			plain: plain, kind: mime.TypeByExtension(path.Ext(name)), tag: `"` + hex.EncodeToString(hash[:12]) + `"`,
-			cache: "public, max-age=31536000, immutable",
-		}
+		f := newFile(name, plain)
 		if f.kind == "" {
 			return fmt.Errorf("%s: unknown file type", name)
 		}
-		f.zipped = sync.OnceValue(func() []byte { return compress(plain) })
 		if name == home {
-			f.cache = "no-cache"
 			files["/"] = f
 			return nil
 		}
@@ -96,6 +93,18 @@ func load(assets fs.FS) (map[string]*file, error) {
 		err = fmt.Errorf("%s is missing", home)
 	}
 	return files, err
+}
+
+func newFile(name string, plain []byte) *file {
+	hash := sha256.Sum256(plain)
+	f := &file{
+		plain: plain, kind: mime.TypeByExtension(path.Ext(name)), tag: `"` + hex.EncodeToString(hash[:12]) + `"`,
+		cache: "public, max-age=31536000, immutable", zipped: sync.OnceValue(func() []byte { return compress(plain) }),
+	}
+	if name == home {
+		f.cache = "no-cache"
+	}
+	return f
 }
 
 // compress returns nil unless gzip makes the content smaller.
@@ -112,8 +121,12 @@ func compress(plain []byte) []byte {
 
 // ServeHTTP implements [http.Handler].
 func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	protect(w.Header())
 	f := s.files[r.URL.Path]
+	if s.prefixed != nil && f == nil && r.URL.Path != exchangePath && strings.HasPrefix(r.URL.Path, s.prefix) {
+		s.prefixed.ServeHTTP(w, r)
+		return
+	}
+	protect(w.Header())
 	switch {
 	case r.URL.Path == exchangePath && s.exchange != nil:
 		s.exchange.ServeHTTP(w, r)
