@@ -89,7 +89,7 @@ chaos:
 
 .PHONY: screenshots
 screenshots: ## Retake the console screenshots in docs/images
-	@BROWSER_PICTURES='$(CURDIR)/docs/images' scripts/test.sh -count=1 -run 'TestScenarios|TestTheShopExample' ./test/browser
+	@BROWSER_PICTURES='$(CURDIR)/docs/images' scripts/test.sh -count=1 -run TestScenarios ./test/browser
 
 # Test the RabbitMQ driver against RabbitMQ 4, in a Debian 13 chroot (root)
 .PHONY: test-rabbitmq4

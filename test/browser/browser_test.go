@@ -50,6 +50,9 @@ func TestScenarios(t *testing.T) {
 	known, foreign := serve(pages), serve(pages)
 
 	alone := newGateway(t, "alone", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev")
+	desk := newGateway(t, "desk", []string{
+		"AETHER_DATA_DIR=" + t.TempDir(), "AETHER_SEARCH_ENABLED=true", "AETHER_HTTP_PUBLIC_URL=http://127.0.0.1/ai/desk",
+	}, "dev")
 	demo := newGateway(t, "demo", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev", "--demo", "--demo-hold")
 	operated := newGateway(t, "operated", []string{
 		"AETHER_DATA_DIR=" + t.TempDir(), "AETHER_RETRY_MAX_ATTEMPTS=2", "AETHER_RETRY_INITIAL_DELAY=1ms",
@@ -58,15 +61,18 @@ func TestScenarios(t *testing.T) {
 		operated = overloadedGateway(t, mode)
 	}
 	two := prepareTwo(t, authority, "AETHER_HTTP_CORS_ORIGINS="+known)
-	for _, g := range append(two, alone, demo, operated) {
+	for _, g := range append(two, alone, demo, desk, operated) {
 		c.gateways[g.name] = g
 	}
 	t.Cleanup(alone.finish)
 	t.Cleanup(operated.finish)
+	t.Cleanup(desk.finish)
 	t.Cleanup(c.stage.clear)
 	t.Cleanup(demo.finish)
 	check(t, alone.start())
 	check(t, operated.start())
+	check(t, desk.start())
+	close(desk.begun)
 	close(alone.begun)
 	close(operated.begun)
 	close(demo.begun) // its scenario starts it

@@ -33,6 +33,8 @@ func (a *actor) serve(ctx context.Context, does string) {
 		handler, option = approve, client.ServeResumable()
 	case "approve tool":
 		handler, option = approveTool, client.ServeResumable()
+	case "refund":
+		handler, option = refund, client.ServeResumable()
 	case "confirm":
 		handler, option = confirm, client.ServeResumable()
 	case "plan":
@@ -80,6 +82,28 @@ func approveTool(ctx context.Context, call *client.Call) error {
 	}
 	_, err := call.Ask(ctx, "Send it?", client.AskData(map[string]any{"tool_call": tool}), client.AskChoices("approve", "deny"), client.AskApprovers(call.Text))
 	return err
+}
+
+// refund acts as an agent of Pydantic AI whose tool needs Maria's approval. A request about a kettle concerns order 8842.
+func refund(ctx context.Context, call *client.Call) error {
+	order, item := 7310, "Harbour teapot"
+	if strings.Contains(call.Text, "kettle") {
+		order, item = 8842, "Lagoon kettle"
+	}
+	arguments := map[string]any{"order": order, "item": map[string]any{"name": item, "price": "49.50 EUR"}}
+	_, err := client.RunStep(ctx, call, "round 1 agent__model.request_stream 49bc220cf56a3831 1", func(_ context.Context, call *client.Call) (string, error) {
+		return "refund", errors.Join(call.ToolCall("1", "refund", arguments), call.Usage("small", 1200, 35))
+	})
+	if err != nil {
+		return err
+	}
+	approval := map[string]any{"tool_call": map[string]any{"id": "1", "name": "refund", "arguments": arguments}}
+	_, err = call.Ask(ctx, "Refund this order?", client.AskData(approval), client.AskChoices("approve", "deny"), client.AskApprovers("maria", "sv::web#maria"))
+	if err != nil {
+		return err
+	}
+	_, err = call.WriteString("Your refund is on its way.")
+	return errors.Join(err, call.ToolResult("1", map[string]bool{"refunded": true}))
 }
 
 // confirm asks the user whom the request names, and writes the outcome and the body of a request from useChat.

@@ -105,13 +105,24 @@ export class Console {
     await this.get('chat-state').filter({ hasText: pattern }).waitFor();
   }
 
+  /** Shows addresses and modes. On a phone the checkbox is in the hidden lists. */
+  async useDeveloperTools() {
+    await this.page.getByLabel('Developer tools').evaluate((box) => box.checked || box.click());
+  }
+
+  /** Follows the chat's notice of open requests. */
+  async openInbox() {
+    await this.page.getByRole('link', { name: 'for your decision' }).click();
+  }
+
   /** The user's address, as the chat tells it. */
   async me() {
+    await this.useDeveloperTools();
     return /us::\S+/.exec(await this.get('chat-state').textContent())[0];
   }
 
   button(name) {
-    return this.get('view-chat').getByRole('button', { name, exact: true });
+    return this.get(/^view-(chat|inbox)$/).getByRole('button', { name, exact: true });
   }
 
   /** The chat's text area. */
@@ -120,6 +131,7 @@ export class Console {
   }
 
   async to(other) {
+    await this.useDeveloperTools();
     const address = this.get('view-chat').getByLabel('To', { exact: true });
     // The page may just then put in whom it knows to be there.
     while ((await address.inputValue()) !== other) await address.fill(other);

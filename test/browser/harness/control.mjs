@@ -90,6 +90,8 @@ export class Gateway {
 
 export const alone = new Gateway('alone');
 export const demo = new Gateway('demo');
+/** It has search, and the path /ai/desk in its public URL. */
+export const desk = new Gateway('desk');
 export const operated = new Gateway('operated');
 export const a = new Gateway('a');
 export const b = new Gateway('b');

@@ -8,6 +8,7 @@ import './trees.mjs';
 import './calls.mjs';
 import './people.mjs';
 import './customers.mjs';
+import './staff.mjs';
 import './markdown.mjs';
 import './inert.mjs';
 import './keyboard.mjs';

@@ -79,16 +79,16 @@ scenario('calls: the history returns in another browser, in pages, and only to i
   try {
     const c = await Console.asUser(await elsewhere.newPage(), name, name);
     await c.get('output').nth(19).waitFor();
-    assert.deepEqual(await c.get('output').allTextContents(), requests.slice(3));
+    assert.deepEqual(await c.get('output').locator('.markdown').allTextContents(), requests.slice(3));
     await c.button('Show earlier calls').click();
     await c.get('output').nth(22).waitFor();
-    assert.deepEqual(await c.get('output').allTextContents(), requests);
+    assert.deepEqual(await c.get('output').locator('.markdown').allTextContents(), requests);
     assert.equal(await c.button('Show earlier calls').count(), 0);
 
     // No tab of this browser announces the call.
     await before.ask(agent, 'm24');
     await c.get('output').nth(23).waitFor();
-    assert.deepEqual(await c.get('output').allTextContents(), numbered(1, 24));
+    assert.deepEqual(await c.get('output').locator('.markdown').allTextContents(), numbered(1, 24));
   } finally {
     await elsewhere.close();
   }
@@ -160,7 +160,7 @@ scenario('calls: a question has its data and buttons for its choices, and a slee
   const call = { id: await c.get('call').getAttribute('data-id') };
   const asked = [markup, 'A plan.', 'Send it?'];
   await c.shows(call, 'waiting_input', asked);
-  assert.deepEqual(JSON.parse(await c.get('question').locator('pre').textContent()), { subject: markup });
+  assert.deepEqual(await c.get('question').locator('th, td').allTextContents(), ['subject', markup]);
   await c.button(markup).click();
   await c.call(call).and(page.locator('[data-status=hibernated][aria-busy=true]')).waitFor();
   assert.deepEqual([await c.status(call), await c.button('no').count(), await c.call(call).locator('img').count()], ['Working…', 0, 0]);

@@ -184,6 +184,7 @@ scenario('console: a user goes to another workspace', async ({ page, name }) => 
     await page.locator(`form[data-workspace="${to}"]`).waitFor();
   };
   await c.get('chat-workspace').waitFor();
+  await c.useDeveloperTools();
   await go(here);
   await say(left, `gu::${here}`, 'from here');
   await c.bubble('in', 'from here').waitFor();

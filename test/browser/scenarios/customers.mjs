@@ -51,7 +51,7 @@ scenario('customers: on the React page, a message, a manager and Stop each close
   assert.equal(await chat.button('Approve').count(), 0);
 
   const boss = await Console.asUser(await context.newPage(), `${name}-boss`, name);
-  await boss.get('request').locator('summary').click();
+  await boss.openInbox();
   await boss.button('deny').click();
   await chat.answers(2, 'output-denied');
 

@@ -6,7 +6,7 @@ import { scenario } from '../harness/scenario.mjs';
 
 scenario('the boss approves the order in the console', { gateways: [b] }, async ({ page }) => {
   const boss = await Console.asUser(page, 'boss', 'shop', b);
-  await boss.get('request').locator('summary').click();
+  await boss.openInbox();
   await boss.says('request', 'Order a teapot?');
   await boss.button('approve').click();
   await boss.get('request').waitFor({ state: 'detached' });

@@ -15,7 +15,7 @@ scenario('chat: on a phone, a user picks an agent, sees its tool calls, and rena
   assert.equal(await page.getByRole('navigation', { name: 'Views' }).count(), 0);
   await c.button('Agents and conversations').click();
   await c.agent('Clerk').waitFor();
-  assert.deepEqual(await c.agent(/./).locator('bdi').allTextContents(), ['alpha', `ag::${name}::alpha::1`, 'Clerk', 'Finds <b>orders</b>']);
+  assert.deepEqual(await c.agent(/./).locator('bdi').allTextContents(), ['alpha', '', 'Clerk', 'Finds <b>orders</b>']);
   await usableEverywhere(page, 'lists');
   await c.agent('Clerk').click();
   await c.type('Where is my kettle?');
@@ -89,7 +89,7 @@ scenario('chat: an approver answers the question of another user’s call', asyn
   await withStatus('cancelled', 2);
   await c.button('Cancel this request').nth(1).click();
   await withStatus('cancelled', 1);
-  await boss.get('request').locator('summary').click();
+  await boss.openInbox();
   await boss.says('request', 'send_mail');
   await usableEverywhere(boss.page, 'approver');
   await boss.button('deny').click();

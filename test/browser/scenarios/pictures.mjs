@@ -8,6 +8,7 @@ import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { cause, withBrokenResearcher } from '../harness/launcher.mjs';
 import { scenario } from '../harness/scenario.mjs';
+import './staff.mjs';
 
 const dir = process.env.PICTURES;
 mkdirSync(dir, { recursive: true });

@@ -7,6 +7,7 @@ import { scenario } from '../harness/scenario.mjs';
 
 scenario('a user signs in, outlasts a token, and signs out for the next user', { gateways: [gateway] }, async ({ page, watch }) => {
   const c = await signInAs(page, watch, 'Jo Doe');
+  await c.useDeveloperTools();
   await c.chatSays(/^connected as us::Jo%20Doe::/);
   assert.doesNotMatch(page.url(), /code|state/);
   await page.getByText('This workspace has no agents yet.').waitFor();
@@ -19,6 +20,7 @@ scenario('a user signs in, outlasts a token, and signs out for the next user', {
   await c.get('signout').click();
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage])), /eyJ|refresh/);
   await signInAs(page, watch, 'kim');
+  await c.useDeveloperTools();
   await c.chatSays(/^connected as us::kim::/);
 });
 

@@ -2,6 +2,7 @@ import { Code, ConnectError, createClient, type Client, type Interceptor } from 
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import { AetherError } from "@aether-gateway/sdk";
 import { Admin } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import { baseUrl } from "./base.ts";
 
 export type Operator = Client<typeof Admin>;
 
@@ -11,7 +12,7 @@ export function operator(token: string): Operator {
     request.header.set("authorization", `Bearer ${token}`);
     return next(request);
   };
-  return createClient(Admin, createGrpcWebTransport({ baseUrl: location.origin, interceptors: [bearer] }));
+  return createClient(Admin, createGrpcWebTransport({ baseUrl, interceptors: [bearer] }));
 }
 
 /** A failure as people read it. */

@@ -19,6 +19,8 @@ export interface Parts {
 /** The view of an address, or else the one that there is a credential for. */
 export const shownView = (chosen: string | undefined, operates: boolean): string => chosen ?? (operates ? "calls" : "chat");
 
+const isUsersView = (view: string): boolean => view === "chat" || view === "inbox";
+
 /** The page. link is the one that signs in, if it was opened by one. */
 export function App({ link, signingIn, parts = { operator } }: { link: SignInLink | undefined; signingIn?: Promise<void> | undefined; parts?: Parts }) {
   const ops = useCredential("operator");
@@ -27,7 +29,7 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
   const [error, setError] = useState(link?.error ?? "");
   const route = useRoute();
   const view = shownView(route.path[0], ops !== undefined);
-  const offered = ops?.viewer ? sections.filter((s) => s.forViewers || (s.name === "chat" && user)) : sections;
+  const offered = ops?.viewer ? sections.filter((s) => s.forViewers || (isUsersView(s.name) && user)) : sections;
   const section = offered.find((s) => s.name === view);
   const View = section?.views[Math.max(0, route.path.length - 1)];
   const place = href(route.path);
@@ -79,7 +81,7 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
   };
 
   if (exchanging || (!ops && !user)) return <Welcome error={error} busy={exchanging} admin={parts.operator} />;
-  const needed = view === "chat" ? !talk : !admin;
+  const needed = isUsersView(view) ? !talk : !admin;
   return (
     <div class={ops ? "shell" : "shell no-menu"}>
       <a class="skip" href={`#/${view}`} onClick={(e) => { e.preventDefault(); main.current?.focus(); }}>Skip to content</a>
@@ -93,7 +95,7 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
             {ops ? <span><i class="dot tone-accent" /><bdi>{plain(ops.subject || (ops.viewer ? "viewer" : "operator"))}</bdi></span> : null}
             {user ? <span><i class="dot tone-blue" /><bdi>{plain(user.provider?.name ?? user.user)}</bdi></span> : null}
           </span>
-          {!ops && view !== "chat" ? <a href={href(["chat"])}>Chat</a> : null}
+          {ops ? null : view === "chat" ? <a href={href(["inbox"])}>Inbox</a> : <a href={href(["chat"])}>Chat</a>}
           <Theme />
           <button type="button" class="small" data-testid="signout" onClick={leave}>Sign out</button>
         </div>
@@ -108,10 +110,10 @@ export function App({ link, signingIn, parts = { operator } }: { link: SignInLin
       </nav> : null}
       <main ref={main} tabIndex={-1}>
         {error ? <p class="trouble" role="alert">{plain(error)}</p> : null}
-        {needed ? <Need role={view === "chat" ? "user" : "operator"} admin={parts.operator} /> : null}
+        {needed ? <Need role={isUsersView(view) ? "user" : "operator"} admin={parts.operator} /> : null}
         {admin && View ? <View key={`${place} ${ops?.token}`} admin={admin} route={route} viewer={ops?.viewer} /> : null}
-        {admin && !View && view !== "chat" ? <Page id="unknown" title="Not found" about="The console has no view at this URL.">{null}</Page> : null}
-        {!needed && view === "chat" && talk ? <Chat key={talk.credential.user} talk={talk} /> : null}
+        {admin && !View && !isUsersView(view) ? <Page id="unknown" title="Not found" about="The console has no view at this URL.">{null}</Page> : null}
+        {!needed && isUsersView(view) && talk ? <Chat key={talk.credential.user} talk={talk} inbox={view === "inbox"} operates={ops !== undefined && !ops.viewer} /> : null}
       </main>
       <Offline />
     </div>

@@ -2,6 +2,8 @@ import type { Progress } from "@aether-gateway/sdk";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Choices, Subject, wordingOf } from "./asking.tsx";
+import { Data, structured } from "./data.tsx";
+import { personName } from "./directory.ts";
 import { Editor } from "./editor.tsx";
 import { DraftFiles, StoredFiles } from "./files.tsx";
 import { plain } from "./format.ts";
@@ -14,6 +16,7 @@ import { Name, Time } from "./ui.tsx";
 
 interface Props {
   thread: Thread;
+  developer: boolean;
   /** The last progress report of each source. */
   progress: readonly Progress[];
   loadEarlier: () => void;
@@ -26,14 +29,14 @@ interface Props {
 }
 
 /** Shows the calls of a conversation. */
-export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose, replace }: Props) {
+export function CallLog({ thread, developer, progress, loadEarlier, sendAsMessage, choose, replace }: Props) {
   return (
     <>
       {thread.hasEarlier ? <button type="button" class="small earlier" onClick={loadEarlier}>Show earlier calls</button> : null}
       {thread.calls.map((call) => (
         <Call
           key={call.id} call={call} asksUser={thread.asksUser(call)} last={call === thread.calls.at(-1)} progress={progress.find((p) => p.taskId === call.id)}
-          sendAsMessage={() => sendAsMessage(call)} choose={choose} replace={replace}
+          sendAsMessage={() => sendAsMessage(call)} developer={developer} choose={choose} replace={replace}
           cancel={call.transcript.ended || thread.answering.includes(call) ? undefined : () => void thread.stop([call])}
         />
       ))}
@@ -48,7 +51,7 @@ export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose, 
   );
 }
 
-interface CallProps extends Pick<Props, "choose" | "replace"> {
+interface CallProps extends Pick<Props, "choose" | "replace" | "developer"> {
   call: FollowedCall;
   asksUser: boolean;
   /** It is the newest call of its conversation. */
@@ -59,7 +62,7 @@ interface CallProps extends Pick<Props, "choose" | "replace"> {
   cancel: (() => void) | undefined;
 }
 
-function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace, cancel }: CallProps) {
+function Call({ call, developer, asksUser, last, progress, sendAsMessage, choose, replace, cancel }: CallProps) {
   const t = call.transcript;
   const report = t.report ?? (t.working ? progress : undefined);
   const [editing, setEditing] = useState(false);
@@ -71,8 +74,7 @@ function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace, 
     <div class="call" data-testid="call" data-id={t.id} data-status={t.status} aria-busy={t.working}>
       {editing ? <Editor request={request ?? ""} save={replace && ((text) => replace(call, text))} cancel={() => setEditing(false)} /> : null}
       {t.passages.map((p, i) => editing && i === 0 ? null : p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : (
-        <Bubble key={`${i}${p.kind}`} passage={p}>
-          {i === 0 ? <p class="bubble-foot">{edit} <Time ms={t.at} /></p> : null}
+        <Bubble key={`${i}${p.kind}`} passage={p} action={i === 0 ? edit : null}>
           {asksUser && p === t.question && p.asked ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ call, id: p.seq, token: p.asked?.token, text: p.text }, choice))} /> : null}
         </Bubble>
       ))}
@@ -80,43 +82,44 @@ function Call({ call, asksUser, last, progress, sendAsMessage, choose, replace, 
       {t.truncated ? (
         <p class="call-status">This answer is long, and its end is not loaded. <button type="button" class="small" onClick={() => void call.follow()}>Show all</button></p>
       ) : null}
-      <Status call={call} sendAsMessage={sendAsMessage} />
+      <Status call={call} developer={developer} sendAsMessage={sendAsMessage} />
       {cancel ? <button type="button" class="quiet" onClick={cancel}>Cancel this request</button> : null}
       {last && t.ended && request !== undefined ? <button type="button" class="quiet" disabled={!replace} onClick={() => replace?.(call, request)}>Regenerate</button> : null}
     </div>
   );
 }
 
-export function Bubble({ passage: p, children }: { passage: Passage; children: ComponentChildren }) {
+export function Bubble({ passage: p, action, children }: { passage: Passage; action?: ComponentChildren; children?: ComponentChildren }) {
   const input = p.kind === "input";
   return (
-    <div class={input ? "bubble out" : `bubble in ${p.kind}`} data-testid={p.kind}>
+    <div class={input && !p.approver ? "bubble out" : `bubble in ${p.kind}`} data-testid={p.kind}>
       {p.kind === "question" ? <p class="label">Question</p> : null}
-      {p.approver ? <p class="label">Reply from <Name text={p.approver} /></p> : null}
+      {p.approver ? <p class="label">Reply from <Name text={personName(p.approver)} /></p> : null}
       {input ? <p class="bubble-text"><bdi>{plain(p.text)}</bdi></p> : <Markdown text={p.asked ? wordingOf(p.asked) : p.text} />}
       {p.asked ? <Subject asked={p.asked} /> : null}
-      {p.asked?.approvers.length ? <p class="note">Only these users may reply: <Name text={p.asked.approvers.join(", ")} /></p> : null}
+      {p.asked?.approvers.length ? <p class="note">Only these users may reply: <Name text={[...new Set(p.asked.approvers.map(personName))].join(", ")} /></p> : null}
       <StoredFiles files={p.files} />
       {p.attachments.map((a, i) => (
         <details key={`${i}${a.name}`} class="attachment">
-          <summary><Name text={[a.name, a.mediaType].filter(Boolean).join(" · ")} />{a.cut ? " (truncated)" : ""}</summary>
-          <Scrollable label="Content"><pre>{plain(a.text)}</pre></Scrollable>
+          <summary><Name text={a.name || "Details"} />{a.cut ? " (truncated)" : ""}</summary>
+          <Scrollable label="Content"><Data label="Content" value={structured(a.text)} /></Scrollable>
         </details>
       ))}
       {p.omitted > 0 ? <p class="note">Further parts are not shown: {p.omitted}.</p> : null}
       {children}
+      <p class="bubble-foot">{action} <Time ms={p.at} /></p>
     </div>
   );
 }
 
 /** Returns the colour and the words for the status of a call. A completed call with output needs none. */
-function statusOf({ transcript: t, disconnected, queueReason, error }: FollowedCall): readonly [tone: string, text: string] | undefined {
+function statusOf({ transcript: t, disconnected, queueReason, error }: FollowedCall, developer: boolean): readonly [tone: string, text: string] | undefined {
   if (error !== "") return ["red", error];
   if (t.held && !t.ended) return ["amber", "The call waits for a fix of the agent, and will then continue."];
   switch (t.status) {
     case "queued":
       if (t.attempt > 1 && t.reason !== "") return ["amber pulse", "The last attempt failed. Waiting for the next one."];
-      if (queueReason !== "") return ["amber pulse", `Waiting for the agent: ${queueReason}`];
+      if (developer && queueReason !== "") return ["amber pulse", `Waiting for the agent: ${queueReason}`];
       return t.started ? ["accent pulse", "Working…"] : ["amber pulse", "Waiting for the agent. It is offline, starting or busy."];
     case "hibernated":
     case "waiting_dependency":
@@ -138,8 +141,8 @@ function statusOf({ transcript: t, disconnected, queueReason, error }: FollowedC
   }
 }
 
-function Status({ call, sendAsMessage }: { call: FollowedCall; sendAsMessage: () => void }) {
-  const status = statusOf(call);
+function Status({ call, developer, sendAsMessage }: Pick<CallProps, "call" | "developer" | "sendAsMessage">) {
+  const status = statusOf(call, developer);
   if (!status) return null;
   const [tone, text] = status;
   const t = call.transcript;
@@ -147,7 +150,7 @@ function Status({ call, sendAsMessage }: { call: FollowedCall; sendAsMessage: ()
   return (
     <div class={`call-status${queued ? " delayed" : ""}${tone === "red" ? " bad-text" : ""}`} data-testid="call-status">
       <p><i class={`dot tone-${tone}`} /><bdi>{plain(text)}</bdi></p>
-      {queued && !t.started && t.attempt === 1 && t.passages.length === 1 && t.passages[0]?.files.length === 0 && !/ is (launching|paused|at its limit)/.test(call.queueReason) ? (
+      {developer && queued && !t.started && t.attempt === 1 && t.passages.length === 1 && t.passages[0]?.files.length === 0 && !/ is (launching|paused|at its limit)/.test(call.queueReason) ? (
         <p class="note">An agent that serves no calls never answers. <button type="button" class="small" onClick={sendAsMessage}>Use a message instead</button></p>
       ) : null}
     </div>

@@ -59,6 +59,8 @@ export interface Entry {
   label: string;
   tone: string;
   title: string;
+  /** Of a step whose title differs from it. */
+  storedName?: string;
   body?: string | Uint8Array;
   notes?: string[];
   files?: CallFile[];

@@ -1,10 +1,12 @@
 import { AetherError } from "@aether-gateway/sdk";
 import { useEffect, useState } from "preact/hooks";
-import { Request } from "./asking.tsx";
 import { ChatHead } from "./chathead.tsx";
 import { agentName } from "./directory.ts";
+import { counted } from "./format.ts";
+import { Inbox } from "./inbox.tsx";
 import { Pane } from "./pane.tsx";
 import { ProviderButton } from "./providers.tsx";
+import { href } from "./route.ts";
 import { Sidebar } from "./sidebar.tsx";
 import type { Talk } from "./talk.ts";
 import { signIn, signOut } from "./credentials.ts";
@@ -19,11 +21,11 @@ function useTalk(talk: Talk): void {
 }
 
 /** Talking to agents as a user. */
-export function Chat({ talk }: { talk: Talk }) {
+export function Chat({ talk, inbox, operates }: { talk: Talk; inbox: boolean; operates: boolean }) {
   useTalk(talk);
   const { value: agents, error: agentsError } = useAgents(talk);
   const { directory, error, announce } = useDirectory(talk.session, talk.workspace);
-  const selection = useSelection(talk, directory);
+  const selection = useSelection(talk, directory, operates);
   const [listsShown, showLists] = useState(false);
   const usual = directory?.conversations[0]?.target ?? talk.history.others()[0] ?? agents?.[0]?.address;
   const connected = talk.link.state === "connected";
@@ -36,13 +38,14 @@ export function Chat({ talk }: { talk: Talk }) {
   if (talk.link.state === "closed" && talk.link.error.includes("revoked")) {
     return <div class="view chat" data-testid="view-chat"><h1 class="sr">Chat</h1><Notice talk={talk} /><Trouble text={talk.link.error} /></div>;
   }
+  if (inbox) return <Inbox directory={directory} agents={agents} announce={announce}><Notice talk={talk} /><Trouble text={talk.link.error || error} /></Inbox>;
+  const { workspaces } = talk.credential;
+  const hasOneWorkspace: boolean = workspaces.length === 1 && workspaces[0] === talk.workspace;
   return (
     <div class="view chat" data-testid="view-chat">
       <h1 class="sr">Chat</h1>
       <Notice talk={talk} />
-      {directory?.requests.length ? (
-        <div class="requests">{directory.requests.map((q) => <Request key={`${q.callId} ${q.id} ${q.token}`} question={q} agents={agents} done={announce} />)}</div>
-      ) : null}
+      {directory?.requests.length ? <a class="requests" href={href(["inbox"])}>{counted(directory.requests.length, "request waits", "requests wait")} for your decision</a> : null}
       <div class={listsShown ? "chat-body lists-shown" : "chat-body"}>
         <div class="talks">
           <button type="button" class="small narrow-only" onClick={() => showLists(false)}>Back to the conversation</button>
@@ -50,7 +53,8 @@ export function Chat({ talk }: { talk: Talk }) {
             talk={talk} agents={agents} directory={directory} error={connected && talk.workspace !== "" ? error || agentsError : ""} selection={selection}
             showMore={() => { directory?.extend(); announce(); }} chosen={() => showLists(false)}
           />
-          <Workspace talk={talk} />
+          {selection.developer || !hasOneWorkspace ? <Workspace talk={talk} /> : null}
+          <label class="developer note"><input type="checkbox" checked={selection.developer} onChange={(e) => selection.setDeveloper(e.currentTarget.checked)} /> Developer tools</label>
         </div>
         <div class="talking">
           <ChatHead talk={talk} selection={selection} name={agentName(agents, selection.address)} announce={announce} showLists={() => showLists(true)} />

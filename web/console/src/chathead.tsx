@@ -40,7 +40,7 @@ export function ChatHead({ talk, selection, name, announce, showLists }: Props):
           <i class={`dot tone-${tone}`} />
           <span>
             {link.state === "closed" ? "not connected" : link.state}
-            {link.state === "connected" ? <span class={calls ? "sr" : undefined}> as <Name text={talk.address} /></span> : link.error && `: ${line(link.error)}`}
+            {link.state === "connected" ? selection.developer && <span class={calls ? "sr" : undefined}> as <Name text={talk.address} /></span> : link.error && `: ${line(link.error)}`}
           </span>
         </p>
       </div>

@@ -23,11 +23,6 @@ export function Payload({ label, bytes }: { label: string; bytes: Uint8Array }):
   );
 }
 
-/** The data of a question: bytes, or a JSON value. */
-export function QuestionData({ data }: { data: unknown }): JSX.Element {
-  return data instanceof Uint8Array ? <Payload label="Data of the question" bytes={data} /> : <Block label="Data of the question" text={JSON.stringify(data, null, 2)} />;
-}
-
 /** Returns metadata in the order of its keys. */
 export const metadataFacts = (metadata: Readonly<Record<string, string>>): Fact[] =>
   Object.entries(metadata).sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, value]) => [key, value || "–"]);

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { baseUrl } from "./base.ts";
 
 /** A credential, and what it says of itself; what it really proves the gateway decides. */
 export interface Credential {
@@ -173,7 +174,7 @@ export function takeLink(): SignInLink | undefined {
 
 /** Exchanges a code for credentials, and signs in; an error says why not. */
 export async function exchange(code: string): Promise<void> {
-  const response = await fetch("/console/exchange", {
+  const response = await fetch(`${baseUrl}/console/exchange`, {
     method: "POST",
     headers: { "content-type": "application/json" },
     body: JSON.stringify({ code }),

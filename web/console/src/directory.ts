@@ -1,4 +1,5 @@
 import { AetherError, type Conversation, type OpenQuestion, type Session, type TaskInfo } from "@aether-gateway/sdk";
+import { baseUrl } from "./base.ts";
 
 /** An agent or a pool that the user may call. */
 export interface Agent {
@@ -8,7 +9,7 @@ export interface Agent {
 }
 
 export async function listAgents(token: string, workspace: string, signal: AbortSignal): Promise<Agent[]> {
-  const response: Response = await fetch(`/console/agents/${encodeURIComponent(workspace)}`, { headers: { authorization: `Bearer ${token}` }, credentials: "omit", signal });
+  const response: Response = await fetch(`${baseUrl}/console/agents/${encodeURIComponent(workspace)}`, { headers: { authorization: `Bearer ${token}` }, credentials: "omit", signal });
   if (!response.ok) throw new AetherError("CLIENT_CONNECTION", `The agents could not be listed: ${await response.text()}`);
   return (await response.json()) as Agent[];
 }
@@ -17,11 +18,14 @@ export async function listAgents(token: string, workspace: string, signal: Abort
 export const agentName = (agents: readonly Agent[] | undefined, address: string): string =>
   agents?.find((a) => a.address === address)?.name ?? /^(?:ag|tu|tb)::.+?::(.+?)(?:::|$)/.exec(address)?.[1] ?? address;
 
+/** Returns the name of a user, an end user or an agent, without the rest of its address. */
+export const personName = (principal: string): string => /^sv::[^#]*#(.+)/s.exec(principal)?.[1] ?? /^(?:us|sv)::(.+?)(?:::|$)/.exec(principal)?.[1] ?? agentName(undefined, principal);
+
 /** Marks the context ids that the console makes. */
 const prefix = "console:";
 /** The gateway's limit. */
 const maxContextBytes = 256;
-/** The tasks and questions that a listing reads, and the conversations of one page. */
+/** The tasks that a listing reads, and the conversations or questions of one page. */
 const listed = 50;
 
 /** Returns 128 random bits. Pages that are served over plain HTTP lack crypto.randomUUID. */
@@ -50,13 +54,14 @@ export class Directory {
   calls: readonly TaskInfo[] = [];
   /** The open questions that are in none of the user's conversations. */
   requests: readonly OpenQuestion[] = [];
+  hasMoreRequests = false;
   /** The first listing has succeeded or failed. */
   ready = false;
   #limit = listed;
 
   constructor(private readonly session: Pick<Session, "tasks" | "conversations" | "questions">) {}
 
-  /** Makes later listings read one more page of conversations. */
+  /** Makes later listings read one more page of conversations and of questions. */
   extend(): void {
     this.#limit += listed;
   }
@@ -65,11 +70,12 @@ export class Directory {
     const { session } = this;
     const limit: number = this.#limit;
     try {
-      const [tasks, conversations, questions] = await Promise.all([session.tasks({ limit: listed }), take(session.conversations(), limit + 1), take(session.questions(), listed)]);
+      const [tasks, conversations, questions] = await Promise.all([session.tasks({ limit: listed }), take(session.conversations(), limit + 1), take(session.questions(), limit + 1)]);
       this.calls = tasks.filter((t) => t.call);
       this.conversations = conversations.slice(0, limit);
       this.hasMore = conversations.length > limit;
-      this.requests = questions.filter((q) => q.contextId === "");
+      this.requests = questions.slice(0, limit).filter((q) => q.contextId === "");
+      this.hasMoreRequests = questions.length > limit;
     } finally {
       this.ready = true;
     }

@@ -1,4 +1,5 @@
 // The sign-in at an OpenID Connect provider. The gateway talks to the provider; this tab keeps the state.
+import { baseUrl } from "./base.ts";
 import { claimsOf, credential, kept, type ProviderSignIn, type Role, signIn } from "./credentials.ts";
 
 export interface Provider {
@@ -29,13 +30,13 @@ const pendingKey: string = "aether.console.signin";
 const promptKey: string = "aether.console.prompt";
 
 async function request<T>(init: RequestInit): Promise<T> {
-  const response: Response = await fetch("/console/signin", { credentials: "omit", cache: "no-store", referrerPolicy: "strict-origin", ...init });
+  const response: Response = await fetch(`${baseUrl}/console/signin`, { credentials: "omit", cache: "no-store", referrerPolicy: "strict-origin", ...init });
   if (response.ok) return (await response.json()) as T;
   const { error } = (await response.json().catch(() => ({}))) as { error?: string };
   throw new Error(error ?? `the gateway responded with ${response.status}`, { cause: response.status });
 }
 
-const post = <T>(body: object): Promise<T> => request({ method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) });
+const post = <T>(body: object): Promise<T> => request({ method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ ...body, path: location.pathname }) });
 
 export const listProviders = (signal: AbortSignal): Promise<Provider[]> => request({ signal });
 

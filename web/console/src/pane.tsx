@@ -22,7 +22,7 @@ interface Props {
 
 /** Shows the calls or the messages with one address, and the form that adds to them. */
 export function Pane({ talk, directory, announce, selection, agents }: Props) {
-  const { to, setTo, address, calls, contextId, setMode: chooseMode } = selection;
+  const { to, setTo, address, calls, contextId, developer, setMode: chooseMode } = selection;
   const entries = talk.history.entries.filter((e) => e.with === address);
   const thread = useThread(talk.session, directory, calls ? address : "", contextId);
 
@@ -124,7 +124,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
 
   const content = () => {
     if (address === "") {
-      return <Empty title="Choose an agent."><p>Select one from the list, or enter an address in “To”, such as <code>ag::demo::greeter::1</code>.</p></Empty>;
+      return <Empty title="Choose an agent."><p>Select one from the list{developer ? <>, or enter an address in “To”, such as <code>ag::demo::greeter::1</code></> : null}.</p></Empty>;
     }
     if (!calls) return <MessageLog address={address} entries={entries} progress={talk.progress.get(address)} />;
     if (!thread || !(thread.loaded || thread.sending.length > 0)) return closed || thread?.error ? null : <Empty title="Loading…" />;
@@ -139,7 +139,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
     const busy = closed || thread.sending.length > 0;
     return (
       <CallLog
-        thread={thread} progress={[...talk.progress.values()]} loadEarlier={() => void loadEarlier()} sendAsMessage={(c) => void sendAsMessage(c)}
+        thread={thread} developer={developer} progress={[...talk.progress.values()]} loadEarlier={() => void loadEarlier()} sendAsMessage={(c) => void sendAsMessage(c)}
         choose={busy ? undefined : (asked, choice) => void choose(asked, choice)} replace={busy ? undefined : (call, request) => void replace(call, request)}
       />
     );
@@ -148,7 +148,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard scrolls only what has the focus */}
-      <div class="chat-log" role="log" aria-label={address ? `Conversation with ${address}` : "Conversation"} data-testid="chat-log" tabIndex={0} ref={log.ref}>
+      <div class="chat-log" role="log" aria-label={address ? `Conversation with ${agentName(agents, address)}` : "Conversation"} data-testid="chat-log" tabIndex={0} ref={log.ref}>
         {content()}
       </div>
       <form
@@ -158,11 +158,13 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
           void send();
         }}
       >
-        <div class="compose-to">
-          <Field label="To" value={to} maxLength={256} placeholder="ag::demo::greeter::1" list="agents" onInput={(e) => { setDeferred(false); setTo(e.currentTarget.value); }} />
-          <datalist id="agents">{agents?.map((a) => <option key={a.address} value={a.address} />)}</datalist>
-          <Modes mode={calls ? "calls" : "messages"} choose={chooseMode} takesCalls={takesCalls(address)} unread={talk.unread.get(address) ?? 0} />
-        </div>
+        {developer ? (
+          <div class="compose-to">
+            <Field label="To" value={to} maxLength={256} placeholder="ag::demo::greeter::1" list="agents" onInput={(e) => { setDeferred(false); setTo(e.currentTarget.value); }} />
+            <datalist id="agents">{agents?.map((a) => <option key={a.address} value={a.address} />)}</datalist>
+            <Modes mode={calls ? "calls" : "messages"} choose={chooseMode} takesCalls={takesCalls(address)} unread={talk.unread.get(address) ?? 0} />
+          </div>
+        ) : null}
         <Trouble text={problem || (thread?.error ?? "")} id="call-error" />
         {question === undefined ? null : <p class="replying" id="replying">Replying to: <Name text={line(question.text)} /></p>}
         {calls ? <DraftFiles files={files} remove={(file) => setFiles(files.filter((f) => f !== file))} /> : null}

@@ -17,6 +17,7 @@ import { SchedulePage, Schedules } from "./views/schedules.tsx";
 import { SessionPage, Sessions } from "./views/sessions.tsx";
 import { TaskPage } from "./views/task.tsx";
 import { Tasks } from "./views/tasks.tsx";
+import { UsagePage } from "./views/usage.tsx";
 import { WorkspacePage, Workspaces } from "./views/workspaces.tsx";
 
 /** An entry of the navigation. */
@@ -34,9 +35,10 @@ export interface Section {
   views: readonly FunctionComponent<ViewProps>[];
 }
 
-/** The sections, in the order of the navigation. Chat is a user's view, which the app shows itself. */
+/** The sections, in the order of the navigation. Chat and Inbox are a user's views, which the app shows itself. */
 export const sections: readonly Section[] = [
   { name: "calls", title: "Calls", icon: "M4 5h16M7 5v14h4M7 12h4M14 12h6M14 19h4", views: [Calls, CallPage, CallTranscript], forViewers: true },
+  { name: "usage", title: "Usage", icon: "M5 20v-7M12 20V4M19 20V9", views: [UsagePage], forViewers: true },
   { name: "live", title: "Live", icon: "M3 13h4l3-8 4 14 3-6h4", views: [Live] },
   { name: "tasks", title: "Tasks", icon: "M4 6h10M4 12h16M4 18h7M17 17l2 2 3-4", views: [Tasks, TaskPage] },
   { name: "schedules", title: "Schedules", icon: "M20 12a8 8 0 1 1-16 0 8 8 0 0 1 16 0zM12 8v4l3 2", views: [Schedules, SchedulePage] },
@@ -51,4 +53,5 @@ export const sections: readonly Section[] = [
   { name: "rules", title: "Rules", icon: "M12 3l7 3v6c0 4-3 7-7 9-4-2-7-5-7-9V6z", views: [Rules, RulePage] },
   { name: "audit", title: "Audit", icon: "M6 3h12v18H6zM9 8h6M9 12h6M9 16h3", views: [Audit, AuditPage] },
   { name: "chat", title: "Chat", first: true, icon: "M4 5h16v11H10l-5 4v-4H4z", views: [] },
+  { name: "inbox", title: "Inbox", icon: "M4 4h16v16H4zM8 12l3 3 5-6", views: [] },
 ];

@@ -1,6 +1,6 @@
 import type { Conversation } from "@aether-gateway/sdk";
 import type { ComponentChildren, JSX } from "preact";
-import { type Agent, agentName, type Directory } from "./directory.ts";
+import { type Agent, agentName, type Directory, personName } from "./directory.ts";
 import { line } from "./format.ts";
 import type { Talk } from "./talk.ts";
 import { Address, Badge, Name, Trouble } from "./ui.tsx";
@@ -45,7 +45,7 @@ export function Sidebar({ talk, agents, directory, error, selection: s, showMore
           {agents?.map((a) => entry(a.address, s.calls && !s.conversation && a.address === s.address, () => s.open(a.address), (
             <>
               <span class="avatar" aria-hidden="true">{Array.from(line(a.name))[0]}</span>
-              <span class="talk-text"><Name text={line(a.name)} /><Name class="note" text={line(a.description || a.address)} /></span>
+              <span class="talk-text"><Name text={line(a.name)} /><Name class="note" text={line(a.description || (s.developer ? a.address : ""))} /></span>
             </>
           )))}
         </ul>
@@ -56,7 +56,7 @@ export function Sidebar({ talk, agents, directory, error, selection: s, showMore
         <ul>
           {peers.map((a) => entry(`messages ${a}`, !s.calls && a === s.address, () => s.openMessages(a), (
             <>
-              <span class="talk-text"><Address text={a} /><span class="note">Plain messages in this tab</span></span>
+              <span class="talk-text">{s.developer ? <Address text={a} /> : <Name text={personName(a)} />}<span class="note">Plain messages in this tab</span></span>
               {talk.unread.get(a) ? <span class="unread">{talk.unread.get(a)}<span class="sr"> new</span></span> : null}
             </>
           )))}

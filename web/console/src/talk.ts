@@ -1,4 +1,5 @@
 import { AetherError, connect, type ConnectOptions, type Progress, type Session } from "@aether-gateway/sdk";
+import { baseUrl } from "./base.ts";
 import { credentialOf, kept, type Credential } from "./credentials.ts";
 import { hintOf, History, type State } from "./conversation.ts";
 import { randomId } from "./directory.ts";
@@ -85,7 +86,7 @@ export class Talk {
     const workspace = workspaces.includes(wanted) ? wanted : workspaces[0];
     try {
       const session = await this.dial({
-        url: location.origin,
+        url: baseUrl,
         ...(this.credential.provider?.refresh
           ? { tokenProvider: ({ reason }) => (reason === "connect" ? this.credential.token : this.#refresh()) }
           : { token: this.credential.token }),

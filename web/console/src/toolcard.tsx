@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
-import { Block } from "./content.tsx";
+import { Data, structured } from "./data.tsx";
 import { line, maxShown } from "./format.ts";
+import { Scrollable } from "./markdown.tsx";
 import type { ToolUse, Transcript } from "./transcript.ts";
 import { Name } from "./ui.tsx";
 
@@ -13,7 +14,7 @@ function stateOf(tool: ToolUse, t: Transcript): readonly [tone: string, text: st
 
 function Value({ label, value }: { label: string; value: unknown }): JSX.Element {
   const text: string = typeof value === "string" ? value : JSON.stringify(value ?? null, null, 2);
-  return <><p class="label">{label}{text.length > maxShown ? " (truncated)" : ""}</p><Block label={label} text={text.slice(0, maxShown)} /></>;
+  return <><p class="label">{label}{text.length > maxShown ? " (truncated)" : ""}</p><Scrollable label={label}><Data label={label} value={structured(text.slice(0, maxShown))} /></Scrollable></>;
 }
 
 /** Shows a tool call by its name and state, and opens to its arguments and result. */

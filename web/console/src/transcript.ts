@@ -22,6 +22,8 @@ export interface ToolUse extends ToolInvocation {
 export interface Passage {
   kind: "input" | "output" | "tool" | "question";
   text: string;
+  /** When it began, in milliseconds. */
+  at: number;
   attachments: Attachment[];
   files: StoredFile[];
   /** The number of attachment events beyond {@link maxAttachments}, which are dropped. */
@@ -43,7 +45,7 @@ const endedStatuses: ReadonlySet<string> = new Set(["completed", "failed", "canc
 const workingStatuses: ReadonlySet<string> = new Set(["running", "hibernated", "waiting_dependency"]);
 const decoder = new TextDecoder();
 
-const passage = (kind: Passage["kind"], text: string, seq = 0): Passage => ({ kind, text, attachments: [], files: [], omitted: 0, seq });
+const passage = (kind: Passage["kind"], at: Date | number, text: string, seq = 0): Passage => ({ kind, text, at: Number(at), attachments: [], files: [], omitted: 0, seq });
 
 function attach(to: Passage, e: AnswerEvent): void {
   const named = e.kind === "text" ? to.attachments.find((a) => a.mediaType === "" && a.name === e.name) : undefined;
@@ -80,7 +82,7 @@ export class Transcript {
 
   /** `at` is the time of the request, in milliseconds. */
   constructor(readonly id: string, readonly at: number, request: string, files: readonly StoredFile[] = []) {
-    this.passages = [{ ...passage("input", request), files: [...files] }];
+    this.passages = [{ ...passage("input", at, request), files: [...files] }];
   }
 
   /** Returns the transcript of a call in a stored conversation. */
@@ -135,7 +137,7 @@ export class Transcript {
         if (e.status === "waiting_input" && e.question !== undefined) {
           // A retry asks the open question again, with a new id. So does the reset after lost commits.
           if (["queued", "waiting_input"].includes(this.status) && this.passages.at(-1)?.kind === "question") this.passages.pop();
-          this.passages.push({ ...passage("question", e.reason, e.question), asked: e.asked });
+          this.passages.push({ ...passage("question", e.timestamp, e.reason, e.question), asked: e.asked });
         }
         this.started ||= e.status === "running";
         this.status = e.status;
@@ -146,12 +148,12 @@ export class Transcript {
         this.passages = this.passages.filter((p) => p.kind === "input" || p.kind === "question");
         break;
       case "input": {
-        const reply = passage("input", e.mediaType === "" || e.mediaType.startsWith("text/") ? decoder.decode(e.data) : "", e.seq);
+        const reply = passage("input", e.timestamp, e.mediaType === "" || e.mediaType.startsWith("text/") ? decoder.decode(e.data) : "", e.seq);
         if (e.mediaType !== "") attach(reply, e);
         reply.files.push(...(e.files ?? []));
-        const author = e.by && this.passages.at(-1)?.asked?.approvers.includes(e.by) ? { approver: e.by } : {};
+        const author = e.by && !e.interjected && this.passages.findLast((p) => p.asked)?.asked?.approvers.length ? { approver: e.by } : {};
         this.passages.push({ ...reply, ...author });
-        if (e.note) this.passages.push({ ...passage("input", e.note, e.seq), ...author });
+        if (e.note) this.passages.push({ ...passage("input", e.timestamp, e.note, e.seq), ...author });
         break;
       }
       case "text":
@@ -175,7 +177,7 @@ export class Transcript {
     const open = this.passages.findLast((p) => p.tool?.id === event.id && !p.tool.outcome)?.tool;
     if (open) Object.assign(open, event.type === "tool-call" ? event : { outcome: event });
     else if (event.type === "tool-result" || this.passages.length >= maxPassages) return false;
-    else this.passages.splice(this.#place(e), 0, { ...passage("tool", ""), tool: event });
+    else this.passages.splice(this.#place(e), 0, { ...passage("tool", e.timestamp, ""), tool: event });
     return true;
   }
 
@@ -189,7 +191,7 @@ export class Transcript {
     const at = this.#place(e);
     const previous = this.passages[at - 1];
     if (previous?.kind === "output") return previous;
-    const next = passage("output", "");
+    const next = passage("output", e.timestamp, "");
     this.passages.splice(at, 0, next);
     return next;
   }

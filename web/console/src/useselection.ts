@@ -19,6 +19,9 @@ export interface Selection {
   contextId: string;
   /** Its entry in the directory; undefined for a new conversation and for plain messages. */
   conversation: Conversation | undefined;
+  /** The chat shows addresses, plain messages and the reasons of the queue. */
+  developer: boolean;
+  setDeveloper: (on: boolean) => void;
   setTo: (to: string) => void;
   setMode: (mode: Mode) => void;
   /** Shows a conversation; by default a new one. */
@@ -26,7 +29,8 @@ export interface Selection {
   openMessages: (address: string) => void;
 }
 
-export function useSelection(talk: Talk, directory: Directory | undefined): Selection {
+/** `operates` says that the tab also has an operator's credential, which turns the developer tools on at first. */
+export function useSelection(talk: Talk, directory: Directory | undefined, operates: boolean): Selection {
   const [, redraw] = useState(0);
   const key = (name: string): string => `aether.console.chat.${name} ${talk.credential.user}`;
   const keep = (values: Record<string, string>): void => {
@@ -44,6 +48,8 @@ export function useSelection(talk: Talk, directory: Directory | undefined): Sele
   return {
     to, address, calls, contextId,
     conversation: calls ? directory?.conversations.find((c) => c.contextId === contextId) : undefined,
+    developer: (kept.get(key("developer")) || String(operates)) === "true",
+    setDeveloper: (on) => keep({ developer: String(on) }),
     setTo: (typed) => keep({ to: typed }),
     setMode: (mode) => keep({ [`mode ${address}`]: mode }),
     open: (target, context = newContext()) => keep({ to: target, [`mode ${target}`]: "calls", [`context ${target}`]: context }),

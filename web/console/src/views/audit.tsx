@@ -33,7 +33,7 @@ export function Audit({ admin, route }: ViewProps): JSX.Element {
   return (
     <Page id="audit" title="Audit log" about="Connections, denials and operator actions, the newest first.">
       <List route={route} page={page} layout={layout} empty="No record matches.">
-        <Choice route={route} name="kind" label="Kind" options={anyOf(["connect", "refusal", "grant", "rule", "operator", "task", "audit"])} />
+        <Choice route={route} name="kind" label="Kind" options={anyOf(["connect", "refusal", "grant", "rule", "operator", "task", "cleanup", "audit"])} />
         <Search route={route} name="actor" label="Actor" placeholder="all" />
         <Period route={route} label="Within" unset="any time" />
       </List>

@@ -1,9 +1,9 @@
 import type { Call } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
 import type { JSX } from "preact";
 import { agentOf, explain, gist, stateOf, userOf } from "../calltree.ts";
-import { elapsed, exact, line } from "../format.ts";
+import { elapsed, exact, line, plain } from "../format.ts";
 import { anyOf, Choice, List, PeriodOrRange, rangeMs, Search, sinceMs, useRows } from "../list.tsx";
-import { live } from "../load.ts";
+import { live, once } from "../load.ts";
 import { Page, type ViewProps, when } from "../page.tsx";
 import { href } from "../route.ts";
 import type { Layout } from "../table.tsx";
@@ -36,27 +36,35 @@ const layout: Layout<Call> = {
   ],
 };
 
-/** A match of a search for words opens its conversation. */
-const matches: Layout<Call> = { ...layout, linkOf: (c) => href(["calls", c.callId, "transcript"]) };
+function Match({ call }: { call: Call }): JSX.Element {
+  const pieces = call.excerpt.map((piece, i) => (i % 2 === 1 ? <mark key={`${i}${piece}`}>{line(piece)}</mark> : plain(piece)));
+  return <span class="stacked"><Name text={line(call.chatTitle, 100) || titleOf(call)} /><bdi class="name note why">{pieces}</bdi></span>;
+}
+
+/** The results of a search for words are chats. Each opens at its newest match. */
+const matches: Layout<Call> = {
+  ...layout, linkOf: (c) => href(["calls", c.callId, "transcript"]),
+  columns: [{ title: "Chat", class: "wide", cell: (c) => <Match call={c} /> }, ...layout.columns.slice(1).filter((c) => c.title !== "Tokens")],
+};
 
 /** The calls of all users. A search by agent or by state also finds sub-calls. */
 export function Calls({ admin, route }: ViewProps): JSX.Element {
   const { user, agent = "", state = "", workspace, context: contextId, search } = route.query;
-  const page = useRows(route, live, async (paging, signal) => {
+  const page = useRows(route, search ? once : live, async (paging, signal) => {
     const filter = {
       user, endUsers: true, workspace, contextId, roots: !agent && !state && !contextId,
       sinceMs: stableSince(route.query["page"], rangeMs(route, "since") || sinceMs(route)), untilMs: rangeMs(route, "until"), open: state === "open",
       statuses: state === "waiting" ? waiting : [state].filter((s) => s && s !== "open" && s !== "held"), held: state === "held",
       ...(agent.includes("::") ? { target: agent } : { implementation: agent }),
     };
-    const r = await admin.listCalls({ ...paging, pageToken: paging.pageToken.replace(/^\d+~/, ""), filter, search, details: true }, { signal });
+    const r = await admin.listCalls({ ...paging, pageToken: paging.pageToken.replace(/^\d+~/, ""), filter, search, chats: true, details: true }, { signal });
     return { rows: r.calls, next: r.nextPageToken && `${filter.sinceMs}~${r.nextPageToken}`, total: r.total, atLeast: !r.totalExact };
   });
   return (
     <Page id="calls" title="Calls" about="The audit log records your reads of requests and answers.">
       <div class="call-list">
-        <List route={route} page={page} layout={search ? matches : layout} empty={Object.keys(route.query).length > 0 ? "No call matches. Names are exact and case-sensitive." : "There are no calls yet."}>
-          <Search route={route} name="search" label="Words" placeholder="order number" />
+        <List route={route} page={page} layout={search ? matches : layout} empty={Object.keys(route.query).length > 0 ? "No call matches. The names of users, agents and workspaces are exact and case-sensitive." : "There are no calls yet."}>
+          <Search route={route} name="search" label="Words" placeholder="order, name or call id" />
           <Search route={route} name="user" label="User" placeholder="id or end user" />
           <Search route={route} name="agent" label="Agent" placeholder="name or address" />
           <Search route={route} name="workspace" label="Workspace" placeholder="all" />

@@ -2,6 +2,7 @@ import type { Call, CallStep } from "@aether-gateway/sdk/gen/aether/admin/v1/cal
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Operator } from "../admin.ts";
+import { baseUrl } from "../base.ts";
 import { agentOf, type Entry, type Node, Timeline } from "../calltree.ts";
 import { Block, Payload } from "../content.tsx";
 import { StoredFiles } from "../files.tsx";
@@ -9,6 +10,7 @@ import { counted, elapsed, line } from "../format.ts";
 import { live, once, useLoad } from "../load.ts";
 import { Status } from "../page.tsx";
 import { href } from "../route.ts";
+import { stepTitle } from "../stepname.ts";
 import { Badge, Name, Panel, Trouble } from "../ui.tsx";
 import { toneOf } from "./tasks.tsx";
 
@@ -33,7 +35,7 @@ export function CallTimeline({ admin, node: { call, children }, viewer }: { admi
     ...(stored?.divergences ?? []).map((d, i) => ({ key: `divergence ${i}`, atMs: Number(d.atMs), label: "diverged", tone: "amber", title: d.operation, notes: [d.description] })),
     ...children.map((c) => ({ key: c.callId, atMs: Number(c.createdAtMs), label: "sub-call", tone: "blue", title: `${agentOf(c)}: ${c.title}`, link: href(["calls", c.callId]) })),
   ].sort((a, b) => a.atMs - b.atMs);
-  const linkOf = async (fileId: string): Promise<string> => (await admin.linkCallFile({ callId: call.callId, fileId })).path;
+  const linkOf = async (fileId: string): Promise<string> => baseUrl + (await admin.linkCallFile({ callId: call.callId, fileId })).path;
   const toggle = <button type="button" class="small" onClick={() => showWithdrawn(!withdrawn)}>{withdrawn ? "Hide" : "Show"} withdrawn output</button>;
   return (
     <Panel title="Timeline" aside={timeline.entries.some((e) => e.output === "withdrawn") ? toggle : null}>
@@ -48,8 +50,10 @@ export function CallTimeline({ admin, node: { call, children }, viewer }: { admi
 
 function stepEntry(s: CallStep): Entry {
   const durationMs = Number(s.durationMs);
+  const title = stepTitle(s.name);
   return {
-    key: `step ${s.name}`, atMs: Number(s.atMs) - durationMs, label: s.failed ? "step failed" : "step", tone: s.failed ? "red" : "pink", title: s.name, body: s.data, files: s.files,
+    key: `step ${s.name}`, atMs: Number(s.atMs) - durationMs, label: s.failed ? "step failed" : "step", tone: s.failed ? "red" : "pink", title, body: s.data, files: s.files,
+    storedName: title === s.name ? "" : s.name,
     timing: s.tries > 0 ? { durationMs, tries: s.tries } : undefined,
   };
 }
@@ -79,6 +83,7 @@ function EntryView({ entry: e, call, linkOf }: { entry: Entry; call: Call; linkO
         {e.body?.length ? (
           <details open={!["step", "tool call", "tool result", "data"].includes(e.label)}>
             <summary>{head}</summary>
+            {e.storedName ? <p class="note">Stored as <Name text={e.storedName} /></p> : null}
             {typeof e.body === "string" ? <Block label={label} text={e.body} /> : <Payload label={label} bytes={e.body} />}
           </details>
         ) : head}

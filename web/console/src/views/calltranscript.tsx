@@ -5,13 +5,14 @@ import { useEffect, useState } from "preact/hooks";
 import { eventOf } from "../../../sdk/src/answer.ts";
 import type { Operator } from "../admin.ts";
 import { Bubble } from "../calllog.tsx";
+import { agentName } from "../directory.ts";
 import { exact } from "../format.ts";
 import { once, useLoad } from "../load.ts";
 import { Page, Status, type ViewProps } from "../page.tsx";
 import { href } from "../route.ts";
 import { ToolCard } from "../toolcard.tsx";
 import { Transcript } from "../transcript.ts";
-import { Name, Time } from "../ui.tsx";
+import { Name } from "../ui.tsx";
 import { statusBadge } from "./tasks.tsx";
 
 /** How far back the view looks for its call. */
@@ -41,7 +42,7 @@ export function CallTranscript({ admin, route }: ViewProps): JSX.Element {
   return (
     <Page
       id="transcript" title="Transcript" parent={["Calls", href(["calls"])]} actions={<button type="button" onClick={loaded.again}>Refresh</button>}
-      about={<Name text={[first?.user || first?.endUser, first?.targetTopic, first?.contextId].filter(Boolean).join(" · ")} />}
+      about={<Name text={[first?.user || first?.endUser, first && agentName(undefined, first.targetTopic), first?.contextId].filter(Boolean).join(" · ")} />}
     >
       <Status of={loaded} />
       <section class="panel transcript" aria-label="Conversation">
@@ -60,11 +61,7 @@ function StoredCall({ entry, task, selected }: { entry: ConversationEntry; task:
   const notes = [usage.length > 0 && `tokens: ${sum("inputTokens")} in, ${sum("outputTokens")} out`, t.ended && t.reason, t.truncated && "its end is not shown"];
   return (
     <div class="call" data-testid="call" aria-current={selected ? "true" : undefined}>
-      {t.passages.map((p, i) => p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : (
-        <Bubble key={`${i}${p.kind}`} passage={p}>
-          {i === 0 ? <p class="bubble-foot"><Time ms={t.at} /></p> : null}
-        </Bubble>
-      ))}
+      {t.passages.map((p, i) => p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : <Bubble key={`${i}${p.kind}`} passage={p} />)}
       <p class="note">{statusBadge(t.held ? "held" : t.status)} <Name text={notes.filter(Boolean).join(" · ")} /> <a href={href(["calls", t.id])}>Open the call</a></p>
     </div>
   );
