@@ -2,11 +2,14 @@ package docs_test
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 var (
@@ -14,12 +17,15 @@ var (
 	link        = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 	heading     = regexp.MustCompile(`(?m)^#+ (.+)$`)
 	notInAnchor = regexp.MustCompile(`[^\p{L}\p{N} _-]`)
+	// A source file names a page by its path, and a section by an anchor or a quoted heading.
+	citation = regexp.MustCompile(`docs/([\w/-]+\.md)(?:#([\w-]+)|, "([A-Z][^"\n]*)")?`)
 )
 
 // Every relative link of the manual leads to a file, and to a heading if it names one.
 func TestLinksResolve(t *testing.T) {
 	t.Parallel()
-	for _, page := range glob(t, "../*.md", "*.md", "*/*.md", "../web/sdk/*.md", "../testdata/*.md", "../examples/*.md") {
+	for _, page := range glob(t, "../*.md", "*.md", "*/*.md", "../web/sdk/*.md", "../testdata/*.md", "../examples/*.md",
+		"../sdk/*.md", "../sdk/python/*.md", "../test/*.md") {
 		for _, target := range danglingLinks(t, page) {
 			t.Errorf("%s: dangling link to %s", page, target)
 		}
@@ -39,12 +45,41 @@ func TestDanglingLinksAreReported(t *testing.T) {
 	}
 }
 
+// Every page and section that an error message, an alert, a help text or a comment names exists.
+func TestSourcesCiteExistingPages(t *testing.T) {
+	t.Parallel()
+	testservices.DependOn(t, ".")
+	files, err := exec.CommandContext(t.Context(), "git", "grep", "-Ilz", "docs/", "--", "..").Output()
+	if err != nil {
+		t.Fatalf("git grep: %v", err)
+	}
+	for file := range strings.SplitSeq(strings.TrimSuffix(string(files), "\x00"), "\x00") {
+		for _, target := range danglingCitations(t, read(t, file)) {
+			t.Errorf("%s: %s does not exist", file, target)
+		}
+	}
+}
+
+func TestDanglingCitationsAreReported(t *testing.T) {
+	t.Parallel()
+	const manual = "docs/" // Whole paths would be citations of this file.
+	good := []string{"install.md.", "install.md#with-pip", `install.md, "With pip"`}
+	bad := []string{"missing.md", "install.md#missing", `install.md, "Missing"`}
+	for _, target := range slices.Concat(good, bad) {
+		if got := danglingCitations(t, "See "+manual+target); (len(got) > 0) != slices.Contains(bad, target) {
+			t.Errorf("%s: reported %q", target, got)
+		}
+	}
+}
+
 func TestIndexListsEveryPage(t *testing.T) {
 	t.Parallel()
 	index := read(t, "README.md")
 	for _, page := range glob(t, "*.md", "*/*.md") {
-		if page != "README.md" && !strings.Contains(index, "]("+page+")") {
-			t.Errorf("docs/README.md does not link to %s", page)
+		// The site's navigation has only the pages that begin a list item.
+		item := regexp.MustCompile(`(?m)^- \[[^]]+\]\(` + regexp.QuoteMeta(page) + `\)`)
+		if page != "README.md" && !item.MatchString(index) {
+			t.Errorf("docs/README.md has no list item for %s", page)
 		}
 	}
 	if !strings.Contains(read(t, "../README.md"), "](docs/README.md") {
@@ -74,18 +109,39 @@ func danglingLinks(t *testing.T, page string) (dangling []string) {
 		if name != "" {
 			file = filepath.Join(filepath.Dir(page), name)
 		}
-		if _, err := os.Stat(file); err != nil || anchor != "" && !slices.Contains(anchors(t, file), anchor) {
+		if !resolves(t, file, anchor) {
 			dangling = append(dangling, m[1])
 		}
 	}
 	return dangling
 }
 
+func danglingCitations(t *testing.T, text string) (dangling []string) {
+	t.Helper()
+	for _, m := range citation.FindAllStringSubmatch(text, -1) {
+		if !resolves(t, m[1], m[2]+anchorOf(m[3])) {
+			dangling = append(dangling, m[0])
+		}
+	}
+	return dangling
+}
+
+// resolves reports whether a file exists, and has the anchor unless that is empty.
+func resolves(t *testing.T, file, anchor string) bool {
+	t.Helper()
+	_, err := os.Stat(file)
+	return err == nil && (anchor == "" || slices.Contains(anchors(t, file), anchor))
+}
+
+func anchorOf(title string) string {
+	return strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(title), ""), " ", "-")
+}
+
 // anchors returns the fragments that GitHub derives from a page's headings.
 func anchors(t *testing.T, page string) (list []string) {
 	t.Helper()
 	for _, m := range heading.FindAllStringSubmatch(prose(t, page), -1) {
-		list = append(list, strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-"))
+		list = append(list, anchorOf(m[1]))
 	}
 	return list
 }

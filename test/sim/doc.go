@@ -1,5 +1,5 @@
 // Package sim is the simulation: it runs whole deployments under random faults in virtual time, and
-// checks the promises of docs/reference/guarantees.md and of calls, with their time limits.
+// checks the promises of docs/guarantees.md and docs/failures.md, with their time limits.
 //
 // A seed chooses the deployment, the workloads and the faults of one run. A failed run prints its
 // seed and the file with its trace. The Go scheduler is not seeded, so repeat a seed to reproduce a
