@@ -1,0 +1,111 @@
+"""Builds the manual's site. scripts/docs.sh runs it in the checkout's root, with its tools."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+BUILD = Path(".cache/docs")
+PAGES = BUILD / "pages"
+INDEX = Path("docs/README.md")
+CODE_OR_LINK = re.compile(r"^```.*?^```$|\]\((?P<path>[^)#:\s]+)(?=[)#])", re.S | re.M)
+ENTRY = re.compile(r"^- \[(.+?)\]\((.+?)\).*", re.M)
+MODULES = ["blocking", "errors", "notices", "testing", "langgraph", "openai_agents", "pydantic_ai"]
+
+
+def write(page: Path | str, text: str) -> None:
+    (PAGES / page).parent.mkdir(parents=True, exist_ok=True)
+    (PAGES / page).write_text(text)
+
+
+def as_markdown(source: Path) -> str:
+    if source.suffix == ".md":
+        return source.read_text()
+    title = f"---\nsearch: {{exclude: true}}\n---\n# `{source}`\n\n"
+    if source.is_file():
+        return f"{title}````{source.suffix[1:]}\n{source.read_text()}\n````\n"
+    names = subprocess.check_output(["git", "ls-files"], cwd=source, text=True).splitlines()
+    # The site has the files of an example, but only lists those of the product.
+    item = "- [`{0}`]({1}/{0})\n" if source.is_relative_to("examples") else "- `{0}`\n"
+    return title + "".join(item.format(name, source.name) for name in names)
+
+
+def stage(source: Path) -> Path:
+    """Adds a file or directory to the site, with all that it links to, and returns its page."""
+    if source.is_relative_to("docs") and source.suffix in (".md", ".png"):
+        page = source.relative_to("docs")
+    else:  # Zensical would skip a name that begins with a dot.
+        page = Path(f"repository/{source}".replace("/.", "/dot-").removesuffix(".md") + ".md")
+    if (PAGES / page).exists():
+        return page
+    write(page, "")  # Pages link to each other in cycles.
+
+    def relink(match: re.Match[str]) -> str:
+        if not match["path"]:
+            return match[0]
+        target = Path(os.path.normpath(source.parent / match["path"]))
+        if not target.exists():
+            sys.exit(f"{source}: dangling link to {match['path']}")
+        return "](" + os.path.relpath(stage(target), page.parent)
+
+    if page.suffix == ".png":
+        shutil.copy(source, PAGES / page)
+    elif source.suffix == ".md" or source.is_dir():
+        write(page, CODE_OR_LINK.sub(relink, as_markdown(source)))
+    else:
+        write(page, as_markdown(source))
+    return page
+
+
+def go_reference() -> str:
+    """Returns the output of `go doc`, with a heading for each type and function."""
+    text = subprocess.check_output(["go", "doc", "-all", "./client"], text=True)
+    page = "# Go: client\n"
+    for part in re.split(r"\n(?=(?:func|type) (?:\(.*?\) )?[A-Z])", text.partition("\n")[2]):
+        if name := re.match(r"(?:func|type) (?:\(.*?(\w+)(?:\[.*?\])?\) )?(\w+)", part):
+            page += f"\n### {name[1]}.{name[2]}\n" if name[1] else f"\n## {name[2]}\n"
+        page += f"\n```text\n{part.strip()}\n```\n"
+    return page
+
+
+def sdk_references() -> str:
+    """Generates the references from the SDKs' source, and returns their section of the index."""
+    section = "\n## SDK reference\n\n"
+    for module in ["aether", *(f"aether.{name}" for name in MODULES)]:
+        write(f"api/{module}.md", f"# Python: {module}\n\n::: {module}\n")
+        section += f"- [Python: {module}](api/{module}.md)\n"
+    write("api/go.md", go_reference())
+    subprocess.run(["typedoc", "--options", "tools/docs/typedoc.json"], check=True)
+    return section + "- [Go](api/go.md)\n- [TypeScript](api/typescript/index.html)\n"
+
+
+def main() -> None:
+    shutil.rmtree(BUILD, ignore_errors=True)
+    home = stage(INDEX)
+    index = (PAGES / home).read_text()
+    index = index.replace("\n## Internals\n", sdk_references() + "\n## Internals\n")
+    write(home, index)
+    shutil.copy(Path(sys.prefix, "node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js"), PAGES)
+
+    navigation: list[dict[str, object]] = [{"Home": str(home)}]
+    summary = index.split("\n\n")[1].partition(". ")[0]
+    llms = f"# Aether Gateway\n\n> {summary}.\n"
+    for section in index.split("\n## ")[1:]:
+        if entries := list(ENTRY.finditer(section)):
+            title = section.partition("\n")[0]
+            navigation.append({title: [{entry[1]: entry[2]} for entry in entries]})
+            llms += f"\n## {title}\n\n" + "".join(f"{entry[0]}\n" for entry in entries)
+    # The Markdown of a Python reference has only the module's name.
+    write("llms.txt", re.sub(r"(api/aether.*)\.md", r"\1.html", llms))
+
+    config = BUILD / "site.yml"
+    config.write_text(f"{Path('tools/docs/site.yml').read_text()}nav: {json.dumps(navigation)}\n")
+    subprocess.run(["zensical", "build", "--strict", "--config-file", config], check=True)
+    shutil.copytree(PAGES, BUILD / "site", dirs_exist_ok=True)  # llms.txt links to the Markdown.
+
+
+if __name__ == "__main__":
+    main()
