@@ -135,7 +135,7 @@ func (k *Key) rangeCell() string {
 func (k *Key) docCell() string {
 	text := k.Doc
 	if k.Remembered {
-		text += " The store [remembers](../operate/retention.md#the-store-remembers-your-settings) it."
+		text += " The store [remembers](../operate/data.md#the-store-remembers-your-settings) it."
 	}
 	if k.Required != "" {
 		text += " Required for `" + string(k.Required) + "`, except on [one server](../operate/one-server.md) with `data_dir`."

@@ -59,7 +59,7 @@ var messageKeys = []Key{
 	},
 	{
 		Name: "session.heartbeat_interval", Type: TypeDuration, Default: "15s", Min: int64(100 * time.Millisecond), Max: seconds(600),
-		Doc:   "How long a connection may be idle before the gateway sends a heartbeat. [Workers get a shorter interval](liveness.md#a-frozen-gateway).",
+		Doc:   "How long a connection may be idle before the gateway sends a heartbeat. [Workers get a shorter interval](../failures.md#a-frozen-gateway).",
 		field: func(c *Config) any { return &c.Session.HeartbeatInterval },
 	},
 	{
@@ -209,7 +209,7 @@ var messageKeys = []Key{
 	{
 		Name: "webhooks", Type: TypeWebhooks,
 		Doc: "The endpoints that get a request when a call ends or asks: a list of `{name: …, url: …, secret_file: …, workspaces: […], events: […]}`. " +
-			"All gateways of a deployment need the same list. See [webhooks.md](webhooks.md).",
+			"All gateways of a deployment need the same list. See [webhooks.md](../integrate/webhooks.md).",
 		field: func(c *Config) any { return &c.Webhooks },
 	},
 	{

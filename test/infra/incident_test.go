@@ -24,7 +24,7 @@ const (
 	hiddenError = "the agent could not complete the call"
 )
 
-// TestProviderOutage follows docs/operate/incidents.md, with two gateways, two Python replicas and a real Prometheus.
+// TestProviderOutage follows docs/operate/troubleshooting.md, with two gateways, two Python replicas and a real Prometheus.
 func TestProviderOutage(t *testing.T) {
 	begin(t)
 	outage, files := writeFile(t, "outage", ""), filepath.Join(t.TempDir(), "files")

@@ -1,6 +1,6 @@
 // Package journal is the engine of the Go SDK's resumable handlers. It gives a handler the outcomes of its
-// operations, stores their order, and repeats that in a replay. docs/reference/journal-specification.md
-// has the rules, and journal-go.md beside it has those for goroutines.
+// operations, stores their order, and repeats that in a replay. docs/internals/journal-specification.md
+// has the rules, and docs/internals/sdks.md has those for goroutines.
 //
 // Package client defines what each operation does, and makes the requests.
 package journal

@@ -1,6 +1,6 @@
 // Package journal stores and reads the ordered journals of resumable calls, and repairs the output of a run
 // that differs from the earlier ones. It validates entries, but only the SDKs replay them;
-// docs/reference/journal.md is their specification. Package task decides who holds a turn.
+// docs/internals/journal-specification.md is their specification. Package task decides who holds a turn.
 package journal
 
 import (

@@ -101,7 +101,7 @@ var table = []Entry{
 	},
 	{
 		RateLimited, true, false, Policy, codes.ResourceExhausted,
-		"The sender exceeded its rate limit (messages or bytes) or its limit of sends in flight, or too many clients are connecting at once. Retry after `retry_after_ms`. The SDKs do that for sends; see [backpressure](../build/backpressure.md).",
+		"The sender exceeded its rate limit (messages or bytes) or its limit of sends in flight, or too many clients are connecting at once. Retry after `retry_after_ms`. The SDKs do that for sends; see [backpressure](../build/delivery.md).",
 	},
 	{
 		WorkspaceRateLimited, true, false, Policy, codes.ResourceExhausted,

@@ -52,7 +52,7 @@ terminal. The same conditions end a handshake or a unary call with the gRPC stat
 | Aborted, "an operator has ended the session" | An operator has ended this session; a FORCE_DISCONNECT signal with the code KICKED precedes this status. | Do not reconnect automatically. |
 | ResourceExhausted at connect | Too many clients are connecting at once (` + "`admission.rate`" + `). | Reconnect after the delay in RetryInfo. |
 | ResourceExhausted at connect, "has reached its session limit" | The workspace, or the credential or user, has too many sessions (` + "`limits.sessions_per_workspace`, `limits.sessions_per_credential`" + `). | End some sessions; reconnect after the delay in RetryInfo. |
-| ResourceExhausted later | The client does not read its responses, sent a frame above 4 MiB, or its large frames exceed its [share of the memory](backpressure.md#memory-of-requests). | Read the stream; send smaller frames, or fewer at once. |
+| ResourceExhausted later | The client does not read its responses, sent a frame above 4 MiB, or its large frames exceed its [share of the memory](../operate/operations.md#memory-of-requests). | Read the stream; send smaller frames, or fewer at once. |
 | Unavailable | The gateway is starting, is shutting down, cannot reach a dependency or could not renew its leases; or the connection broke. | Reconnect, to another gateway if there is one, after the delay in RetryInfo or of the GRACEFUL_DISCONNECT signal. |
 | PermissionDenied, "MEMBERSHIP_REVOKED" or "WORKSPACE_DELETED" in a preceding FORCE_DISCONNECT signal | An operator has removed the user from the workspace, or has deleted the workspace. | Do not reconnect to this workspace. |
 | FailedPrecondition at connect | A required extension is not supported; or the workspace does not exist, and automatic creation is off (` + "`workspaces.auto_create`" + `). | Correct the client; an operator creates the workspace. |
@@ -87,7 +87,7 @@ An error of package ` + "`client`" + ` has one of the codes above, or one of the
 | ` + "`CLIENT_RELEASED`" + ` | A resumable call has released its worker. The handler should return; a later run continues the call. |
 | ` + "`CLIENT_HTTP_FAILED`" + ` | An HTTP call timed out, its server was unreachable, or its response broke off. |
 
-The codes of the TypeScript SDK are in [web/sdk](../../web/sdk/README.md#errors).
+The codes of the TypeScript SDK are in [web/sdk](../build/typescript.md#errors).
 `)
 	return b.Bytes()
 }

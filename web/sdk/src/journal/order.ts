@@ -1,4 +1,4 @@
-// Folds a journal's entries into what a run needs. docs/reference/journal-specification.md has the rules.
+// Folds a journal's entries into what a run needs. docs/internals/journal-specification.md has the rules.
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { create, fromBinary } from "@bufbuild/protobuf";
 import type { IncludedChanges_Access as Access, JournalEntry as Entry, JournalResult as Result } from "../gen/aether/v1/journal_pb.js";

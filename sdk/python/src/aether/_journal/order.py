@@ -1,4 +1,4 @@
-"""Folds a journal's entries into what a run needs, by docs/reference/journal-specification.md."""
+"""Folds a journal's entries into what a run needs, by docs/internals/journal-specification.md."""
 
 import collections
 import copy

@@ -6,7 +6,7 @@
 // messages of the caller. It belongs to the extension urn:aether:journal.
 //
 // Each callback has a list of bodies, and each call a list of messages. A list only grows, and
-// outlasts the call's attempts. The worker keeps its position in the journal; see docs/reference/journal.md.
+// outlasts the call's attempts. The worker keeps its position in the journal; see docs/internals/journal-specification.md.
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";

@@ -3,7 +3,7 @@
 /* eslint-disable */
 
 // The order in which a resumable handler did and saw things: the extension urn:aether:journal. A
-// client declares it together with urn:aether:apps. docs/reference/journal.md is the specification.
+// client declares it together with urn:aether:apps. docs/internals/journal-specification.md is the specification.
 //
 // The order adds to the steps, waits and output of application.proto. A call that a worker with
 // ServeCalls.journal has begun goes only to such workers.
