@@ -40,7 +40,7 @@ func TestAddressesPage(t *testing.T) {
 		}
 	}
 	tracked := map[address.Mode]string{
-		address.Exclusive: "until it is acknowledged", address.Workers: "until a worker acknowledges it, if the pool has consumers or is durable ([pools.md](../build/pools.md))", address.Shared: "no",
+		address.Exclusive: "until it is acknowledged", address.Workers: "until a worker acknowledges it, if the pool has consumers or is durable ([pools.md](pools.md))", address.Shared: "no",
 	}
 	for _, p := range address.Prefixes() {
 		row := rows["`"+p.String()+"`"]
