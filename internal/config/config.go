@@ -37,6 +37,8 @@ type Config struct {
 		PublicCards bool
 	}
 	DataDir string
+	// PathsFromFile is already applied to the paths.
+	PathsFromFile bool
 
 	// The URLs include their passwords, also those read from files.
 	Postgres struct {

@@ -174,7 +174,7 @@ streams: {retention: {max_bytes: 1G}, partitions: [1, 2], placement: {prefix: ag
 			`postgres.url: must be set for ` + "`gateway serve`" + `: in the file, or by AETHER_POSTGRES_URL` + "; or set data_dir for a single gateway, as `gateway init` does",
 			`rabbitmq.stream_url: must be set for ` + "`gateway serve`" + `: in the file, or by AETHER_RABBITMQ_STREAM_URL` + "; or set data_dir for a single gateway, as `gateway init` does",
 			`retention.max_age (file FILE): unknown key; did you mean streams.retention.max_age?`,
-			`session.heartbeat_interval (file FILE): "soon" is not a duration; write one such as 250ms, 20s, 5m, 1h30m or 7d`,
+			`session.heartbeat_interval (file FILE): "soon" is not a duration; write one such as 250ms, 20s, 5m, 1h30m, 7d, 2w or 1y`,
 			`session.max_unacked (file FILE): 0 is out of range; expected 1 to 65536`,
 			`session.write_timeout (file FILE): "20" has no unit; write 20s for seconds, or ms, m, h, d`,
 			`streams.partitions (file FILE): takes one value, not a list`,

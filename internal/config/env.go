@@ -8,6 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
+// FileVariable names the configuration file of a command that has no --config.
+const FileVariable = "AETHER_CONFIG"
+
 // clientEnv are the variables that the client commands, the SDKs, the examples and launchers read
 // or set. They configure no gateway.
 var clientEnv = []string{
@@ -36,7 +39,7 @@ func envLayer(o Options) (layer, Problems) {
 			// Scripts pass an empty variable for "not set".
 		case k != nil:
 			l[k.Name] = sourced{value: value, source: Source{Kind: FromEnvironment, Name: name}}
-		case slices.Contains(clientEnv, name) || toolEnv.MatchString(name) || clusterEnv.MatchString(name):
+		case name == FileVariable || slices.Contains(clientEnv, name) || toolEnv.MatchString(name) || clusterEnv.MatchString(name):
 		default:
 			ps = append(ps, unknownEnv(name))
 		}

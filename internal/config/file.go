@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -141,6 +142,7 @@ func printable(s string) string {
 }
 
 // lookBeside replaces each relative path of a key that exists only beside the configuration file.
+// With PathsFromFile, it replaces all of them.
 func (c *Config) lookBeside(k *Key, file string) {
 	list := paths(k, c)
 	switch entries := k.field(c).(type) {
@@ -158,9 +160,13 @@ func (c *Config) lookBeside(k *Key, file string) {
 			list = append(list, &p.CAFile, &p.TokenFile, &p.ClientSecretFile)
 		}
 	}
+	if c.PathsFromFile {
+		target, _ := filepath.EvalSymlinks(file) // a pipe has none
+		file = cmp.Or(target, file)
+	}
 	for _, path := range list {
 		beside := filepath.Join(filepath.Dir(file), *path)
-		if *path != "" && !filepath.IsAbs(*path) && !input.Exists(*path) && input.Exists(beside) {
+		if *path != "" && !filepath.IsAbs(*path) && (c.PathsFromFile || !input.Exists(*path) && input.Exists(beside)) {
 			*path = beside
 		}
 	}

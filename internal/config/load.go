@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -39,7 +40,7 @@ func (s Source) String() string {
 // Options are the inputs of [Load].
 type Options struct {
 	Mode Mode
-	// File is the path of a YAML file, "" for none.
+	// File is the path of a YAML file. With "", it is that of [FileVariable], if any.
 	File string
 	// Environ is the environment, as os.Environ returns it.
 	Environ []string
@@ -50,6 +51,7 @@ type Options struct {
 // Load reads and validates the configuration. The error is a [Problems] that lists every problem.
 // With an error, Load also returns the partial configuration, so that it can be printed.
 func Load(o Options) (*Config, error) {
+	o.File = cmp.Or(o.File, input.Env(o.Environ).Get(FileVariable))
 	r := reader{mode: o.Mode, file: input.Env(o.Environ).Path(o.File), env: o.Environ, settings: layer{}, warnings: markedNames(o.Environ)}
 	// Each layer is checked alone, so that a problem names its source.
 	for _, read := range []func(Options) (layer, Problems){fileLayer, envLayer, flagLayer} {
@@ -105,7 +107,9 @@ func (r *reader) build(former func(key string) bool) (*Config, Problems) {
 		if err := c.set(k, s, r.env, former(k.Name)); err != nil {
 			problems = append(problems, keyProblems(k.Name, s.source, err)...)
 		}
-		if s.source.Kind == FromFile {
+	}
+	for i := range table {
+		if k := &table[i]; c.sources[k.Name].Kind == FromFile {
 			c.lookBeside(k, r.file)
 		}
 	}

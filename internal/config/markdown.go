@@ -44,7 +44,7 @@ var reading = strings.ReplaceAll(`
 | a boolean | ´true´, ´yes´, ´on´, ´1´, or ´false´, ´no´, ´off´, ´0´ |
 | an environment value | White space and one pair of quotes around it, or around each item of a list, are removed. |
 | ´${NAME}´, ´${NAME:-default}´; outside lists of entries also a leading ´$NAME/´ | The environment variable. ´${HOSTNAME}´ defaults to the machine's name. Write ´$${´ for a literal ´${´. Inside ´{ }´ or ´[ ]´, YAML needs quotes around the value. |
-| a relative path in the file | From the working directory. If it does not exist there but beside the configuration file, the gateway uses that one. |
+| a relative path in the file | From the working directory. If it does not exist there but beside the configuration file, the gateway uses that one. With paths_from_file, it always does. |
 | a path that begins with ´~´ | The home directory. YAML reads a bare ´~´ as no value, so write ´"~"´; for ´data_dir´, the gateway warns and keeps the default. |
 
 A key that the file sets twice, dotted and nested, takes its first value. A reference to an unset variable stays as written. In both cases the gateway

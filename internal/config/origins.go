@@ -4,14 +4,18 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"regexp"
 	"strings"
 )
 
 // Origin is a CORS origin in the form that browsers send: https://app.example.com, with a port only
-// if it is not the scheme's default.
+// if it is not the scheme's default. A host that begins with "*." stands for its subdomains.
 type Origin string
 
 const maxOrigins = 256
+
+// subdomains matches an origin with a valid wildcard. A top-level domain or a part of an IP address is too wide.
+var subdomains = regexp.MustCompile(`(?i)^https?://\*\.(localhost|([\w-]+\.)+[a-z][\w-]*)(:\d+)?/?$`)
 
 // parseOrigins checks a list of origins.
 func parseOrigins(raw any) ([]Origin, error) {
@@ -37,8 +41,8 @@ func parseOrigin(text string) (Origin, error) {
 	const form = "expected scheme and host, such as https://app.example.com or http://localhost:5173"
 	u, err := url.Parse(text)
 	switch {
-	case strings.Contains(text, "*"):
-		return "", errors.New("patterns are not supported: list each origin; " + form)
+	case strings.Contains(text, "*") && !subdomains.MatchString(text):
+		return "", errors.New("patterns must name the subdomains of one domain, as https://*.example.com does; " + form)
 	case err != nil || u.User != nil: // do not quote it: it may contain a password
 		return "", errors.New("is not an origin; " + form)
 	case u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.Opaque != "":

@@ -14,8 +14,8 @@ var serverKeys = []Key{
 	},
 	{
 		Name: "http.cors.origins", Type: TypeOrigins,
-		Doc: "The CORS origins allowed to call the gateway, such as `https://app.example.com`: scheme, host and any non-default port; no " +
-			"patterns. The gateway's own origin is always allowed; under `dev`, so is every local port. All other origins are denied.",
+		Doc: "The CORS origins allowed to call the gateway, such as `https://app.example.com`: scheme, host and any non-default port. " +
+			"`https://*.example.com` stands for all subdomains, at any depth, but not for `example.com`. The gateway's own origin is always allowed; under `dev`, so is every local port. All other origins are denied.",
 		field: func(c *Config) any { return &c.HTTP.Origins },
 	},
 	{
@@ -57,6 +57,11 @@ var serverKeys = []Key{
 		Doc: "The directory of a single gateway. It holds the messages, the store unless `serve` has `postgres.url`, the files unless `serve` has " +
 			"`files.url`, and the signing key of `dev`. `serve` keeps nothing there if `rabbitmq.stream_url` is set.",
 		field: func(c *Config) any { return &c.DataDir },
+	},
+	{
+		Name: "paths_from_file", Type: TypeBool, Default: "false",
+		Doc:   "Begin each relative path of the configuration file at that file's directory, after following symbolic links, and never at the working directory.",
+		field: func(c *Config) any { return &c.PathsFromFile },
 	},
 
 	{

@@ -13,7 +13,13 @@ import (
 // day is the unit d, which time.ParseDuration lacks.
 const day = 24 * time.Hour
 
-// ParseDuration parses a duration such as 250ms, 20s, 1h30m or 7d. It rejects a number without a
+// longUnits are the units above an hour, in the order in which a duration has them.
+var longUnits = []struct {
+	name   string
+	length time.Duration
+}{{"y", 365 * day}, {"w", 7 * day}, {"d", day}}
+
+// ParseDuration parses a duration such as 250ms, 1h30m, 7d, 2w or 1y. It rejects a number without a
 // unit, except 0. Units may have any letter case, but it rejects 1M, which may mean a month.
 func ParseDuration(s string) (time.Duration, error) {
 	s = strings.TrimSpace(s)
@@ -24,12 +30,16 @@ func ParseDuration(s string) (time.Duration, error) {
 		return 0, fmt.Errorf("%q may mean minutes or months; write %sm for minutes, or a number of days such as 30d", s, n)
 	}
 	rest, days := Keyword(s), time.Duration(0)
-	if n, after, ok := strings.Cut(rest, "d"); ok {
+	for _, unit := range longUnits {
+		n, after, ok := strings.Cut(rest, unit.name)
+		if !ok {
+			continue
+		}
 		v, err := strconv.ParseUint(n, 10, 32)
-		if err != nil || time.Duration(v) > math.MaxInt64/day {
+		if err != nil || time.Duration(v) > (math.MaxInt64-days)/unit.length {
 			return 0, errNotDuration(s)
 		}
-		if days, rest = time.Duration(v)*day, after; rest == "" {
+		if days, rest = days+time.Duration(v)*unit.length, after; rest == "" {
 			return days, nil
 		}
 		if rest[0] < '0' || rest[0] > '9' {
@@ -52,7 +62,7 @@ func isNumber(s string) bool {
 }
 
 func errNotDuration(s string) error {
-	return fmt.Errorf("%q is not a duration; write one such as 250ms, 20s, 5m, 1h30m or 7d", s)
+	return fmt.Errorf("%q is not a duration; write one such as 250ms, 20s, 5m, 1h30m, 7d, 2w or 1y", s)
 }
 
 // FormatDuration returns the shortest form that [ParseDuration] accepts.

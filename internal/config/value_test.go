@@ -9,6 +9,7 @@ func TestParseDuration(t *testing.T) {
 	t.Parallel()
 	good := map[string]time.Duration{
 		"0": 0, "0s": 0, "250ms": 250 * time.Millisecond, "7d": 7 * day, "1d12h": 36 * time.Hour, " 20s ": 20 * time.Second, "1h30m": 90 * time.Minute,
+		"1w": 7 * day, "52W": 364 * day, "1y": 365 * day, "10Y": 3650 * day, "1y2w3d4h": 382*day + 4*time.Hour,
 	}
 	for s, want := range good {
 		got, err := ParseDuration(s)
@@ -19,7 +20,7 @@ func TestParseDuration(t *testing.T) {
 			t.Errorf("%q prints as %q", s, FormatDuration(got))
 		}
 	}
-	for _, s := range []string{"", "20", "1.5", "d", "1d-1h", "-1d", "1dd", "1h1d", "soon", "999999999d", "106751d24h", "1e9s s"} {
+	for _, s := range []string{"", "20", "1.5", "d", "1d-1h", "-1d", "1dd", "1h1d", "soon", "999999999d", "106751d24h", "1e9s s", "y", "1d1w", "-1y", "293y", "292y52w"} {
 		if got, err := ParseDuration(s); err == nil {
 			t.Errorf("%q = %v", s, got)
 		}

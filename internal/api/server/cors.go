@@ -48,5 +48,11 @@ func (w *Web) AllowsOrigin(origin, host string) bool {
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
 		return false
 	}
+	for allowed := range w.origins {
+		domain, isPattern := strings.CutPrefix(allowed, u.Scheme+"://*.")
+		if isPattern && strings.HasSuffix(strings.ToLower(u.Host), "."+domain) {
+			return true
+		}
+	}
 	return strings.EqualFold(u.Host, host) || w.o.LocalOrigins && localHost(u.Host)
 }
