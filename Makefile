@@ -88,8 +88,9 @@ chaos:
 	@MINUTES='$(MINUTES)' SEED='$(SEED)' GATEWAYS='$(GATEWAYS)' NODES='$(NODES)' ONLY='$(ONLY)' scripts/chaos.sh
 
 .PHONY: screenshots
-screenshots: ## Retake the console screenshots in docs/images
+screenshots: ## Retake the screenshots in docs/images
 	@BROWSER_PICTURES='$(CURDIR)/docs/images' scripts/test.sh -count=1 -run TestScenarios ./test/browser
+	@BROWSER_PICTURES='$(CURDIR)/docs/images' AETHER_TEST_SETUPS=1 scripts/test.sh -count=1 -run TestInstalledPackages/make_dist/shop ./test/packages
 
 # Test the RabbitMQ driver against RabbitMQ 4, in a Debian 13 chroot (root)
 .PHONY: test-rabbitmq4
@@ -131,7 +132,8 @@ lint-ts:
 	node_modules/.bin/biome lint --error-on-warnings
 	node_modules/.bin/tsc -p web/sdk --noEmit
 	node_modules/.bin/tsc -p examples/browser-chat
-	node_modules/.bin/tsc -p examples/react-chat
+	node_modules/.bin/tsc -p examples/shop --customConditions source
+	node_modules/.bin/tsc -p examples/refund-typescript --customConditions source --noEmit
 	node_modules/.bin/tsc -p test/conformance/drivers/typescript
 
 # Check the Python code with ruff and mypy, and its generated modules

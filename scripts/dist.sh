@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the release archives, the wheels, the npm archive and their checksums.
+# Builds the release archives, the wheels, the npm archive, the Go SDK and their checksums.
 # `make dist` sets VERSION and LDFLAGS.
 #
 #   scripts/dist.sh DIRECTORY OS/ARCH...
@@ -22,6 +22,12 @@ cp -R web/sdk/src web/sdk/*.json web/sdk/README.md "$temp/web/sdk"
 ln -s "$PWD/node_modules" "$PWD/LICENSE" "$temp"
 (cd "$temp/web/sdk" && npm pkg delete private && npm pack --loglevel warn --pack-destination "$temp")
 
+# The Go SDK is the package client and what it imports from this module.
+sources='{{if and .Module .Module.Main}}{{range .GoFiles}}{{$.ImportPath}}/{{.}}
+{{end}}{{end}}'
+for os in linux darwin windows; do GOOS=$os scripts/go.sh list -deps -f "$sources" ./client; done >"$temp/sources"
+cut -d/ -f4- "$temp/sources" | sort -u | tar -cf "$temp/aether-gateway-go-sdk.tar" -T - go.mod LICENSE
+
 for platform; do
 	os=${platform%/*} arch=${platform#*/}
 	name=aether-gateway_${VERSION}_${os}_$arch
@@ -33,7 +39,7 @@ for platform; do
 done
 
 cd "$temp"
-set -- *.tar.gz *.whl *.tgz
+set -- *.tar.gz *.tar *.whl *.tgz
 if command -v sha256sum >/dev/null; then sha256sum -- "$@"; else shasum -a 256 -- "$@"; fi >SHA256SUMS
 mv -- "$@" SHA256SUMS "$out"
 echo "$out/SHA256SUMS lists the files"

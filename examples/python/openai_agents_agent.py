@@ -3,7 +3,7 @@
 It survives a crash without repeating a finished tool. These commands use the mock model:
 
     pip install './sdk/python[openai-agents]'
-    python examples/assistant/mock_model.py &
+    python examples/python/mock_model.py &
     export OPENAI_BASE_URL=http://127.0.0.1:8100/v1 OPENAI_API_KEY=none MODEL=mock
     bin/gateway run --as tb::demo::refunds -- python examples/python/openai_agents_agent.py
 """

@@ -18,6 +18,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
@@ -25,8 +26,9 @@ import (
 
 // adminFlags select the gateway and the operator's credential.
 type adminFlags struct {
+	configFlag
 	Addr      string `placeholder:"HOST:PORT" help:"gRPC address of any gateway in the deployment, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
-	Token     string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else the token in the data directory)."`
+	Token     string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else one signed with the key of --config, else the token in the data directory)."`
 	TokenFile string `placeholder:"FILE" help:"Read the credential from this file, which keeps it out of the process list."`
 	DataDir   string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
 	Timeout   string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s)."`
@@ -63,7 +65,7 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 	if err != nil {
 		return nil, err
 	}
-	config, own, err := f.transport(p)
+	config, own, err := f.transport(p, t)
 	if err != nil {
 		return nil, err
 	}
@@ -105,10 +107,13 @@ func (f *adminFlags) credential(p *program, t *target, certificate bool) (string
 		t.token = from
 	case certificate:
 		t.token = certificateFlag
+	case len(p.config.JWT.KeyFiles) > 0:
+		t.token = configSource
+		return (&clientFlags{}).mint(p, auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}})
 	default:
 		dir := (&keyFlags{DataDir: f.DataDir}).dataDir(p)
 		if token, err = readToken(filepath.Join(dir, devOperatorFile)); err != nil {
-			return "", fmt.Errorf("no operator credential: pass --token, set AETHER_TOKEN, or point --data-dir at the data directory of gateway dev; `%s token "+
+			return "", fmt.Errorf("no operator credential: pass --token or --config, set AETHER_TOKEN, or point --data-dir at the data directory of gateway dev; `%s token "+
 				"create --kind operator` creates one with the gateway's key", t.name)
 		}
 		t.token = filepath.Join(dir, devOperatorFile)

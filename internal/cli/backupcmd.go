@@ -9,6 +9,7 @@ import (
 
 // dataDirFlag selects a data directory.
 type dataDirFlag struct {
+	configFlag
 	DataDir string `placeholder:"DIR" help:"The data directory (default: .aether)."`
 }
 
@@ -29,6 +30,9 @@ func (*backupCmd) Help() string {
 }
 
 func (c *backupCmd) Run(p *program) error {
+	if c.DataDir == "" && p.config.IsSet("rabbitmq.stream_url") {
+		return usagef("this gateway keeps its data in PostgreSQL and RabbitMQ; follow docs/operate/backup.md")
+	}
 	ctx, cancel := p.untilSignal()
 	defer cancel()
 	dir := c.directory(p)
@@ -46,7 +50,7 @@ func (c *backupCmd) Run(p *program) error {
 	}
 	_, err = fmt.Fprintf(p.stdout, "saved %s in %s (%d bytes); %s\n", dir.Path, c.File, size, advice)
 	if c.DataDir == "" && record.Log == "" {
-		fmt.Fprintln(p.stdout, "this is the data of gateway dev; for that of gateway serve, add --data-dir")
+		fmt.Fprintln(p.stdout, "this is the data of gateway dev; for that of gateway serve, add --data-dir or --config")
 	}
 	return err
 }
@@ -71,7 +75,7 @@ func (c *restoreCmd) Run(p *program) error {
 	}
 	start := "dev"
 	if servedRecord(ctx, dir.Path).Log != "" {
-		start = "serve --config FILE"
+		start = "serve --config " + first(c.Config, "FILE")
 	}
 	_, err = fmt.Fprintf(p.stdout, "restored the state of %s in %s; start it with `%s %s --data-dir %s`\n", clock(taken.UnixMilli()), dir.Path, p.name(), start, dir.Path)
 	return err

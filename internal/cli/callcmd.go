@@ -11,13 +11,14 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 type callCmd struct {
-	To            string   `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call."`
+	To            string   `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call. A name such as refund is short for tb::WORKSPACE::refund."`
 	Attach        string   `placeholder:"TASK" help:"Print the answer of an earlier call instead. With --text or --stdin, first reply to its question."`
 	Question      *uint64  `placeholder:"ID" help:"The id of the question that the reply answers. The reply fails if that question is closed (default: the open question)."`
 	QuestionToken string   `placeholder:"TOKEN" help:"The token of that question. Unlike the id, it names no other question after the database has lost commits."`
@@ -57,7 +58,11 @@ func (c *callCmd) check() error {
 	case c.Attempts < 0 || c.Attempts > 100:
 		return usagef("--attempts must be 1 to 100")
 	}
-	if _, err := address.Parse(c.To); c.To != "" && err != nil {
+	_, err := address.Parse(c.To)
+	if c.hasShortTarget() {
+		err = address.ValidSegment(c.To)
+	}
+	if c.To != "" && err != nil {
 		return usagef("--to: %v", err)
 	}
 	return nil
@@ -88,6 +93,13 @@ func (c *callCmd) Run(p *program) error {
 	}
 	if err := c.findWorkspace(p); err != nil {
 		return err
+	}
+	if c.hasShortTarget() {
+		workspace, err := c.onlyWorkspace(p)
+		if err != nil {
+			return err
+		}
+		c.To = "tb::" + workspace + "::" + c.To
 	}
 	ctx, cancel := p.untilSignal()
 	defer cancel()
@@ -147,14 +159,48 @@ func (c *callCmd) Run(p *program) error {
 	return to.explain(err)
 }
 
+func (c *callCmd) hasShortTarget() bool { return c.To != "" && !strings.Contains(c.To, ":") }
+
+func (c *callCmd) asOperator() *adminFlags {
+	return &adminFlags{Addr: c.Addr, DataDir: c.DataDir, Timeout: c.Timeout, tlsFlags: c.tlsFlags}
+}
+
+// onlyWorkspace returns the one workspace of the flags, or else of the token, or else of the gateway.
+func (c *callCmd) onlyWorkspace(p *program) (string, error) {
+	token, _, err := p.givenToken(c.Token, c.TokenFile)
+	if err != nil {
+		return "", err
+	}
+	names := c.Workspace
+	if as, err := address.Parse(c.As); err == nil && len(names) == 0 && as.Workspace() != "" {
+		names = []string{as.Workspace()}
+	}
+	if in, err := auth.Inspect(noContext, token, nil); err == nil && len(names) == 0 {
+		names = in.Claims.Workspaces
+	}
+	if len(names) == 0 && token == "" {
+		err = c.asOperator().with(p, func(ctx context.Context, o *operator) error {
+			page, err := once(ctx, o, o.ListWorkspaces, &adminv1.ListWorkspacesRequest{})
+			for _, workspace := range page.GetWorkspaces() {
+				names = append(names, workspace.GetName())
+			}
+			return err
+		})
+	}
+	if len(names) != 1 || names[0] == auth.AllWorkspaces {
+		unclear := fmt.Errorf("--to %s: specify its workspace with --workspace W, or write tb::W::%[1]s", c.To)
+		return "", usagef("%v", errors.Join(unclear, err))
+	}
+	return names[0], nil
+}
+
 // findWorkspace looks up the workspace of the attached call for a user whose token
 // comes from a data directory, which also has an operator's token for the lookup.
 func (c *callCmd) findWorkspace(p *program) error {
 	if c.Attach == "" || !strings.HasPrefix(c.As, "us::") || len(c.Workspace) > 0 || c.KeyFile != "" || first(c.Token, c.TokenFile, p.getenv("AETHER_TOKEN")) != "" {
 		return nil
 	}
-	admin := adminFlags{Addr: c.Addr, DataDir: c.DataDir, Timeout: c.Timeout, tlsFlags: c.tlsFlags}
-	return admin.with(p, func(ctx context.Context, o *operator) error {
+	return c.asOperator().with(p, func(ctx context.Context, o *operator) error {
 		r, err := once(ctx, o, o.GetTask, &adminv1.GetTaskRequest{TaskId: c.Attach})
 		c.Workspace = []string{r.GetTask().GetWorkspace()}
 		return err

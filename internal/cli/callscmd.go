@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -21,9 +23,9 @@ type callsCmd struct {
 
 // callFilterFlags select calls.
 type callFilterFlags struct {
-	User      *string  `placeholder:"USER" help:"Only calls in the trees of this user id, or of this CALLER of the list, such as sv::web#ann."`
-	To        *string  `placeholder:"ADDRESS" help:"Only calls to this agent (ag), unique task (tu) or pool (tb)."`
-	State     []string `keyword:"" aliases:"status" placeholder:"S" help:"Only calls in this state, such as queued, running or waiting_input; repeatable."`
+	User      *string  `placeholder:"USER" help:"Only calls in the trees of this user id, or of this CALLER of the list, such as sv::web#ann. In a list, an id also finds the end users of that name."`
+	To        *string  `placeholder:"ADDRESS" help:"Only calls to this agent (ag), unique task (tu) or pool (tb), or to the agents of this name."`
+	State     []string `keyword:"" aliases:"status" placeholder:"S" help:"Only calls in this state, such as queued, running, waiting or failed; repeatable. Or one of open and held."`
 	Workspace *string  `placeholder:"W" help:"Only calls in this workspace."`
 }
 
@@ -46,6 +48,16 @@ func (f *callFilterFlags) filter(id *string) (*adminv1.CallFilter, error) {
 	filter := &adminv1.CallFilter{
 		CallId: value("the id of the call", id), User: value("--user", f.User), Target: value("--to", f.To), Workspace: value("--workspace", f.Workspace),
 		Statuses: f.State,
+	}
+	if !strings.Contains(filter.Target, ":") {
+		filter.Implementation, filter.Target = filter.Target, ""
+	}
+	filter.Open, filter.Held = slices.Contains(f.State, "open"), slices.Contains(f.State, "held")
+	if filter.Open || filter.Held {
+		if len(f.State) > 1 {
+			return nil, usagef("--state: open and held cannot be combined with another state")
+		}
+		filter.Statuses = nil
 	}
 	return filter, err
 }
@@ -83,7 +95,8 @@ func (c *callsListCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	f.Held = c.Held
+	c.Held = c.Held || f.Held
+	f.Held, f.EndUsers = c.Held, true
 	request := &adminv1.ListCallsRequest{Filter: f, Version: c.Version, Details: c.Held || c.Output == "json"}
 	if c.Search != nil {
 		if request.Search = *c.Search; request.Search == "" {
@@ -96,9 +109,9 @@ func (c *callsListCmd) Run(p *program) error {
 			return err
 		}
 		if len(calls) == 0 && c.Version != nil && c.To != nil { // the operator may now stop that version's replicas
-			others, err := listCalls(ctx, o, &adminv1.CallFilter{Target: f.GetTarget()}, 1)
+			others, err := listCalls(ctx, o, &adminv1.CallFilter{Target: f.GetTarget(), Implementation: f.GetImplementation()}, 1)
 			if err == nil && len(others) == 0 {
-				fmt.Fprintf(p.stderr, "warning: %s has no stored call of any version; check the address\n", f.GetTarget())
+				fmt.Fprintf(p.stderr, "warning: %s has no stored call of any version; check the address\n", *c.To)
 			}
 		}
 		if c.Held {

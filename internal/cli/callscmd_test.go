@@ -199,3 +199,38 @@ func TestCallSaysThatTheCallIsHeld(t *testing.T) {
 		_, _ = io.Copy(io.Discard, caller.stdout) // until the command ends
 	}
 }
+
+func TestCommandsTakeTheNamesOfTheConsole(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	servePool(t, g, dir, "refund", func(ctx context.Context, call *client.Call) error {
+		_, err := call.Ask(ctx, "Sure?")
+		return err
+	}, client.ServeStrict())
+	call := func(flags ...string) []string {
+		return append([]string{"call", "--data-dir", dir, "--to", "refund", "--text", "x", "--timeout", "60s"}, flags...)
+	}
+	failing(t, 1, "Sure?", call("--as", "us::ann::cli")...)
+	succeed(t, nil, "workspace", "create", "second", "--data-dir", dir, "--timeout", "60s")
+	failing(t, 2, "--workspace W", call("--as", "us::ann::cli")...)
+	failing(t, 1, "Sure?", call("--as", "us::ann::cli", "--workspace", "demo")...)
+	failing(t, 1, "Sure?", call("--as", "ag::demo::planner::1")...)
+	token := succeed(t, nil, "token", "create", "--data-dir", dir, "--kind", "user", "--user", "globex/ben", "--workspace", "demo")
+	failing(t, 1, "Sure?", call("--token", token)...)
+
+	web := connectTo(t, g, dir, client.ServiceReplica("web"), "--kind", "service", "--impl", "web", "--spec", "*")
+	_, err := web.Call(client.WithEndUser(t.Context(), "globex/ben"), "tb::demo::assistant", "x")
+	noError(t, err)
+	mustCall(t, web, "ag::demo::other::1")
+	succeed(t, nil, "calls", "cancel", "--to", "other", "--yes", "--data-dir", dir, "--timeout", "60s")
+	for filter, want := range map[string]int{
+		"--user globex/ben": 2, "--user sv::web#globex/ben": 1, "--user ben": 0, "--to assistant": 1, "--to refund --workspace second": 0,
+		"--state waiting": 4, "--state Waiting-Input": 4, "--state canceled": 1, "--state waiting,queued": 5, "--state open": 5, "--state held": 0,
+	} {
+		if rows := rowsOf(t, dir, strings.Fields("calls list "+filter)...); len(rows) != want {
+			t.Errorf("%q lists %d calls, want %d", filter, len(rows), want)
+		}
+	}
+	failing(t, 2, "cannot be combined", "calls", "list", "--state", "open,failed", "--data-dir", dir)
+}

@@ -57,7 +57,7 @@ func (f *clientFlags) connect(ctx context.Context, p *program, near string, o cl
 	}
 	t.apiKey = strings.HasPrefix(o.Token, auth.APIKeyPrefix)
 	var own bool
-	o.TLS, own, err = f.transport(p)
+	o.TLS, own, err = f.transport(p, t)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -17,15 +17,15 @@ import (
 type consoleCmd struct {
 	User      string   `placeholder:"U" help:"The user to chat as, in addition to the operator's views; the command signs a token with the gateway's key (default: alice with the data directory of gateway dev, else none)."`
 	Workspace []string `sep:"none" placeholder:"W" help:"The user's workspaces (default: demo)."`
-	URL       string   `name:"url" placeholder:"URL" help:"The gateway's URL for browsers (default: the URL that the gateway reports)."`
+	URL       string   `name:"url" placeholder:"URL" help:"The gateway's URL for browsers (default: its http.public_url, else its listen address)."`
 	adminFlags
 }
 
 func (c *consoleCmd) Run(p *program) error {
 	if c.URL != "" {
 		u, err := url.Parse(c.URL)
-		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.RawQuery != "" || u.Fragment != "" || strings.Trim(u.Path, "/") != "" {
-			return usagef("--url: expected https://HOST[:PORT], without a path or query")
+		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.RawQuery != "" || u.Fragment != "" {
+			return usagef("--url: expected https://HOST[:PORT][/PATH], without a query")
 		}
 	}
 	t := &target{name: p.name()}
@@ -51,7 +51,7 @@ func (c *consoleCmd) Run(p *program) error {
 		if err != nil {
 			return err
 		}
-		base := strings.TrimRight(c.URL, "/")
+		base := strings.TrimRight(first(c.URL, answer.GetPublicUrl()), "/")
 		if base == "" {
 			base = webURL(answer.GetHttpAddr(), o.to.addr, answer.GetTls())
 		}
@@ -99,9 +99,10 @@ func webURL(httpAddr, addr string, tls bool) string {
 
 // consoleAccess implements [admin.Console].
 type consoleAccess struct {
-	codes *console.Codes
-	addr  net.Addr
-	tls   bool
+	codes     *console.Codes
+	addr      net.Addr
+	tls       bool
+	publicURL string
 }
 
 func (c *consoleAccess) Keep(operator, user string) (code string, expiresAt int64, err error) {
@@ -110,6 +111,8 @@ func (c *consoleAccess) Keep(operator, user string) (code string, expiresAt int6
 }
 
 func (c *consoleAccess) Addr() (addr string, tls bool) { return c.addr.String(), c.tls }
+
+func (c *consoleAccess) PublicURL() string { return c.publicURL }
 
 // openConsole returns the first console link of gateway dev. Its code holds an operator's and a
 // user's token.

@@ -72,7 +72,7 @@ func TestConsoleLink(t *testing.T) {
 func TestConsoleUsage(t *testing.T) {
 	t.Parallel()
 	for _, args := range [][]string{
-		{"--url", "gw.example.com"}, {"--url", "https://gw.example.com/x"}, {"--url", "javascript:alert(1)"}, {"--token", "x", "--workspace", "w"},
+		{"--url", "gw.example.com"}, {"--url", "https://gw.example.com/?x"}, {"--url", "javascript:alert(1)"}, {"--token", "x", "--workspace", "w"},
 	} {
 		if code, _, stderr := command(nil, "", append([]string{"console"}, args...)...); code != exitUsage {
 			t.Errorf("%q: %d %s", args, code, stderr)

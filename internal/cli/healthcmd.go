@@ -14,6 +14,7 @@ import (
 
 // healthCmd serves the health checks of containers, which contain no other program.
 type healthCmd struct {
+	configFlag
 	HTTPAddr string `name:"http-addr" placeholder:"HOST:PORT" help:"The gateway's HTTP address (default: AETHER_HTTP_ADDR, else 127.0.0.1:8080)."`
 	TLS      bool   `name:"tls" help:"Use TLS (the default if AETHER_TLS_CERT_FILE is set)."`
 	Live     bool   `help:"Check liveness instead of readiness."`
@@ -26,7 +27,7 @@ func (c *healthCmd) Run(p *program) error {
 	if err != nil || timeout <= 0 {
 		return usagef("--timeout: %q is not a positive duration", c.Timeout)
 	}
-	addr := first(c.HTTPAddr, p.getenv("AETHER_HTTP_ADDR"), "127.0.0.1:8080")
+	addr := first(c.HTTPAddr, p.getenv("AETHER_HTTP_ADDR"), p.config.HTTPAddr, "127.0.0.1:8080")
 	host, port, err := net.SplitHostPort(addr)
 	if err != nil || port == "0" {
 		return usagef("%s is not a gateway's HTTP address; set it with --http-addr", addr)
@@ -41,7 +42,7 @@ func (c *healthCmd) Run(p *program) error {
 	if c.Live {
 		url = net.JoinHostPort(host, port) + "/healthz"
 	}
-	if c.TLS || p.getenv("AETHER_TLS_CERT_FILE") != "" {
+	if c.TLS || first(p.getenv("AETHER_TLS_CERT_FILE"), p.config.TLS.CertFile) != "" {
 		url = "https://" + url
 	} else {
 		url = "http://" + url

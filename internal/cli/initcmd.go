@@ -27,7 +27,10 @@ type initCmd struct {
 
 const initialConfig = `# "gateway doctor --config FILE" checks this file, and "gateway config print FILE" lists all keys.
 
-# The calls, conversations, messages and files. Save them with "gateway backup FILE --data-dir DIR".
+# Relative paths begin at the directory of this file, so you can move or copy that directory.
+paths_from_file: true
+
+# The calls, conversations, messages and files. Save them with "gateway backup ARCHIVE --config FILE".
 data_dir: %s
 jwt:
   # Anyone who reads this key can create any token. Keep a copy: a backup does not hold it.
@@ -72,10 +75,10 @@ const initialSteps = `wrote %[2]s and %[3]s; the data is in %[4]s
 Check and start the gateway:
   %[1]s doctor --config %[2]s
   %[1]s serve --config %[2]s
-Create a token for operator commands, which read it from AETHER_TOKEN:
-  %[1]s token create --key-file %[3]s --kind operator
+Other commands find the gateway and its key by the same file:
+  %[1]s console --config %[2]s
 Back up the data, also while the gateway runs:
-  %[1]s backup aether.tar.gz --data-dir %[4]s
+  %[1]s backup aether.tar.gz --config %[2]s
 `
 
 // Run checks its arguments before it writes anything, and removes its two files after a failure.
@@ -92,7 +95,8 @@ func (c *initCmd) Run(p *program) error {
 		return err
 	}
 	file, key := filepath.Join(dir, "gateway.yaml"), filepath.Join(dir, "signing.hs256")
-	text, err := c.configuration(data, key)
+	dataSetting, isInside := strings.CutPrefix(data, dir+string(filepath.Separator))
+	text, err := c.configuration(dataSetting, filepath.Base(key))
 	if err != nil {
 		return err
 	}
@@ -122,6 +126,9 @@ func (c *initCmd) Run(p *program) error {
 	fmt.Fprintf(p.stdout, initialSteps, p.name(), file, key, data)
 	if c.DataDir != "" {
 		fmt.Fprintln(p.stdout, "The API keys of gateway dev stay valid. Its tokens do not: create new ones with the new key.")
+	}
+	if !isInside {
+		fmt.Fprintf(p.stdout, "data_dir is an absolute path, so a copy of %s would use the same data.\n", dir)
 	}
 	if strings.Join(c.UserAgent, "") == "" {
 		fmt.Fprintf(p.stderr, "gateway: warning: %s; %s\n", allAgentsOpen, listUserAgents)

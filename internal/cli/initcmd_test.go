@@ -164,3 +164,26 @@ func TestInitChangesNothingAfterBadInput(t *testing.T) {
 	write(t, s.config(), "data_dir: data\njwt: {key_file: signing.hs256}\n")
 	s.expect(0, s.data+" is writable", "doctor")
 }
+
+func TestAnOriginCanStandForSubdomains(t *testing.T) {
+	t.Parallel()
+	g := initSite(t, "--origin", "https://*.Example.com:443/", "--origin", "http://*.localhost:5173").serve()
+	for origin, want := range map[string]bool{
+		"https://acme.example.com": true, "https://eu.acme.example.com": true, "http://acme.localhost:5173": true,
+		"https://example.com": false, "https://badexample.com": false, "https://acme.example.com.example.net": false,
+		"http://acme.example.com": false, "https://acme.example.com:8443": false, "https://example.net/.example.com": false,
+	} {
+		request, err := http.NewRequestWithContext(t.Context(), http.MethodOptions, "http://"+g.http+"/v1/ws/w/calls", nil)
+		noError(t, err)
+		request.Header, request.Close = http.Header{"Origin": {origin}, "Access-Control-Request-Method": {"POST"}}, true
+		response, err := http.DefaultClient.Do(request)
+		noError(t, err)
+		response.Body.Close()
+		if allowed := response.Header.Get("Access-Control-Allow-Origin") == origin; allowed != want {
+			t.Errorf("%s is allowed: %v", origin, allowed)
+		}
+	}
+	for _, origin := range []string{"*", "https://*", "https://*.com", "https://*example.com", "https://a.*.example.com", "http://*.0.0.1", "https://a.example.com:*"} {
+		failing(t, 1, "subdomains of one domain", "init", t.TempDir(), "--public-url", "https://example.com", "--origin", origin)
+	}
+}

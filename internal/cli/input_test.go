@@ -32,7 +32,7 @@ func TestTLSFilesAndTokensInAnyForm(t *testing.T) {
 			t.Errorf("%s: the server: %v", form, err)
 		}
 		flags := tlsFlags{CA: "~/ca", Cert: files.Cert}
-		config, _, err := flags.transport(&program{environ: []string{"HOME=" + dir, "AETHER_KEY=\"~/key\"\r"}})
+		config, _, err := flags.transport(&program{environ: []string{"HOME=" + dir, "AETHER_KEY=\"~/key\"\r"}}, &target{})
 		if err != nil || !config.RootCAs.Equal(authority.Pool()) || len(config.Certificates) != 1 {
 			t.Errorf("%s: the client: %v", form, err)
 		}

@@ -32,6 +32,8 @@ type program struct {
 	signals        <-chan os.Signal
 	// path is how the program was called, for hints.
 	path string
+	// config is what [configFlag] has loaded. Without a file, all its settings are empty.
+	config config.Config
 	// defaultTimeout replaces reachTimeout in tests.
 	defaultTimeout time.Duration
 }
@@ -46,6 +48,7 @@ func (p *program) name() string {
 
 // commands is the command line.
 type commands struct {
+	New     newCmd     `cmd:"" help:"Write a project that is ready to run, with its tests."`
 	Dev     devCmd     `cmd:"" help:"Run a standalone gateway that keeps all data in one directory and needs no configuration."`
 	Init    initCmd    `cmd:"" help:"Write the configuration and the signing key for production on one server."`
 	Serve   serveCmd   `cmd:"" help:"Run a production gateway: on a data directory, with PostgreSQL, or on PostgreSQL and RabbitMQ."`
@@ -133,6 +136,7 @@ func run(args []string, p *program) (code int) {
 		kong.Writers(p.stdout, p.stderr),
 		kong.Exit(func(code int) { panic(exited{code}) }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
+		kong.Help(printHelp),
 		kong.PostBuild(flagConventions),
 		kong.PostBuild(keywordsInAnyCase),
 	)...)
@@ -153,6 +157,11 @@ func run(args []string, p *program) (code int) {
 		usage := usageError{err.Error()}
 		errors.As(err, &usage) // a mapper's own text, without the parser's prefix
 		return p.fail(usage, commandOf(err))
+	}
+	if command, ok := parsed.Selected().Target.Addr().Interface().(configurable); ok {
+		if err := command.loadConfig(p); err != nil {
+			return p.fail(err, parsed.Selected())
+		}
 	}
 	parsed.BindTo(context.Background(), (*context.Context)(nil))
 	if err := parsed.Run(p); err != nil {

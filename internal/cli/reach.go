@@ -75,16 +75,19 @@ func (f *clientFlags) address(p *program) (addr, from string, err error) {
 }
 
 // localAddress returns the address of a data directory's gateway, or of one that the environment
-// configures.
+// or --config configures.
 func (f *clientFlags) localAddress(p *program) (addr, from string) {
 	if f.DataDir == "" {
-		host, port, err := net.SplitHostPort(p.getenv("AETHER_GRPC_ADDR"))
-		if err == nil && port != "0" {
-			if ip := net.ParseIP(host); host == "" || ip != nil && ip.IsUnspecified() {
-				host = "127.0.0.1"
-			}
-			return net.JoinHostPort(host, port), "AETHER_GRPC_ADDR"
+		addr, from = p.getenv("AETHER_GRPC_ADDR"), "AETHER_GRPC_ADDR"
+	}
+	if addr == "" && (p.config.IsSet("grpc_addr") || p.config.IsSet("listen_host")) {
+		addr, from = p.config.GRPCAddr, configSource
+	}
+	if host, port, err := net.SplitHostPort(addr); err == nil && port != "0" {
+		if ip := net.ParseIP(host); host == "" || ip != nil && ip.IsUnspecified() {
+			host = "127.0.0.1"
 		}
+		return net.JoinHostPort(host, port), from
 	}
 	if a, err := input.ReadValue(filepath.Join(f.dataDir(p), devAddressFile), 256); err == nil {
 		return a, ""

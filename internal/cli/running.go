@@ -109,7 +109,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	o.Driver, o.Store, o.Presence, o.Boot, o.FileStore = b.driver, b.store, b.presence, b.boot, b.files
 	o.Verifier, o.TLS, o.Direct, o.Frontend = c.verifier, g.tls, g.routes.Direct, g.routes.Frontend
 	o.Name, o.Version, o.Logger, o.Tracer, o.State = instanceID(cfg), version.Version(), log, g.tracer, g.state
-	o.Console = &consoleAccess{codes: g.routes.Codes, addr: g.httpAddr, tls: g.tls != nil}
+	o.Console = &consoleAccess{codes: g.routes.Codes, addr: g.httpAddr, tls: g.tls != nil, publicURL: g.cfg.HTTP.PublicURL}
 	o.Webhooks.Endpoints, o.Hooks = endpoints, hooks
 	o.DatabaseCopies = func() []string { return databaseCopies(cfg.DataDir) }
 	core := gateway.New(o)

@@ -88,7 +88,7 @@ func (f *identityFlags) claims() auth.Claims {
 
 type tokenCreateCmd struct {
 	identityFlags
-	TTL     string   `name:"ttl" default:"24h" help:"Lifetime of the token, such as 90m, 24h, 30d."`
+	TTL     string   `name:"ttl" default:"24h" help:"Lifetime of the token, such as 90m, 24h, 30d, 2w or 1y (365 days)."`
 	Subject string   `placeholder:"SUB" help:"The subject, for the audit log (default: the principal)."`
 	Role    []string `sep:"none" placeholder:"R" help:"A role, for rules; repeatable."`
 	keyFlags

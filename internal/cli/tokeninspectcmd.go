@@ -17,7 +17,6 @@ import (
 
 type tokenInspectCmd struct {
 	Token  string `arg:"" optional:"" help:"The token. Omit it or pass - to read standard input, which keeps it out of the process list."`
-	Config string `placeholder:"FILE" help:"Check the token as a gateway with this YAML file would, with its keys and identity providers."`
 	Output string `default:"text" enum:"text,json" help:"Output format: text or json."`
 	keyFlags
 }
@@ -93,11 +92,11 @@ func inspectionObject(in *auth.Inspection, verdict, reason string) map[string]an
 // credentials returns what verifies the token. The verifier is nil if there is no
 // key, because the claims can be shown without one.
 func (c *tokenInspectCmd) credentials(p *program) (*credentials, error) {
-	flags := c.keyFlags != keyFlags{DataDir: c.DataDir}
+	flags := c.keyFlags != keyFlags{configFlag: c.configFlag, DataDir: c.DataDir}
 	switch {
 	case c.Config != "" && flags:
 		return nil, usagef("--config cannot be used with --key-file, --issuer or --audience")
-	case c.Config != "" || !flags && first(p.getenv("AETHER_AUTH_PROVIDERS"), p.getenv("AETHER_AUTH_JWKS_URL")) != "":
+	case c.Config != "" || !flags && first(p.getenv(config.FileVariable), p.getenv("AETHER_AUTH_PROVIDERS"), p.getenv("AETHER_AUTH_JWKS_URL")) != "":
 		return c.configured(p)
 	}
 	keys, err := c.load(p)

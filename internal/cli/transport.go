@@ -19,14 +19,17 @@ type tlsFlags struct {
 }
 
 // transport returns the TLS settings of the flags and the environment, and reports whether the
-// client presents a certificate. Without any, it returns nil and the SDK chooses: plain text to
-// this machine, TLS to others.
-func (f *tlsFlags) transport(p *program) (config *tls.Config, own bool, err error) {
+// client presents a certificate. Without any, a local gateway's configuration decides. With nil,
+// the SDK chooses: plain text to this machine, TLS to others.
+func (f *tlsFlags) transport(p *program, to *target) (config *tls.Config, own bool, err error) {
 	ca := p.file(f.CA, "AETHER_CA")
 	cert, key := p.file(f.Cert, "AETHER_CERT"), p.file(f.Key, "AETHER_KEY")
 	switch {
 	case (cert == "") != (key == ""):
 		return nil, false, usagef("--cert and --key must be used together")
+	case ca == "" && cert == "" && !f.Plaintext && to.from != "--addr" && to.from != "AETHER_ADDR":
+		config, err = p.configuredTLS()
+		return config, false, err
 	case ca == "" && cert == "":
 		return nil, false, nil
 	case f.Plaintext:

@@ -93,7 +93,11 @@ func commands(t *testing.T, v version, wanted []string) (names []string) {
 		return command(t, program, nil, append(strings.Fields(words), "--help")...)
 	}
 	if wanted == nil {
-		for _, m := range helpCommand.FindAllStringSubmatch(try(help("")).or(t), -1) {
+		all, err := command(t, program, nil, "help", "--all")
+		if err != nil { // a release without that flag lists all commands by default
+			all = try(help("")).or(t)
+		}
+		for _, m := range helpCommand.FindAllStringSubmatch(all, -1) {
 			if wanted = append(wanted, m[1]+m[3]); m[2] != "" {
 				wanted = append(wanted, m[2]+m[3]) // an alias
 			}

@@ -174,7 +174,7 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 		}
 		run(t, root, nil, args...)
 		checked, _ := run(t, dist, nil, "sha256sum", "--check", "SHA256SUMS")
-		for suffix, want := range map[string]int{".tar.gz": archives, ".whl": archives + 1, ".tgz": 1} {
+		for suffix, want := range map[string]int{".tar.gz": archives, ".whl": archives + 1, ".tgz": 1, ".tar": 1} {
 			if strings.Count(checked, suffix+": OK") != want {
 				t.Errorf("want %d files that end in %s:\n%s", want, suffix, checked)
 			}
@@ -188,6 +188,9 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 			t.Errorf("the version is %q", version)
 		}
 		runCalls(t, gateway, agent)
+		t.Run("shop", func(t *testing.T) { runShop(t, newProject(t, gateway, dist, "python")) })
+		t.Run("go template", func(t *testing.T) { runRefund(t, newProject(t, gateway, dist, "go")) })
+		t.Run("typescript template", func(t *testing.T) { runRefund(t, newProject(t, gateway, dist, "typescript")) })
 	})
 }
 

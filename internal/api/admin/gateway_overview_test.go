@@ -173,6 +173,8 @@ func (k *fakeConsole) Keep(operator, user string) (string, int64, error) {
 
 func (k *fakeConsole) Addr() (string, bool) { return "127.0.0.1:8080", true }
 
+func (k *fakeConsole) PublicURL() string { return "" }
+
 // Only an operator can pass credentials to a browser, and only up to the limit.
 func TestOpenConsole(t *testing.T) {
 	t.Parallel()

@@ -118,6 +118,8 @@ type Console interface {
 	Keep(operator, user string) (code string, expiresAt int64, err error)
 	// Addr is where this gateway listens for HTTP, and whether with TLS.
 	Addr() (addr string, tls bool)
+	// PublicURL is where browsers reach that port through a proxy, or "".
+	PublicURL() string
 }
 
 // maxConsoleCredential bounds each stored credential, in bytes.
@@ -146,5 +148,6 @@ func (s *Service) OpenConsole(ctx context.Context, r *adminv1.OpenConsoleRequest
 		return nil, err
 	}
 	answer.HttpAddr, answer.Tls = s.o.Console.Addr()
+	answer.PublicUrl = s.o.Console.PublicURL()
 	return answer, nil
 }

@@ -88,8 +88,18 @@ func taskStatus(err *wireerr.Error) error {
 }
 
 // statesOf returns the stored states of some statuses.
-func statesOf(statuses []string) (states []store.TaskState, err error) {
-	var names []string
+func statesOf(written []string) (states []store.TaskState, err error) {
+	var statuses, names []string
+	for _, name := range written {
+		switch name {
+		case "waiting":
+			statuses = append(statuses, "waiting_input", "waiting_authority", "waiting_dependency", "hibernated")
+		case "canceled":
+			statuses = append(statuses, "cancelled")
+		default:
+			statuses = append(statuses, strings.NewReplacer("-", "_", " ", "_").Replace(name))
+		}
+	}
 	for _, state := range machine.States() {
 		names = append(names, statusName(task.Status(state)))
 		if slices.Contains(statuses, statusName(task.Status(state))) {

@@ -16,21 +16,16 @@ GUIDES = {
     for guide in sorted(ROOT.glob("docs/*/*.md"))
     if "[Start a gateway](../README.md#running-the-examples)" in guide.read_text()
 }
-# What a guide tells its reader to do in a browser.
-IN_BROWSER = {
-    "chat": f"""
-```console
-$ node '{Path(__file__).with_name("chat_page.mjs")}' http://127.0.0.1:8000
-I have refunded 40 EUR.
-```
-"""
-}
+# The sections before this one are about the project of `gateway new`.
+GUIDES["companies"] = GUIDES["companies"].partition("\n## End users\n")[2]
 
 
 # The code blocks that `Reader` does not run: their number, and the test that does.
 RUN_ELSEWHERE = {
     "build/browsers.md": (1, "web/sdk/test/snippets.test.ts"),
     "build/changing-code.md": (1, "sdk/python/tests/test_docs.py"),
+    "build/chat.md": (4, "test/packages/guides_test.go"),
+    "build/companies.md": (5, "test/packages/guides_test.go"),
     "build/files.md": (1, "sdk/python/tests/test_docs.py"),
     "build/frameworks.md": (6, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/langgraph.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
@@ -74,7 +69,7 @@ async def test_example(guide: str, program: str, tmp_path: Path) -> None:
         install_go_module(tmp_path)
     async with reader_in(tmp_path) as reader:
         await reader.follow(INDEX)
-        await reader.follow(page + IN_BROWSER.get(guide, ""))
+        await reader.follow(page)
         # An operator's procedure changes and counts the data of all users.
         if not (ROOT / "docs/operate" / f"{guide}.md").exists():
             await reader.repeat(page)

@@ -1,4 +1,4 @@
-// The processes of examples/assistant: the mock model, and a launcher for each agent.
+// The processes of the tutorial's application: the mock model, and a launcher for each agent.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -57,7 +57,7 @@ export class Assistant {
       ...process.env, PYTHONPATH: path.join(root, 'sdk/python/src'), PYTHONDONTWRITEBYTECODE: '', LANGSMITH_TRACING: 'false',
       OPENAI_BASE_URL: `http://127.0.0.1:${this.#proxy.address().port}/v1`, OPENAI_API_KEY: 'none', MODEL: 'mock',
     };
-    const child = spawn(command, args, { cwd: path.join(root, 'examples/assistant'), env });
+    const child = spawn(command, args, { cwd: path.join(root, 'examples/python'), env });
     this.#children.push(child);
     const lines = (this.output[name] = []);
     for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', (line) => lines.push(line));

@@ -18,10 +18,10 @@ await build({
   logLevel: 'warning',
 });
 
-const example = fileURLToPath(new URL('../../../examples/react-chat/', import.meta.url));
+const example = fileURLToPath(new URL('../../../examples/shop/web/', import.meta.url));
 await build({
-  entryPoints: ['chat.tsx', 'index.html'].map((file) => path.join(example, file)),
-  outdir: path.join(to, 'react-chat'),
+  entryPoints: ['main.tsx', 'style.css', 'index.html'].map((file) => path.join(example, file)),
+  outdir: path.join(to, 'shop'),
   loader: { '.html': 'copy' },
   bundle: true,
   minify: true,

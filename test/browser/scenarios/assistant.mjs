@@ -1,4 +1,4 @@
-// The application in examples/assistant. test/infra/oidc runs this scenario.
+// The tutorial's application. test/infra/oidc runs this scenario.
 
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -7,19 +7,17 @@ import { alone, userToken } from '../harness/control.mjs';
 import { known, long, scenario } from '../harness/scenario.mjs';
 import { Visit } from '../harness/visit.mjs';
 
-/** The page of examples/react-chat. */
+/** The page of examples/shop, with a stand-in for its backend. */
 class ReactChat {
   constructor(page) {
     this.page = page;
   }
 
   static async open(page, user, agent) {
-    await page.goto(`${known}/react-chat/`);
-    const fields = { Gateway: await alone.origin(), Agent: agent, User: user, Token: await userToken(user, agent.split('::')[1]) };
-    for (const [label, value] of Object.entries(fields)) await page.getByLabel(label).fill(value);
-    const chat = new ReactChat(page);
-    await chat.button('Sign in').click();
-    return chat;
+    const account = { user, agent, company: 'Acme', url: await alone.origin(), token: await userToken(user, agent.split('::')[1]) };
+    await page.route('**/api/session', (route) => route.fulfill({ json: { account } }));
+    await page.goto(`${known}/shop/`);
+    return new ReactChat(page);
   }
 
   button(name) {
@@ -44,24 +42,24 @@ scenario('customers: on the React page, a message, a manager and Stop each close
   const agent = await alone.enter(`ag::${name}::mailer::1`, 'approve tool');
   const chat = await ReactChat.open(page, name, agent);
   await chat.send(name);
-  await chat.answers(1, 'approval-requested');
+  await chat.answers(1, ': needs your approval');
   await chat.send(`${name}-boss`);
-  await chat.answers(1, 'output-denied');
-  await chat.answers(2, `Waiting for ${name}-boss.`);
+  await chat.answers(1, ': denied');
+  await chat.answers(2, `Waiting for ${name}-boss to decide.`);
   assert.equal(await chat.button('Approve').count(), 0);
 
   const boss = await Console.asUser(await context.newPage(), `${name}-boss`, name);
   await boss.openInbox();
   await boss.button('deny').click();
-  await chat.answers(2, 'output-denied');
+  await chat.answers(2, ': denied');
 
   await chat.send(name);
-  await chat.answers(3, 'approval-requested');
+  await chat.answers(3, ': needs your approval');
   await chat.button('Stop').click();
   await chat.answers(3, 'Stopped.');
   await chat.send(name);
   await chat.button('Deny').click();
-  await chat.answers(4, 'output-denied');
+  await chat.answers(4, ': denied');
 });
 
 scenario('customers: in the console, a message denies an approval, and only an approver has buttons', async ({ page, name }) => {
@@ -80,7 +78,7 @@ scenario('customers: the React page shows a queued call, replaces an edited one,
   const address = `ag::${name}::agent::1`;
   let chat = await ReactChat.open(page, name, address);
   await chat.send('wrong');
-  await chat.answers(1, /Waiting for the agent: \S/);
+  await chat.answers(1, 'Waiting for the assistant.');
   const agent = await Agent.enter(name);
   await (await agent.turn()).complete();
   page.once('dialog', (dialog) => dialog.accept('right'));
@@ -103,12 +101,12 @@ scenario('customers: another tab of the React page closes an approval', long, as
   const agent = await alone.enter(`ag::${name}::mailer::1`, 'approve tool');
   const chat = await ReactChat.open(page, name, agent);
   await chat.send(name);
-  await chat.answers(1, 'approval-requested');
+  await chat.answers(1, ': needs your approval');
   const other = await ReactChat.open(await context.newPage(), name, agent);
   await other.button('Deny').click();
-  await chat.answers(1, 'output-denied');
+  await chat.answers(1, ': denied');
   await chat.send(name);
-  await chat.answers(2, 'approval-requested');
+  await chat.answers(2, ': needs your approval');
 });
 
 /** A manager answers the open question with the file proof.txt, and leaves. */
@@ -125,7 +123,7 @@ scenario('customers: the React page sends its body, and outlasts a timeout and a
   await chat.send('nobody');
   await page.getByText('I got no reply. {"language":').waitFor();
   await chat.send(manager);
-  await page.getByText(`Waiting for ${manager}.`).waitFor();
+  await page.getByText(`Waiting for ${manager} to decide.`).waitFor();
   await confirmWithFile(context, manager, name);
   await page.getByText('I got yes.').waitFor();
 

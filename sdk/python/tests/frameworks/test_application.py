@@ -13,7 +13,7 @@ APPLICATION = SECTIONS["An application"]
 def test_tutorial_prints_the_example():
     programs = {block.file_name: block.code for block in parse(APPLICATION)}
     for name in ("researcher.py", "planner.py"):
-        example = (ROOT / "examples/assistant" / name).read_text()
+        example = (ROOT / "examples/python" / name).read_text()
         assert programs[name].split() == example.partition("\n")[2].split()
 
 

@@ -25,7 +25,7 @@ async def launch(world, impl, path, **env):
 
 async def mock_model(world):
     """Returns the process, and the environment that points the model clients at it."""
-    model = await world.python(EXAMPLES / "assistant/mock_model.py", "--port=0", "--delay=0")
+    model = await world.python(EXAMPLES / "python/mock_model.py", "--port=0", "--delay=0")
     url = (await model.stdout.readline()).decode().strip()
     assert url.startswith("http://127.0.0.1:")
     return model, {
@@ -97,19 +97,19 @@ async def test_openai_agent_outlives_a_kill_at_each_stage(world):
 
 @pytest.mark.parametrize("name", ["planner.py", "researcher.py"])
 def test_assistant_mentions_the_gateway_in_at_most_five_lines(name):
-    code = (EXAMPLES / "assistant" / name).read_text()
+    code = (EXAMPLES / "python" / name).read_text()
     assert len(re.findall(r"^.*(?:aether|gateway|tb::).*$", code, re.I | re.M)) <= 5
 
 
 async def test_assistant_repeats_no_model_call_after_a_kill(world):
     model, env = await mock_model(world)
-    researcher = await launch(world, "researcher", "assistant/researcher.py", **env)
-    planner = await launch(world, "planner", "assistant/planner.py", **env)
+    researcher = await launch(world, "researcher", "python/researcher.py", **env)
+    planner = await launch(world, "planner", "python/planner.py", **env)
     pdf = aether.File(os.urandom(5_000_000), name="may.pdf", media_type="application/pdf")
     answer = await (await demo_user(world)).call("tb::demo::planner", "Sales?", files=[pdf])
     await beside(researcher, beside(planner, asked(answer)))
     planner.kill()
-    planner = await launch(world, "planner", "assistant/planner.py", **env)
+    planner = await launch(world, "planner", "python/planner.py", **env)
     await answer.reply("approve")
     assert (await beside(planner, answer.text())).endswith("12% in May. The mail was sent.")
     assert "I have read may.pdf (5000000 bytes)." in answer.partial_text

@@ -1,0 +1,44 @@
+"""Adds accounts and orders to the shop, and backs them up."""
+
+import argparse
+import os
+import re
+
+import settings
+import store
+
+
+def person(text: str) -> str:
+    match = re.fullmatch(r"([^/]+)/[\w.@+'-]+", text)
+    if not match or match[1] not in settings.COMPANIES:
+        companies = ", ".join(settings.COMPANIES)
+        raise argparse.ArgumentTypeError(
+            f"write COMPANY/NAME without spaces, for one of {companies}"
+        )
+    return text
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    commands = parser.add_subparsers(dest="command", required=True)
+    account = commands.add_parser("account", help="create or reset an account; print its password")
+    account.add_argument("person", type=person, help="such as acme/ann")
+    order = commands.add_parser("order", help="add an order")
+    order.add_argument("person", type=person)
+    for name in ("number", "item", "price"):
+        order.add_argument(name)
+    order.add_argument("--status", choices=["unpaid", "shipped"], default="shipped")
+    commands.add_parser("backup", help="copy shop.db to a new file").add_argument("file")
+    args = parser.parse_args()
+
+    if args.command == "backup":
+        store.back_up(args.file)
+    elif args.command == "account":
+        print(store.new_password(args.person))
+    elif not store.add_order(args.number, args.person, args.item, args.price, args.status):
+        parser.error(f"order {args.number} exists")
+
+
+if __name__ == "__main__":
+    os.umask(0o077)
+    main()

@@ -1,0 +1,58 @@
+"""The agent with which customers chat. It is the only one that they may call."""
+
+import os
+from typing import Any
+
+import aether
+import aether.pydantic_ai
+from pydantic_ai import Agent, RunContext
+from pydantic_ai.models import Model
+from pydantic_ai.toolsets import AbstractToolset, ToolsetTool
+
+import scripted_model
+import settings
+
+INSTRUCTIONS = """You help the customers of a shop with their orders. Be brief.
+Look up an order before you refund it. Write a payment link as a Markdown link."""
+
+TOOLS = {
+    company: aether.pydantic_ai.tools(settings.tools_address(company))
+    for company in settings.COMPANIES
+}
+
+
+class CompanyTools(AbstractToolset[str]):
+    """Offers the model only the tools of the customer's company, which is the run's `deps`."""
+
+    @property
+    def id(self) -> None:
+        return None
+
+    async def get_tools(self, ctx: RunContext[str]) -> dict[str, ToolsetTool[str]]:
+        return await TOOLS[ctx.deps].get_tools(ctx)
+
+    async def call_tool(
+        self, name: str, tool_args: dict[str, Any], ctx: RunContext[str], tool: ToolsetTool[str]
+    ) -> Any:
+        return await TOOLS[ctx.deps].call_tool(name, tool_args, ctx, tool)
+
+
+def choose_model() -> Model | str:
+    if os.environ.get("MODEL"):
+        return os.environ["MODEL"]
+    if os.environ.get("ANTHROPIC_API_KEY"):
+        return "anthropic:claude-sonnet-4-6"
+    if os.environ.get("OPENAI_API_KEY"):
+        return "openai-chat:gpt-5-mini"
+    return scripted_model.model
+
+
+def company_of_caller(call: aether.Call) -> str:
+    """The page calls as a user. A backend that calls for a person names an end user."""
+    return settings.company_of(call.end_user or call.user)
+
+
+agent = Agent(choose_model(), deps_type=str, instructions=INSTRUCTIONS, toolsets=[CompanyTools()])
+
+if __name__ == "__main__":
+    aether.pydantic_ai.run(agent, deps=company_of_caller, strict=True)

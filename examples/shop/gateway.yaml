@@ -1,0 +1,44 @@
+# The gateway's configuration. Pass it to any command: .venv/bin/gateway status --config gateway.yaml
+paths_from_file: true
+data_dir: data
+jwt:
+  # run.py creates the secrets. Anyone who reads this one can create any token.
+  key_file: [secrets/signing.hs256]
+
+grpc_addr: 127.0.0.1:50051
+http_addr: 127.0.0.1:8080
+ops_addr: 127.0.0.1:9464
+
+# Production needs the public URLs of the gateway and of the shop's page.
+# http:
+#   public_url: https://agents.example.com
+#   cors:
+#     origins: [https://shop.example.com]
+
+auth:
+  # Users are denied all other agents, such as the tool servers and shipping.
+  user_agents: [shop::assistant]
+
+# A signed request to /v1/hooks/payments becomes an event, and that event starts a call.
+hooks:
+  - name: payments
+    scheme: standard
+    secret_file: secrets/payments
+    to: event::shop
+triggers:
+  - name: ship
+    from: event::shop
+    filter: payments.order.paid
+    call: tb::shop::shipping
+    key: /order
+
+tasks:
+  # Users do not see the text of a handler's exception, which can quote a secret.
+  hide_errors: true
+conversations:
+  retention: forever
+search:
+  enabled: true
+limits:
+  # At this size the shop gets no new calls. Keep it well below the size of the disk.
+  stored_bytes_per_workspace: 32GiB

@@ -1,0 +1,66 @@
+"""A stand-in for a model, so that the demo and the tests need no API key."""
+
+import json
+import re
+from collections.abc import AsyncIterator
+
+from pydantic_ai.messages import ModelMessage, ToolCallPart, ToolReturnPart, UserPromptPart
+from pydantic_ai.models.function import AgentInfo, DeltaToolCall, DeltaToolCalls, FunctionModel
+
+
+def describe(order: dict[str, str]) -> str:
+    line = "- **{number}**: {item}, {price}, {status}.".format_map(order)
+    if link := order.get("payment_link"):
+        line += f" [Pay for order {order['number']}]({link})"
+    return line
+
+
+def is_pending(number: str, messages: list[ModelMessage]) -> bool:
+    """While a manager decides, the adapter gives the model a result that says so."""
+    parts = [part for message in messages for part in message.parts]
+    results = {p.tool_call_id: str(p.content) for p in parts if isinstance(p, ToolReturnPart)}
+    return any(
+        part.args_as_dict().get("order") == number
+        and "pending" in results.get(part.tool_call_id, "")
+        for part in parts
+        if isinstance(part, ToolCallPart)
+    )
+
+
+def respond(messages: list[ModelMessage]) -> str | DeltaToolCall:
+    """Looks up the orders. Then it refunds the one that the request names, or lists them."""
+    last = messages[-1].parts[-1]
+    if isinstance(last, UserPromptPart):
+        return DeltaToolCall("list_orders", "{}")
+    if not isinstance(last, ToolReturnPart):
+        return "I cannot reach the orders right now."
+    if last.tool_name == "refund" or last.outcome != "success":
+        return str(last.content).replace("The tool did not run", "I cannot refund it")
+
+    orders = json.loads(str(last.content))
+    if not orders:
+        return "You have no orders."
+    listing = "\n".join(describe(order) for order in orders)
+    prompts = [p for message in messages for p in message.parts if isinstance(p, UserPromptPart)]
+    request = str(prompts[-1].content)
+    if "refund" not in request.lower():
+        return f"These are your orders:\n\n{listing}"
+    for order in orders:
+        number = order["number"]
+        if not re.search(rf"\b{re.escape(number)}\b", request, re.IGNORECASE):
+            continue
+        if order["status"] != "shipped":
+            return f"Order {number} is {order['status']}, so there is nothing to refund."
+        if is_pending(number, messages):
+            return f"Your request for order {number} is still pending."
+        arguments = {"order": number, "price": order["price"], "reason": request}
+        return DeltaToolCall("refund", json.dumps(arguments))
+    return f'Which order do you mean? Write "Refund" and one of these numbers:\n\n{listing}'
+
+
+async def stream(messages: list[ModelMessage], _: AgentInfo) -> AsyncIterator[str | DeltaToolCalls]:
+    response = respond(messages)
+    yield response if isinstance(response, str) else {0: response}
+
+
+model = FunctionModel(stream_function=stream, model_name="scripted")

@@ -1,0 +1,55 @@
+// One message of the chat, with its tools and its open question.
+import type { CallMessage } from "@aether-gateway/sdk/ai";
+import type { Chat } from "@ai-sdk/react";
+import { getToolName, isToolUIPart } from "ai";
+import MarkdownIt from "markdown-it";
+import type { ReactNode } from "react";
+import { nameOf } from "./backend";
+import { Arguments, labelOf } from "./tool";
+
+// It escapes HTML and rejects script links. An image would let a model send the chat to any server.
+const markdown = new MarkdownIt({ linkify: true, breaks: true }).disable("image");
+
+export function Message({ message, chat, busy }: { message: CallMessage; chat: Chat<CallMessage>; busy: boolean }): ReactNode {
+  const { status, held, approvers, choices, callId } = message.metadata ?? {};
+  // An answered question keeps its status, so only the last message of its call can be open.
+  const asks = status === "waiting_input" && message.id === chat.messages.findLast(({ metadata }) => metadata?.callId === callId)?.id;
+  const asksMe = choices || message.parts.some((part) => isToolUIPart(part) && part.state === "approval-requested");
+  function edit(): void {
+    const text = prompt("The new message");
+    if (text) void chat.sendMessage({ text, messageId: message.id });
+  }
+  return (
+    <article className={message.role}>
+      {message.parts.map((part, i) => <Part key={i} part={part} chat={chat} isMarkdown={message.role === "assistant"} />)}
+      {status === "queued" && <p className="note">Waiting for the assistant.</p>}
+      {held && <p className="waiting">We are fixing a problem, and will then continue with your request.</p>}
+      {status === "cancelled" && <p className="note">Stopped.</p>}
+      {asks && !asksMe && approvers && <p className="waiting">Waiting for {approvers.map(nameOf).join(" or ")} to decide. The answer will appear here.</p>}
+      {asks && choices?.map((text) => <button key={text} type="button" onClick={() => void chat.sendMessage({ text })}>{text}</button>)}
+      {message.role === "user" && <button type="button" className="edit" disabled={busy} onClick={edit}>Edit</button>}
+    </article>
+  );
+}
+
+function Part({ part, chat, isMarkdown }: { part: CallMessage["parts"][number]; chat: Chat<CallMessage>; isMarkdown: boolean }): ReactNode {
+  // biome-ignore lint/security/noDangerouslySetInnerHtml: markdown-it escapes the text.
+  if (part.type === "text") return isMarkdown ? <div className="stack" dangerouslySetInnerHTML={{ __html: markdown.render(part.text) }} /> : <p>{part.text}</p>;
+  if (part.type === "file") return <p><a href={part.url} download>{part.filename ?? part.mediaType}</a></p>;
+  if (!isToolUIPart(part)) return null;
+  // A customer sees only the tools that need a decision.
+  const name = labelOf(getToolName(part));
+  if (part.state === "output-denied") return <p className="note">{name}: denied</p>;
+  if (part.state !== "approval-requested") return null;
+  const respond = (approved: boolean): void => void chat.addToolApprovalResponse({ id: part.approval.id, approved });
+  return (
+    <>
+      <b>{name}: needs your approval</b>
+      <Arguments values={part.input} />
+      <div className="row">
+        <button type="button" className="primary" onClick={() => respond(true)}>Approve</button>
+        <button type="button" onClick={() => respond(false)}>Deny</button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,102 @@
+package packages
+
+import (
+	"bufio"
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+// project is a directory that gateway new has written, with free ports in its environment.
+type project struct {
+	dir, httpAddr string
+	env           []string
+}
+
+// newProject writes a project. Below the long tier, it borrows the checkout's third-party packages.
+func newProject(t *testing.T, gateway, dist, template string) project {
+	t.Helper()
+	p := project{dir: shortTempDir(t), httpAddr: testservices.FreeAddr(t)}
+	p.env = []string{
+		"AETHER_GRPC_ADDR=" + testservices.FreeAddr(t), "AETHER_HTTP_ADDR=" + p.httpAddr, "AETHER_OPS_ADDR=off", "PORT=0",
+		"MAKEFLAGS=", "PYTHONPATH=", "PYTHONDONTWRITEBYTECODE=", "MODEL=", "OPENAI_API_KEY=", "ANTHROPIC_API_KEY=",
+	}
+	run(t, dist, nil, gateway, "new", p.dir, "--template", template)
+	if testtier.Long() {
+		return p
+	}
+	p.env = append(p.env, "PIP_NO_INDEX=1", "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", "GOPROXY=off", "GOSUMDB=off")
+	if template == "python" {
+		newVirtualEnvironment(t, p.dir)
+	}
+	if template != "go" {
+		modules, err := filepath.Abs(root + "/node_modules")
+		must(t, err)
+		shareModules(t, modules, filepath.Join(p.dir, "node_modules"), "@aether-gateway/sdk")
+		run(t, p.dir, nil, "sh", "-c", "tar -xzf packages/*.tgz && mv package node_modules/@aether-gateway/sdk && touch node_modules/.installed")
+	}
+	return p
+}
+
+// serve runs a target of make until the test ends, and stops it as Ctrl-C would. It returns the
+// rest of the first line that begins with ready.
+func (p project) serve(t *testing.T, target, ready string) string {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), 10*testtier.HangGuard)
+	cmd := command(ctx, p.dir, p.env, "make", target)
+	cmd.Stderr, cmd.SysProcAttr = t.Output(), &syscall.SysProcAttr{Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) }
+	out, err := cmd.StdoutPipe()
+	must(t, err)
+	must(t, cmd.Start())
+	t.Cleanup(func() {
+		cancel()
+		_, _ = io.Copy(io.Discard, out) // it ends with the last process
+		_ = cmd.Wait()                  // it was interrupted
+	})
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		if rest, ok := strings.CutPrefix(lines.Text(), ready); ok {
+			return rest
+		}
+	}
+	t.Fatalf("make %s did not print %q", target, ready)
+	return ""
+}
+
+const shopIsReady = "The shop is at "
+
+func runShop(t *testing.T, p project) {
+	t.Run("make run", func(t *testing.T) {
+		env := []string{"SHOP=" + p.serve(t, "run", shopIsReady), "GATEWAY_URL=http://" + p.httpAddr, "SHOTS=" + t.ArtifactDir(), "PATIENCE=120000"}
+		run(t, root+"/test/browser", env, "node", "scenarios/starter.mjs")
+	})
+	t.Run("make test", func(t *testing.T) { run(t, p.dir, p.env, "make", "test") })
+	t.Run("make serve", func(t *testing.T) {
+		testtier.OnlyLong(t, "the subtest make test")
+		launchAsInTheGuide(t, p)
+	})
+}
+
+// runRefund runs the commands in the README of a template with one agent.
+func runRefund(t *testing.T, p project) {
+	run(t, p.dir, p.env, "make", "test")
+	t.Run("make run", func(t *testing.T) {
+		testtier.OnlyLong(t, "the template's own test")
+		p.serve(t, "run", "running ")
+		blocks := codeBlocks(t, filepath.Join(p.dir, "README.md"), "sh")
+		call := blocks[slices.IndexFunc(blocks, func(code string) bool { return strings.Contains(code, "gateway call") })]
+		asked, _ := command(t.Context(), p.dir, p.env, "sh", "-c", call).CombinedOutput() // a question is no success
+		ledger, err := os.ReadFile(filepath.Join(p.dir, "ledger.log"))
+		if !strings.Contains(string(asked), "Refund 40 EUR?") || string(ledger) != "reserved 40 EUR\n" {
+			t.Errorf("the ledger has %q (%v), and the call printed:\n%s", ledger, err, asked)
+		}
+	})
+}
