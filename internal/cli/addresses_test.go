@@ -33,9 +33,9 @@ func TestAddressesPage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := map[string][]string{} // the cells of each row, by its first cell
+	rows := map[string][]string{} // the cells of the first row that begins with each text
 	for line := range strings.Lines(string(page)) {
-		if cells := strings.Split(strings.Trim(line, "| \n"), " | "); len(cells) > 1 {
+		if cells := strings.Split(strings.Trim(line, "| \n"), " | "); len(cells) > 1 && rows[cells[0]] == nil {
 			rows[cells[0]] = cells[1:]
 		}
 	}
