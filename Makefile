@@ -28,6 +28,11 @@ build: ## Build bin/gateway: static, with its version stamped
 dist: ## Build the archives and wheels for Linux and macOS, and the npm archive, in dist/ (needs Python and Node)
 	VERSION='$(VERSION)' LDFLAGS='$(LDFLAGS)' scripts/dist.sh '$(DIST)' $(PLATFORMS)
 
+.PHONY: docs
+docs: ## Build the manual's site, with search and the SDKs' references, in .cache/docs/site (needs Python and Node)
+	@scripts/npm.sh
+	@scripts/docs.sh
+
 .PHONY: test
 test: build ## Run the unit tests, and the main job through bin/gateway (needs only Go): ONLY=stage
 	@scripts/test.sh quick '$(ONLY)'
