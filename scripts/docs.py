@@ -89,6 +89,7 @@ def main() -> None:
     index = index.replace("\n## Internals\n", sdk_references() + "\n## Internals\n")
     write(home, index)
     shutil.copy(Path(sys.prefix, "node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js"), PAGES)
+    shutil.copy("tools/docs/site.css", PAGES)
 
     navigation: list[dict[str, object]] = [{"Home": str(home)}]
     summary = index.split("\n\n")[1].partition(". ")[0]

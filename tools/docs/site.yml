@@ -10,6 +10,7 @@ theme:
     - {media: "(prefers-color-scheme: light)", scheme: default}
     - {media: "(prefers-color-scheme: dark)", scheme: slate}
 extra_javascript: [mermaid.tiny.js]
+extra_css: [site.css]
 markdown_extensions:
   - tables
   - toc:
