@@ -55,6 +55,11 @@ type entry[T any] struct {
 // of one key. If ctx ends before the item's turn, Do returns that error then, and
 // the item is not flushed.
 func (q *Queue[T]) Do(ctx context.Context, key string, size int, item T) error {
+	return <-q.add(ctx, key, size, item)
+}
+
+// add queues an item, and returns the channel that receives the result of [Queue.Do].
+func (q *Queue[T]) add(ctx context.Context, key string, size int, item T) <-chan error {
 	e := &entry[T]{ctx, key, size, item, make(chan error, 1)}
 	q.mu.Lock()
 	q.waiting = append(q.waiting, e)
@@ -67,7 +72,7 @@ func (q *Queue[T]) Do(ctx context.Context, key string, size int, item T) error {
 		q.full = nil
 	}
 	q.mu.Unlock()
-	return <-e.done
+	return e.done
 }
 
 // Wait waits for the queue's goroutine. No call of Do may be in progress.

@@ -22,9 +22,10 @@ type Lookups struct {
 	cancel  context.CancelFunc
 	wg      sync.WaitGroup
 
-	mu   sync.Mutex
-	next *lookup // the refresh that new callers join; nil if none is scheduled
-	last time.Time
+	mu     sync.Mutex
+	next   *lookup   // the refresh that new callers join; nil if none is scheduled
+	latest *lookup   // the last refresh that has begun; nil before the first
+	last   time.Time // when it began
 }
 
 type lookup struct {
@@ -50,8 +51,8 @@ func (l *Lookups) Lookup(ctx context.Context) error {
 	if k == nil {
 		k = &lookup{done: make(chan struct{})}
 		l.next = k
-		pause := time.Until(l.last.Add(l.pause))
-		l.wg.Go(func() { l.run(k, pause) })
+		previous, pause := l.latest, time.Until(l.last.Add(l.pause))
+		l.wg.Go(func() { l.run(k, previous, pause) })
 	}
 	l.mu.Unlock()
 	select {
@@ -62,10 +63,13 @@ func (l *Lookups) Lookup(ctx context.Context) error {
 	}
 }
 
-func (l *Lookups) run(k *lookup, after time.Duration) {
+func (l *Lookups) run(k, previous *lookup, after time.Duration) {
 	defer close(k.done)
 	pause := time.NewTimer(after)
 	defer pause.Stop()
+	if previous != nil {
+		<-previous.done
+	}
 	select {
 	case <-pause.C:
 	case <-l.ctx.Done():
@@ -73,7 +77,7 @@ func (l *Lookups) run(k *lookup, after time.Duration) {
 		return
 	}
 	l.mu.Lock()
-	l.next, l.last = nil, time.Now()
+	l.next, l.latest, l.last = nil, k, time.Now()
 	l.mu.Unlock()
 	ctx, cancel := context.WithTimeout(l.ctx, LookupTimeout)
 	defer cancel()

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"sync"
 	"testing"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 var sessionTests = []test{
 	{"BeginFences", beginFences},
 	{"ResumeReturnsTheState", resumeReturnsTheState},
+	{"ConcurrentUsersGetTheirOwnState", concurrentUsers},
 	{"SessionRejections", sessionRejections},
 	{"ManySessions", manySessions},
 	{"CountSessions", countSessions},
@@ -41,6 +43,34 @@ func (b *fixture) touch(sessions ...store.Session) {
 	if err := b.s.TouchSessions(context.Background(), sessions); err != nil {
 		b.t.Fatal(err)
 	}
+}
+
+// Concurrent users share their writes. Every third is fenced, which must not affect the others.
+func concurrentUsers(t *testing.T, b *fixture) {
+	var all sync.WaitGroup
+	for i := range uint64(60) {
+		all.Go(func() {
+			ctx, name, until := t.Context(), fmt.Sprint("u", i), time.Unix(4_000_000_000+int64(i), 0)
+			err := errors.Join(
+				b.s.LearnMembership(ctx, name, []string{"of-" + name}, until),
+				b.s.Commit(ctx, []store.Commit{{Identity: name, Address: name, Position: i, Epoch: 2}}),
+			)
+			if err != nil {
+				t.Error(err)
+			}
+			from, err := b.s.ResumeSession(ctx, session(name, name, 1+i%3))
+			if fenced := i%3 == 0; fenced != errors.Is(err, store.ErrFenced) || !fenced && from.Position != i {
+				t.Errorf("%s resumes from %+v, %v", name, from, err)
+			}
+			if list, err := b.s.PositionsOf(ctx, name); len(list) != 1 || list[0].Epoch != max(2, 1+i%3) {
+				t.Errorf("%s has the positions %+v, %v", name, list, err)
+			}
+			if list, err := b.s.MembershipsOf(ctx, name); len(list) != 1 || list[0].Workspace != "of-"+name || !list[0].Until.Equal(until) {
+				t.Errorf("%s has the memberships %+v, %v", name, list, err)
+			}
+		})
+	}
+	all.Wait()
 }
 
 func resumeReturnsTheState(t *testing.T, b *fixture) {

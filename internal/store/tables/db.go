@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/batch"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -137,12 +138,22 @@ type Tables struct {
 	// announcer is nil without webhooks.
 	announcer atomic.Pointer[store.Announcer]
 	lookups   lookups
+	// Sessions that begin or end at the same time share these writes.
+	beginnings *batch.Calls[*beginning]
+	commits    *batch.Calls[store.Commit]
+	learnings  *batch.Calls[[]store.Membership]
 }
+
+// gatherSessions is the [batch.Queue.Gather] of the writes of sessions.
+const gatherSessions = 16
 
 // New returns the tables in db.
 func New(db DB, o Options) *Tables {
 	t := &Tables{db: db, o: o}
 	t.lookups.byID.run, t.lookups.byKey.run, t.lookups.children.run = t.tasksByID, t.tasksByKey, t.countTrees
+	t.beginnings = batch.NewCalls(gatherSessions, t.beginAll)
+	t.commits = batch.NewCalls(gatherSessions, t.commitAll)
+	t.learnings = batch.NewCalls(gatherSessions, t.learnAll)
 	return t
 }
 

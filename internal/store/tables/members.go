@@ -40,8 +40,8 @@ const (
 
 var learnMembers = &Bulk{
 	Row: insertMember + `values ($1, $2, $3, 0, $4, $5)` + laterMember,
-	Rows: insertMember + `select $1::text, c.w, $3::bigint, 0, c.n, $5::bigint
-		from unnest($2::text[], $4::bigint[]) as c (w, n)` + laterMember,
+	Rows: insertMember + `select c.u, c.w, c.until, 0, c.n, $5::bigint
+		from unnest($1::text[], $2::text[], $3::bigint[], $4::bigint[]) as c (u, w, until, n)` + laterMember,
 }
 
 // membersCounter numbers the changes of members.
@@ -60,22 +60,35 @@ func (t *Tables) LearnMembership(ctx context.Context, user string, workspaces []
 	if err != nil {
 		return err
 	}
-	added := slices.Clone(workspaces)
-	slices.Sort(added)
-	added = slices.DeleteFunc(slices.Compact(added), func(ws string) bool {
-		return slices.ContainsFunc(known, func(m member) bool { return m.Workspace == ws && m.until >= expires })
-	})
-	for _, batch := range batches(t, added) {
-		numbers, now := make([]int64, len(batch)), t.now()
+	var added []store.Membership
+	for _, ws := range slices.Compact(slices.Sorted(slices.Values(workspaces))) {
+		if !slices.ContainsFunc(known, func(m member) bool { return m.Workspace == ws && m.until >= expires }) {
+			added = append(added, store.Membership{User: user, Workspace: ws, Until: until})
+		}
+	}
+	if len(added) == 0 {
+		return nil
+	}
+	return t.learnings.Do(ctx, user, added)
+}
+
+// learnAll stores the memberships of distinct users, who thus share one lock of the counter.
+func (t *Tables) learnAll(ctx context.Context, byUser [][]store.Membership) error {
+	for _, batch := range batches(t, slices.Concat(byUser...)) {
+		n, now := len(batch), t.now()
+		users, workspaces, expiries, numbers := make([]string, n), make([]string, n), make([]int64, n), make([]int64, n)
+		for i, m := range batch {
+			users[i], workspaces[i], expiries[i] = m.User, m.Workspace, m.Until.UnixMilli()
+		}
 		err := t.db.Transact(ctx, "learn memberships", func(w Writer) error {
-			last, err := takeNumbers(w, membersCounter, len(batch))
+			last, err := takeNumbers(w, membersCounter, n)
 			if err != nil {
 				return err
 			}
 			for i := range numbers {
-				numbers[i] = last - int64(len(batch)-1-i)
+				numbers[i] = last - int64(n-1-i)
 			}
-			changed, err := w.Bulk(learnMembers, len(batch), nil, user, batch, expires, numbers, now)
+			changed, err := w.Bulk(learnMembers, n, nil, users, workspaces, expiries, numbers, now)
 			return signalIfChanged(w, changed, err, store.SubjectMembers)
 		})
 		if err != nil {

@@ -100,9 +100,20 @@ func (t *Tables) positions(ctx context.Context, query string, args ...any) ([]st
 	return all, nil
 }
 
-// Commit implements [store.Positions]. A call is one statement, unless a key has several epochs
-// or the engine needs batches.
+// Commit implements [store.Positions]. Concurrent calls with one position each, as at the ends of
+// sessions, share a statement.
 func (t *Tables) Commit(ctx context.Context, commits []store.Commit) error {
+	if len(commits) != 1 {
+		return t.commitAll(ctx, commits)
+	}
+	if _, err := roundsOf(commits); err != nil { // it must not fail its group
+		return err
+	}
+	return t.commits.Do(ctx, commits[0].Address, commits[0])
+}
+
+// commitAll is one statement, unless a key has several epochs or the engine needs batches.
+func (t *Tables) commitAll(ctx context.Context, commits []store.Commit) error {
 	rounds, err := roundsOf(commits)
 	if err != nil {
 		return err

@@ -3,30 +3,56 @@ package tables
 import (
 	"context"
 	"math"
+	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
 const (
-	hasRetries = `exists (select 1 from retries where address = $2)`
-	// selectResumption returns the position, or -1, and whether the address has retries.
-	selectResumption = `select coalesce((` + selectPosition + `), -1), ` + hasRetries
+	insertSession = `insert into marks (identity, address, workspace, epoch, seen_at) `
+	// unlessFenced clears the first release's clean-close record, so that the release does not trust
+	// it after a downgrade.
+	unlessFenced = ` where coalesce((select epoch from positions ` + ofSession + `), 0) <= s.e
+		on conflict (identity, address) do update set
+			clean = null, workspace = excluded.workspace, epoch = excluded.epoch, seen_at = excluded.seen_at
+		where excluded.epoch >= marks.epoch`
 
-	// resumeAtOnce is beginSession, fencePosition and selectResumption in one statement. It returns
-	// no row to a fenced session. Its reads see the state from before it waited for the row locks,
-	// so it also returns the position that it has locked.
-	resumeAtOnce = `with begun as (` + beginSession + ` returning 1),
-		fenced as (update positions set epoch = $4, moved_at = $5
-			where identity = $1 and address = $2 and epoch <= $4 and exists (select 1 from begun) returning position) ` +
-		selectResumption + `, coalesce((select position from fenced), -1) from begun`
+	// A row s is a session: its identity i, its address a and its epoch e.
+	oneSession  = `(select cast($1 as text) as i, cast($2 as text) as a, cast($3 as bigint) as e) as s`
+	eachSession = `unnest($1::text[], $2::text[], $3::bigint[]) with ordinality as s (i, a, e, n)`
+	ofSession   = `where identity = s.i and address = s.a`
+	isNewest    = `coalesce((select epoch from marks ` + ofSession + `), -1) = s.e`
+
+	// selectResumption returns the fields of a [beginning].
+	selectResumption = `select ` + isNewest + ` and coalesce((select epoch from positions ` + ofSession + `), 0) <= s.e,
+		coalesce((select position from positions ` + ofSession + `), -1),
+		(select 1 from retries where address = s.a limit 1) is not null from `
 )
 
-// resumption is what the transaction that begins a session has read.
-type resumption struct {
-	begun    bool
-	position int64 // -1: none
-	// incomplete reports that there are retries, or that the position has moved meanwhile.
-	incomplete bool
+var (
+	markSessions = &Bulk{
+		Row:  insertSession + `select s.i, s.a, $4, s.e, $5 from ` + oneSession + unlessFenced,
+		Rows: insertSession + `select s.i, s.a, ($4::text[])[s.n], s.e, $5::bigint from ` + eachSession + unlessFenced,
+	}
+	// fencePositions raises the epochs, so that later commits of older epochs are ignored. Rows never
+	// inserts. Unlike an update with a join, it finds and locks the rows one by one, in their order.
+	fencePositions = &Bulk{
+		Row: `update positions set epoch = $3, moved_at = $4 where identity = $1 and address = $2 and epoch <= $3
+			and exists (select 1 from marks m where m.identity = $1 and m.address = $2 and m.epoch = $3)`,
+		Rows: insertPosition + `select s.i, s.a, p.position, s.e, $4::bigint from ` + eachSession + `,
+			lateral (select position from positions ` + ofSession + ` and epoch <= s.e for update) as p where ` + isNewest + `
+			on conflict (identity, address) do update set epoch = excluded.epoch, moved_at = excluded.moved_at`,
+	}
+	// selectResumptions is a statement of its own, so that it sees the commits that the others have waited for.
+	selectResumptions = &Bulk{Row: selectResumption + oneSession, Rows: selectResumption + eachSession + ` order by s.n`}
+)
+
+// beginning is a session, and what the transaction that begins it has read.
+type beginning struct {
+	store.Session
+	begun      bool
+	position   int64 // -1: none
+	hasRetries bool
 }
 
 // BeginSession implements [store.Sessions].
@@ -35,11 +61,15 @@ func (t *Tables) BeginSession(ctx context.Context, s store.Session) error {
 	return err
 }
 
-// ResumeSession implements [store.Sessions]. An address without retries takes one transaction.
+// ResumeSession implements [store.Sessions]. An address without retries takes one round trip, which
+// concurrent sessions share.
 func (t *Tables) ResumeSession(ctx context.Context, s store.Session) (from store.Resumption, err error) {
-	r, err := t.begin(ctx, s)
-	if err != nil || !r.incomplete {
-		return store.Resumption{Position: uint64(max(r.position, 0)), Known: err == nil && r.position >= 0}, err
+	b, err := t.begin(ctx, s)
+	if err != nil {
+		return from, err
+	}
+	if !b.hasRetries {
+		return store.Resumption{Position: uint64(max(b.position, 0)), Known: b.position >= 0}, nil
 	}
 	// The retries are read first. If the store loses commits in between, the position is the
 	// older of the two.
@@ -50,42 +80,42 @@ func (t *Tables) ResumeSession(ctx context.Context, s store.Session) (from store
 	return from, err
 }
 
-func (t *Tables) begin(ctx context.Context, s store.Session) (r resumption, err error) {
+func (t *Tables) begin(ctx context.Context, s store.Session) (*beginning, error) {
 	if s.Epoch > math.MaxInt64 {
-		return r, store.ErrRange
+		return nil, store.ErrRange
 	}
 	if err := checkTexts(s.Identity, s.Address, s.Workspace); err != nil {
-		return r, err
+		return nil, err
 	}
-	run, begin := t.db.Transact, beginInSteps
-	if t.o.WritableWith {
-		run, begin = t.db.Write, beginAtOnce
+	b := &beginning{Session: s}
+	if err := t.beginnings.Do(ctx, s.Address, b); err != nil {
+		return nil, err
 	}
-	now := t.now()
-	err = run(ctx, "begin a session", func(w Writer) (err error) {
-		r, err = begin(w, s, now)
-		return err
+	if !b.begun {
+		return nil, store.ErrFenced
+	}
+	return b, nil
+}
+
+// beginAll begins sessions on distinct addresses. It sorts them, so that concurrent writes cannot deadlock.
+func (t *Tables) beginAll(ctx context.Context, group []*beginning) error {
+	slices.SortFunc(group, func(a, b *beginning) int { return compareSessions(a.Session, b.Session) })
+	n, now := len(group), t.now()
+	identities, addresses, workspaces, epochs := make([]string, n), make([]string, n), make([]string, n), make([]int64, n)
+	for i, b := range group {
+		identities[i], addresses[i], workspaces[i], epochs[i] = b.Identity, b.Address, b.Workspace, int64(b.Epoch)
+	}
+	return t.db.Write(ctx, "begin a session", func(w Writer) error {
+		unread := group
+		read := func(scan Scan) error {
+			b := unread[0]
+			unread = unread[1:]
+			return scan(&b.begun, &b.position, &b.hasRetries)
+		}
+		return w.Pipeline(
+			Step{Bulk: markSessions, N: n, Args: []any{identities, addresses, epochs, workspaces, now}},
+			Step{Bulk: fencePositions, N: n, Args: []any{identities, addresses, epochs, now}},
+			Step{Bulk: selectResumptions, N: n, Row: read, Args: []any{identities, addresses, epochs}},
+		)
 	})
-	if err == nil && !r.begun {
-		err = store.ErrFenced
-	}
-	return r, err
-}
-
-func beginAtOnce(w Writer, s store.Session, now int64) (r resumption, err error) {
-	var locked int64
-	r.begun, err = one(w, resumeAtOnce, []any{s.Identity, s.Address, s.Workspace, int64(s.Epoch), now}, &r.position, &r.incomplete, &locked)
-	r.incomplete = r.incomplete || locked != r.position
-	return r, err
-}
-
-func beginInSteps(w Writer, s store.Session, now int64) (r resumption, err error) {
-	if begun, err := w.Exec(beginSession, s.Identity, s.Address, s.Workspace, int64(s.Epoch), now); err != nil || begun == 0 {
-		return r, err
-	}
-	if _, err := w.Exec(fencePosition, s.Identity, s.Address, int64(s.Epoch), now); err != nil {
-		return r, err
-	}
-	r.begun, err = one(w, selectResumption, []any{s.Identity, s.Address}, &r.position, &r.incomplete)
-	return r, err
 }

@@ -14,17 +14,6 @@ import (
 var _ store.Sessions = (*Tables)(nil)
 
 const (
-	// beginSession clears the first release's clean-close record, so that the release
-	// does not trust it after a downgrade.
-	beginSession = `insert into marks (identity, address, workspace, epoch, seen_at)
-		select cast($1 as text), cast($2 as text), cast($3 as text), cast($4 as bigint), cast($5 as bigint)
-			where not exists (select 1 from positions p where p.identity = $1 and p.address = $2 and p.epoch > $4)
-		on conflict (identity, address) do update set
-			clean = null, workspace = excluded.workspace, epoch = excluded.epoch, seen_at = excluded.seen_at
-		where excluded.epoch >= marks.epoch`
-	// fencePosition raises the epoch, so that later commits of older epochs are ignored.
-	fencePosition = `update positions set epoch = $3, moved_at = $4 where identity = $1 and address = $2 and epoch <= $3`
-
 	countSessions  = `select workspace, count(*) from marks group by workspace`
 	expireSessions = `delete from marks where seen_at < $1 and (identity, address) in
 		(select identity, address from marks where seen_at < $1 limit $2)`
@@ -63,9 +52,7 @@ func (t *Tables) TouchSessions(ctx context.Context, sessions []store.Session) er
 		}
 	}
 	sorted := slices.Clone(sessions)
-	slices.SortFunc(sorted, func(a, b store.Session) int {
-		return cmp.Or(strings.Compare(a.Identity, b.Identity), strings.Compare(a.Address, b.Address))
-	})
+	slices.SortFunc(sorted, compareSessions)
 	for _, batch := range batches(t, sorted) {
 		n, now := len(batch), t.now()
 		identities, addresses, epochs := make([]string, n), make([]string, n), make([]int64, n)
@@ -85,6 +72,10 @@ func (t *Tables) TouchSessions(ctx context.Context, sessions []store.Session) er
 		}
 	}
 	return nil
+}
+
+func compareSessions(a, b store.Session) int {
+	return cmp.Or(strings.Compare(a.Identity, b.Identity), strings.Compare(a.Address, b.Address))
 }
 
 // ExpireSessions implements [store.Sessions].
