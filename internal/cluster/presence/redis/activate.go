@@ -20,7 +20,7 @@ func (p *Presence) Activate(ctx context.Context, lease presence.Lease) {
 	h.active = true
 	incarnation := h.registeredIn
 	p.mu.Unlock()
-	p.activate(ctx, p.client, incarnation, h)
+	p.activate(ctx, p.run, incarnation, h)
 }
 
 // flushActive marks leases as active in Redis, after Activate has failed or they were registered
@@ -35,18 +35,21 @@ func (p *Presence) flushActive(ctx context.Context, incarnation string) {
 	}
 	p.mu.RUnlock()
 	for part := range slices.Chunk(due, chunk) {
-		if !p.activate(ctx, p.beatClient, incarnation, part...) {
+		if !p.activate(ctx, p.runPending, incarnation, part...) {
 			return
 		}
 	}
 }
 
-func (p *Presence) activate(ctx context.Context, client *goredis.Client, incarnation string, list ...*ownLease) bool {
+// scriptRunner is [Presence.run] or [Presence.runPending].
+type scriptRunner func(ctx context.Context, s *goredis.Script, incarnation string, args ...any) (reply, error)
+
+func (p *Presence) activate(ctx context.Context, run scriptRunner, incarnation string, list ...*ownLease) bool {
 	args := make([]any, 0, 2*len(list))
 	for _, h := range list {
 		args = append(args, h.lease.SessionID, decimal(h.lease.Epoch))
 	}
-	if r, err := p.runOn(ctx, client, activateScript, incarnation, args...); err != nil || r.status != statusOK {
+	if r, err := run(ctx, activateScript, incarnation, args...); err != nil || r.status != statusOK {
 		return false
 	}
 	p.mu.Lock()

@@ -5,6 +5,9 @@ import (
 	"errors"
 	"time"
 
+	goredis "github.com/redis/go-redis/v9"
+
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
@@ -29,7 +32,17 @@ func (p *Presence) runHeartbeats() {
 			next = p.o.Beat / 4
 		}
 		wait.Reset(max(next-time.Since(began), p.o.Beat/10))
+		delay.Sleep(p.ctx, p.cooldown())
 	}
+}
+
+// cooldown returns the least time between two heartbeats. Each of them scans all leases, and each
+// session of a returning crowd requests one.
+func (p *Presence) cooldown() time.Duration {
+	const perLease = 10 * time.Microsecond
+	p.mu.RLock()
+	defer p.mu.RUnlock()
+	return min(time.Duration(len(p.own))*perLease, p.o.Beat/10)
 }
 
 // requestBeat requests a heartbeat now.
@@ -318,6 +331,20 @@ func (p *Presence) flush(ctx context.Context) {
 	p.flushActive(ctx, incarnation)
 }
 
+// runPending runs one script of a flush. It first renews the leases if that is due, because the
+// pending writes of a crowd can take longer than the fence allows.
+func (p *Presence) runPending(ctx context.Context, s *goredis.Script, incarnation string, args ...any) (reply, error) {
+	p.mu.RLock()
+	due := presence.Elapsed(p.confirmed, p.o.now()) >= p.o.Beat
+	p.mu.RUnlock()
+	if due {
+		if err := p.renew(ctx); err != nil {
+			return reply{}, err
+		}
+	}
+	return p.runOnBeatClient(ctx, s, incarnation, args...)
+}
+
 func (p *Presence) flushWatermarks(ctx context.Context, incarnation string) bool {
 	p.mu.RLock()
 	var dirty []*ownLease
@@ -337,7 +364,7 @@ func (p *Presence) flushWatermarks(ctx context.Context, incarnation string) bool
 			h.dirty = false
 		}
 		p.mu.Unlock()
-		if r, err := p.runOnBeatClient(ctx, markScript, incarnation, args...); err != nil || r.status != statusOK {
+		if r, err := p.runPending(ctx, markScript, incarnation, args...); err != nil || r.status != statusOK {
 			p.mu.Lock()
 			for _, h := range part {
 				h.dirty = true
@@ -371,7 +398,7 @@ func (p *Presence) flushConfirms(ctx context.Context, incarnation string) {
 		if len(args) == 0 {
 			return
 		}
-		if r, err := p.runOnBeatClient(ctx, confirmScript, incarnation, args...); err != nil || r.status != statusOK {
+		if r, err := p.runPending(ctx, confirmScript, incarnation, args...); err != nil || r.status != statusOK {
 			return
 		}
 		p.mu.Lock()
@@ -400,7 +427,7 @@ func (p *Presence) flushReleases(ctx context.Context, incarnation string) {
 		if len(args) == 0 {
 			return
 		}
-		if r, err := p.runOnBeatClient(ctx, releaseScript, incarnation, args...); err != nil || r.status != statusOK {
+		if r, err := p.runPending(ctx, releaseScript, incarnation, args...); err != nil || r.status != statusOK {
 			return
 		}
 		p.mu.Lock()

@@ -207,53 +207,6 @@ func (p *Presence) statusError(a *attempt, r reply) error {
 	return &presence.UnavailableError{Reason: errReply.Error()}
 }
 
-// Release implements [presence.Leases].
-func (p *Presence) Release(ctx context.Context, lease presence.Lease) error {
-	p.mu.Lock()
-	h := p.own[lease.SessionID]
-	if h == nil || h.lease.Epoch != lease.Epoch {
-		p.mu.Unlock()
-		return nil
-	}
-	h.lease.Hold.Drop()
-	if h.yielding(p.o.now()) {
-		// A successor is about to take over, so the names must not become free.
-		h.released = true
-		p.mu.Unlock()
-		return nil
-	}
-	p.forget(h)
-	epoch := decimal(lease.Epoch)
-	incarnation, unready := p.incarnation, p.ready()
-	if unready != nil {
-		p.releases[lease.SessionID] = epoch
-		p.mu.Unlock()
-		return unready
-	}
-	dirty, watermark := h.dirty, h.watermark
-	p.mu.Unlock()
-
-	var err error
-	if dirty {
-		// A session that resumes this one needs its last watermark.
-		_, err = p.run(ctx, markScript, incarnation, lease.SessionID, epoch, watermark)
-	}
-	if err == nil {
-		_, err = p.run(ctx, releaseScript, incarnation, lease.SessionID, epoch)
-	}
-	if err == nil {
-		return nil // under another incarnation, the lease is already gone
-	}
-	fault := p.wrapError(err)
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.releases[lease.SessionID] = epoch
-	if ctx.Err() == nil {
-		p.markDown(fault)
-	}
-	return &presence.UnavailableError{Reason: fault.Error(), RetryAfter: p.o.Beat}
-}
-
 // Confirm implements [presence.Registry].
 func (p *Presence) Confirm(lease presence.Lease) {
 	p.mu.Lock()

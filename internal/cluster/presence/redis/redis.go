@@ -15,6 +15,7 @@ import (
 
 	goredis "github.com/redis/go-redis/v9"
 
+	"github.com/aether-gateway/gateway/internal/base/batch"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
@@ -75,6 +76,8 @@ type Presence struct {
 
 	inbox presence.Dispatcher // incoming notices
 	out   sender
+
+	releasing *batch.Calls[endedLease]
 
 	ctx     context.Context // ends with Close
 	cancel  context.CancelFunc
@@ -162,6 +165,7 @@ func New(o Options) (*Presence, error) {
 		releases: map[string]string{}, confirms: map[string]uint64{}, yieldReplies: map[string]chan yielded{},
 	}
 	p.out.p = p
+	p.releasing = batch.NewCalls(0, p.releaseAll)
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	return p, nil
 }

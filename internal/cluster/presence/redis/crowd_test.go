@@ -1,0 +1,93 @@
+package redis
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	goredis "github.com/redis/go-redis/v9"
+
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+)
+
+// eachCommand is a hook that calls a function before each command.
+type eachCommand func()
+
+func (eachCommand) DialHook(next goredis.DialHook) goredis.DialHook { return next }
+
+func (eachCommand) ProcessPipelineHook(next goredis.ProcessPipelineHook) goredis.ProcessPipelineHook {
+	return next
+}
+
+func (f eachCommand) ProcessHook(next goredis.ProcessHook) goredis.ProcessHook {
+	return func(ctx context.Context, cmd goredis.Cmder) error {
+		f()
+		return next(ctx, cmd)
+	}
+}
+
+// leaseCrowd returns n leases. Each has its name as a watermark that Redis lacks.
+func leaseCrowd(t *testing.T, p *Presence, n int) []presence.Lease {
+	t.Helper()
+	leases := make([]presence.Lease, n)
+	for i := range leases {
+		name := fmt.Sprint("us::", i)
+		lease, err := p.Acquire(t.Context(), fmt.Sprint("s", i), name)
+		if err == nil {
+			err = p.SaveWatermark(lease, []byte(name))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		leases[i] = lease
+	}
+	return leases
+}
+
+func TestConcurrentReleasesShareTheirCalls(t *testing.T) {
+	t.Parallel()
+	_, m := settled(t, 2)
+	leases := leaseCrowd(t, m[0].p, 2*chunk)
+	var calls atomic.Int32
+	m[0].p.client.AddHook(eachCommand(func() {
+		calls.Add(1)
+		for _, lease := range leases { // a slow Redis: all releases begin during its first call
+			for !lease.Lost() {
+				time.Sleep(time.Millisecond)
+			}
+		}
+	}))
+	var all sync.WaitGroup
+	for _, lease := range leases {
+		all.Go(func() {
+			if err := m[0].Release(t.Context(), lease); err != nil {
+				t.Error(err)
+			}
+			next, err := m[1].Claim(t.Context(), presence.Claim{SessionID: "next" + lease.SessionID, Names: lease.Names, Resume: lease.SessionID})
+			if err != nil || string(next.Watermark) != lease.Names[0] {
+				t.Errorf("the successor of %s has the watermark %q: %v", lease.Names[0], next.Watermark, err)
+			}
+		})
+	}
+	all.Wait()
+	if n := int(calls.Load()); n > len(leases)/4 {
+		t.Errorf("%d releases took %d calls", len(leases), n)
+	}
+}
+
+func TestALongFlushKeepsRenewingTheLeases(t *testing.T) {
+	t.Parallel()
+	w, m := settled(t, 1)
+	leases := leaseCrowd(t, m[0].p, 5*chunk)
+	m[0].p.beatClient.AddHook(eachCommand(func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		w.now = w.now.Add(800 * time.Millisecond)
+	}))
+	if err := m[0].p.beat(t.Context()); err != nil || leases[0].Lost() {
+		t.Errorf("the gateway has lost its leases while it wrote their watermarks: %v", err)
+	}
+}
