@@ -67,6 +67,9 @@ const (
 	openTimeout = 500 * time.Millisecond
 	// roundTimeout bounds one round.
 	roundTimeout = time.Second
+	// maxQueuedReports bounds the queued buckets of one round. A round for a whole crowd would time
+	// out, and so would each repetition.
+	maxQueuedReports = 500
 
 	// maxIdle bounds the unused buckets that have not refilled yet. At the bound, the limiter evicts one
 	// and keeps its debt in one of debtSlots hashed slots. A new bucket starts with the debt of its
@@ -88,6 +91,7 @@ type Limiter struct {
 	stop            chan struct{}
 	once            sync.Once
 	wg              sync.WaitGroup
+	behind          bool // the last round has left a part of the queue; only rounds use it
 	lastRoundFailed bool // the last round failed; only the goroutine of run uses it
 
 	mu        sync.Mutex

@@ -2,6 +2,7 @@ package limits
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
@@ -38,7 +39,7 @@ func (l *Limiter) run() {
 		select {
 		case <-l.stop:
 			if l.o.Counters != nil {
-				l.round(l.o.Now()) // report the last usage to the remaining gateways
+				l.lastRounds()
 			}
 			return
 		case <-pause.C:
@@ -57,6 +58,15 @@ func (l *Limiter) run() {
 			swept = now
 			l.sweep(now)
 		}
+	}
+}
+
+// lastRounds report the last usage to the remaining gateways.
+func (l *Limiter) lastRounds() {
+	began := time.Now()
+	l.round(l.o.Now())
+	for l.behind && !l.lastRoundFailed && time.Since(began) < roundTimeout {
+		l.round(l.o.Now())
 	}
 }
 
@@ -89,6 +99,9 @@ func (l *Limiter) round(now time.Time) {
 		} else {
 			l.log.Info("sharing limits with other gateways recovered")
 		}
+	}
+	if l.behind && err == nil {
+		l.requestRound()
 	}
 	now = l.o.Now()
 	for i := range list {
@@ -136,7 +149,9 @@ func (l *Limiter) collectReports(now time.Time) ([]roundWaiter, []roundItem, []*
 		}
 	}
 	var later []*bucket
-	for _, b := range queued {
+	full := len(list) + maxQueuedReports
+	for ; len(queued) > 0 && len(list) < full; queued = queued[1:] {
+		b := queued[0]
 		b.mu.Lock()
 		due := b.leaving || b.reportDue(now)
 		b.queued = !due
@@ -147,6 +162,7 @@ func (l *Limiter) collectReports(now time.Time) ([]roundWaiter, []roundItem, []*
 			later = append(later, b)
 		}
 	}
+	l.behind = len(queued) > 0
 	renewals := len(l.renewable)/int(renewInterval/roundInterval) + 1
 	for range min(renewals, len(l.renewable)) {
 		if l.renewNext >= len(l.renewable) {
@@ -162,7 +178,7 @@ func (l *Limiter) collectReports(now time.Time) ([]roundWaiter, []roundItem, []*
 		}
 	}
 	l.queueMu.Lock()
-	l.queue = append(later, l.queue...)
+	l.queue = slices.Concat(queued, later, l.queue)
 	l.queueMu.Unlock()
 
 	usages := make([]*presence.Usage, len(list))

@@ -34,7 +34,8 @@ type faulty struct {
 }
 
 func (f faulty) Exchange(ctx context.Context, usages []*presence.Usage) error {
-	if f.w.unavailable.Load() {
+	const timesOut = 2000 // reports in one round
+	if f.w.unavailable.Load() || len(usages) >= timesOut {
 		return presence.ErrCounters
 	}
 	return f.Counters.Exchange(ctx, usages)
