@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
+	"github.com/aether-gateway/gateway/internal/base/socket"
 	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
@@ -125,7 +126,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	}
 	g.routes.Use(core)
 	g.watchers.Go(func() {
-		if err := core.Serve(lis); err != nil {
+		if err := core.Serve(socket.Yielding(lis)); err != nil {
 			g.failed <- fmt.Errorf("the gRPC port stopped serving: %w", err)
 		}
 	})
@@ -199,7 +200,7 @@ func isPermanent(err error) bool {
 }
 
 func (g *running) serveHTTP(lis net.Listener, h http.Handler) {
-	s := ops.Serve(lis, h)
+	s := ops.Serve(socket.Yielding(lis), h)
 	g.servers = append(g.servers, s)
 	g.watchers.Go(func() {
 		<-s.Done()

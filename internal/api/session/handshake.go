@@ -47,18 +47,18 @@ func (m *Manager) begin(st Stream) (*Session, error) {
 	if err := m.checkThrottle(st); err != nil {
 		return nil, err
 	}
-	if err := m.admission.admit(); err != nil {
-		m.stats.OverAdmission.Add(1)
-		m.auditOverAdmission()
-		return nil, err
-	}
-	init, err := m.receiveInit(st)
+	init, err := m.admit(st)
 	if err == nil && m.isDraining() {
 		err = errDraining()
 	}
 	var s *Session
 	if err == nil {
 		s, err = m.open(st, init)
+	}
+	if _, over := errors.AsType[overAdmission](err); over {
+		m.stats.OverAdmission.Add(1)
+		m.auditOverAdmission()
+		return nil, err
 	}
 	if err != nil {
 		m.stats.Refused.Add(1)
@@ -77,6 +77,22 @@ func (m *Manager) begin(st Stream) (*Session, error) {
 	m.o.Logger.Info("connected", "identity", s.identity, "session", s.id, "peer", st.Peer())
 	m.auditConnect(s)
 	return s, nil
+}
+
+// admit reads the first frame, and applies the admission rate. A stream that names no identity counts
+// as a user's, so that it takes nothing from the workers.
+func (m *Manager) admit(st Stream) (*aetherv1.InitConnection, error) {
+	done, err := m.admission.expectInit(m.o.InitTimeout)
+	if err != nil {
+		return nil, err
+	}
+	defer done()
+	init, err := m.receiveInit(st)
+	kind := acl.User
+	if id, invalid := claimedIdentity(init); invalid == nil {
+		kind = id.Kind
+	}
+	return init, cmp.Or(m.admission.admit(kind), err)
 }
 
 type received struct {
@@ -194,6 +210,11 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	default:
 		return nil, status.Error(codes.Unavailable, "the gateway is starting; reconnect in a moment")
 	}
+	leave, err := m.admission.enter(ctx, id.Kind)
+	if err != nil {
+		return nil, err
+	}
+	defer leave()
 	if err := m.ensureWorkspace(ctx, &principal, credential); err != nil {
 		return nil, err
 	}

@@ -76,9 +76,13 @@ func unavailable(after time.Duration, format string, args ...any) error {
 // retryStatus returns a status with a retry delay. It adds up to 50% of jitter, so that clients do
 // not reconnect all at once.
 func retryStatus(code codes.Code, after time.Duration, text string) error {
+	return exactRetryStatus(code, after+rand.N(max(after, 0)/2+1), text)
+}
+
+// exactRetryStatus is [retryStatus] without jitter.
+func exactRetryStatus(code codes.Code, after time.Duration, text string) error {
 	st := status.New(code, text)
 	if after > 0 {
-		after += rand.N(after/2 + 1)
 		if with, err := st.WithDetails(&errdetails.RetryInfo{RetryDelay: durationpb.New(after)}); err == nil {
 			st = with
 		}

@@ -22,6 +22,9 @@ func (m *Manager) login(ctx context.Context, st Stream, init *aetherv1.InitConne
 		err = m.revoked(credential, id.String())
 	}
 	if err != nil {
+		if isGuess(err) {
+			m.admission.refund(id.Kind)
+		}
 		return acl.Principal{}, nil, m.authFailure(request.Transport, err)
 	}
 	m.o.Failures.Succeeded(request.Transport.Peer)
@@ -59,16 +62,19 @@ func (m *Manager) checkThrottle(st Stream) error {
 	return err
 }
 
+// isGuess reports whether a failed login may have been a guess at a credential.
+func isGuess(err error) bool {
+	code := auth.Code(err)
+	return code == codes.Unauthenticated || code == codes.PermissionDenied
+}
+
 // authFailure returns the status for a rejected credential, and counts the failure against the IP
 // address.
 func (m *Manager) authFailure(t auth.Transport, err error) error {
 	code := auth.Code(err)
-	switch code {
-	case codes.Unauthenticated, codes.PermissionDenied:
-	default: // not a guess at a credential, so it does not count
+	if !isGuess(err) {
 		return auth.Status(err).Err()
 	}
-	m.admission.refund()
 	wait, throttlingBegins := m.o.Failures.Failed(t.Peer)
 	if throttlingBegins {
 		m.o.Logger.Warn("repeated authentication failures from an address; throttling its failed attempts", "address", t.Peer.String())

@@ -3,7 +3,6 @@ package session
 import (
 	"context"
 	"log/slog"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -176,7 +175,6 @@ type Manager struct {
 	mu       sync.Mutex
 	sessions map[string]*Session
 	draining bool
-	empty    chan struct{} // closed when the last session has left a draining manager
 }
 
 // Stats are the manager's counters since it started.
@@ -290,10 +288,6 @@ func (m *Manager) remove(s *Session) {
 			m.o.Grants.SessionEnded(s.id)
 		}
 	}
-	if m.draining && len(m.sessions) == 0 && m.empty != nil {
-		close(m.empty)
-		m.empty = nil
-	}
 }
 
 func (m *Manager) session(id string) *Session {
@@ -306,41 +300,6 @@ func (m *Manager) isDraining() bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.draining
-}
-
-// reconnectWithin is the period over which the clients of a stopping gateway spread their
-// reconnects.
-const reconnectWithin = 2 * time.Second
-
-// Drain asks every client to reconnect, ends all sessions, and waits for them until ctx ends. The
-// manager rejects new sessions from now on.
-func (m *Manager) Drain(ctx context.Context) error {
-	if m.o.Tasks != nil {
-		m.o.Tasks.Dispatcher().Drain()
-	}
-	m.mu.Lock()
-	m.draining = true
-	var empty chan struct{}
-	if len(m.sessions) > 0 {
-		if m.empty == nil {
-			m.empty = make(chan struct{})
-		}
-		empty = m.empty
-	}
-	m.mu.Unlock()
-	for _, s := range m.all() {
-		s.urgent(signalFrame(aetherv1.Signal_SIGNAL_TYPE_GRACEFUL_DISCONNECT, "the gateway is shutting down", "DRAINING", rand.N(reconnectWithin)))
-		s.end(cause{err: errDraining(), flush: true, receipts: true})
-	}
-	if empty == nil {
-		return nil
-	}
-	select {
-	case <-empty:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }
 
 // Close stops the manager, and waits for the sessions' remaining goroutines until ctx ends. Call
