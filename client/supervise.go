@@ -119,7 +119,7 @@ func (c *Client) reconnect(p *policy, e *Error, lasted time.Duration) *link {
 			c.finish(nil)
 			return nil
 		}
-		l, err := c.open(ctx, resume)
+		l, err := c.reopen(ctx, resume)
 		if err == nil {
 			return l
 		}
