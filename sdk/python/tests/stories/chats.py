@@ -56,6 +56,10 @@ def bank(stage: Stage, framework: str, *tools: Callable[..., Any]) -> Any:
     return create_agent(model, all_tools, middleware=[review], system_prompt="Be brief.")
 
 
+def approval(framework: str) -> Decide:
+    return Decide("approve", {"type": "approve"} if framework == "langgraph" else True)
+
+
 class Chat:
     """Each action takes the responses that the model gives until the turn ends or waits."""
 
@@ -140,7 +144,7 @@ class Direct(Chat):
 
     async def _run(self, script: Any, work: Awaitable[None]) -> None:
         self._script = [response for response in script if response is not KILL]
-        with contextlib.suppress(openai.RateLimitError, ModelHTTPError):
+        with contextlib.suppress(openai.RateLimitError, openai.BadRequestError, ModelHTTPError):
             await self._stalls(work)
         assert not self._script
 
@@ -225,3 +229,16 @@ async def compare(stage: Stage, agent: Any, story: Callable[[Any], Awaitable[Non
     assert stage.paid == paid
     assert stage.model.prompts() == prompts
     return chat
+
+
+def outcome(stage: Stage) -> tuple[list[int], list[tuple[str, Any]]]:
+    """Returns the payments, and the texts of the last request without its thinking blocks."""
+    return stage.paid, [(role, text) for role, text in stage.model.prompts()[-1] if text]
+
+
+async def outcome_alone(stage: Stage, framework: str, *turns: tuple[Any, ...]) -> Any:
+    """Plays a control with `bank`. A turn is a message or a reply, and the model's responses."""
+    chat = Direct(stage, bank(stage, framework))
+    for action, *script in turns:
+        await (chat.reply if isinstance(action, Decide) else chat.say)(action, *script)
+    return outcome(stage)

@@ -8,6 +8,7 @@ from typing import Any
 
 import agents
 from anthropic import AsyncAnthropic
+from langchain_core.messages import convert_to_messages
 from langchain_openai import ChatOpenAI
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.store.memory import InMemoryStore
@@ -124,15 +125,20 @@ class Stage:
         url = self.model.url.removesuffix("/v1")
         return AsyncAnthropic(base_url=url, api_key="none", http_client=self._openai._client)
 
-    async def play(self, agent: Any, script: Any, *story: Any, **options: Any) -> Played:
-        """Requires the same final text, payments and requests to the model in both runs."""
+    async def play_alone(self, agent: Any, script: Any, *story: Any) -> tuple[str, list[int]]:
+        """Plays the control. Returns its final text and its payments."""
         self.model.play(script)
         direct = self._run_agent if isinstance(agent, Agent) else self._run_graph
         if isinstance(agent, agents.Agent):
             direct = self._run_openai_agent
         final_text = await direct(agent, story)
-        prompts, paid = self.model.prompts(), self.paid
-        self.paid = []
+        paid, self.paid = self.paid, []
+        return final_text, paid
+
+    async def play(self, agent: Any, script: Any, *story: Any, **options: Any) -> Played:
+        """Requires the same final text, payments and requests to the model in both runs."""
+        final_text, paid = await self.play_alone(agent, script, *story)
+        prompts = self.model.prompts()
         played = await self.serve_and_play(agent, script, *story, **options)
         assert sorted(self.paid) == sorted(paid)
         assert sorted(self.model.prompts(), key=repr) == sorted(prompts, key=repr)
@@ -184,7 +190,7 @@ class Stage:
                 request = {"messages": [("user", action)]} if isinstance(action, str) else action
             config = {"configurable": {"thread_id": "chat"}}
             self.control = await graph.ainvoke(request, config, context={})
-        last = self.control.get("messages", [])[-1:]
+        last = convert_to_messages(self.control.get("messages", [])[-1:])
         return "".join(message.text for message in last if message.type != "human")
 
     async def _run_openai_agent(self, agent: agents.Agent, story: Sequence[Any]) -> str:

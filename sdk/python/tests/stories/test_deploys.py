@@ -6,12 +6,14 @@ from typing import Any
 
 import agents
 import pytest
+from chats import approval
 from langchain.agents import create_agent
 from langchain_core.tools import StructuredTool
+from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.func import entrypoint, task
 from langgraph.graph import MessagesState
 from langgraph.prebuilt import ToolNode
-from langgraph.types import interrupt
+from langgraph.types import Command, interrupt
 from pydantic_ai import Agent, Tool
 from scripted_model import use
 from stage import Decide, Stage
@@ -21,6 +23,8 @@ import aether
 from test_langgraph import chain
 from versions import require_newest, reviewing
 from world import asked, until
+
+YES, NO = Decide("yes", "yes"), Decide("no", "no")
 
 
 def approving(
@@ -50,6 +54,20 @@ async def begin(stage: Stage, agent: Any, **options: Any) -> aether.Answer:
     return answer
 
 
+async def alone(stage: Stage, agent: Any, *decisions: Decide) -> tuple[str, list[int]]:
+    """The control: the framework runs one version of the agent from start to end."""
+    return await stage.play_alone(agent, [WIRE, "Done."], "Wire.", *decisions)
+
+
+async def payments_of_a_deploy(stage: Stage, old: Any, new: Any) -> list[int]:
+    """The control in which LangGraph alone gives "yes" to another version of a graph."""
+    saver, thread = {"checkpointer": InMemorySaver()}, {"configurable": {"thread_id": "chat"}}
+    await old.copy(saver).ainvoke({"messages": []}, thread)
+    await new.copy(saver).ainvoke(Command(resume="yes"), thread)
+    paid, stage.paid = stage.paid, []
+    return paid
+
+
 async def held(stage: Stage, answer: aether.Answer, cause: str) -> None:
     async def is_reported() -> bool:
         shown = await stage.world.command("calls", "errors", answer.id)
@@ -76,6 +94,7 @@ async def test_changed_tool_holds_its_call(stage: Stage, framework: str) -> None
     def optional(amount: float, memo: str | None = None, fee: int = 0) -> str:
         return stage.pay(int(amount))
 
+    control = await alone(stage, original(stage, framework), approval(framework))
     answer = await begin(stage, original(stage, framework))
     await stage.serve(approving(stage, framework, renamed), strict=True)
     await answer.reply("approve")
@@ -85,7 +104,7 @@ async def test_changed_tool_holds_its_call(stage: Stage, framework: str) -> None
     await stage.serve(original(stage, framework, "send"), strict=True)
     await held(stage, answer, "no longer exists")
     await stage.serve(approving(stage, framework, optional), strict=True)
-    assert (await answer.text(), stage.paid) == ("Done.", [900])
+    assert (await answer.text(), stage.paid) == control == ("Done.", [900])
 
 
 @every
@@ -94,7 +113,7 @@ async def test_models_own_mistake_holds_nothing(stage: Stage, framework: str) ->
         return stage.pay(amount)
 
     script = [use("wire", amount="900"), "Done."]
-    approve = Decide("approve", {"type": "approve"} if framework == "langgraph" else True)
+    approve = approval(framework)
     await stage.play(approving(stage, framework, wire), script, "Wire.", approve, strict=True)
 
 
@@ -104,13 +123,14 @@ async def test_error_after_a_reply_waits_for_a_retry(stage: Stage, framework: st
         stage.pay(-1)
         raise NameError("ledger")
 
+    text, paid = await alone(stage, original(stage, framework), approval(framework))
     answer = await begin(stage, approving(stage, framework, broken), attempts=2)
     await answer.reply("approve")
     await held(stage, answer, "ledger")
     await stage.serve(original(stage, framework), strict=True)
     assert stage.paid == [-1, -1]
     await stage.world.command("calls", "retry", answer.id)
-    assert (await answer.text(), stage.paid) == ("Done.", [-1, -1, 900])
+    assert (await answer.text(), stage.paid) == (text, [-1, -1, *paid])
 
 
 async def test_error_before_a_question_fails_the_call(stage: Stage) -> None:
@@ -124,23 +144,99 @@ def checkout(stage: Stage, *amounts: int, name: str = "pay", form: str = "node")
             stage.pay(amount)
         return {"messages": [("ai", "Done.")]}
 
+    return graph_of(pay, form, name)
+
+
+def graph_of(pay: Callable[[Any], dict], form: str, name: str = "pay") -> Any:
+    def wire() -> str:
+        """Pays."""
+        pay(None)
+        return "Done."
+
     async def outer(state: MessagesState) -> Any:
         return await (task(pay)(state) if form == "task" else graph.ainvoke(state))
 
+    if form == "tool":
+        uses = [{"id": "a", "name": "wire", "args": {}}]
+        response = {"messages": [{"role": "ai", "content": "", "tool_calls": uses}]}
+        return chain(plan=lambda _: response, tools=ToolNode([wire])).compile()
     graph = chain(**{name: pay}).compile()
     if form == "task":
         return entrypoint()(outer)
     return graph if form == "node" else chain(outer=outer).compile()
 
 
-@pytest.mark.parametrize("form", ["node", "subgraph", "task"])
+@pytest.mark.parametrize("form", ["node", "subgraph", "task", "tool"])
 async def test_reply_belongs_to_its_value(stage: Stage, form: str) -> None:
+    control = await alone(stage, checkout(stage, 9, 20, 60, 20, form=form), NO, YES, NO, NO)
     answer = await begin(stage, checkout(stage, 20, 50, form=form))
     await answer.reply("yes")
     await asked(answer)
     await stage.serve(checkout(stage, 9, 20, 60, 20, form=form), strict=True)
     await replies(answer, "yes", ("Pay 9?", "no"), ("Pay 60?", "no"), ("Pay 20?", "no"))
-    assert (await answer.text(), stage.paid) == ("Done.", [20])
+    assert (await answer.text(), stage.paid) == control == ("Done.", [20])
+
+
+async def test_changed_amount_is_asked_again(stage: Stage) -> None:
+    old, new = checkout(stage, 50), checkout(stage, 60)
+    assert await payments_of_a_deploy(stage, old, new) == [60]
+    control = await alone(stage, new, NO)
+    answer = await begin(stage, old)
+    await stage.serve(new, strict=True)
+    await replies(answer, "yes", ("Pay 60?", "no"))
+    assert (await answer.text(), stage.paid) == control == ("Done.", [])
+
+
+async def test_rollback_finds_the_reply_to_its_value(stage: Stage) -> None:
+    control = await alone(stage, checkout(stage, 50), YES)
+    answer = await begin(stage, checkout(stage, 50))
+    await stage.serve(checkout(stage, 60), strict=True)
+    await answer.reply("yes")
+    await asked(answer)
+    await stage.serve(checkout(stage, 50))
+    await answer.reply("no")
+    assert (await answer.text(), stage.paid) == control == ("Done.", [50])
+
+
+@pytest.mark.parametrize("form", ["node", "subgraph", "task", "tool"])
+async def test_effect_before_an_interrupt_runs_as_often_as_alone(stage: Stage, form: str) -> None:
+    def pay(_: Any) -> dict:
+        for amount in (1, 2, 3):
+            interrupt("Pay?")
+            stage.pay(amount)
+        return {"messages": [("ai", "Done.")]}
+
+    await stage.play(graph_of(pay, form), [], "Pay.", YES, YES, YES, strict=True)
+    assert stage.paid == [1, 1, 2, 1, 2, 3]
+
+
+async def test_version_keeps_a_finished_task_from_running_again(stage: Stage) -> None:
+    @task
+    def check() -> None:
+        pass
+
+    @task
+    def book() -> None:
+        stage.pay(50)
+
+    def booking(*tasks: Any) -> Any:
+        async def run(_: MessagesState) -> dict:
+            for each in tasks:
+                await each()
+            interrupt("Confirm?")
+            return {"messages": [("ai", "Done.")]}
+
+        return entrypoint()(run)
+
+    old, new = booking(book), booking(check, book)
+    assert await payments_of_a_deploy(stage, old, new) == [50, 50]
+    control = await alone(stage, old, YES)
+    answer = await begin(stage, old)
+    await stage.serve(new, strict=True, version=2, oldest=2)
+    await answer.reply("yes")
+    await held(stage, answer, "version")
+    await stage.serve(old, strict=True)
+    assert (await answer.text(), stage.paid) == control == ("Done.", [50])
 
 
 async def test_value_that_always_differs_holds_the_call(stage: Stage) -> None:
@@ -180,19 +276,14 @@ async def test_denial_outlives_its_rule(stage: Stage) -> None:
     assert stage.paid == []
 
 
-@pytest.mark.parametrize(
-    ("name", "options", "cause"),
-    [("settle", {}, "no longer has the node"), ("pay", {"version": 2, "oldest": 2}, "version")],
-)
-async def test_call_waits_for_the_old_graph(
-    stage: Stage, name: str, options: Any, cause: str
-) -> None:
+async def test_call_waits_for_the_old_graph(stage: Stage) -> None:
+    control = await alone(stage, checkout(stage, 50), YES)
     answer = await begin(stage, checkout(stage, 50))
-    await stage.serve(checkout(stage, 50, name=name), strict=True, **options)
+    await stage.serve(checkout(stage, 50, name="settle"), strict=True)
     await answer.reply("yes")
-    await held(stage, answer, cause)
+    await held(stage, answer, "no longer has the node")
     await stage.serve(checkout(stage, 50), strict=True)
-    assert (await answer.text(), stage.paid) == ("Done.", [50])
+    assert (await answer.text(), stage.paid) == control == ("Done.", [50])
 
 
 async def test_renamed_node_that_waits_for_a_child(stage: Stage) -> None:

@@ -111,7 +111,8 @@ async def reply_to_all(answer: aether.Answer, console: Console) -> list[str]:
 @pytest.mark.parametrize(
     "form", ["subclass", "override", "retry", "asking", "splitting", "new ids", "one id"]
 )
-async def test_tools_that_ask_in_a_varying_order(stage: Stage, form: str) -> None:
+@pytest.mark.parametrize("strict", [False, True])
+async def test_tools_that_ask_in_a_varying_order(stage: Stage, form: str, strict: bool) -> None:
     """The control has a constant order and no retry, because LangGraph alone needs both."""
     control, console, questions = Console(), Console(), []
     direct = build(control, "subclass" if form == "retry" else form)
@@ -122,7 +123,7 @@ async def test_tools_that_ask_in_a_varying_order(stage: Stage, form: str) -> Non
         request = Command(resume=REPLIES[questions[-1]])
         control.delay("drop_table")
 
-    address = await stage.serve(build(console, form))
+    address = await stage.serve(build(console, form), strict=strict)
     answer = await (await stage.world.user()).call(address, "Go.")
     served = await reply_to_all(answer, console)
     assert console.got == control.got == {(question, REPLIES[question]) for question in questions}

@@ -3,7 +3,9 @@
 import contextlib
 import dataclasses
 import functools
+import inspect
 from collections.abc import Callable
+from types import FunctionType
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from langchain_core.messages import BaseMessage
@@ -146,6 +148,24 @@ def _wrap_async(run: Any, hook: ToolHook) -> Any:
 
 
 _WRAPPERS = {"_run_one": _wrap_blocking, "_arun_one": _wrap_async}
+
+
+@functools.cache
+def hook_interrupt(hook: Callable[[Any], contextlib.AbstractContextManager[None]]) -> None:
+    """Surrounds each use of `interrupt` with a hook, which gets the value.
+
+    Programs and LangChain have already imported that function by name, so it is wrapped in place.
+    """
+
+    def hooked(value: Any, *args: Any, _hook: Any, _original: Any, **kwargs: Any) -> Any:
+        with _hook(value):  # This code gets LangGraph's globals, and can have no closure.
+            return _original(value, *args, **kwargs)
+
+    interrupt = inspect.unwrap(types.interrupt)
+    original = FunctionType(interrupt.__code__, interrupt.__globals__, None, interrupt.__defaults__)
+    defaults = original.__kwdefaults__ = interrupt.__kwdefaults__ or {}
+    interrupt.__kwdefaults__ = defaults | {"_hook": hook, "_original": original}
+    interrupt.__code__ = hooked.__code__
 
 
 def messages_key(tools: ToolNode) -> str:

@@ -19,7 +19,7 @@ from .._adapter.serving import resolve
 from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
-from ._compat import streaming_handler
+from ._compat import hook_interrupt, streaming_handler
 from ._fit import note_nodes, require_nodes, require_tools
 from ._forgotten import forgotten
 from ._input import explain_message_type, intake_of, read_input
@@ -28,6 +28,7 @@ from ._messages import chat_of
 from ._nodes import NodeCall, Nodes
 from ._nodesaver import NodeSaver
 from ._options import Graph, GraphSource, Options, open_graph
+from ._replies import reply_to_value
 from ._reporter import Reporter
 from ._result import mark_earlier, write_result
 from ._review import Denials
@@ -101,6 +102,8 @@ async def _run(
     config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
     async def run_graph(value: Any) -> None:
+        if records.get(BINDS):
+            hook_interrupt(reply_to_value)
         stream: Any = graph.astream(
             value,
             merge_configs(config, {"callbacks": [streaming_handler()]}) if streams else config,
@@ -143,7 +146,7 @@ async def _run(
     interrupts = Interrupts(questions, denials, old_call=earlier is None)
     if resumed:
         require_nodes(saver, state)
-    must_show_again, passed = resumed and records.get(BINDS), None
+    passed = None
     while state.tasks:
         note_nodes(records, state)
         if options.get("strict"):
@@ -152,9 +155,6 @@ async def _run(
             await _pass_breakpoint(graph, state, questions)
             passed = state.config
         replies = await interrupts.collect_replies(state, saver)
-        if must_show_again:  # The replies were read first, so that a denial stops its tool.
-            saver.forget_replies()
-            must_show_again, replies = False, {}
         await saver.flush()
         state = await advance(Command(resume=replies) if replies else None)
     output = _output(graph, state)

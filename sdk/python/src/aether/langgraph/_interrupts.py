@@ -16,7 +16,6 @@ from .._calls.question import MAX_ITEMS
 from ._compat import AnyInterrupt, response_schema
 from ._messages import last_tool_ids
 from ._review import CHOICES, Denials, allowed_by, read_decision
-from ._shown import BINDS
 from ._thread import ThreadSaver
 
 _BEFORE_TOOLS = (".after_model", "post_model_hook")
@@ -30,25 +29,15 @@ class Interrupts:
         self._questions = questions
         self._denials = denials
         self._old_call = old_call
-        self._replies: dict[str, Any] = {}
-        """Those of a strict call, by occasion. The journal gives each to a run only once."""
 
     async def collect_replies(self, state: StateSnapshot, saver: ThreadSaver) -> dict[str, Any]:
         """Asks about each pending interrupt, and returns the values that resume them, by id."""
         answered = saver.answered_interrupts()
-        raised = {
-            item.id: (item, values, node)
+        pending = {
+            item.id: (dataclasses.replace(item, id=saver.unique_id(item.id)), values, node)
             for item, values, node in _pending(state)
             if item.id not in answered
         }
-        binds = saver.memory.records.get(BINDS)
-        pending, replies = {}, {}
-        for key, (item, values, node) in raised.items():
-            occasion = await saver.shown.occasion_of(item) if binds else saver.unique_id(key)
-            if occasion in self._replies:
-                replies[key] = self._replies[occasion]
-            elif occasion:
-                pending[key] = dataclasses.replace(item, id=occasion), values, node
         for interrupt, values, node in pending.values():
             tool_ids = [tool_call["id"] for tool_call in _tool_calls(interrupt, values)]
             self._questions.open_tools.withhold(interrupt.id, tool_ids)
@@ -57,10 +46,9 @@ class Interrupts:
                 self._questions.open_tools.withhold(interrupt.id, others)
                 for tool_id in others:
                     self._questions.clear_tool(interrupt.id, tool_id)
-        for key, (item, values, _) in pending.items():
-            replies[key] = await self._reply(item, values)
-            if binds:
-                self._replies[item.id] = replies[key]
+        replies = {
+            key: await self._reply(item, values) for key, (item, values, _) in pending.items()
+        }
         self._questions.end_round()
         return replies
 

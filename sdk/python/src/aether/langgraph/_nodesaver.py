@@ -83,7 +83,6 @@ class NodeSaver(ThreadSaver):
     ) -> None:
         if self._nodes.call.cancelled:
             return
-        self.shown.note_writes(task_id, writes)
         outcome = self._loop.create_future()
         self._ending[outcome] = namespace_of(config)
         try:
@@ -92,6 +91,7 @@ class NodeSaver(ThreadSaver):
                 if self._ended:
                     await self._store()
                 self._put_writes(config, writes, task_id, task_path)
+                self.shown.note_writes(task_id, writes)
                 self._ended = family
                 if family and len(family) == len(self._nodes.open):
                     self._nodes.track(asyncio.create_task(self._store_soon(family)))

@@ -8,7 +8,7 @@ import asyncio
 import contextlib
 import dataclasses
 import threading
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from langchain_core.runnables.config import var_child_runnable_config
@@ -19,12 +19,16 @@ from langgraph.errors import GraphInterrupt
 from .._adapter.records import digest
 from ._compat import CONFIG_KEY_CHECKPOINTER, CONFIG_KEY_SEND, Scratchpad
 from ._nodes import task_id_of
+from ._shown import BINDS
 from ._thread import ThreadSaver
 
 _NODE = "(node)"
 """The asker of a question that the node asks outside its tools."""
 _UNKNOWN = "(unknown)"
 """The asker of a question that an older worker has asked."""
+
+_ANY_VALUE = object()
+"""Takes an asker's next reply, whatever its question has shown."""
 
 _lock = threading.Lock()
 """Guards all `_Replies`, because tools may run in threads."""
@@ -41,21 +45,44 @@ def own_replies(
         yield
 
 
+@contextlib.contextmanager
+def reply_to_value(value: object) -> Iterator[None]:
+    """Surrounds `interrupt`. In a strict call, it gets a reply to the same value or none."""
+    config = get_config()
+    saver = config.get("configurable", {}).get(CONFIG_KEY_CHECKPOINTER)
+    counter = None
+    if isinstance(saver, ThreadSaver) and saver.memory.records.get(BINDS):
+        with _lock:
+            counter = _counter_of(saver._loop, config)
+    if counter is None:
+        yield
+        return
+    replies = counter.replies if isinstance(counter, _Asker) else counter
+    with replies.counted_by(lambda: counter(value)):
+        yield
+
+
 def _enter(
     loop: asyncio.AbstractEventLoop, use: Any, batch: Sequence[str], config: Any
 ) -> "_Asker | None":
+    counter = _counter_of(loop, config)
+    if isinstance(counter, _Asker):
+        # The method of a subclass calls that of its base, or a tool runs another ToolNode.
+        return None if counter.tool_id == use["id"] else counter.replies.claim(use, batch)
+    return counter.claim(use, batch) if counter else None
+
+
+def _counter_of(loop: asyncio.AbstractEventLoop, config: Any) -> "_Asker | _Replies | None":
+    """Replaces LangGraph's counter at its first use. Returns None outside a served graph."""
     scratchpad = Scratchpad.of(config)
     saver = config.get("configurable", {}).get(CONFIG_KEY_CHECKPOINTER)
     if scratchpad is None or not isinstance(saver, ThreadSaver):
         return None
     counter = scratchpad.counter
-    if isinstance(counter, _Asker):
-        # The method of a subclass calls that of its base, or a tool runs another ToolNode.
-        return None if counter.tool_id == use["id"] else counter.replies.claim(use, batch)
-    if not isinstance(counter, _Replies):
+    if not isinstance(counter, _Asker | _Replies):
         counter = _Replies(loop, saver, config, scratchpad)
         scratchpad.set_counter(counter)
-    return counter.claim(use, batch)
+    return counter
 
 
 @dataclasses.dataclass(slots=True)
@@ -68,9 +95,12 @@ class _Asker:
     unread: list[int]
     has_asked: bool = False
 
-    def __call__(self) -> int:
-        self.has_asked = not self.unread
-        return self.unread.pop(0) if self.unread else self.replies.count
+    def __call__(self, value: object = _ANY_VALUE) -> int:
+        index = self.replies.choose(value, self.unread)
+        self.has_asked = index not in self.unread
+        if not self.has_asked:
+            self.unread.remove(index)
+        return index
 
 
 class _Replies:
@@ -100,14 +130,20 @@ class _Replies:
         """The first interrupt of a tool, with its asker unless it comes from a subgraph."""
         self._stored: str | None = None
 
-    def __call__(self) -> int:
+    def __call__(self, value: object = _ANY_VALUE) -> int:
         with _lock:
-            index = min(self._free_of(_NODE, _UNKNOWN), default=self.count)
+            index = self.choose(value, self._free_of(_NODE, _UNKNOWN))
             self._free.discard(index)
             if index == self.count:
                 self._keep_replies()
                 self._store(_NODE)
             return index
+
+    def choose(self, value: object, unread: Sequence[int]) -> int:
+        """Returns the index of an asker's next reply, or `count` if it must ask."""
+        if value is _ANY_VALUE:
+            return min(unread, default=self.count)
+        return self._shown.reply_to(self._task, value, unread, self.count)
 
     def claim(self, use: Any, batch: Sequence[str]) -> _Asker:
         """Reserves the replies of a tool call while it runs."""
@@ -122,22 +158,32 @@ class _Replies:
         return _Asker(self, use["id"], name, list(own))
 
     @contextlib.contextmanager
-    def only_for(self, asker: _Asker, config: Any) -> Iterator[None]:
-        """It changes the tool's own configuration."""
-        replies, configurable = self._scratchpad.replies, config["configurable"]
+    def counted_by(self, counter: Callable[[], int]) -> Iterator[dict[str, Any]]:
+        """Gives `interrupt` another counter. Yields the changes to the configuration."""
+        replies = self._scratchpad.replies
 
         def send_all_replies(writes: Any) -> None:
             """`interrupt` would store only the replies up to its own."""
             self._send([(RESUME, replies) if write[0] == RESUME else write for write in writes])
 
-        changes = self._scratchpad.with_counter(asker) | {CONFIG_KEY_SEND: send_all_replies}
-        config["configurable"] = configurable | changes
+        changes = self._scratchpad.with_counter(counter) | {CONFIG_KEY_SEND: send_all_replies}
         outer = get_config()
         token = var_child_runnable_config.set(
             {**outer, "configurable": outer["configurable"] | changes}
         )
         try:
-            yield
+            yield changes
+        finally:
+            var_child_runnable_config.reset(token)
+
+    @contextlib.contextmanager
+    def only_for(self, asker: _Asker, config: Any) -> Iterator[None]:
+        """It changes the tool's own configuration."""
+        configurable = config["configurable"]
+        try:
+            with self.counted_by(asker) as changes:
+                config["configurable"] = configurable | changes
+                yield
         except GraphInterrupt as raised:
             raise self._one_question(raised, asker) from None
         except Exception:
@@ -145,7 +191,6 @@ class _Replies:
                 self._retries = dict(self._claims)
             raise
         finally:
-            var_child_runnable_config.reset(token)
             config["configurable"] = configurable
             with _lock:
                 self._free.update(asker.unread)
@@ -186,7 +231,6 @@ class _Replies:
         if asker == self._stored:
             return
         self._stored, askers = asker, [*self._askers, asker]
-        self._shown.askers[self._task] = asker, self._actions.get(asker, "")
         actions = {name: self._actions[name] for name in askers if name in self._actions}
         self._loop.call_soon_threadsafe(self._records.put, f"askers of {self._node}", askers)
         self._loop.call_soon_threadsafe(self._records.put, f"actions of {self._node}", actions)

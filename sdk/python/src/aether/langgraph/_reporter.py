@@ -31,8 +31,8 @@ from ._toolnodes import ToolWatch
 from ._unfinished import FinishedTool
 
 _REPEATS_TOOL = (
-    "a node has run a tool before its interrupt, so that tool runs again after each reply, and "
-    "more often with `strict`; use a ToolNode, or ask in an earlier node"
+    "a node has run a tool before its interrupt, so that tool runs again after each reply; "
+    "use a ToolNode, or ask in an earlier node"
 )
 _ABANDONED = AIMessage("")
 """Stands for the message of a model that neither ended nor failed."""
@@ -90,7 +90,7 @@ class Reporter(BaseCallbackHandler):
         self._runs: dict[UUID | None, _Run] = {}
         self._speaker = speaker
         self._saver = saver
-        self.tools = ToolWatch(graph, self._finish_tool, self._earlier_output)
+        self.tools = ToolWatch(graph, self._finish_tool, saver.progress.take_output)
         self._stored = _by_identity(state)
         self._internal: set[str] = set()
         """The digests of the texts that got no preview. They appear only if the result has them."""
@@ -154,10 +154,6 @@ class Reporter(BaseCallbackHandler):
             and output.tool_call_id in own.node.parallel_tools
         ):
             self._nodes.write(own.node, lambda: self._saver.note_finished_tool(output.tool_call_id))
-
-    def _earlier_output(self, task: str, tool_id: str, replies: int) -> object:
-        self._saver.shown.skippable_tools.add(tool_id)
-        return self._saver.progress.take_output(task, tool_id, replies)
 
     @_in_loop
     def _finish_tool(self, tool: FinishedTool) -> None:

@@ -127,13 +127,6 @@ class Saver(BaseCheckpointSaver[int]):
         tasks = map(self._records.get, self._records.names(WRITES))
         return {key for task in tasks for key, answered in task["answered"].items() if answered}
 
-    def forget_replies(self) -> None:
-        """Makes each unfinished task raise its first interrupt again."""
-        for name in self._records.names(WRITES):
-            task = self._records.get(name)
-            writes = [write for write in task["writes"] if write[1] not in (INTERRUPT, RESUME)]
-            self._records.put(name, task | {"writes": writes, "answered": {}, "replies": 0})
-
     def unique_id(self, interrupt_id: str) -> str:
         """Tells a task's interrupts apart, so that an equal question gets no earlier reply."""
         tasks = map(self._records.get, self._records.names(WRITES))

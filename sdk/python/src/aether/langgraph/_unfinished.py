@@ -112,7 +112,7 @@ class Progress:
     def take_output(self, task: str, tool_id: str, replies: int) -> Any:
         """Returns a tool's output of an earlier run. Only a strict call keeps it after a reply."""
         name = _TOOL + digest(task, tool_id)
-        if self._records.get(BINDS) and name in self._tools:  # Its node runs more often.
+        if self._records.get(BINDS) and name in self._tools:
             return self._values.decode(self._tools[name]["output"])
         tool = self._earlier_tools.pop(name, {})
         return self._values.decode(tool["output"]) if tool.get("replies") == replies else None
