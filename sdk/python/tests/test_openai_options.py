@@ -1,5 +1,6 @@
 """The options, warnings and refusals of the adapter for the OpenAI Agents SDK."""
 
+import contextlib
 import importlib.metadata
 import os
 import signal
@@ -27,6 +28,29 @@ class Basket:
 
 async def chat(stage: Stage, *texts: str, name: str = "chat") -> list[str]:
     return [await (await stage.call(text, name)).text() for text in texts]
+
+
+async def chat_alone(stage: Stage, agent: Agent, *texts: str, name: str = "chat") -> list[str]:
+    """The control: the framework keeps the conversation in a session of its own."""
+    with contextlib.closing(agents.SQLiteSession(name)) as session:
+        options = {"session": session, "run_config": stage.config}
+        return [(await agents.Runner.run(agent, text, **options)).final_output for text in texts]
+
+
+async def test_function_gives_each_conversation_its_own_object(stage: Stage) -> None:
+    def add(context: agents.RunContextWrapper[Cart]) -> None:
+        context.context.client.items.append("tea")
+        stage.effects.append(len(context.context.client.items))
+
+    agent, names = stage.agent(tools=[function_tool(add)]), ("first", "second")
+    stage.model.play([use("add"), "Added."] * 4)
+    for _ in names:
+        await agents.Runner.run(agent, "Add.", context=Cart(client=Basket()))
+    control, stage.effects = stage.effects, []
+    await stage.serve(agent, context=lambda _: Cart(client=Basket()), strict=True)
+    for name in names:
+        await chat(stage, "Add.", name=name)
+    assert stage.effects == control == [1, 1]
 
 
 async def test_object_in_the_context_is_named(
@@ -81,18 +105,29 @@ async def test_conversation_has_one_cache_key(stage: Stage) -> None:
             return True
 
     stage.model.play(lambda _: "Yes.")
-    await stage.serve(Agent("main", model=Official("main", stage.client)))
+    agent = Agent("main", model=Official("main", stage.client))
+    await chat_alone(stage, agent, "One.", "Two.")
+    await chat_alone(stage, agent, "One.", name="other")
+    await stage.serve(agent)
     await chat(stage, "One.", "Two.")
     await chat(stage, "One.", name="other")
-    first, second, other = (request["prompt_cache_key"] for request in stage.model.requests)
-    assert first == second != other
+    keys = [request["prompt_cache_key"] for request in stage.model.requests]
+    control, served = keys[:3], keys[3:]
+    for first, second, other in (control, served):
+        assert first == second != other
 
 
 async def test_limit_keeps_whole_turns(stage: Stage) -> None:
     stage.config.session_settings = agents.SessionSettings(limit=4)
-    stage.model.play([PAY, "Paid.", "Hello.", "Bye."])
-    await stage.serve(stage.agent(tools=[function_tool(stage.pay)]))
+    agent, script = stage.agent(tools=[function_tool(stage.pay)]), [PAY, "Paid.", "Hello.", "Bye."]
+    stage.model.play(script)
+    await chat_alone(stage, agent, "Pay.", "Hi.", "Bye.")
+    *control, last = stage.model.prompts()
+    stage.model.play(script)
+    await stage.serve(agent)
     await chat(stage, "Pay.", "Hi.", "Bye.")
+    # The framework alone keeps the end of the first turn.
+    assert stage.model.prompts() == [*control, last[last.index(("user", "Hi.")) :]]
     assert [len(prompt) for prompt in stage.model.prompts()] == [1, 3, 5, 3]
 
 
@@ -108,12 +143,23 @@ async def test_error_handler_gives_the_answer(stage: Stage) -> None:
 async def test_guardrail_that_gets_a_list_warns(
     stage: Stage, caplog: pytest.LogCaptureFixture
 ) -> None:
-    check = agents.input_guardrail(lambda *_: agents.GuardrailFunctionOutput(None, False))
+    @agents.input_guardrail
+    def check(_context: object, _agent: Agent, request: object) -> Any:
+        stage.effects.append(type(request))
+        return agents.GuardrailFunctionOutput(None, False)
+
+    agent = stage.agent(input_guardrails=[check])
     stage.model.play(lambda _: "Yes.")
-    await stage.serve(stage.agent(input_guardrails=[check]))
+    request = "Hi."
+    for _ in range(3):
+        result = await agents.Runner.run(agent, request)
+        request = [*result.to_input_list(), {"role": "user", "content": "Hi."}]
+    control, stage.effects = stage.effects, []
+    await stage.serve(agent)
     for warnings in (0, 1, 1):
         await chat(stage, "Hi.")
         assert caplog.text.count("gets a list") == warnings
+    assert stage.effects == control == [str, list, list]
 
 
 @pytest.mark.parametrize("cached", [False, True])
@@ -123,12 +169,17 @@ async def test_mcp_server_restarts(stage: Stage, tmp_path: Path, cached: bool) -
     server = MCPServerStdio({"command": "sh", "args": arguments}, cache_tools_list=cached)
     server.client_session_timeout_seconds = 60
     agent = stage.agent(mcp_servers=[server])
-    stage.model.play([use("wire"), "Done."] * 2)
+    script = [use("wire"), "Done."] * 2
     async with connected_servers(agent):
+        stage.model.play(script)
+        await chat_alone(stage, agent, "Wire.", "Again.")
+        control = stage.model.prompts()
+        stage.model.play(script)
         await stage.serve(agent)
         await chat(stage, "Wire.")
         os.kill(int(pid.read_text()), signal.SIGKILL)
         await chat(stage, "Again.")
+    assert stage.model.prompts() == control
     assert "served by wire" in str(stage.model.prompts()[-1][-1])
 
 

@@ -3,7 +3,7 @@
 from typing import Any
 
 import pytest
-from chats import STOP, Served, bank
+from chats import STOP, Served, bank, outcome_alone
 from scripted_model import Response, use
 from stage import Stage
 
@@ -55,7 +55,9 @@ async def result_after_stop(stage: Stage, framework: str, response: Response) ->
 
 @pytest.mark.parametrize("framework", FRAMEWORKS)
 async def test_result(stage: Stage, framework: str) -> None:
-    assert await result_after_stop(stage, framework, use("pay", amount=500)) == "paid 500"
+    pay = use("pay", amount=500)
+    _, control = await outcome_alone(stage, framework, ("Go.", pay, "Paid."))
+    assert await result_after_stop(stage, framework, pay) == dict(control)["tool"] == "paid 500"
 
 
 @pytest.mark.parametrize("framework", FRAMEWORKS)

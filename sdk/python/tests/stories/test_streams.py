@@ -5,7 +5,7 @@ import itertools
 import os
 
 import pytest
-from chats import Served, bank
+from chats import Served, bank, outcome, outcome_alone
 from langchain_core.caches import InMemoryCache
 from pydantic_ai import Agent, ModelResponse, TextPart
 from pydantic_ai.models.function import FunctionModel
@@ -71,14 +71,18 @@ async def test_request_is_repeated_without_its_node(stage: Stage) -> None:
         return {"messages": [model.invoke(state["messages"])]}
 
     script = [dataclasses.replace(OWED, cut=3)] * 2
-    played = await stage.serve_and_play(chain(bill=bill).compile(), script, "Bill.")
-    assert (played.text, stage.paid) == (OWED.text, [5])
+    graph = chain(bill=bill).compile()
+    control = await stage.play_alone(graph, script, "Bill.")
+    model.cache.clear()
+    played = await stage.serve_and_play(graph, script, "Bill.")
+    assert (played.text, stage.paid) == control == (OWED.text, [5])
     assert [bool(request.get("stream")) for request in stage.model.requests] == [True, False]
 
 
 @every
 async def test_refused_request_is_forgotten(stage: Stage, framework: str) -> None:
     stage.api = "messages" if framework == "pydantic_ai" else "responses"
+    control = await outcome_alone(stage, framework, ("One.", "Yes."), ("Two.", "Yes."))
     chat = await Served(stage, bank(stage, framework)).start()
     stage.model.play(lambda r: Response("Yes.", status=400 if "JVBER" in str(r) else 200))
     pdf = aether.File(b"%PDF-1.7", name="a.pdf", media_type="application/pdf")
@@ -89,16 +93,21 @@ async def test_refused_request_is_forgotten(stage: Stage, framework: str) -> Non
         with pytest.raises(aether.CallFailed, match="400"):
             await answer.text()
         await chat.say(text)
+    assert outcome(stage) == control
     assert last_prompt(stage)[::2] == ["One.", "Two."]
     assert len(stage.model.requests) == 4
 
 
 @every
 async def test_refusal_after_a_payment_keeps_the_turn(stage: Stage, framework: str) -> None:
+    control = await outcome_alone(
+        stage, framework, ("Pay.", PAY, Response(status=400)), ("Paid?", "Yes.")
+    )
     chat = await Served(stage, bank(stage, framework)).start()
     with pytest.raises(aether.CallFailed, match="400"):
         await chat.say("Pay.", PAY, Response(status=400))
     await chat.say("Paid?", "Yes.")
+    assert outcome(stage) == control
     assert last_prompt(stage) == ["Pay.", "paid 500", "Paid?"]
 
 

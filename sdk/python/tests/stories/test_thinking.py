@@ -7,7 +7,7 @@ import threading
 
 import pytest
 from agents.models.chatcmpl_converter import Converter
-from chats import KILL, Served, bank, compare
+from chats import KILL, Served, approval, bank, compare, outcome, outcome_alone
 from langchain_core.messages import AIMessage
 from scripted_model import Response
 from stage import Stage
@@ -54,6 +54,15 @@ async def test_plain_chat_keeps_its_thinking_and_its_cache(
 
 @every
 async def test_chat_beside_an_approval(stage: Stage, framework: str) -> None:
+    control = await outcome_alone(
+        stage,
+        framework,
+        ("Start.", "Ready."),
+        ("Hi.", "Wait."),
+        ("Wire.", WIRE),
+        (approval(framework), PAY, "Wired."),
+        ("Thanks.", "Sure."),
+    )
     chat, manager = await managed(stage, bank(stage, framework))
     await chat.say("Start.", "Ready.")
     await chat.say("Wire.", WIRE)
@@ -61,12 +70,22 @@ async def test_chat_beside_an_approval(stage: Stage, framework: str) -> None:
     await chat.say("Hi.", "Wait.")
     await chat.approve_as(manager, waiting, PAY, KILL, "Wired.")
     await chat.say("Thanks.", "Sure.")
+    assert outcome(stage) == control
     assert last_prompt(stage)[2:6] == ["Hi.", "Wait.", "Wire.", "paid 900"]
     assert (stage.paid, blocks(stage), cache_misses(stage)) == ([900, 500], [0, 1, 2, 1, 2, 3], 1)
 
 
 @every
 async def test_chat_after_a_cancelled_approval(stage: Stage, framework: str) -> None:
+    control = await outcome_alone(
+        stage,
+        framework,
+        ("Wire.", WIRE),
+        ("Hi.", "Wait."),
+        ("Well?", "Wait."),
+        ("And now?", "Cancelled."),
+        ("Thanks.", "Sure."),
+    )
     chat, _ = await managed(stage, bank(stage, framework))
     await chat.say("Wire.", WIRE)
     waiting = chat.answer
@@ -75,6 +94,7 @@ async def test_chat_after_a_cancelled_approval(stage: Stage, framework: str) -> 
     await waiting.cancel()
     await chat.say("And now?", "Cancelled.")
     await chat.say("Thanks.", "Sure.")
+    assert outcome(stage) == control
     assert last_prompt(stage)[1] == NOT_RUN
     assert (blocks(stage), cache_misses(stage)) == ([0, 1, 2, 1, 2], 1)
 
@@ -94,12 +114,23 @@ async def test_overlapping_turns(stage: Stage, framework: str) -> None:
     await chat.say("Three.")
     assert blocks(stage)[-1] < 2
     assert last_prompt(stage).count("Yes.") == 2
+    served, order = outcome(stage), sorted(["One.", "Two."], key=last_prompt(stage).index)
+    turns = [(text, "Yes.") for text in (*order, "Three.")]
+    assert served == await outcome_alone(stage, framework, *turns)
 
 
 @every
 async def test_turns_without_a_digest_lose_their_thinking_once(
     stage: Stage, framework: str
 ) -> None:
+    control = await outcome_alone(
+        stage,
+        framework,
+        ("Hi.", "Hello."),
+        ("Wire.", WIRE),
+        (approval(framework), "Wired."),
+        ("Thanks.", "Sure."),
+    )
     chat, manager = await managed(stage, bank(stage, framework))
     with pytest.MonkeyPatch.context() as released:
         released.setattr(thinking.Prefix, "store", lambda _, put, change: put(change))
@@ -107,6 +138,7 @@ async def test_turns_without_a_digest_lose_their_thinking_once(
         await chat.say("Wire.", WIRE)
     await chat.approve_as(manager, chat.answer, "Wired.")
     await chat.say("Thanks.", "Sure.")
+    assert outcome(stage) == control
     assert blocks(stage)[2:] == [0, 1]
 
 
