@@ -2,8 +2,10 @@ package conformance
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
-	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
 // send sends its key as the text.
@@ -45,17 +47,17 @@ func sendsSurviveCrashes(w *world) {
 
 	// The gateway has the message, but its sender dies without the receipt.
 	replace(w.driver, w.replica())
-	call = caller.start(w.pool(), hold("sending"), send(to, "paid"), hold("sent"), send(to, "last"))
+	call = caller.start(w.pool(), hold("sending"), send(to, "paid"), send(to, "last"))
 	sending := worker.held("sending")
-	// The responses are only late, because a worker may have to confirm its turn before the step.
+	// The responses stop only at the message's subject, because a worker may have to confirm its turn before the step.
 	for _, proxy := range worker.proxies {
-		proxy.DelayDown(500 * time.Millisecond)
+		proxy.HoldDownFrom("keyed")
 	}
 	worker.finish(sending)
 	receiver.wantMessages("paid")
+	equal(w.T, "the receipt is withheld", slices.ContainsFunc(worker.proxies[:], (*faultproxy.Proxy).HoldsDown), true)
 	replace(w.driver, w.replica())
 	worker.finish(worker.held("sending"))
-	worker.finish(worker.held("sent"))
 	caller.want("read", call, Frame{})
 	receiver.wantMessages("last")
 }

@@ -1,6 +1,7 @@
 package faultproxy
 
 import (
+	"bytes"
 	"context"
 	"io"
 	"net"
@@ -16,6 +17,7 @@ type link struct {
 	cancel context.CancelFunc
 	idle   *time.Timer // resets the link after idles without traffic; may be nil
 	idles  time.Duration
+	tail   []byte // the client's last bytes, in which a marker may have begun
 
 	mu     sync.Mutex
 	server *net.TCPConn // nil until dialled
@@ -118,6 +120,9 @@ func (l *link) read(direction int, from io.Reader, line chan<- parcel) {
 	for l.passable(direction) { // a black hole lets only the pending read finish
 		n, err := from.Read(buf)
 		l.proxy.mu.Lock()
+		if direction == up && l.proxy.marker != nil {
+			l.findMarker(buf[:n])
+		}
 		due := time.Now().Add(l.proxy.delay[direction])
 		l.proxy.mu.Unlock()
 		if n > 0 {
@@ -137,6 +142,16 @@ func (l *link) read(direction int, from io.Reader, line chan<- parcel) {
 			return
 		}
 	}
+}
+
+// findMarker implements [Proxy.HoldDownFrom]. The caller holds the proxy's mutex.
+func (l *link) findMarker(sent []byte) {
+	p := l.proxy
+	l.tail = append(l.tail, sent...)
+	if bytes.Contains(l.tail, p.marker) {
+		p.hole[down], p.marker = true, nil
+	}
+	l.tail = l.tail[max(len(l.tail)-len(p.marker), 0):]
 }
 
 // write forwards each parcel when it is due. It returns false on failure.

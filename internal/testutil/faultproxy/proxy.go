@@ -24,6 +24,7 @@ type Proxy struct {
 	idle     time.Duration    // 0: no idle timeout
 	links    map[*link]struct{}
 	accepted int
+	marker   []byte // see HoldDownFrom; nil if none is awaited
 
 	running sync.WaitGroup // accept loop and links
 }
@@ -95,6 +96,21 @@ func (p *Proxy) HoldDown(on bool) {
 	defer p.mu.Unlock()
 	p.hole[down] = on
 	p.changed.Broadcast()
+}
+
+// HoldDownFrom switches HoldDown on when a client sends marker, before the target gets it. So earlier requests get
+// their responses, and the one with the marker does not.
+func (p *Proxy) HoldDownFrom(marker string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.marker = []byte(marker)
+}
+
+// HoldsDown reports whether the responses wait.
+func (p *Proxy) HoldsDown() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.hole[down]
 }
 
 // DelayUp adds latency d from the clients to the target; 0 removes it. Order and throughput are not
