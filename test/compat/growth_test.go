@@ -149,11 +149,11 @@ func TestPilotGrowsIntoACluster(t *testing.T) {
 
 // The fixture has rows of every kind, and messages whose positions must stay valid.
 func TestReleasedDevDirectoryMovesWhole(t *testing.T) {
-	slow(t)
-	if *update {
-		t.Skip("another test is recording the fixture")
+	testtier.SkipShort(t)
+	if !*update { // otherwise it ends before a parallel test records the same fixture again
+		t.Parallel()
 	}
-	var moved fixtureMode
+	moved := devFixture
 	moved.open = func(t *testing.T, r *release, fixture string, by shift) *gateway {
 		data := restoreDirectory(t, r, filepath.Join(fixture, "data.zip"), by)
 		key := filepath.Join(data, "aether-dev.hs256")
