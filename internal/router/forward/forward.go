@@ -77,6 +77,8 @@ type Forwarder struct {
 	identity string
 	// consume runs a reader until the context ends or the lease is lost.
 	consume func(context.Context, *reader)
+	// skipped, unless it is nil, gets each new message that a route does not take.
+	skipped func(topic, subject []byte)
 
 	principals []acl.Principal // by route
 	stats      Stats

@@ -120,7 +120,13 @@ func (r *reader) enqueue(ctx context.Context, e streams.Entry) {
 		position := int64(streams.At(e.Offset, it.Index()))
 		var kept envelope.View
 		for _, route := range r.routes {
-			if position <= r.after[route] || !r.f.o.Routes[route].Takes(v.Topic, v.Subject) {
+			if position <= r.after[route] {
+				continue
+			}
+			if !r.f.o.Routes[route].Takes(v.Topic, v.Subject) {
+				if r.f.skipped != nil {
+					r.f.skipped(v.Topic, v.Subject)
+				}
 				continue
 			}
 			if kept.Raw() == nil {

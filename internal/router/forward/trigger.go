@@ -53,7 +53,7 @@ func StartTrigger(o Options, declared topology.Trigger, calls Calls) *Trigger {
 	t := &Trigger{Trigger: declared, Forwarder: newForwarder(o, store.TriggerPrefix+declared.Name), calls: calls, registered: make(chan struct{})}
 	t.o.Logger = t.o.Logger.With("trigger", t.Name)
 	t.rejections = rejectionLog{log: t.o.Logger, message: "a trigger cannot make a call"}
-	t.consume = t.makeCalls
+	t.consume, t.skipped = t.makeCalls, t.nearMissWarning()
 	t.start(func(ctx context.Context) {
 		for n := 0; ctx.Err() == nil; n++ {
 			err := t.register(ctx)

@@ -1,0 +1,28 @@
+package forward
+
+import (
+	"regexp"
+	"strings"
+	"sync/atomic"
+)
+
+// nearMissWarning returns a function for the events that the trigger skips, or nil if it needs none. The function
+// warns of an event that the filter would match if a "*" could span dots, as "order.*.paid" would "order.2026.17.paid".
+// The filter may be right, so it warns only once.
+func (t *Trigger) nearMissWarning() func(topic, subject []byte) {
+	if t.Filter == nil || !strings.Contains(t.Filter.String(), "*") {
+		return nil
+	}
+	wildcards := strings.NewReplacer(`\*`, `.+`, `\.#`, `(\..+)?`)
+	loose, err := regexp.Compile("^" + wildcards.Replace(regexp.QuoteMeta(t.Filter.String())) + "$")
+	if err != nil { // the filter is not UTF-8
+		return nil
+	}
+	var warned atomic.Bool
+	return func(topic, subject []byte) {
+		if !warned.Load() && t.From.TakesBytes(topic) && loose.Match(subject) && !warned.Swap(true) {
+			t.o.Logger.Warn(`a trigger skips an event whose subject has a dot where its filter has "*"; keep ids with dots in the payload`,
+				"filter", t.Filter.String())
+		}
+	}
+}

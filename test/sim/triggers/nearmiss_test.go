@@ -1,0 +1,42 @@
+package triggers_test
+
+import (
+	"bytes"
+	"log/slog"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/test/sim/world"
+)
+
+// dotWarnings counts the log's lines about a dot in a subject.
+type dotWarnings struct{ atomic.Int64 }
+
+func (w *dotWarnings) Write(line []byte) (int, error) {
+	if bytes.Contains(line, []byte("has a dot")) {
+		w.Add(1)
+	}
+	return len(line), nil
+}
+
+func TestADotInAnIDWarnsOnce(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var warnings dotWarnings
+		o := world.Options{Settings: settings{"triggers": trigger("filter: order.*.paid")}, Logger: slog.New(slog.NewTextHandler(&warnings, nil))}
+		s := &shop{t: t, ctx: t.Context(), World: world.New(t, o)}
+		s.sender = s.connect(client.Agent("w", "shop", "1"))
+		for _, step := range []struct {
+			subject  string
+			warnings int64
+		}{{"order.7.paid", 0}, {"order.2026.17.packed", 0}, {"order.2026.17.paid", 1}, {"order.2026.18.paid", 1}} {
+			s.send(step.subject, "x")
+			s.expect()
+			if got := warnings.Load(); got != step.warnings {
+				t.Errorf("after %s, the log has %d warnings, want %d", step.subject, got, step.warnings)
+			}
+		}
+	})
+}
