@@ -206,6 +206,12 @@ func RejectionOf(err error) *Rejection {
 	if status, ok := statuses[x.Err.Code]; ok {
 		x.Status = status
 	}
+	// A daily budget's error is not retryable, so that no SDK waits for hours. HTTP clients still expect the delay.
+	if resetsAt, invalid := time.Parse(time.RFC3339, x.Err.Details["resets_at"]); invalid == nil {
+		delayed := *x.Err
+		delayed.RetryAfter = max(time.Until(resetsAt), time.Second)
+		x.Err = &delayed
+	}
 	if errors.Is(err, errSlowBody) {
 		x.Status = http.StatusRequestTimeout
 	}

@@ -98,5 +98,8 @@ func failureOf(e *wireerr.Error) failure {
 }
 
 func reject(w http.ResponseWriter, _ *http.Request, x *httpapi.Rejection) {
+	if x.Err.Code == wireerr.BudgetExceeded {
+		w.Header().Set(shouldRetryHeader, "false") // a client would otherwise wait for the next day
+	}
 	httpapi.WriteJSON(w, x.Status, failureOf(x.Err))
 }

@@ -24,7 +24,7 @@ type Error struct {
 	Retryable bool
 	Terminal  bool
 	// RetryAfter is how long to wait before a retry; 0 gives no hint. Only a
-	// retryable error has one.
+	// retryable error has one, and that of a daily budget over HTTP.
 	RetryAfter time.Duration
 	// Details are machine-readable facts, such as `limit`, `size` or `topic`. The map may be nil.
 	// Add to it with [Error.With], which bounds it.
