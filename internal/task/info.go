@@ -80,6 +80,16 @@ func seconds(at time.Time) int64 {
 	return at.Unix()
 }
 
+// infoAfterChange is [Service.Info] for the response to an operation. A call that returns to the queue is blocked
+// until the gateway has checked its conversation, so it is not yet known whether that is busy.
+func (s *Service) infoAfterChange(t *store.Task) *aetherv1.TaskInfo {
+	info := s.Info(t)
+	if t.Blocked() && !s.controls.Paused(t.Queue()) {
+		info.QueueReason = "it starts unless another call of its conversation runs"
+	}
+	return info
+}
+
 // Explain is [Service.Info] with a queue reason from the store and the other gateways.
 func (s *Service) Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo {
 	return s.explain(ctx, s.dispatcher.Explainer(false), t)

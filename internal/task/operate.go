@@ -30,7 +30,7 @@ func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	response.Success = true
 	// An approver may reply without a role, and sees nothing of the call.
 	if !op.GetOmitTask() && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || s.roles(c, t) != 0) {
-		response.Task, response.Message = s.Info(t), "the task is "+machine.StateText(t.State)
+		response.Task, response.Message = s.infoAfterChange(t), "the task is "+machine.StateText(t.State)
 	}
 	return response
 }

@@ -42,7 +42,7 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 	if err != nil {
 		return nil, err
 	}
-	return s.Info(t), nil
+	return s.infoAfterChange(t), nil
 }
 
 // Steps returns up to limit steps of any call, for an operator. They are ordered by name, and begin

@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 func (r requester) reason(id string) string {
@@ -81,5 +82,19 @@ func TestReasonNamesABusyConversation(t *testing.T) {
 		create(t, ann.Session, r)
 		w.start()
 		ann.wantReason(create(t, ann.Session, r), "its conversation is busy")
+	})
+}
+
+func TestRetryDoesNotCallAnIdleConversationBusy(t *testing.T) {
+	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
+		ann, r := d.caller(d.b, "ann"), callTo(to, "")
+		r.ContextId, r.Call.WhenBusy = "chat", aetherv1.WhenBusy_WHEN_BUSY_QUEUE
+		id := create(t, ann.Session, r)
+		for _, event := range []machine.Event{machine.Cancel, machine.Retry} {
+			info, err := d.a.Tasks.Command(t.Context(), id, machine.Command{Event: event})
+			if err != nil || strings.Contains(info.GetQueueReason(), "busy") {
+				t.Errorf("the reason is %q, %v", info.GetQueueReason(), err)
+			}
+		}
 	})
 }
