@@ -21,7 +21,7 @@ func checkUserAgents(ctx context.Context, cfg *config.Config, s store.Store) err
 	if cfg.Auth.UserAgents == nil {
 		return nil
 	}
-	return s.RequireFinal(ctx, store.PermissionsSchema, userAgentsKey)
+	return s.RequireFinal(ctx, store.EventsAndPermissionsSchema, userAgentsKey)
 }
 
 // userAgentsYAML returns the key for the file that init writes, as a comment if it is not set.

@@ -11,20 +11,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// agentScopedSchema is the first migration that release 0.5.0 lacks. That release would store the repeat of an
-// agent-scoped id, and deliver it under another key.
-const agentScopedSchema = 44
-
 // watchAgentScoped polls the schema until it is final. It returns the router's check of agent-scoped ids.
 func (g *Gateway) watchAgentScoped(o Options) func() *wireerr.Error {
-	var final atomic.Bool
+	var final store.FinalSchema
 	var notFinal atomic.Pointer[store.NotFinalError]
 	poll := func(ctx context.Context) error {
-		if final.Load() {
-			return nil
-		}
-		err := o.Store.RequireFinal(ctx, agentScopedSchema, "call.send, like any send with an agent-scoped id,")
-		final.Store(err == nil)
+		err := final.Require(ctx, o.Store.RequireFinal, store.EventsAndPermissionsSchema, "call.send, like any send with an agent-scoped id,")
 		if notYet, ok := errors.AsType[*store.NotFinalError](err); ok {
 			notFinal.Store(notYet)
 			return nil
@@ -33,7 +25,7 @@ func (g *Gateway) watchAgentScoped(o Options) func() *wireerr.Error {
 	}
 	g.Maintenance.Add(maintenance.Job{Name: "check whether call.send is available", Every: time.Second, AtStart: true, Run: poll})
 	return func() *wireerr.Error {
-		if final.Load() {
+		if final.Has(store.EventsAndPermissionsSchema) {
 			return nil
 		}
 		if notYet := notFinal.Load(); notYet != nil {

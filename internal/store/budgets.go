@@ -2,9 +2,6 @@ package store
 
 import "context"
 
-// PermissionsSchema is the first schema version whose gateways enforce auth.user_agents, call rules and budgets.
-const PermissionsSchema = 46
-
 // Budget names the root call whose budgets pay for a call. It is the member "budget" of [Task.Spec], from
 // which a trigger copies it into a [Charge] with each report of tokens.
 type Budget struct {

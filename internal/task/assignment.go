@@ -58,7 +58,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts
-		a.MaxSteps, a.WakesForMessages = uint32(s.maxSteps()), s.final.Load()
+		a.MaxSteps, a.WakesForMessages = uint32(s.maxSteps()), s.final.Has(longCallsSchema)
 	}
 	if t.Replay.Journal {
 		a.KeySeed, a.Version = cmp.Or(spec.KeySeed, t.ID), t.Replay.Version

@@ -13,14 +13,10 @@ const longCallsSchema = 42
 
 // checkFinal reads whether the schema is finalised, until it is. A worker learns the result from its assignment.
 func (s *Service) checkFinal(ctx context.Context, feature string) error {
-	if s.final.Load() || s.o.RequireFinal == nil {
+	if s.o.RequireFinal == nil {
 		return nil
 	}
-	err := s.o.RequireFinal(ctx, longCallsSchema, feature)
-	if err == nil {
-		s.final.Store(true)
-	}
-	return err
+	return s.final.Require(ctx, s.o.RequireFinal, longCallsSchema, feature)
 }
 
 // watchFinal is checkFinal as a periodic job.
@@ -34,7 +30,7 @@ func (s *Service) watchFinal(ctx context.Context) error {
 
 // maxSteps returns the most steps that a call may have now.
 func (s *Service) maxSteps() int {
-	if s.final.Load() {
+	if s.final.Has(longCallsSchema) {
 		return s.o.MaxSteps
 	}
 	return min(s.o.MaxSteps, store.MaxCallSteps)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"log/slog"
 	"math/rand/v2"
-	"sync/atomic"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -158,7 +157,7 @@ type Service struct {
 	stops  []func()
 
 	machine machine.Machine
-	final   atomic.Bool // see checkFinal
+	final   store.FinalSchema
 
 	events      *taskevent.Service
 	creates     batch.Queue[*store.TaskWrite]
@@ -182,8 +181,7 @@ type Service struct {
 	inputs        input.Lists
 	callbacks     input.Tokens
 
-	triggering  *permit.Pool // all triggers together use the store as much as one session
-	eventsFinal atomic.Bool  // see requireEvents
+	triggering *permit.Pool // all triggers together use the store as much as one session
 
 	witnesses   witnesses
 	growing     growingTrees

@@ -89,22 +89,14 @@ func (s *Service) FailedTriggerCalls(ctx context.Context, name string, to addres
 	return count, err
 }
 
-// eventsSchema is the first version of the schema that no gateway of release 0.5.0 can use once it is final. Such a
-// gateway would let other calls pass an exclusive one, and would not show a handler its trigger.
-const eventsSchema = 44
-
 // requireEvents rejects a feature until the schema is finalised. From then on it does not block.
 func (s *Service) requireEvents(ctx context.Context, feature string) *wireerr.Error {
-	if s.eventsFinal.Load() || s.o.RequireFinal == nil {
+	if s.final.Has(store.EventsAndPermissionsSchema) || s.o.RequireFinal == nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	err := s.o.RequireFinal(ctx, eventsSchema, feature)
-	if err == nil {
-		s.eventsFinal.Store(true)
-	}
-	return s.rejection(err)
+	return s.rejection(s.final.Require(ctx, s.o.RequireFinal, store.EventsAndPermissionsSchema, feature))
 }
 
 // checkWhenBusy applies requireEvents to an exclusive call or handler.

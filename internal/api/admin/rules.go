@@ -84,7 +84,7 @@ func (s *Service) isUnknownPool(ctx context.Context, pattern string) bool {
 
 // requirePermissionsSchema rejects a feature while a gateway that would not enforce it can use the database.
 func (s *Service) requirePermissionsSchema(ctx context.Context, feature string) error {
-	err := s.o.Store.RequireFinal(ctx, store.PermissionsSchema, feature)
+	err := s.o.Store.RequireFinal(ctx, store.EventsAndPermissionsSchema, feature)
 	if notFinal, ok := errors.AsType[*store.NotFinalError](err); ok {
 		return status.Error(codes.FailedPrecondition, notFinal.Error())
 	}

@@ -99,7 +99,7 @@ func Revert(ctx context.Context, url string, version int64, log *slog.Logger) er
 		if err := excludeGateways(ctx, conn, ErrGatewaysRunning); err != nil {
 			return err
 		}
-		if version < store.PermissionsSchema && versions.Applied >= store.PermissionsSchema {
+		if version < store.EventsAndPermissionsSchema && versions.Applied >= store.EventsAndPermissionsSchema {
 			err := checkNoPermissions(ctx, conn)
 			if err != nil {
 				return err

@@ -1,0 +1,30 @@
+package store
+
+import (
+	"context"
+	"sync/atomic"
+)
+
+// EventsAndPermissionsSchema is the schema version for which triggers, exclusive calls, agent-scoped ids,
+// auth.user_agents, call rules and budgets wait. Release 0.5.0 respects none of them, and cannot use the database
+// once this version is final.
+const EventsAndPermissionsSchema = 46
+
+// FinalSchema remembers which schema version is known to be final. The zero value knows none. It is safe for
+// concurrent use.
+type FinalSchema struct{ version atomic.Int64 }
+
+// Has reports whether a version is known to be final. It does not block.
+func (f *FinalSchema) Has(version int64) bool { return f.version.Load() >= version }
+
+// Require calls check, which is [Store.RequireFinal], unless the version is known to be final.
+func (f *FinalSchema) Require(ctx context.Context, check func(context.Context, int64, string) error, version int64, feature string) error {
+	if f.Has(version) {
+		return nil
+	}
+	err := check(ctx, version, feature)
+	for known := f.version.Load(); err == nil && known < version; known = f.version.Load() {
+		f.version.CompareAndSwap(known, version)
+	}
+	return err
+}
