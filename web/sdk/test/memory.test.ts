@@ -215,6 +215,9 @@ describe("the memory of an agent of the AI SDK", { concurrency: 6, timeout: 1_20
     await serve("refused", bank);
     await assert.rejects(say("refused", "a whole book"), /too long/);
     await say("refused", "hello");
+    const control = new Bank(["Hello."]);
+    await playDirectly(control, ["hello"], []);
+    assert.deepEqual(bank.prompts.at(-1), control.prompts.at(-1));
     assert.deepEqual(linesOf(bank), ["hello"]);
   });
 

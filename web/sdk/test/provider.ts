@@ -24,6 +24,8 @@ export class Provider {
   readonly cutRequests = new Set<string>();
   /** The number of thinking blocks in each request. */
   readonly thinking: number[] = [];
+  /** The blocks of the last request to the Messages API, without its thinking. */
+  history: Block[] = [];
   readonly model: LanguageModel;
   #requests: number = 0;
 
@@ -38,6 +40,7 @@ export class Provider {
     const message: string | undefined = rejectionOf(blocks);
     if (message) return Response.json({ type: "error", error: { type: "invalid_request_error", message } }, { status: 400 });
     this.thinking.push(blocks.filter(({ type }) => type === "thinking").length);
+    this.history = blocks.filter(({ type }) => type !== "thinking");
     const id: string = JSON.stringify((messages ?? input).at(-1)).includes("Pay.") ? `call_${++this.#requests}` : "";
     const events: object[] = { messages: messageEvents, responses: responseEvents, chat: chatEvents }[this.api](id, signatureOf(blocks));
     if (this.cut < events.length && !this.cutRequests.has(body)) {

@@ -7,9 +7,24 @@ import type { AgentOptions } from "../src/agent/index.js";
 import { serveAgent } from "../src/agent/index.js";
 import type { Answer, Session } from "../src/index.js";
 import { InputRequired, withNote } from "../src/index.js";
-import { Bank, overloaded } from "./bank.js";
+import { Bank, overloaded, playDirectly } from "./bank.js";
 import { Provider } from "./provider.js";
 import { collect, Site } from "./sessions.js";
+
+/** The control of a chat: the AI SDK alone, which approves each payment above the limit. */
+async function chatDirectly(requests: readonly string[], limit: number): Promise<Provider> {
+  const provider = new Provider("messages");
+  const bank = new Bank([], { model: provider.model });
+  bank.limit = limit;
+  await playDirectly(bank, requests, [true]);
+  return provider;
+}
+
+/** The control of an approved payment: its answer and its payments. */
+async function payDirectly(): Promise<unknown[]> {
+  const bank = new Bank([[500], "Done."]);
+  return [...(await playDirectly(bank, ["Pay."], [true])), bank.paid];
+}
 
 describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_000 }, () => {
   let site: Site;
@@ -66,7 +81,10 @@ describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_
     const bank = new Bank([], { model: provider.model });
     bank.limit = 2000;
     await deploy("plain", bank);
-    for (const text of ["Hi.", "Pay.", "Thanks.", "Bye."]) await say("plain", text);
+    const requests: string[] = ["Hi.", "Pay.", "Thanks.", "Bye."];
+    for (const text of requests) await say("plain", text);
+    const control: Provider = await chatDirectly(requests, bank.limit);
+    assert.deepEqual([provider.history, provider.thinking], [control.history, control.thinking]);
     assert.deepEqual(provider.thinking, [0, 1, 2, 3, 4]);
   });
 
@@ -85,8 +103,26 @@ describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_
       }
       for (const text of ["Thanks.", "Bye."]) await say(end, text);
       assert.deepEqual(provider.thinking, thinking);
+      // The turn keeps its place. Of a cancelled one, only the request and its closed tool call remain.
+      const middle: string[] = end === "approve" ? ["Pay.", "Hi."] : ["Hi."];
+      const control: Provider = await chatDirectly(["Start.", ...middle, "Thanks.", "Bye."], 100);
+      if (end === "cancel") assert.match(JSON.stringify(provider.history.splice(2, 3)), /Pay\..*tool_use.*was not run/);
+      assert.deepEqual(provider.history, control.history);
     });
   }
+
+  test("a chat goes on after two overlapping turns", async () => {
+    const provider = new Provider("messages");
+    const arrived: (() => void)[] = [];
+    const prepareStep = (): Promise<void> =>
+      new Promise((resolve) => {
+        if (arrived.push(resolve) >= 2) for (const release of arrived) release();
+      });
+    await deploy("overlap", new Bank([], { model: provider.model, prepareStep }), { whenBusy: "parallel" });
+    await Promise.all([say("overlap", "Hi."), say("overlap", "Hi.")]);
+    await say("overlap", "Bye.");
+    assert.deepEqual(provider.history, (await chatDirectly(["Hi.", "Hi.", "Bye."], 100)).history);
+  });
 
   test("a changed tool holds its call until a rollback", async () => {
     const bank = new Bank([[500], "Done."]);
@@ -101,7 +137,7 @@ describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_
     await deploy("changed", new Bank([], { tools: {} }));
     await reported(answer, /no longer has the tool pay/);
     await deploy("changed", bank);
-    assert.deepEqual([await answer.text(), bank.paid], ["Wait.\n\nDone.", [500]]);
+    assert.deepEqual([await answer.text(), bank.paid], await payDirectly());
   });
 
   test("an error after a reply holds the call until a retry", async () => {
@@ -112,7 +148,7 @@ describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_
     await answer.reply("approve");
     await reported(answer, /the agent throws.*overloaded/);
     await site.gateway.command("calls", "retry", answer.id);
-    assert.deepEqual([await answer.text(), bank.paid], ["Wait.\n\nDone.", [500]]);
+    assert.deepEqual([await answer.text(), bank.paid], await payDirectly());
   });
 
   test("an approval has the team's text and timeout, and its note names the approver", async () => {
