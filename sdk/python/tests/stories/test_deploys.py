@@ -108,6 +108,19 @@ async def test_changed_tool_holds_its_call(stage: Stage, framework: str) -> None
 
 
 @every
+async def test_denial_of_a_renamed_tool_outlives_its_hold(stage: Stage, framework: str) -> None:
+    """The new code would report an unknown tool, and the model might then call the renamed one."""
+    deny = Decide("deny", {"type": "reject"} if framework == "langgraph" else False)
+    control = await alone(stage, original(stage, framework), deny)
+    answer = await begin(stage, original(stage, framework))
+    await stage.serve(original(stage, framework, "send"), strict=True)
+    await answer.reply("deny")
+    await held(stage, answer, "no longer exists")
+    await stage.serve(original(stage, framework), strict=True)
+    assert (await answer.text(), stage.paid) == control == ("Done.", [])
+
+
+@every
 async def test_models_own_mistake_holds_nothing(stage: Stage, framework: str) -> None:
     def wire(amount: int = 0) -> str:
         return stage.pay(amount)

@@ -9,7 +9,7 @@ const denied: Output = { type: "text", value: "The tool was not run: it was deni
 
 /** A call can end without its worker, so it stores the keys. Until it ends, they read as these. */
 const pendingTexts: ReadonlyMap<unknown, string> = new Map([
-  [notRun.value, "The request is pending: the tool will run once it is approved. Do not request it again."],
+  [notRun.value, "The request is pending: the tool waits for its approval or, if it has that, for its call to continue. Do not request it again."],
   [outcomeUnknown.value, "The request is pending: the tool has not finished yet. Do not request it again."],
 ]);
 

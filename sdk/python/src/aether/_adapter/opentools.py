@@ -9,7 +9,11 @@ UNKNOWN = "The tool was interrupted, with its outcome unknown. It may have taken
 FINISHED = "The tool has finished, but the turn ended before its result was stored."
 DENIED = "The tool was not run: it was denied."
 
-PENDING = "The request is pending: the tool will run once it is approved. Do not request it again."
+PENDING = (
+    "The request is pending: the tool waits for its approval or, if it has that, for its call to "
+    "continue. Do not request it again."
+)
+"""A held or queued call has not read its reply yet, so the tool may already be approved."""
 UNFINISHED = "The request is pending: the tool has not finished yet. Do not request it again."
 WHILE_OPEN = {NOT_RUN: PENDING, UNKNOWN: UNFINISHED}
 """A call can end without its worker, so it stores the keys. Until it ends, they read as these."""
