@@ -150,6 +150,12 @@ groups:
         annotations:
           summary: The code of {{ $labels.agent }} does not fit some of its open calls.
           description: "`gateway calls list --held` shows the cause. The calls go on after a rollback or a fix; after a failed step they also need `gateway calls retry`."
+      - alert: AetherCleanupFailed
+        expr: sum by (job, namespace) (increase(aether_cleanups_failed_total[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: A clean-up has failed, so the work of its call is not undone.
+          description: "`gateway audit list --kind cleanup` names it. Fix its agent and run `gateway calls retry ID`; the clean-up of a deleted conversation is erased after an hour."
       - alert: AetherWorkerUnresponsive
         expr: sum by (job, namespace) (aether_calls_unresponsive) > 0
         for: 2m

@@ -204,6 +204,8 @@ tests:
       - {series: 'aether_agent_queued_oldest_age_seconds{job="a", agent="tb::w::busy"}', values: 90x20}
       - {series: 'aether_agent_queued_oldest_age_seconds{job="a", agent="tb::w::paused"}', values: 90x20}
       - {series: 'aether_agent_paused{job="a", agent="tb::w::paused"}', values: 1x20}
+      - {series: 'aether_cleanups_failed_total{job="a"}', values: 0 0 1x18}
+      - {series: 'aether_cleanups_failed_total{job="healthy"}', values: 0x20}
       - {series: 'aether_agent_calls_held{job="a", agent="tb::w::changed"}', values: 3x20}
       - {series: 'aether_agent_calls_held{job="healthy", agent="tb::w::busy"}', values: 0x20}
       - {series: 'aether_calls_unresponsive{job="a"}', values: 1x20}
@@ -242,6 +244,14 @@ tests:
             exp_annotations:
               summary: The code of tb::w::changed does not fit some of its open calls.
               description: "`gateway calls list --held` shows the cause. The calls go on after a rollback or a fix; after a failed step they also need `gateway calls retry`."
+      - {alertname: AetherCleanupFailed, eval_time: 1m}
+      - alertname: AetherCleanupFailed
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: A clean-up has failed, so the work of its call is not undone.
+              description: "`gateway audit list --kind cleanup` names it. Fix its agent and run `gateway calls retry ID`; the clean-up of a deleted conversation is erased after an hour."
       - {alertname: AetherWorkerUnresponsive, eval_time: 1m}
       - alertname: AetherWorkerUnresponsive
         eval_time: 10m

@@ -62,6 +62,7 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 		fmt.Fprintf(o.p.stdout, "\nwarning: the agents' code cannot continue %s\n", countOfCalls(held))
 		fmt.Fprintf(o.p.stdout, "    fix: roll the agent back, or deploy a fix; `%[1]s calls list --held` shows the cause, and which calls then need `%[1]s calls retry`\n", o.p.name())
 	}
+	warnOfCleanups(ctx, o)
 	for _, n := range t.GetNearLimits() {
 		text, fix := describeLimit(census.NearLimit{Workspace: n.GetWorkspace(), Key: n.GetKey(), Used: n.GetUsed(), Limit: n.GetLimit()})
 		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", lines(text), lines(fix))

@@ -19,6 +19,9 @@ func TestStatusAndCutLists(t *testing.T) {
 			t.Errorf("the status lacks %q: %s", want, status)
 		}
 	}
+	if strings.Contains(status, "clean-ups") {
+		t.Errorf("no clean-up has failed, but the status is: %s", status)
+	}
 	for list, notice := range map[string]string{
 		"backlog list": "cut after 1 of 2;", "topics list": "cut after 1;", "workspace list": "cut after 1;", "backlog peek ag::demo::echo::large": "cut after 1;",
 	} {

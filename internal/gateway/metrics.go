@@ -70,6 +70,7 @@ func (g *Gateway) countServices(c *metrics.Counts) {
 		c.Tasks = loaded(&x.Created, &x.Assigned, &x.Completed, &x.Failed, &x.Cancelled, &x.Rejected, &x.Retried)
 		c.EndedCalls = loaded(&x.Calls.Completed, &x.Calls.Failed, &x.Calls.Cancelled)
 		c.FirstToken.Count, c.FirstToken.Sum, c.FirstToken.Buckets = x.FirstToken.Histogram()
+		c.FailedCleanups = x.FailedCleanups.Load()
 		c.AgentCalls = x.Agents.Read()
 		c.OpenTaskLimit = t.MaxOpen()
 		for _, pool := range t.Controls().PausedPools() {

@@ -176,6 +176,9 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 
 // recordEnd records a task's end in the audit log.
 func (s *Service) recordEnd(before, after *store.Task) {
+	if machine.IsCleanup(after) {
+		s.reportCleanup(after)
+	}
 	if after.IsCall() && after.State == store.TaskCompleted {
 		return // see recordStart
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -91,6 +92,24 @@ func (s *Service) checkNoCleanup(ctx context.Context, call *store.Task) error {
 		}
 		return nil
 	})
+}
+
+// reportCleanup notifies the operators of a failed clean-up, because no caller waits for its result. The report has
+// no content of the call, so it outlives an erasure.
+func (s *Service) reportCleanup(ended *store.Task) {
+	e := audit.Event{
+		Kind: audit.Cleanup, Actor: machine.QueueAddress(ended), Action: "clean up", Target: ended.ID,
+		Outcome: audit.OK, Detail: "after the call " + ended.ParentID,
+	}
+	switch {
+	case ended.State == store.TaskFailed || ended.State == store.TaskRejected:
+		e.Outcome = audit.Failed
+		s.o.Audit.Record(e)
+		s.stats.FailedCleanups.Add(1)
+		s.o.Logger.Warn("a clean-up failed", "task", ended.ID, "agent", e.Actor, "parent", ended.ParentID, "parent_deleted", ended.Spared != "")
+	case ended.State == store.TaskCompleted && ended.Attempt > 1:
+		s.o.Audit.Record(e)
+	}
 }
 
 // cleanupPolicy says what the erasure of a call does with its open clean-ups.

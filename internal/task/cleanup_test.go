@@ -1,11 +1,13 @@
 package task_test
 
 import (
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
@@ -144,5 +146,43 @@ func TestCleanupOfADeletedConversationGetsAnHour(t *testing.T) {
 		s.wantState(waiting, store.TaskQueued)
 		time.Sleep(65 * time.Second)
 		wantCalls(0)
+	})
+}
+
+func TestReportOfAFailedCleanupOutlivesItsErasure(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		c := tasktest.NewCluster(t)
+		log := audit.New(audit.Options{Store: c.Store, Gateway: "a", Origin: "a"})
+		c.Configure = func(o *task.Options) { o.Audit = log }
+		node := c.Start("a", 0)
+		s := &stage{c, t, node, node}
+		worker, janitor := s.replica(node, "bot", true), s.replica(node, "janitor", true)
+		s.sparedCleanup(worker, "alice")
+		s.begin(janitor).do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE}, "")
+
+		retried := s.sparedCleanup(worker, "bob")
+		s.begin(janitor).do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL}, "")
+		time.Sleep(time.Second)
+		_, _, rejected := node.Tasks.RetryCalls(t.Context(), task.BulkRetry{}, "")
+		s.wantCode(rejected, "")
+		s.begin(janitor).do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE}, "")
+
+		janitor.End(true)
+		neverRun := s.sparedCleanup(worker, "carol")
+		time.Sleep(61 * time.Minute)
+		if err := log.Close(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		records, err := c.Store.AuditRecords(t.Context(), store.AuditFilter{Kind: string(audit.Cleanup), Actor: "tb::w::janitor"}, 10)
+		got := make([]string, len(records))
+		for i, r := range records {
+			got[i] = r.Target + " " + r.Outcome
+		}
+		if want := []string{neverRun + " failed", retried + " ok", retried + " failed"}; !slices.Equal(got, want) {
+			t.Errorf("the audit log has %v (%v), want %v", got, err, want)
+		}
+		if n := node.Tasks.Stats().FailedCleanups.Load(); n != 2 {
+			t.Errorf("the metric counts %d failures, want 2", n)
+		}
 	})
 }

@@ -15,6 +15,8 @@ type Stats struct {
 	Races atomic.Uint64
 	// Dropped counts the chores that overflowed their queue and were left to a sweep.
 	Dropped atomic.Uint64
+	// FailedCleanups counts the clean-ups that have failed or were rejected.
+	FailedCleanups atomic.Uint64
 	// Calls counts the ends of calls. FirstToken has the times from a request to its first output.
 	Calls      struct{ Completed, Failed, Cancelled atomic.Uint64 }
 	FirstToken Latencies

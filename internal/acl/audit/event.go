@@ -16,11 +16,12 @@ const (
 	Rule     Kind = "rule"     // a change to access rules, workspaces, members or pools
 	Operate  Kind = "operator" // an operator's command or query
 	Task     Kind = "task"     // the creation or end of a task
+	Cleanup  Kind = "cleanup"  // a clean-up that has failed, or has completed in a later attempt
 	Overflow Kind = "audit"    // the number of events of one kind that got no record
 )
 
 // Kinds lists all kinds.
-func Kinds() []Kind { return []Kind{Connect, Refusal, Grant, Rule, Operate, Task, Overflow} }
+func Kinds() []Kind { return []Kind{Connect, Refusal, Grant, Rule, Operate, Task, Cleanup, Overflow} }
 
 // The outcomes.
 const (

@@ -51,6 +51,10 @@ var callTable = []metric{
 		each(callOutcomes, func(c *Counts) []uint64 { return c.EndedCalls }),
 	},
 	{
+		Family{Name: "aether_cleanups_failed_total", Type: "counter", Help: "Clean-ups that have failed on this gateway, so that their work is not undone."},
+		numbers(func(c *Counts) uint64 { return c.FailedCleanups }),
+	},
+	{
 		Family{Name: "aether_calls_unresponsive", Type: "gauge", Help: "Calls that this gateway's unresponsive workers hold."},
 		numbers(func(c *Counts) uint64 { return uint64(c.UnresponsiveCalls) }),
 	},

@@ -82,8 +82,9 @@ type Counts struct {
 	// OpenCalls describes the whole deployment; nil if the count failed.
 	OpenCalls *OpenCalls
 	// EndedCalls counts the completed, the failed and the cancelled calls.
-	EndedCalls []uint64
-	FirstToken Histogram
+	EndedCalls     []uint64
+	FailedCleanups uint64
+	FirstToken     Histogram
 	// AgentCalls has at most [MaxAgents] named agents. AgentOpenCalls may have more.
 	AgentCalls     map[Agent]AgentCalls
 	AgentOpenCalls map[Agent]OpenCalls

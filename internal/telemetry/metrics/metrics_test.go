@@ -37,7 +37,7 @@ func TestHandler(t *testing.T) {
 		Up: map[string]bool{"log": true, "postgres": false}, Unwritable: 20, Unreadable: 21,
 		Backlog: &Waiting{Items: 70, Queues: 71, Age: 72 * time.Second}, QueuedTasks: &Waiting{Items: 73, Age: 74 * time.Second}, HeldDeadLetters: &Waiting{Items: 75},
 
-		OpenCalls: &OpenCalls{Running: 90, Queued: 91, Waiting: 92, Age: 93 * time.Second}, EndedCalls: []uint64{94, 95, 96},
+		OpenCalls: &OpenCalls{Running: 90, Queued: 91, Waiting: 92, Age: 93 * time.Second}, EndedCalls: []uint64{94, 95, 96}, FailedCleanups: 194,
 		AgentCalls:     map[Agent]AgentCalls{{"w", "a"}: {Ended: []uint64{1, 2, 3}, Tokens: []uint64{4, 5}}},
 		AgentOpenCalls: map[Agent]OpenCalls{{"w", "a"}: {Queued: 6, Age: 7 * time.Second}}, PausedAgents: []Agent{{"w", "a"}},
 		Triggers:      []Trigger{{Name: "a", Running: true, Lag: time.Second, Called: 2, DeadLettered: 3, FailedCalls: new(4), LastErrorAt: time.Unix(5, 0)}},
@@ -53,6 +53,7 @@ aether_partitions_down{what="read"} 21
 aether_calls_open{state="queued"} 91
 aether_calls_queued_oldest_age_seconds 93
 aether_calls_ended_total{outcome="failed"} 95
+aether_cleanups_failed_total 194
 aether_call_first_token_seconds_bucket{le="1"} 97
 aether_agent_calls_ended_total{agent="tb::w::a",outcome="failed"} 2
 aether_agent_tokens_total{agent="tb::w::a",type="output"} 5
