@@ -264,7 +264,7 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 		s.events.Publish(nil, w)
 		s.watchDeadline(w.Task.DeadlineAt)
 		if w.Task.IsChild() {
-			s.later.checkParent(w.Task.ID)
+			s.later.checkParent(w.Task.ParentID)
 		}
 		if w.Task.Mode == store.TaskStart {
 			s.dispatcher.Dispatch(&w.Task)

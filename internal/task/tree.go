@@ -70,13 +70,25 @@ func (s *Service) endAll(ctx context.Context, calls []store.Task, in machine.Inp
 	return slices.DeleteFunc(ended, func(id string) bool { return id == "" }), err
 }
 
-// checkParent ends a new child whose parent has ended while the child was being stored.
+// checkParent ends the new children of a call that has ended while they were being stored. Children that
+// are stored together share one check.
 func (s *Service) checkParent(ctx context.Context, id string) error {
-	t, err := s.Change(ctx, id, machine.Lapse{})
-	if err == nil && t.Parent.Missing && t.Spared == "" {
-		return s.eraseTrees(ctx, []string{id}, eraseCleanups)
+	parent, exists, err := s.o.Store.Task(ctx, id)
+	if err != nil || exists && !parent.State.Over() {
+		return err
 	}
-	return err
+	if exists {
+		return s.cancelChildren(ctx, id)
+	}
+	return s.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{id}}, func(children []store.Task) error {
+		var ids []string
+		for i := range children {
+			if children[i].Spared == "" {
+				ids = append(ids, children[i].ID)
+			}
+		}
+		return s.eraseTrees(ctx, ids, eraseCleanups)
+	})
 }
 
 // sweepParents cancels the open children of ended calls. Each run continues where the last one stopped.
