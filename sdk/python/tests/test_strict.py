@@ -584,6 +584,17 @@ async def test_run_holds_errors_and_ends_at_sigterm(world: World) -> None:
     assert await process.wait() == 0
 
 
+@pytest.mark.parametrize(("setup", "threshold"), [("", "10000"), ("gc.set_threshold(900)", "900")])
+async def test_run_raises_only_the_default_threshold_of_garbage(
+    world: World, setup: str, threshold: str
+) -> None:
+    program = f"import aether, gc\n{setup}\naether.run(lambda call: str(gc.get_threshold()[0]))"
+    address, token = world.agent_address(), world.agent_options()["token"]
+    await world.python("-c", program, AETHER_IDENTITY=address, AETHER_TOKEN=token)
+    answer = await (await world.user()).call(address, "")
+    assert await answer.text() == threshold
+
+
 async def test_a_step_that_an_error_has_interrupted_waits_for_a_retry(shop: Shop) -> None:
     started = asyncio.Event()
 

@@ -1,13 +1,18 @@
 """The main function of a program that serves one handler."""
 
 import asyncio
+import contextlib
+import gc
 from collections.abc import Callable
 from typing import Any, Unpack
 
-from ._client import connect
+from ._client import Client, connect
 from ._connection.card import Card
 from ._worker.server import ServeOptions
 from .errors import InvalidArgument
+
+_GC_DEFAULTS, _GC_THRESHOLD = (700, 2000), 10_000
+"""The new objects that start a garbage collection: in the versions of Python, and in `run`."""
 
 
 def run(
@@ -18,6 +23,9 @@ def run(
     The address, the identity and the credential come from the environment, which `gateway run`
     sets. The options are those of `Client.serve`, with the defaults `strict=True` and
     `on_error="hold"`. `card` describes the agent to its callers.
+
+    Because it owns the process, `run` calls `gc.freeze()` and raises the garbage collector's first
+    threshold to 10,000, unless the program has changed that threshold.
     """
     if unknown := options.keys() - ServeOptions.__optional_keys__:
         raise InvalidArgument(f"unknown option {min(unknown)!r}")
@@ -25,10 +33,22 @@ def run(
         raise InvalidArgument(f"the handler must be a function, not {type(handler).__name__}")
     options.setdefault("strict", options.get("resumable", True))
     options.setdefault("on_error", "hold" if options["strict"] else "fail")
+    run_until_stopped(lambda client: client.serve(handler, **options), card)
 
+
+def run_until_stopped(
+    serve: Callable[[Client], object],
+    card: Card | None,
+    resources: Callable[[], contextlib.AbstractAsyncContextManager[None]] = contextlib.nullcontext,
+) -> None:
     async def main() -> None:
-        async with connect(card=card) as client:
-            client.serve(handler, **options)
+        async with resources(), connect(card=card) as client:
+            serve(client)
             await client.run()
 
+    # The process only serves from here on, so collections can skip the imported modules.
+    if gc.get_threshold()[0] in _GC_DEFAULTS:
+        gc.collect()
+        gc.freeze()
+        gc.set_threshold(_GC_THRESHOLD)
     asyncio.run(main())

@@ -1,10 +1,7 @@
-"""The options and the main loop of an adapter."""
+"""The options of an adapter."""
 
-import asyncio
-import contextlib
 import dataclasses
 import functools
-import gc
 import inspect
 import json
 from collections.abc import Awaitable, Callable
@@ -16,8 +13,7 @@ from .._base import checks as check
 from .._calls.answer import WhenBusy
 from .._calls.conversation import ChatMessage
 from .._calls.question import CALLER, Approvers, build_question
-from .._client import Client, connect
-from .._connection.card import Card
+from .._client import Client
 from .._worker.call import Call
 from .._worker.turn import CallHandler
 from ..errors import InvalidArgument
@@ -26,8 +22,6 @@ from .segments import Cache
 
 _PASSED = ("concurrency", "attempts", "when_busy", "strict", "version", "oldest")
 _MAX_REPORT = 64 << 10
-_GC_DEFAULTS, _GC_THRESHOLD = (700, 2000), 10_000
-"""The new objects that start a garbage collection: in the versions of Python, and in `run`."""
 
 
 class AdapterOptions(TypedDict, total=False):
@@ -90,24 +84,6 @@ class Service:
         client.serve(handler, resumable=True, keep_state=True, **passed)
         client._server.shared.ordered = False  # An adapter names each of its operations.
         client._server.shared.first_read = self.cache.first_read
-
-
-def run_until_stopped(
-    serve: Callable[[Client], None],
-    card: Card,
-    resources: Callable[[], contextlib.AbstractAsyncContextManager[None]] = contextlib.nullcontext,
-) -> None:
-    async def main() -> None:
-        async with resources(), connect(card=card) as client:
-            serve(client)
-            await client.run()
-
-    # The process only serves from here on, so collections can skip the frameworks' modules.
-    if gc.get_threshold()[0] in _GC_DEFAULTS:
-        gc.collect()
-        gc.freeze()
-        gc.set_threshold(_GC_THRESHOLD)
-    asyncio.run(main())
 
 
 async def resolve(option: Any, *arguments: object) -> Any:

@@ -24,9 +24,10 @@ except ModuleNotFoundError as error:
 from .._adapter.delegate import Delegate
 from .._adapter.records import digest
 from .._adapter.segments import Cache
-from .._adapter.serving import Service, run_until_stopped
+from .._adapter.serving import Service
 from .._client import Client
 from .._connection.card import Card
+from .._main import run_until_stopped
 from ..errors import CallFailed, InvalidArgument
 from ._graph import answer, running
 from ._nodes import Nodes

@@ -18,9 +18,10 @@ except ModuleNotFoundError as error:
 
 from .._adapter.delegate import Delegate
 from .._adapter.segments import Cache
-from .._adapter.serving import Service, run_until_stopped
+from .._adapter.serving import Service
 from .._client import Client
 from .._connection.card import Card
+from .._main import run_until_stopped
 from ._compat import warn_if_untested
 from ._context import with_warning
 from ._nested import intercept_runs

@@ -35,11 +35,11 @@ from .._adapter.serving import (
     AdapterOptions,
     Service,
     resolve,
-    run_until_stopped,
 )
 from .._adapter.unstored import Intake, read_prompt
 from .._client import Client
 from .._connection.card import Card
+from .._main import run_until_stopped
 from .._worker.call import Call
 from ..errors import CallFailed, InvalidArgument
 from ._approvals import Approvals
