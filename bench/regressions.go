@@ -31,6 +31,8 @@ func headlines(cell string) []headline {
 		return []headline{{"one way, p50", "µs", oneWay(0.5)}}
 	case cellEarlyTurn, cellLateTurn, cellPacedTurns:
 		return []headline{{"CPU of the agent", "µs", perMessage("agent")}}
+	case cellLarge, cellDialogue, "children":
+		return []headline{{"time", "ms", tookMillis}, {"CPU of the gateway", "µs", perMessage("server")}}
 	case cellForeign:
 		return []headline{{"CPU of the second gateway", "µs", perMessage(roleSecond)}}
 	case cellRest:
