@@ -148,6 +148,26 @@ func TestShortSessionsDoNotResetTheBackoff(t *testing.T) {
 	})
 }
 
+// The clients of an overloaded gateway must not return together.
+func TestUnansweredHandshakesAreRetriedWithJitter(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		c, _ := g.connect(g.options(), g.welcome)
+		g.cut()
+		g.accept()
+		var pauses []time.Duration
+		for range 60 {
+			began := time.Now()
+			g.accept()
+			pauses = append(pauses, time.Since(began)-DefaultConnectTimeout)
+		}
+		least, most := slices.Min(pauses[10:]), slices.Max(pauses[10:])
+		if pauses[0] > 2*DefaultMinBackoff || least < 0 || most > DefaultMaxBackoff || most-least < DefaultMaxBackoff/2 {
+			t.Errorf("the pauses after the time limit: %v", pauses)
+		}
+		g.close(c, g.welcome())
+	})
+}
+
 // Handled, failed or dropped while there was no session.
 func TestVerdictsBetweenSessions(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {

@@ -12,6 +12,7 @@ import pytest
 import aether
 from aether import notices
 from aether import proto as pb
+from aether._base.time import Backoff
 from world import notice, reconnected, texts
 
 
@@ -166,6 +167,21 @@ async def test_session_resumes_on_the_next_address(world):
     first.go_offline()
     session = await reconnected(worker)
     assert (session.resumed, session.address) == (True, address)
+
+
+async def test_unanswered_handshake_is_abandoned(world):
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        addr = [f"127.0.0.1:{silent.getsockname()[1]}", world.gateway.addr]
+        # gRPC itself would give up after 20 s.
+        await world.agent(addr=addr, connect_timeout=1, wait_for_identity=19)
+
+
+def test_backoff_spreads_a_crowd_and_respects_the_gateways_delay():
+    crowd = [Backoff(0.2, 10) for _ in range(300)]
+    for limit in 0.2, 0.4, 0.8, 1.6, 3.2, 6.4, 10, 10:
+        delays = sorted(backoff.next() for backoff in crowd)
+        assert 0 <= delays[0] < limit * 0.1 < limit * 0.9 < delays[-1] <= limit
+    assert crowd[0].next(30) == 30
 
 
 async def test_silent_gateway_is_abandoned(own_world):

@@ -157,6 +157,20 @@ test("a lost connection is resumed, with pauses that grow", async () => {
   await s.close();
 });
 
+test("an unanswered handshake is abandoned after ten seconds", async () => {
+  const b = bench();
+  const s = await b.connect();
+  b.gateway.refuse = () => new Promise(() => undefined);
+  b.gateway.stream.cut();
+  await b.clock.advance(1000);
+  b.gateway.refuse = undefined;
+  await b.clock.advance(9000);
+  assert.equal(s.state, "reconnecting");
+  await b.clock.advance(1000);
+  assert.equal(s.state, "connected");
+  await s.close();
+});
+
 test("silence is noticed, and a slept-through time at once", async () => {
   const b = bench();
   const s = await b.connect();
