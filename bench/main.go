@@ -25,6 +25,7 @@ type options struct {
 	rate, window, payload       int
 	waiting, foreign            int // messages
 	strangers, mute             int // sessions
+	crowd                       int // users
 	churn                       int // identities
 	shrink                      int // divides the sizes of the isolated cells
 	systems, cells, commits     []string
@@ -55,6 +56,7 @@ func parseFlags(args []string) (options, error) {
 	set.IntVar(&o.waiting, "waiting", 0, "backlog of the agent that reconnects, in messages (default 100000, with -quick 20000)")
 	set.IntVar(&o.foreign, "foreign", 0, "unrelated messages in the log when first-time clients connect (default 200000, with -full 1000000)")
 	set.IntVar(&o.strangers, "strangers", 200, "first-time clients that connect simultaneously")
+	set.IntVar(&o.crowd, "crowd", 2000, "users who move to another gateway; each needs an open file in three processes")
 	set.IntVar(&o.mute, "mute", 0, "sessions that do not read (default 100, with -quick 20)")
 	set.IntVar(&o.churn, "churn", 0, "identities that connect and disconnect (default 5000, with -full 20000, with -quick 500)")
 	set.IntVar(&o.shrink, "shrink", 0, "divide the sizes of the Python, JetStream, stalled and offline cells by this; only full size has targets (default 1, with -quick 50)")
@@ -85,7 +87,7 @@ func parseFlags(args []string) (options, error) {
 		sizes = &quickSizes
 	}
 	o.fill(sizes)
-	for _, n := range []int{o.rounds, o.rate, o.window, o.payload, o.waiting, o.foreign, o.strangers, o.mute, o.churn, o.shrink} {
+	for _, n := range []int{o.rounds, o.rate, o.window, o.payload, o.waiting, o.foreign, o.strangers, o.crowd, o.mute, o.churn, o.shrink} {
 		if n < 1 {
 			return o, errors.New("rounds, rate, window, payload, shrink and numbers of messages, sessions and identities must be at least 1")
 		}
@@ -96,6 +98,9 @@ func parseFlags(args []string) (options, error) {
 		return o, err
 	}
 	o.cells, err = list(*cells, append([]string{defaultPath, fromPython, versusJetStream}, every...)...)
+	if slices.Contains(o.cells, cellConnects) {
+		o.cells = append(o.cells, cellVisits)
+	}
 	if slices.Contains(o.cells, fromPython) {
 		o.cells = append(o.cells, namesOf(pythonWorks)...)
 	}

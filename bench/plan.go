@@ -116,7 +116,7 @@ var usual = []string{cellOne, cellMany, cellPaced}
 var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellFleet, cellReturn, cellReturn10x}
 
 // every lists all cells.
-var every = slices.Concat(durableNames, featureNames, []string{cellTool}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry}, usual, []string{
+var every = slices.Concat(durableNames, featureNames, []string{cellTool}, namesOf(pythonWorks), versusNames, []string{cellOffline, cellOffline10x, cellExpiry, cellVisits}, crowdNames, usual, []string{
 	cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStrangers, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys,
 }, memoryNames)
 
@@ -149,7 +149,7 @@ func plan(o options) []cell {
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
 	cells = slices.Concat(durableCells(o), featureCells(o), []cell{toolCell(o)}, pythonCells(o, pythonWorks, nameRabbitMQ, nameEmbedded),
-		versusCells(o), offlineCells(o), []cell{expiryCell(o)}, cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
+		versusCells(o), offlineCells(o), []cell{expiryCell(o), visitsCell(o)}, crowdCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
 	names := o.cells
 	all := o.everything() && len(names) == 0
 	if len(names) == 0 && !all {

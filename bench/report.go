@@ -58,7 +58,7 @@ func (r *report) sections() []section {
 		{"Two gateways", "Two gateway processes share one Redis, one database and one broker.", r.across()},
 		{"Fan-out", "One agent sends to all agents of its workspace. `prepared` is a relay that encodes each message once, as a gRPC PreparedMsg, and sends it to every receiver in a loop.", r.fanouts()},
 		{"Reconnecting", "An offline agent reconnects and receives its backlog. First-time clients connect to a log full of unrelated messages.", append(r.returns(), r.arrivals()...)},
-		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.churnRows())},
+		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.visited(), r.moved(), r.churnRows())},
 		{"HTTP proxy", "", r.proxied()},
 		{"Keys, grants, tasks, calls from Go, launches", "", slices.Concat(r.snapshots(), r.onBehalf(), r.tasked(), r.called(), r.expired(), r.begun())},
 	}

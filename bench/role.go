@@ -20,6 +20,9 @@ const roleRelay = "relay"
 
 // takeRole is a child's main: it serves until SIGTERM.
 func takeRole(role string) error {
+	if role == roleCrowd {
+		return runCrowd()
+	}
 	serve := map[string]func(context.Context, net.Listener) error{
 		roleRelay: serveRelay, roleOrigin: serveOrigin, roleProxy: serveProxy, roleLimit: serveLimit, roleTools: serveTools,
 	}[role]

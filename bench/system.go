@@ -70,6 +70,10 @@ type outcome struct {
 	Starts, StartedAgain float64
 	// Keyed and Keyless are how long agents waited for their snapshots.
 	Keyed, Keyless []time.Duration
+	// Phases are the parts of a round that have figures of their own.
+	Phases map[string]outcome
+	// Warnings counts the gateways' warnings while a crowd moves, and Dropped its new sessions that ended again.
+	Warnings, Dropped float64
 }
 
 // perSecond is the throughput.

@@ -1,0 +1,77 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/auth"
+)
+
+const (
+	// roleCrowd is the role of the process that has a crowd's users. In one process with the workers,
+	// they would delay those.
+	roleCrowd = "crowd"
+	// crowdVariable has that process's crowdPlan, as JSON.
+	crowdVariable = "BENCH_CROWD"
+	// arrivalInterval keeps the first connects below admission.rate, so that none moves to the second gateway.
+	arrivalInterval = time.Second / 500
+)
+
+type crowdPlan struct {
+	Users                  int
+	KeyFile, First, Second string
+}
+
+// runCrowd is the main function of roleCrowd. It prints a line when all users have connected, when all
+// have connected again, and when each has received a message. A signal ends it.
+func runCrowd() error {
+	var p crowdPlan
+	if err := json.Unmarshal([]byte(os.Getenv(crowdVariable)), &p); err != nil {
+		return err
+	}
+	keys, err := auth.LoadKeyFiles(p.KeyFile)
+	if err != nil {
+		return err
+	}
+	var returned, received sync.WaitGroup
+	returned.Add(p.Users)
+	received.Add(p.Users)
+	arrivals := time.NewTicker(arrivalInterval)
+	err = inLines(context.Background(), 2*visitLines, p.Users, func(ctx context.Context, i int) error {
+		o, err := userOptions(keys.First(), i, tokenLife)
+		if err != nil {
+			return err
+		}
+		var sessions atomic.Int64
+		var first sync.Once
+		o.Addr, o.Others = p.First, []string{p.Second}
+		o.OnNotice = func(n client.Notice) {
+			if _, connected := n.(client.Connected); connected && sessions.Add(1) == 2 {
+				returned.Done()
+			}
+		}
+		o.Handler = func(context.Context, *client.Message) error {
+			first.Do(received.Done)
+			return nil
+		}
+		<-arrivals.C
+		_, err = client.Connect(ctx, o)
+		return err
+	})
+	arrivals.Stop()
+	if err != nil {
+		return err
+	}
+	fmt.Println("connected")
+	returned.Wait()
+	fmt.Println("returned")
+	received.Wait()
+	fmt.Println("received")
+	select {}
+}
