@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 const (
@@ -57,15 +58,24 @@ type crowdMove struct {
 func (c *crowdMove) measure(ctx context.Context, end syscall.Signal) (o outcome, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	if err := c.addSecond(ctx); err != nil {
+	// The second gateway starts after the users, so that a retry cannot take one of them there.
+	var secondAddr string
+	if err := caught(func() { secondAddr = testservices.FreeAddr(&c.services.host) }); err != nil {
 		return o, err
 	}
-	c.first, c.second = c.gateways[nameRabbitMQ], c.gateways[roleSecond]
+	c.first = c.gateways[nameRabbitMQ]
+	if err := c.connectUsers(ctx, secondAddr); err != nil {
+		return o, err
+	}
+	if err := c.addSecond(ctx, "AETHER_GRPC_ADDR="+secondAddr); err != nil {
+		return o, err
+	}
+	c.second = c.gateways[roleSecond]
 	finishCalls, err := c.beginCalls(ctx)
 	if err != nil {
 		return o, err
 	}
-	if err := c.connectUsers(ctx); err != nil {
+	if err := c.checkSessions(ctx); err != nil {
 		return o, err
 	}
 	cpu := append(c.databaseProcesses(), process{roleSecond, func() int { return c.second.pid }}, process{roleCrowd, func() int { return c.users.pid }})
@@ -89,8 +99,8 @@ func (c *crowdMove) measure(ctx context.Context, end syscall.Signal) (o outcome,
 	return o, err
 }
 
-func (c *crowdMove) connectUsers(ctx context.Context) error {
-	plan, err := json.Marshal(crowdPlan{Users: c.size, KeyFile: c.key, First: c.first.addr, Second: c.second.addr})
+func (c *crowdMove) connectUsers(ctx context.Context, secondAddr string) error {
+	plan, err := json.Marshal(crowdPlan{Users: c.size, KeyFile: c.key, First: c.first.addr, Second: secondAddr})
 	if err != nil {
 		return err
 	}
@@ -98,9 +108,10 @@ func (c *crowdMove) connectUsers(ctx context.Context) error {
 		c.users = users
 		return c.await(ctx, "connect")
 	}, roleCrowd, []string{crowdVariable + "=" + string(plan)}, c.self, "-role", roleCrowd)
-	if err != nil {
-		return err
-	}
+	return err
+}
+
+func (c *crowdMove) checkSessions(ctx context.Context) error {
 	text, _ := c.scrape(ctx, nameRabbitMQ)
 	sessions, err := metric(text, "aether_sessions")
 	if want := c.size + crowdWorkers; err == nil && int(sessions) != want {

@@ -19,7 +19,7 @@ const (
 	roleCrowd = "crowd"
 	// crowdVariable has that process's crowdPlan, as JSON.
 	crowdVariable = "BENCH_CROWD"
-	// arrivalInterval keeps the first connects below admission.rate, so that none moves to the second gateway.
+	// arrivalInterval keeps the first connects within admission.rate.
 	arrivalInterval = time.Second / 500
 )
 
@@ -61,6 +61,8 @@ func runCrowd() error {
 			return nil
 		}
 		<-arrivals.C
+		ctx, cancel := context.WithTimeout(ctx, crowdLimit)
+		defer cancel()
 		_, err = client.Connect(ctx, o)
 		return err
 	})

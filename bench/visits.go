@@ -46,9 +46,9 @@ func visitsCell(o options) cell {
 }
 
 // addSecond starts the gateway roleSecond.
-func (d *deployment) addSecond(ctx context.Context) error {
+func (d *deployment) addSecond(ctx context.Context, settings ...string) error {
 	d.commands[roleSecond] = d.commands[nameRabbitMQ]
-	return d.gateway(ctx, roleSecond, instance("b"))
+	return d.gateway(ctx, roleSecond, append(settings, instance("b"))...)
 }
 
 type visits struct {
