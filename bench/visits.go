@@ -29,7 +29,7 @@ func visitsCell(o options) cell {
 	users := shrunk(256, o.shrink)
 	c := cell{
 		Name: cellVisits, Title: fmt.Sprintf("%d users connect, leave and return", users), Systems: []string{nameRabbitMQ},
-		Shrunk: o.shrink > 1, takes: deployTime + secondStart,
+		Shrunk: o.shrink > 1, rounds: roundsPerDeployment, setup: deployTime + secondStart, takes: 2 * time.Second,
 	}
 	return inShortRounds(c, func(ctx context.Context, d *deployment) (roundFunc, error) {
 		keys, err := auth.LoadKeyFiles(d.key)
