@@ -31,17 +31,17 @@ class Person:
 
     def __init__(self, shop: str, user: str, password: str | None = None) -> None:
         self._http = build_opener(ProxyHandler({}), HTTPCookieProcessor())
-        self._headers = {"Content-Type": "application/json"}
+        self.headers = {"Content-Type": "application/json"}
         if password is None:
             password = store.new_password(user)
         self.request(f"{shop}/api/sign-in", user=user, password=password)
         account = self.request(f"{shop}/api/session")["account"]
-        self._headers["Authorization"] = f"Bearer {account['token']}"
+        self.headers["Authorization"] = f"Bearer {account['token']}"
         self.gateway_url = account["url"]
 
     def request(self, url: str, **body: str) -> Any:
         data = json.dumps(body).encode() if body else None
-        with self._http.open(Request(url, data, self._headers), timeout=180) as response:
+        with self._http.open(Request(url, data, self.headers), timeout=180) as response:
             return json.loads(response.read() or "null")
 
     def api(self, path: str, **body: str) -> Any:

@@ -34,8 +34,10 @@ def respond(messages: list[ModelMessage]) -> str | DeltaToolCall:
         return DeltaToolCall("list_orders", "{}")
     if not isinstance(last, ToolReturnPart):
         return "I cannot reach the orders right now."
+    if str(last.content).startswith("The tool did not run"):
+        return "I am sorry, but I cannot refund it without a manager's approval."
     if last.tool_name == "refund" or last.outcome != "success":
-        return str(last.content).replace("The tool did not run", "I cannot refund it")
+        return str(last.content)
 
     orders = json.loads(str(last.content))
     if not orders:

@@ -1,5 +1,6 @@
 """Tests the shop from sign-in to the database."""
 
+import subprocess
 import time
 from urllib.error import HTTPError
 
@@ -10,6 +11,7 @@ import payments
 import settings
 import store
 from conftest import Person
+from run import GATEWAY
 from shipping import ship
 
 
@@ -35,6 +37,15 @@ def test_only_a_manager_of_the_company_approves_a_refund(shop: str) -> None:
 def test_a_customer_cannot_refund_the_order_of_another(shop: str) -> None:
     store.add_order("2", "acme/ann", "Teapot", "40.00 EUR", "shipped")
     assert Person(shop, "acme/al").say("Refund order 2")["text"] == "You have no orders."
+
+
+def test_the_service_web_can_call_for_a_customer(shop: str) -> None:
+    store.add_order("6", "globex/eve", "Vase", "18.00 EUR", "shipped")
+    create = [GATEWAY, "token", "create", "--config=gateway.yaml", "--kind=service", "--impl=web"]
+    token = subprocess.check_output([*create, "--spec=*"], env={}, text=True).strip()
+    web = Person(shop, "acme/ann")
+    web.headers |= {"Authorization": f"Bearer {token}", "Aether-End-User": "globex/eve"}
+    assert "Vase" in web.say("Show my orders")["text"]
 
 
 def test_a_payment_starts_the_shipping_agent(shop: str) -> None:

@@ -36,7 +36,7 @@ function explain(error: Error | undefined): string | undefined {
   return error.message.includes("today") ? "You have reached today's limit. Please come back tomorrow." : "This chat is too long. Please begin a new one.";
 }
 
-export function ChatPage({ chat, transport, firstCursor, recent }: OpenChat): ReactNode {
+export function ChatPage({ chat, transport, firstCursor, recent, user }: OpenChat & { user: string }): ReactNode {
   const { messages, setMessages, sendMessage, status, error } = useChat({ chat, resume: true });
   const [cursor, setCursor] = useState(firstCursor);
   const [problem, setProblem] = useState<Error>();
@@ -72,7 +72,7 @@ export function ChatPage({ chat, transport, firstCursor, recent }: OpenChat): Re
               <button type="button" onClick={() => send("Show my orders")}>Show my orders</button>
             </div>
           )}
-          {messages.map((message) => <Message key={message.id} message={message} chat={chat} busy={busy} />)}
+          {messages.map((message, i) => <Message key={message.id} message={message} previous={messages[i - 1]} chat={chat} user={user} busy={busy} />)}
           {busy && <p className="note">Working…</p>}
         </div>
       </div>

@@ -54,7 +54,7 @@ async function pageFor(account: Account): Promise<ReactNode> {
   if (order) return <Payment order={order} />;
   const session = await connectToGateway(account);
   if (account.isManager) return <Inbox session={session} />;
-  return <ChatPage {...await openChat(session, account.agent, query.get("chat"))} />;
+  return <ChatPage user={account.user} {...await openChat(session, account.agent, query.get("chat"))} />;
 }
 
 async function load(): Promise<ReactNode> {

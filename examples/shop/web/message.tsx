@@ -10,24 +10,40 @@ import { Arguments, labelOf } from "./tool";
 // It escapes HTML and rejects script links. An image would let a model send the chat to any server.
 const markdown = new MarkdownIt({ linkify: true, breaks: true }).disable("image");
 
-export function Message({ message, chat, busy }: { message: CallMessage; chat: Chat<CallMessage>; busy: boolean }): ReactNode {
+interface MessageProps {
+  message: CallMessage;
+  previous: CallMessage | undefined;
+  chat: Chat<CallMessage>;
+  user: string;
+  busy: boolean;
+}
+
+/** A manager's reply has the role "user" too. It belongs to the call whose question was for other people. */
+function authorOf(message: CallMessage, previous: CallMessage | undefined, user: string): string {
+  const { approvers, callId } = previous?.metadata ?? {};
+  const isManagers = message.role === "user" && approvers && !approvers.includes(user) && message.id.startsWith(`${callId}:`);
+  return isManagers ? "manager" : message.role;
+}
+
+export function Message({ message, previous, chat, user, busy }: MessageProps): ReactNode {
+  const author = authorOf(message, previous, user);
   const { status, held, approvers, choices, callId } = message.metadata ?? {};
   // An answered question keeps its status, so only the last message of its call can be open.
   const asks = status === "waiting_input" && message.id === chat.messages.findLast(({ metadata }) => metadata?.callId === callId)?.id;
-  const asksMe = choices || message.parts.some((part) => isToolUIPart(part) && part.state === "approval-requested");
   function edit(): void {
     const text = prompt("The new message");
     if (text) void chat.sendMessage({ text, messageId: message.id });
   }
   return (
-    <article className={message.role}>
+    <article className={author}>
+      {author === "manager" && <p className="note">The manager writes:</p>}
       {message.parts.map((part, i) => <Part key={i} part={part} chat={chat} isMarkdown={message.role === "assistant"} />)}
       {status === "queued" && <p className="note">Waiting for the assistant.</p>}
       {held && <p className="waiting">We are fixing a problem, and will then continue with your request.</p>}
       {status === "cancelled" && <p className="note">Stopped.</p>}
-      {asks && !asksMe && approvers && <p className="waiting">Waiting for {approvers.map(nameOf).join(" or ")} to decide. The answer will appear here.</p>}
+      {asks && approvers && !approvers.includes(user) && <p className="waiting">Waiting for {approvers.map(nameOf).join(" or ")} to decide. The answer will appear here.</p>}
       {asks && choices?.map((text) => <button key={text} type="button" onClick={() => void chat.sendMessage({ text })}>{text}</button>)}
-      {message.role === "user" && <button type="button" className="edit" disabled={busy} onClick={edit}>Edit</button>}
+      {author === "user" && <button type="button" className="edit" disabled={busy} onClick={edit}>Edit</button>}
     </article>
   );
 }

@@ -66,7 +66,8 @@ async function deny(ann, manager) {
   const request = manager.getByRole('article').filter({ hasText: '24.50 EUR' });
   await request.getByLabel('Reason').fill('The cups are <b>used</b>.');
   await button(request, 'Deny').tap();
-  await ann.getByText('I cannot refund it').getByText('The cups are <b>used</b>.').waitFor();
+  await ann.getByText('I cannot refund it').waitFor();
+  await ann.locator('.manager').getByText('The cups are <b>used</b>.').waitFor();
   await look(ann, 'shop-denied');
 }
 
