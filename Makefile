@@ -137,7 +137,7 @@ lint-ts:
 	node_modules/.bin/biome lint --error-on-warnings
 	node_modules/.bin/tsc -p web/sdk --noEmit
 	node_modules/.bin/tsc -p examples/browser-chat
-	node_modules/.bin/tsc -p examples/shop --customConditions source
+	node_modules/.bin/tsc -p examples/shop --customConditions source --allowImportingTsExtensions
 	node_modules/.bin/tsc -p examples/refund-typescript --customConditions source --noEmit
 	node_modules/.bin/tsc -p test/conformance/drivers/typescript
 

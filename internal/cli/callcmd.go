@@ -165,7 +165,8 @@ func (c *callCmd) asOperator() *adminFlags {
 	return &adminFlags{Addr: c.Addr, DataDir: c.DataDir, Timeout: c.Timeout, tlsFlags: c.tlsFlags}
 }
 
-// onlyWorkspace returns the one workspace of the flags, or else of the token, or else of the gateway.
+// onlyWorkspace returns the one workspace of the flags, or else of the token, or else the one
+// in which the agent has a worker, a launcher or calls.
 func (c *callCmd) onlyWorkspace(p *program) (string, error) {
 	token, _, err := p.givenToken(c.Token, c.TokenFile)
 	if err != nil {
@@ -180,9 +181,11 @@ func (c *callCmd) onlyWorkspace(p *program) (string, error) {
 	}
 	if len(names) == 0 && token == "" {
 		err = c.asOperator().with(p, func(ctx context.Context, o *operator) error {
-			page, err := once(ctx, o, o.ListWorkspaces, &adminv1.ListWorkspacesRequest{})
-			for _, workspace := range page.GetWorkspaces() {
-				names = append(names, workspace.GetName())
+			agents, err := gather(ctx, o, o.ListReplicas, &adminv1.ListReplicasRequest{}, everything, (*adminv1.ListReplicasResponse).GetImplementations)
+			for _, agent := range agents {
+				if agent.GetImplementation() == c.To && agent.GetWorkspace() != "" {
+					names = append(names, agent.GetWorkspace())
+				}
 			}
 			return err
 		})

@@ -211,10 +211,10 @@ func TestCommandsTakeTheNamesOfTheConsole(t *testing.T) {
 	call := func(flags ...string) []string {
 		return append([]string{"call", "--data-dir", dir, "--to", "refund", "--text", "x", "--timeout", "60s"}, flags...)
 	}
-	failing(t, 1, "Sure?", call("--as", "us::ann::cli")...)
 	succeed(t, nil, "workspace", "create", "second", "--data-dir", dir, "--timeout", "60s")
-	failing(t, 2, "--workspace W", call("--as", "us::ann::cli")...)
 	failing(t, 1, "Sure?", call("--as", "us::ann::cli", "--workspace", "demo")...)
+	failing(t, 1, "Sure?", call("--as", "us::ann::cli")...)
+	failing(t, 2, "--workspace W", call("--as", "us::ann::cli", "--to", "unknown")...)
 	failing(t, 1, "Sure?", call("--as", "ag::demo::planner::1")...)
 	token := succeed(t, nil, "token", "create", "--data-dir", dir, "--kind", "user", "--user", "globex/ben", "--workspace", "demo")
 	failing(t, 1, "Sure?", call("--token", token)...)

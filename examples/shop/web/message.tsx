@@ -49,7 +49,7 @@ export function Message({ message, previous, chat, user, busy }: MessageProps): 
 }
 
 function Part({ part, chat, isMarkdown }: { part: CallMessage["parts"][number]; chat: Chat<CallMessage>; isMarkdown: boolean }): ReactNode {
-  // biome-ignore lint/security/noDangerouslySetInnerHtml: markdown-it escapes the text.
+  // markdown-it has escaped the text of this HTML.
   if (part.type === "text") return isMarkdown ? <div className="stack" dangerouslySetInnerHTML={{ __html: markdown.render(part.text) }} /> : <p>{part.text}</p>;
   if (part.type === "file") return <p><a href={part.url} download>{part.filename ?? part.mediaType}</a></p>;
   if (!isToolUIPart(part)) return null;
