@@ -44,6 +44,8 @@ func finds(query string, texts ...string) bool {
 func TestOtherSpellingsFindAText(t *testing.T) {
 	for _, c := range []struct{ text, found, missed string }{
 		{"Frau Müller", "muller|MÜLLER|Mueller|Mu\u0308ller", "mull|miller"},
+		{"Joerg Schroeder is a poet", "Jörg|schröder", "pot"},
+		{"call 0171 555 0199 about 47 11 and 12345.67", "01715550199|5550199|0171-555-0199", "4711|1234567"},
 		{"Jose Nunez", "José|núñez jose", "josef"},
 		{"Søren Łukasz İpek Yıldız Nguyễn Đặng Σοφία", "soren|soeren|lukasz|ipek|YILDIZ|nguyen dang|σοφια", "sren"},
 		{"O’Brien sent a follow up e-mail", "o'brien|obrien|brien|follow-up|email", "senta"},

@@ -24,6 +24,11 @@ var (
 	baseLetters = strings.NewReplacer("ø", "o", "ł", "l", "đ", "d", "ð", "d", "ħ", "h", "ı", "i", "æ", "ae", "œ", "oe", "þ", "th")
 	// digraphs gives the other usual spelling of these letters.
 	digraphs = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ø", "oe", "å", "aa")
+	// umlauts is the reverse, without the accents. It applies only to a likelyName, or else "pot" would find "poet".
+	umlauts    = strings.NewReplacer("ae", "a", "oe", "o", "ue", "u")
+	likelyName = regexp.MustCompile(`^\p{Lu}\p{L}{4,}$`)
+	// grouped matches an identifier or a long number that people also write without its separators.
+	grouped = regexp.MustCompile(`^\p{L}\S*$|^(\d[ /-]*){7,}$`)
 )
 
 // span is a spelling, without case, of the bytes from start to end of a normalised text.
@@ -123,6 +128,9 @@ func spellings(text string) []span {
 		if other := digraphs.Replace(word.text); other != word.text {
 			all = append(all, span{unaccented(other), word.start, word.end})
 		}
+		if other := umlauts.Replace(word.text); other != word.text && likelyName.MatchString(text[word.start:word.end]) {
+			all = append(all, span{unaccented(other), word.start, word.end})
+		}
 	}
 	first := 0 // the part with which the current identifier begins
 	for i, part := range parts {
@@ -136,8 +144,8 @@ func spellings(text string) []span {
 		for from := max(first, i+1-maxSequence); from <= i; from++ {
 			whole := sequence(parts[from : i+1])
 			all = append(all, whole)
-			if strings.Contains(whole.text, "-") && !hasDigit(parts[from].text) && !strings.Contains(text[whole.start:whole.end], " ") {
-				all = append(all, span{strings.ReplaceAll(whole.text, "-", ""), whole.start, whole.end}) // INV2026001
+			if strings.Contains(whole.text, "-") && grouped.MatchString(text[whole.start:whole.end]) {
+				all = append(all, span{strings.ReplaceAll(whole.text, "-", ""), whole.start, whole.end})
 			}
 		}
 	}

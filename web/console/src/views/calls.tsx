@@ -63,7 +63,7 @@ export function Calls({ admin, route }: ViewProps): JSX.Element {
   return (
     <Page id="calls" title="Calls" about="The audit log records your reads of requests and answers.">
       <div class="call-list">
-        <List route={route} page={page} layout={search ? matches : layout} empty={Object.keys(route.query).length > 0 ? "No call matches. The names of users, agents and workspaces are exact and case-sensitive." : "There are no calls yet."}>
+        <List route={route} page={page} layout={search ? matches : layout} empty={search ? "No chat matches. Try fewer words, or a number without its spaces." : Object.keys(route.query).length > 0 ? "No call matches. The names of users, agents and workspaces are exact and case-sensitive." : "There are no calls yet."}>
           <Search route={route} name="search" label="Words" placeholder="order, name or call id" />
           <Search route={route} name="user" label="User" placeholder="id or end user" />
           <Search route={route} name="agent" label="Agent" placeholder="name or address" />
