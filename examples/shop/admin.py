@@ -32,11 +32,13 @@ def main() -> None:
     args = parser.parse_args()
 
     if args.command == "backup":
+        if os.path.exists(args.file):
+            parser.error(f"{args.file} exists, and a backup overwrites nothing")
         store.back_up(args.file)
     elif args.command == "account":
         print(store.new_password(args.person))
     elif not store.add_order(args.number, args.person, args.item, args.price, args.status):
-        parser.error(f"order {args.number} exists")
+        parser.error(f"order {args.number} exists; all companies share one range of numbers")
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 """The agent with which customers chat. It is the only one that they may call."""
 
 import os
+import sys
 from typing import Any
 
 import aether
@@ -44,6 +45,7 @@ def choose_model() -> Model | str:
         return "anthropic:claude-sonnet-4-6"
     if os.environ.get("OPENAI_API_KEY"):
         return "openai-chat:gpt-5-mini"
+    print("No API key is set, so the assistant uses the scripted model.", file=sys.stderr)
     return scripted_model.model
 
 

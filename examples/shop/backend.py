@@ -77,7 +77,7 @@ async def sign_in(request: Request) -> Response:
     person, password = await read_fields(request, "user", "password")
     matches = hmac.compare_digest(store.hash_password(password), store.password_hash_of(person))
     if not (person in demo_people() if DEMO else matches):
-        raise HTTPException(401, "The user or the password is wrong.")
+        raise HTTPException(401, "The user or the password is wrong. Both are case-sensitive.")
     expiry = int(time.time()) + SESSION_SECONDS
     claims = {"sub": person, "version": password_version(person), "exp": expiry}
     cookie = jwt.encode(claims, settings.secret("cookies"), "HS256")

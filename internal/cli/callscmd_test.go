@@ -234,3 +234,17 @@ func TestCommandsTakeTheNamesOfTheConsole(t *testing.T) {
 	}
 	failing(t, 2, "cannot be combined", "calls", "list", "--state", "open,failed", "--data-dir", dir)
 }
+
+func TestCommandsListOnlyRoots(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	servePool(t, g, dir, "parent", func(ctx context.Context, call *client.Call) error {
+		_, err := call.Call(ctx, "tb::demo::child", "x")
+		return err
+	})
+	succeed(t, nil, "call", "--data-dir", dir, "--as", "us::ann::cli", "--to", "tb::demo::parent", "--text", "x", "--timeout", "60s")
+	if all, roots := rowsOf(t, dir, "calls", "list"), rowsOf(t, dir, "calls", "list", "--roots"); len(all) != 2 || len(roots) != 1 {
+		t.Errorf("listed %d calls and %d roots, want 2 and 1", len(all), len(roots))
+	}
+}

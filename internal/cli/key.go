@@ -88,7 +88,7 @@ func (f *keyFlags) load(p *program) (*auth.Keys, error) {
 	dir := f.dataDir(p)
 	keys, err := auth.LoadKeyFiles(filepath.Join(dir, devKeyFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("there is no key in %s: give the gateway's directory with --data-dir or its key with --key-file; for a new gateway, run `gateway dev --data-dir %s` once", dir, dir)
+		return nil, fmt.Errorf("there is no key in %s: give the gateway's file with --config, its directory with --data-dir or its key with --key-file; for a new gateway, run `gateway dev --data-dir %s` once", dir, dir)
 	}
 	return keys, err
 }

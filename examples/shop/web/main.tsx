@@ -10,6 +10,7 @@ const goHome = (): void => location.assign(location.pathname);
 
 function SignIn({ demoPeople }: { demoPeople: Profile[] | undefined }): ReactNode {
   const [error, setError] = useState<Error>();
+  const [typedUser, setTypedUser] = useState("");
   const signIn = (fields: object): void => void post("sign-in", fields).then(() => location.reload(), setError);
   return (
     <main className="card narrow">
@@ -22,7 +23,7 @@ function SignIn({ demoPeople }: { demoPeople: Profile[] | undefined }): ReactNod
       ))}
       {!demoPeople && (
         <form className="stack" action={(form) => signIn(Object.fromEntries(form))}>
-          <label>User <input name="user" placeholder="company/name" autoComplete="username" autoCapitalize="none" required /></label>
+          <label>User <input name="user" value={typedUser} onChange={(event) => setTypedUser(event.target.value)} placeholder="company/name" autoComplete="username" autoCapitalize="none" required /></label>
           <label>Password <input name="password" type="password" autoComplete="current-password" required /></label>
           <button type="submit" className="primary">Sign in</button>
         </form>

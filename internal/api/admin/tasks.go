@@ -108,7 +108,7 @@ func statesOf(written []string) (states []store.TaskState, err error) {
 	}
 	for _, name := range statuses {
 		if !slices.Contains(names, name) {
-			return nil, status.Errorf(codes.InvalidArgument, "unknown status %.64q; expected one of %s", name, strings.Join(slices.Compact(names), ", "))
+			return nil, status.Errorf(codes.InvalidArgument, "unknown status %.64q; expected one of %s, or waiting for any wait", name, strings.Join(slices.Compact(names), ", "))
 		}
 	}
 	return states, nil

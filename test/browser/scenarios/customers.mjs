@@ -93,7 +93,7 @@ scenario('customers: the React page shows a queued call, replaces an edited one,
   }
   chat = await ReactChat.open(page, name, address);
   await chat.button('Show earlier messages').click();
-  await page.getByText('right').waitFor();
+  await page.getByRole('log').getByText('right').waitFor();
   assert.deepEqual([await page.locator('.user').count(), await chat.button('Show earlier messages').count()], [23, 0]);
 });
 
