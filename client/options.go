@@ -48,6 +48,9 @@ const (
 	// ioBuffer is the most that one system call reads or writes. It holds a chunk of an HTTP body with
 	// its framing.
 	ioBuffer = 288 << 10
+	// userIOBuffer replaces it for users, of whom one process may have thousands. In a burst, each connection
+	// takes a buffer, and large ones would keep the garbage collector busy for seconds.
+	userIOBuffer = 32 << 10
 	// receiveWindow bounds the bytes that the gateway may send ahead of the receive loop. A
 	// fixed window also turns off gRPC's bandwidth probe, which answers each lone frame with
 	// a ping.
@@ -296,14 +299,18 @@ func (o *Options) observed() bool { return len(o.DialOptions) > 0 }
 
 // dialOptions are those of a connection to addr.
 func (o *Options) dialOptions(addr string, c *codec) []grpc.DialOption {
+	buffer := ioBuffer
+	if o.Identity.kind == kindUser {
+		buffer = userIOBuffer
+	}
 	own := []grpc.DialOption{
 		grpc.WithTransportCredentials(onSocket{Transport(addr, o.TLS, o.AllowPlaintext)}),
 		grpc.WithUserAgent("aether-go"),
 		grpc.WithDisableServiceConfig(),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrame), grpc.MaxCallSendMsgSize(maxFrame), grpc.ForceCodecV2(c)),
 		experimental.WithBufferPool(bufpool.Frames),
-		grpc.WithWriteBufferSize(ioBuffer),
-		grpc.WithReadBufferSize(ioBuffer),
+		grpc.WithWriteBufferSize(buffer),
+		grpc.WithReadBufferSize(buffer),
 		grpc.WithStaticStreamWindowSize(receiveWindow),
 		grpc.WithStaticConnWindowSize(receiveWindow),
 	}
