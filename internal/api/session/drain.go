@@ -14,11 +14,11 @@ const (
 	// reconnectWithin is the shortest period over which the clients of a stopping gateway spread
 	// their reconnects.
 	reconnectWithin = 2 * time.Second
-	// drainWave is how many sessions a stopping gateway ends at once. The last writes of a whole
+	// maxEnding is how many sessions a stopping gateway ends at once. The last writes of a whole
 	// crowd would exceed their time limits.
-	drainWave = 500
-	// maxWaveWait bounds how long a slow client delays the next wave.
-	maxWaveWait = time.Second
+	maxEnding = 256
+	// minPatience and maxPatience bound how long a slow client keeps its place among them.
+	minPatience, maxPatience = 100 * time.Millisecond, time.Second
 )
 
 // Drain asks every client to reconnect, ends all sessions, and waits for them until ctx ends. The
@@ -41,19 +41,24 @@ func (m *Manager) Drain(ctx context.Context) error {
 		}
 	}
 	all := slices.Concat(workers, users)
-	waves := slices.Collect(slices.Chunk(all, drainWave))
+	places, patience := make(chan struct{}, maxEnding), patienceFor(ctx, len(all))
 	turn, interval := time.Now(), m.reconnectInterval(len(users))
-	for i, wave := range waves {
-		for _, s := range wave {
-			after := rand.N(reconnectWithin)
-			if s.kind == acl.User { // a worker must return within its grace window
-				after += max(time.Until(turn), 0)
-				turn = turn.Add(interval)
-			}
-			s.urgent(signalFrame(aetherv1.Signal_SIGNAL_TYPE_GRACEFUL_DISCONNECT, "the gateway is shutting down", "DRAINING", after))
-			s.end(cause{err: errDraining(), flush: true, receipts: true})
+	for _, s := range all {
+		select {
+		case places <- struct{}{}:
+			go func() {
+				s.awaitLastWrites(ctx, patience)
+				<-places
+			}()
+		case <-ctx.Done(): // the rest ends at once
 		}
-		awaitWave(ctx, wave, len(waves)-i)
+		after := rand.N(reconnectWithin)
+		if s.kind == acl.User { // a worker must return within its grace window
+			after += max(time.Until(turn), 0)
+			turn = turn.Add(interval)
+		}
+		s.urgent(signalFrame(aetherv1.Signal_SIGNAL_TYPE_GRACEFUL_DISCONNECT, "the gateway is shutting down", "DRAINING", after))
+		s.end(cause{err: errDraining(), flush: true, receipts: true})
 	}
 	return awaitTeardowns(ctx, all)
 }
@@ -66,16 +71,30 @@ func (m *Manager) reconnectInterval(users int) time.Duration {
 	return min(m.admission.interval()/time.Duration(others), maxAdmissionWait/time.Duration(max(users, 1)))
 }
 
-// awaitWave waits for the first of the remaining waves, for at most its share of the time. It
-// reserves the time that the last wave's sends may need for their receipts.
-func awaitWave(ctx context.Context, wave []*Session, remaining int) {
-	limit := maxWaveWait
-	if deadline, ok := ctx.Deadline(); ok {
-		limit = min(limit, (time.Until(deadline)-unreadTimeout)/time.Duration(remaining))
+// patienceFor returns how long each of so many sessions may wait for its client before the next one
+// ends too. It reserves the time that the last sends may need for their receipts.
+func patienceFor(ctx context.Context, sessions int) time.Duration {
+	deadline, ok := ctx.Deadline()
+	if !ok {
+		return maxPatience
 	}
-	ctx, cancel := context.WithTimeout(ctx, limit)
-	defer cancel()
-	_ = awaitTeardowns(ctx, wave) // Drain waits for the slow sessions at its end
+	share := (time.Until(deadline) - unreadTimeout) / time.Duration(sessions/maxEnding+1)
+	return min(max(share, minPatience), maxPatience)
+}
+
+// awaitLastWrites waits for the teardown, unless the session needs longer than patience to send its last frame.
+// So slow servers delay a drain, but slow clients hardly do.
+func (s *Session) awaitLastWrites(ctx context.Context, patience time.Duration) {
+	select {
+	case <-s.tornDown:
+	case <-ctx.Done():
+	case <-time.After(patience):
+	}
+	select {
+	case <-s.pumpDone:
+		_ = awaitTeardowns(ctx, []*Session{s}) // Drain reports a timeout
+	default:
+	}
 }
 
 func awaitTeardowns(ctx context.Context, sessions []*Session) error {
