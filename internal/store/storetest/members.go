@@ -17,6 +17,7 @@ import (
 var memberTests = []test{
 	{"NoMembership", noMembership},
 	{"LaterTokenWins", laterTokenWins},
+	{"ConcurrentUsersGetTheirOwnState", concurrentUsers},
 	{"OverridesBeatTokens", overridesBeatTokens},
 	{"OverrideLists", overrideLists},
 	{"MemberTexts", memberTexts},

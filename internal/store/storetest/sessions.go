@@ -17,7 +17,6 @@ import (
 var sessionTests = []test{
 	{"BeginFences", beginFences},
 	{"ResumeReturnsTheState", resumeReturnsTheState},
-	{"ConcurrentUsersGetTheirOwnState", concurrentUsers},
 	{"SessionRejections", sessionRejections},
 	{"ManySessions", manySessions},
 	{"CountSessions", countSessions},

@@ -6,6 +6,7 @@ import (
 	"go/token"
 	"go/types"
 	"maps"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -107,6 +108,14 @@ func TestEveryTableIsCountedOrBounded(t *testing.T) {
 func TestEveryWriteIsGuardedOrBounded(t *testing.T) {
 	t.Parallel()
 	calls := methods(t, "../../../store/tables/*.go", "Tables")
+	source, err := os.ReadFile("../../../store/tables/db.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	// A field with a batch stands for the method that writes its groups.
+	for _, match := range regexp.MustCompile(`t\.(\w+) = batch\.NewCalls\(\w+, t\.(\w+)\)`).FindAllStringSubmatch(string(source), -1) {
+		calls[match[1]] = match[2:]
+	}
 	var writes func(method string, seen map[string]bool) bool
 	writes = func(method string, seen map[string]bool) bool {
 		if seen[method] {
