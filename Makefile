@@ -34,7 +34,7 @@ docs: ## Build the manual's site, with search and the SDKs' references, in .cach
 	@scripts/docs.sh
 
 .PHONY: test
-test: build ## Run the unit tests, and the main job through bin/gateway (needs only Go): ONLY=stage
+test: build ## Run the unit tests, and the main job through bin/gateway (needs only Go): ONLY="main job" or ONLY=packages
 	@scripts/test.sh quick '$(ONLY)'
 
 # Another name for test

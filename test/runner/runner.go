@@ -41,6 +41,9 @@ func (r *runner) run(t tier, only string) error {
 	if err != nil {
 		return err
 	}
+	if only != "" {
+		t.leftOut = strings.TrimSpace(fmt.Sprintf("ONLY has selected a part of \"make %s\".\n%s", t.target, t.leftOut))
+	}
 	r.tier, r.began, r.running = t, time.Now(), map[string]stage{}
 
 	done := make(chan struct{})
