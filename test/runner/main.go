@@ -66,7 +66,7 @@ func run(args []string) error {
 		chosen.env = append(chosen.env, "TMPDIR="+memoryDir)
 	}
 	r := &runner{out: os.Stdout, logDir: filepath.Join(outputDir, "logs"), progressEvery: 30 * time.Second}
-	return r.run(chosen, cmp.Or(only, "."))
+	return r.run(chosen, cmp.Or(only, everything))
 }
 
 // runGoTest passes the arguments to go test, with the race detector.

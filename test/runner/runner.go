@@ -31,6 +31,9 @@ type runner struct {
 	failures []string
 }
 
+// everything is the selection without ONLY.
+const everything = "."
+
 // run runs the stages that a regular expression selects. It returns errTestsFailed if one has failed.
 func (r *runner) run(t tier, only string) error {
 	phases, err := selectStages(t, only)
@@ -41,7 +44,7 @@ func (r *runner) run(t tier, only string) error {
 	if err != nil {
 		return err
 	}
-	if only != "" {
+	if only != everything {
 		t.leftOut = strings.TrimSpace(fmt.Sprintf("ONLY has selected a part of \"make %s\".\n%s", t.target, t.leftOut))
 	}
 	r.tier, r.began, r.running = t, time.Now(), map[string]stage{}
