@@ -319,3 +319,20 @@ func TestDamagedEntryIsAGap(t *testing.T) {
 		})
 	}
 }
+
+// With a short retention, even the barrier of a start can expire before the index is verified.
+func TestAnEmptiedLogIsVerified(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		first := w.start()
+		w.send(alice)
+		first.flush()
+		generation := w.mark().Generation
+		g := w.unverified()
+		last := w.writeBarrier()
+		g.read()
+		w.log.Trim(0, streams.Position(last).Offset()+1)
+		if mark, err := g.Verify(t.Context()); err != nil || mark.Generation != generation {
+			t.Errorf("got %+v, %v; want generation %d", mark, err, generation)
+		}
+	})
+}

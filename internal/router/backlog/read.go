@@ -59,11 +59,21 @@ func (x *Index) read(ctx context.Context, from streams.Start, visit func(streams
 	}
 }
 
+// firstEntry returns the first entry from a start. If retention has emptied the log, it returns an
+// entry without data at the next offset.
 func (x *Index) firstEntry(ctx context.Context, from streams.Start) (first streams.Entry, err error) {
 	err = x.read(ctx, from, func(e streams.Entry) bool {
 		first = e
 		return false
 	})
+	if errors.Is(err, errIdle) {
+		asking, cancel := context.WithTimeout(ctx, readIdle)
+		defer cancel()
+		wanted, _ := from.Offset()
+		if next, failed := x.o.Driver.First(asking, x.o.Partition); failed == nil && next.Data == nil && next.Offset > wanted {
+			return next, nil
+		}
+	}
 	return first, err
 }
 
