@@ -1,8 +1,6 @@
 package broadcast
 
 import (
-	"slices"
-
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/delivery/ring"
 	"github.com/aether-gateway/gateway/internal/router/filter"
@@ -23,6 +21,7 @@ type Listener struct {
 	fair   bool // it has a fair queue in place of a reader of the ring
 
 	// Set while it is a member of a topic.
+	index    int // in the topic's members
 	interest subject.Interest
 	class    int
 	receiver outcome.Receiver
@@ -68,6 +67,7 @@ func (h *Hub) NewTopic(name string) *Topic {
 
 // Join adds a listener.
 func (t *Topic) Join(l *Listener) {
+	l.index = len(t.members)
 	t.members = append(t.members, l)
 	t.bySource[l.source] = l
 	t.attach(l)
@@ -96,11 +96,11 @@ func (t *Topic) SetFilter(l *Listener, f *filter.Set) {
 
 // Leave removes a listener, and reports whether the topic is now empty.
 func (t *Topic) Leave(l *Listener) (empty bool) {
-	i := slices.Index(t.members, l)
-	if i < 0 {
+	i, last := l.index, len(t.members)-1
+	if i > last || t.members[i] != l {
 		return false
 	}
-	last := len(t.members) - 1
+	t.members[last].index = i
 	t.members[i], t.members[last] = t.members[last], nil
 	t.members = t.members[:last]
 	if t.bySource[l.source] == l {
