@@ -65,10 +65,11 @@ const (
 	renewInterval = 10 * time.Second
 	// openTimeout bounds how long a new session waits for the first round on its buckets.
 	openTimeout = 500 * time.Millisecond
-	// roundTimeout bounds one round.
-	roundTimeout = time.Second
-	// maxQueuedReports bounds the queued buckets of one round. A round for a whole crowd would time
-	// out, and so would each repetition.
+	// A round may take roundTimeout for each reportsPerTimeout buckets, which need one round trip.
+	roundTimeout      = time.Second
+	reportsPerTimeout = 100
+	// maxQueuedReports bounds the queued buckets of one round. A round for a whole crowd would keep
+	// new sessions waiting.
 	maxQueuedReports = 500
 
 	// maxIdle bounds the unused buckets that have not refilled yet. At the bound, the limiter evicts one

@@ -89,7 +89,7 @@ func (l *Limiter) round(now time.Time) {
 	if len(list) == 0 {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), roundTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), roundTimeout*time.Duration(1+len(list)/reportsPerTimeout))
 	defer cancel()
 	err := l.o.Counters.Exchange(ctx, usages)
 	if (err != nil) != l.lastRoundFailed {
