@@ -27,6 +27,10 @@
 // no deadline, so [call] runs each in a goroutine and abandons it when the context ends. It closes
 // a late result, and bounds the number of hanging calls.
 //
+// The library checks for the broker's heartbeats at their own interval, without any tolerance. In an
+// overloaded process it may therefore close an idle connection that is sound. Its owner then opens a
+// new one. Regular requests would prevent that, but the library keeps each failed query for ever.
+//
 // One leak cannot be fixed outside the library. If a connection ends between two messages of its
 // login, a window of about a millisecond, the goroutine that logs in waits forever. It holds about
 // 30 KB and none of the driver's resources. If the broker goes down at such a moment, the library
