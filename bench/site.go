@@ -198,7 +198,7 @@ func (s *site) child(ctx context.Context, name string, environ []string, path st
 func (s *site) childUntil(ctx context.Context, ready readiness, name string, environ []string, path string, args ...string) (*child, error) {
 	environ = append(environ, "PATH="+os.Getenv("PATH"), "HOME="+s.dir, "TMPDIR="+s.dir)
 	for _, v := range os.Environ() {
-		if strings.HasPrefix(v, "GOGC=") || strings.HasPrefix(v, "GOMEMLIMIT=") || strings.HasPrefix(v, "GOMAXPROCS=") {
+		if key, _, _ := strings.Cut(v, "="); slices.Contains([]string{"GOGC", "GOMEMLIMIT", "GOMAXPROCS", "GODEBUG"}, key) {
 			environ = append(environ, v)
 		}
 	}
