@@ -30,14 +30,19 @@ type Leaving struct {
 	Left func(watermark []byte)
 }
 
+// Stop leaves the further messages of the exclusive addresses to the next session. Any goroutine may call it.
+func (s *Subscription) Stop() {
+	for _, in := range s.inboxes {
+		in.Stop()
+	}
+}
+
 // Leave stops the deliveries and commits the positions, unless the lease is lost. The caller may
 // release the lease afterwards.
 func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	s.r.subs.remove(s)
 	s.leaveShared()
-	for _, in := range s.inboxes {
-		in.Stop()
-	}
+	s.Stop()
 	s.SetPrefetch(pool.Prefetch{})
 	if !s.reads.Lease.Lost() {
 		s.awaitTail(ctx, how.Hurry)

@@ -14,11 +14,8 @@ const (
 	// reconnectWithin is the shortest period over which the clients of a stopping gateway spread
 	// their reconnects.
 	reconnectWithin = 2 * time.Second
-	// maxEnding is how many sessions a stopping gateway ends at once. The last writes of a whole
-	// crowd would exceed their time limits.
-	maxEnding = 256
-	// minPatience and maxPatience bound how long a slow client keeps its place among them.
-	minPatience, maxPatience = 100 * time.Millisecond, time.Second
+	// A drain expects to need endingTime for each session, up to maxDrainTime.
+	endingTime, maxDrainTime = 750 * time.Microsecond, 15 * time.Second
 )
 
 // Drain asks every client to reconnect, ends all sessions, and waits for them until ctx ends. The
@@ -34,6 +31,8 @@ func (m *Manager) Drain(ctx context.Context) error {
 	// Workers go first, because they get no more work here.
 	var workers, users []*Session
 	for _, s := range m.all() {
+		// New messages wait for the next session. They would delay the drain, and many would be delivered twice.
+		s.sub.Stop()
 		if s.kind == acl.User {
 			users = append(users, s)
 		} else {
@@ -41,17 +40,14 @@ func (m *Manager) Drain(ctx context.Context) error {
 		}
 	}
 	all := slices.Concat(workers, users)
-	places, patience := make(chan struct{}, maxEnding), patienceFor(ctx, len(all))
-	turn, interval := time.Now(), m.reconnectInterval(len(users))
+	pace := drainPace{places: make(chan struct{}, maxEnding), patience: patienceFor(ctx, len(all))}
+	expected := min(time.Duration(len(all))*endingTime, maxDrainTime)
+	m.drainTime.Store(int64(expected))
+	// The users return afterwards. Their new sessions would slow the servers down while the drain,
+	// which has a deadline, needs them.
+	turn, interval := time.Now().Add(expected), m.reconnectInterval(len(users))
 	for _, s := range all {
-		select {
-		case places <- struct{}{}:
-			go func() {
-				s.awaitLastWrites(ctx, patience)
-				<-places
-			}()
-		case <-ctx.Done(): // the rest ends at once
-		}
+		pace.await(ctx, s)
 		after := rand.N(reconnectWithin)
 		if s.kind == acl.User { // a worker must return within its grace window
 			after += max(time.Until(turn), 0)
@@ -71,30 +67,10 @@ func (m *Manager) reconnectInterval(users int) time.Duration {
 	return min(m.admission.interval()/time.Duration(others), maxAdmissionWait/time.Duration(max(users, 1)))
 }
 
-// patienceFor returns how long each of so many sessions may wait for its client before the next one
-// ends too. It reserves the time that the last sends may need for their receipts.
-func patienceFor(ctx context.Context, sessions int) time.Duration {
-	deadline, ok := ctx.Deadline()
-	if !ok {
-		return maxPatience
-	}
-	share := (time.Until(deadline) - unreadTimeout) / time.Duration(sessions/maxEnding+1)
-	return min(max(share, minPatience), maxPatience)
-}
-
-// awaitLastWrites waits for the teardown, unless the session needs longer than patience to send its last frame.
-// So slow servers delay a drain, but slow clients hardly do.
-func (s *Session) awaitLastWrites(ctx context.Context, patience time.Duration) {
-	select {
-	case <-s.tornDown:
-	case <-ctx.Done():
-	case <-time.After(patience):
-	}
-	select {
-	case <-s.pumpDone:
-		_ = awaitTeardowns(ctx, []*Session{s}) // Drain reports a timeout
-	default:
-	}
+// lastWrite returns the context of an ended session's commit or release. During a drain these writes
+// queue behind those of the other sessions, so they get the drain's time too.
+func (s *Session) lastWrite() (context.Context, context.CancelFunc) {
+	return context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout+time.Duration(s.m.drainTime.Load()))
 }
 
 func awaitTeardowns(ctx context.Context, sessions []*Session) error {

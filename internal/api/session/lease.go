@@ -106,7 +106,7 @@ const releaseTimeout = 2 * time.Second
 // release frees a session's lease and its place in the session limits.
 func (m *Manager) release(s *Session) {
 	s.account.Close()
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
+	ctx, cancel := s.lastWrite()
 	defer cancel()
 	if err := m.o.Presence.Release(ctx, s.lease); err != nil {
 		m.o.Logger.Warn("releasing a lease failed", "identity", s.identity, "error", err)

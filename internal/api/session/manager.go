@@ -163,6 +163,7 @@ type Manager struct {
 	// uptime is how long the process has run, in ms. It excludes most of any time in which the
 	// process was stopped, because the transport cannot detect a dead peer then (delivery rule A).
 	uptime        atomic.Int64
+	drainTime     atomic.Int64 // the expected duration of a drain that has begun
 	once          sync.Once
 	stop          chan struct{}
 	wg            sync.WaitGroup

@@ -290,7 +290,7 @@ func (s *Session) tearDown(why cause) {
 	if why.flush && !s.awaitFlush(why.hurry) || s.writeFailed.Load() || s.st.Lost() {
 		why.closed = false // the client has not read to the end
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
+	ctx, cancel := s.lastWrite()
 	defer cancel()
 	s.sub.Leave(ctx, router.Leaving{
 		Settle: func() { s.settleAutoMode(why) }, Hurry: why.hurry, End: s.retryEnd(why),

@@ -26,18 +26,35 @@ import (
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
-var crowdSize = flag.Int("crowd", testtier.Size(800, 10_000), "the number of users in the tests of a crowd")
+var crowdSize = flag.Int("crowd", testtier.Size(1200, 10_000), "the number of users in the tests of a crowd")
 
 const admissionRate = 500 // the default
 
-// The store needs 2.5 s for the last commits of all sessions, and each commit has a limit of 2 s.
+// The store needs 2.5 s for the last commits of all sessions, which is more than one commit may
+// take outside a drain. Meanwhile some users get a message.
 func TestCrowdMovesFromAStoppedGateway(t *testing.T) {
 	rate := min(*crowdSize/20, admissionRate)
 	withCrowd(t, rate, func(t *testing.T, c *crowd) {
 		c.commits.cost.Store(int64(2500*time.Millisecond) / int64(*crowdSize))
+		const messages = 100
+		sender := c.w.Host("sender").MustConnect(client.Options{Identity: agent("1")}, c.w.Gateways[1])
+		time.AfterFunc(time.Millisecond, func() {
+			for i := range messages {
+				if _, err := sender.Send(t.Context(), fmt.Sprintf("us::user-%d::1", i), nil); err != nil {
+					t.Error(err)
+				}
+			}
+		})
+		c.notBefore = time.Now().Add(min(time.Duration(*crowdSize)*750*time.Microsecond, 15*time.Second))
 		stopped := time.Now()
 		check(t, c.w.Gateways[0].Stop())
 		c.awaitMove(t, stopped, rate)
+		if first, second := c.received[0].Load(), c.received[1].Load(); first != 0 || second != messages {
+			t.Errorf("the stopping gateway has delivered %d messages and the other %d, want 0 and %d", first, second, messages)
+		}
+		if early := c.early.Load(); early > 0 {
+			t.Errorf("the gateway has asked %d users to return during its drain", early)
+		}
 		if fits := *crowdSize <= 30*rate; fits && int(c.rejected.Load()) > *crowdSize/4 {
 			t.Error("the gateway has not spread its users' reconnects")
 		}
@@ -72,14 +89,21 @@ type crowd struct {
 	warnings            logLines
 	killed              atomic.Bool     // the first gateway sends nothing more
 	accepted            [2]atomic.Int64 // sessions, by gateway
-	rejected, abandoned atomic.Int64    // handshakes
+	received            [2]atomic.Int64 // messages, by gateway
+	early               atomic.Int64    // users who were asked to return before notBefore
+	notBefore           time.Time
+	rejected, abandoned atomic.Int64 // handshakes
 }
 
 // withCrowd runs a test when the first of two gateways has all users.
 func withCrowd(t *testing.T, rate int, test func(*testing.T, *crowd)) {
 	c := new(crowd)
+	settings := map[string]string{"limits.sessions_per_workspace": "0", "admission.rate": fmt.Sprint(rate)}
+	if *crowdSize > 20_000 { // the simulated Redis would spend most of the time on renewals of each user's limits
+		settings["limits.sessions_per_credential"], settings["rate.messages"], settings["rate.bytes"] = "0", "0", "0"
+	}
 	inWorldWith(t, world.Options{
-		Gateways: 2, Settings: map[string]string{"limits.sessions_per_workspace": "0", "admission.rate": fmt.Sprint(rate)},
+		Gateways: 2, Settings: settings,
 		Logger: slog.New(slog.NewTextHandler(&c.warnings, &slog.HandlerOptions{Level: slog.LevelWarn})),
 		Tune:   func(o *gateway.Options) { o.Store = narrowStore{o.Store, c} },
 	}, func(t *testing.T, w *world.World) {
@@ -184,8 +208,14 @@ func (s *userStream) Send(encoded []byte) error {
 		s.session = ack.GetSessionId()
 		s.accepted[s.gateway].Add(1)
 	}
+	if frame.GetMsg() != nil {
+		s.received[s.gateway].Add(1)
+	}
 	if signal := frame.GetSignal(); signal != nil {
 		s.returnAt = time.Now().Add(time.Duration(signal.GetReconnectAfterMs()) * time.Millisecond)
+		if s.returnAt.Add(time.Millisecond).Before(s.notBefore) {
+			s.early.Add(1)
+		}
 	}
 	return nil
 }
