@@ -25,9 +25,10 @@ const (
 	crowdCalls   = 100
 	// crowdLimit bounds each wait for the users.
 	crowdLimit = 4 * time.Minute
-	// defaultAdmission undoes that setting of noRateLimits.
-	defaultAdmission = "AETHER_ADMISSION_RATE=500"
 )
+
+// defaultLimits undo noRateLimits.
+var defaultLimits = []string{"AETHER_ADMISSION_RATE=500", "AETHER_RATE_MESSAGES=10000", "AETHER_RATE_BYTES=16MiB"}
 
 var crowdNames = []string{cellCrowd, cellCrowdKill}
 
@@ -41,7 +42,7 @@ func crowdCells(o options) []cell {
 			Shrunk: o.shrink > 1, rounds: 1, takes: deployTime + secondStart + 3*time.Duration(users)*arrivalInterval,
 		}, func(ctx context.Context, d *deployment) (outcome, error) {
 			return (&crowdMove{deployment: d, cell: name, size: users}).measure(ctx, end)
-		}, defaultAdmission)
+		}, defaultLimits...)
 	}
 	return []cell{newCell(cellCrowd, "SIGTERM", syscall.SIGTERM), newCell(cellCrowdKill, "kill -9", syscall.SIGKILL)}
 }
