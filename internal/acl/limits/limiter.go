@@ -353,7 +353,7 @@ func debtSlot(scope Scope, name string) int {
 }
 
 // release removes one reference and the given number of sessions from a bucket. The limiter keeps
-// an unused bucket as idle: until a round has made its last report if it has ever been reported,
+// an unused bucket as idle: until a round has made its last report if the counters need one,
 // and otherwise until it has refilled. The caller holds l.mu.
 func (l *Limiter) release(b *bucket, sessions int) {
 	b.refs--
@@ -371,11 +371,13 @@ func (l *Limiter) release(b *bucket, sessions int) {
 		b.renewableIndex = -1
 	}
 	b.mu.Lock()
-	full, neverReported := b.full(l.o.Now()), b.reportedAt.IsZero()
-	enqueue := l.o.Counters != nil && !neverReported && !b.queued
+	now := l.o.Now()
+	expired := b.quiet() && now.Sub(b.reportedAt) > presence.CounterTTL // as for the identity of an idle user
+	full, shared := b.full(now), l.o.Counters != nil && !b.reportedAt.IsZero() && !expired
+	enqueue := shared && !b.queued
 	b.queued = b.queued || enqueue
 	b.mu.Unlock()
-	if l.o.Counters != nil && !neverReported {
+	if shared {
 		b.leaving = true // the next round reports it
 	} else if full {
 		l.forget(b)

@@ -3,6 +3,7 @@ package limits
 import (
 	"fmt"
 	"testing"
+	"time"
 )
 
 func TestACrowdThatLeavesFreesItsSessions(t *testing.T) {
@@ -19,5 +20,18 @@ func TestACrowdThatLeavesFreesItsSessions(t *testing.T) {
 	w.advance(2 * roundInterval)
 	for i := range accounts {
 		w.open(1, user(i))
+	}
+}
+
+func TestAnIdleIdentityLeavesWithoutAReport(t *testing.T) {
+	t.Parallel()
+	w := setup(t, 2, Options{Identity: Rate{Messages: 10}})
+	idle, sender := w.open(0, Party{Identity: "idle"}), w.open(0, Party{Identity: "sender"})
+	w.advance(time.Minute)
+	sender.Take("", 0)
+	idle.Close()
+	sender.Close()
+	if queue := w.gateways[0].queue; len(queue) != 1 || queue[0].name != "sender" {
+		t.Errorf("%d reports are queued, want only the sender's", len(queue))
 	}
 }
