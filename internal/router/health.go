@@ -72,7 +72,10 @@ func (p *partition) check() error {
 	return errors.Join(errs...)
 }
 
-var errNoBarrier = errors.New("its writes have not been read back yet")
+var (
+	errNoBarrier = errors.New("its writes have not been read back yet")
+	errLookback  = errors.New("the starting gateway is still loading its recent message ids")
+)
 
 // readError returns an error if the tail is down, has not read its opening barrier (delivery rule
 // M3), or lags.
@@ -82,6 +85,9 @@ func (p *partition) readError() error {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if !p.ready && p.tailAt != none {
+		return errLookback
+	}
 	if !p.liveAllowed {
 		return errNoBarrier
 	}
