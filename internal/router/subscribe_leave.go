@@ -81,8 +81,9 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	}
 	s.r.lowerPositions(ctx, s)
 	finals, apart, err := s.finalCommits(ctx)
+	watermark := s.watermark().encode()
 	if how.Left != nil && !s.reads.Lease.Lost() {
-		how.Left(s.watermark().encode())
+		how.Left(watermark)
 	}
 	s.detach()
 	if len(finals)+apart == 0 {
@@ -93,7 +94,8 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	}
 	if err != nil {
 		s.r.stats.CommitFailures.Add(1)
-		s.r.log.Warn("committing the positions of an ended session failed; its last messages will be redelivered", "error", err)
+		s.r.log.Warn("committing the positions of an ended session failed; its last messages may be redelivered", "error", err)
+		s.keepInLease(watermark) // a session that resumes this one then repeats nothing
 		return
 	}
 	if s.reads.Lease.Lost() {

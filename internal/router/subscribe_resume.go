@@ -52,6 +52,9 @@ func (s *Subscription) resumePosition(ctx context.Context, p *partition, key str
 // hasWitness reports whether the log has a witness. A failed lookup counts as no, which causes
 // redeliveries and no loss.
 func (p *partition) hasWitness(ctx context.Context, w store.Witness) bool {
+	if p.history.Caches(w.Position, w.Checksum) { // the index would open a consumer for each session of a crowd
+		return true
+	}
 	ctx, cancel := context.WithTimeout(ctx, p.r.lookupTimeout())
 	defer cancel()
 	found, _ := p.index.Has(ctx, w)
@@ -84,8 +87,12 @@ func (s *Subscription) saveWatermark() {
 	for _, in := range s.inboxes {
 		in.savedDelivered = in.Handed(none)
 	}
-	if b := s.watermark().encode(); b != nil {
-		_ = s.r.presence.SaveWatermark(s.reads.Lease, b) // fails only if it is too large
+	s.keepInLease(s.watermark().encode())
+}
+
+func (s *Subscription) keepInLease(watermark []byte) {
+	if watermark != nil && s.r.presence != nil && fenced(s.reads.Lease) && !s.reads.Lease.Lost() {
+		_ = s.r.presence.SaveWatermark(s.reads.Lease, watermark) // fails only if it is too large
 	}
 }
 

@@ -71,6 +71,14 @@ func (l *Log) Cached(after int64) bool {
 	return l.o.Cache.Covers(after)
 }
 
+// Caches reports whether the cache has an entry with this checksum at a position.
+func (l *Log) Caches(position, checksum int64) bool {
+	l.o.Lock.Lock()
+	defer l.o.Lock.Unlock()
+	e, found := l.o.Cache.entry(streams.Position(position).Offset())
+	return found && e.Checksum() == checksum
+}
+
 // Recent returns the newest cached entries, oldest first. It stops once they have maxBytes.
 func (l *Log) Recent(maxBytes int) []streams.Entry {
 	l.o.Lock.Lock()
