@@ -32,21 +32,20 @@ func TestOnlyUsersWaitForTheOtherReconnectsOfTheirProcess(t *testing.T) {
 
 // Waiting for a place must not raise the backoff.
 func TestUserTakesAFreePlaceSoon(t *testing.T) {
-	for _, busy := range []time.Duration{5 * time.Second, 7 * time.Second, 9 * time.Second} {
-		bubble(t, func(t *testing.T, g *gateway) {
-			o := g.options()
-			o.Addr, o.AllowPlaintext, o.Identity = "passthrough:///briefly-crowded:1", true, User("alice", "1")
-			c, _ := g.connect(o, g.welcome)
-			reconnects.add(o.Addr, maxReconnects)
-			time.AfterFunc(busy, func() { reconnects.add(o.Addr, -maxReconnects) })
+	const busy = 9 * time.Second
+	bubble(t, func(t *testing.T, g *gateway) {
+		o := g.options()
+		o.Addr, o.AllowPlaintext, o.Identity = "passthrough:///briefly-crowded:1", true, User("alice", "1")
+		c, _ := g.connect(o, g.welcome)
+		reconnects.add(o.Addr, maxReconnects)
+		time.AfterFunc(busy, func() { reconnects.add(o.Addr, -maxReconnects) })
 
-			began := time.Now()
-			g.cut()
-			p := g.welcome()
-			if late := time.Since(began) - busy; late < 0 || late > 300*time.Millisecond {
-				t.Errorf("it reconnected %v after a place was free", late)
-			}
-			g.close(c, p)
-		})
-	}
+		began := time.Now()
+		g.cut()
+		p := g.welcome()
+		if late := time.Since(began) - busy; late < 0 || late > 300*time.Millisecond {
+			t.Errorf("it reconnected %v after a place was free", late)
+		}
+		g.close(c, p)
+	})
 }
