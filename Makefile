@@ -195,7 +195,7 @@ model:
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/router/delivery/...
 
 .PHONY: bench
-bench: ## Write bench/report.md (about 40 minutes, on an idle machine); QUICK=1: 6 minutes, with few samples
+bench: ## Write bench/report.md (about 50 minutes, on an idle machine); QUICK=1: 6 minutes, with few samples
 	scripts/go.sh run -C bench . -report report.md $(if $(QUICK),-quick)
 
 # Check recovery times and latencies on real servers (needs an idle machine): ONLY=stages
