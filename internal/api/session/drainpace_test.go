@@ -2,6 +2,7 @@ package session
 
 import (
 	"context"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -23,14 +24,18 @@ func TestPaceOfADrain(t *testing.T) {
 				ctx, cancel := context.WithTimeout(t.Context(), deadline)
 				defer cancel()
 				pace := drainPace{places: make(chan struct{}, maxEnding), patience: patienceFor(ctx, sessions)}
+				var teardowns sync.WaitGroup
+				defer teardowns.Wait()
 				var ending atomic.Int64
 				began, most := time.Now(), int64(0)
 				for range sessions {
 					s := &Session{pumpDone: make(chan struct{}), tornDown: make(chan struct{})}
 					pace.await(ctx, s)
 					most = max(most, ending.Add(1))
-					time.AfterFunc(c.lastFrame, func() { close(s.pumpDone) })
-					time.AfterFunc(c.lastFrame+c.lastWrites, func() {
+					teardowns.Go(func() {
+						time.Sleep(c.lastFrame)
+						close(s.pumpDone)
+						time.Sleep(c.lastWrites)
 						ending.Add(-1)
 						close(s.tornDown)
 					})
