@@ -20,6 +20,7 @@ import (
 type options struct {
 	full, quick                 bool
 	rounds                      int
+	roundsGiven                 bool
 	warmup, throughput, latency time.Duration
 	soak                        time.Duration
 	rate, window, payload       int
@@ -45,7 +46,7 @@ func parseFlags(args []string) (options, error) {
 	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 50 minutes")
 	set.BoolVar(&o.quick, "quick", false, "run all cells, with few samples: about 6 minutes")
 	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file")
-	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 6, with -full 10, with -quick 1; at full size, the shortest cells have at least 20, and slow ones fewer)")
+	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 6, with -full 10, with -quick 1; at full size, the shortest cells have at least 20, and slow ones fewer unless -cells names them)")
 	set.DurationVar(&o.throughput, "throughput", 0, "duration of a saturated run (default 500ms, with -quick 1s)")
 	set.DurationVar(&o.latency, "latency", 0, "duration of a fixed-rate run, per round (default 1.5s, with -full 2.55s, with -quick 2s)")
 	set.DurationVar(&o.warmup, "warmup", 200*time.Millisecond, "warm-up time before each measurement")
@@ -86,6 +87,7 @@ func parseFlags(args []string) (options, error) {
 	case o.quick:
 		sizes = &quickSizes
 	}
+	o.roundsGiven = o.rounds != 0
 	o.fill(sizes)
 	for _, n := range []int{o.rounds, o.rate, o.window, o.payload, o.waiting, o.foreign, o.strangers, o.crowd, o.mute, o.churn, o.shrink} {
 		if n < 1 {

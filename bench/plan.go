@@ -169,6 +169,8 @@ func plan(o options) []cell {
 		c.Systems = systems
 		if all {
 			c.shorten()
+		} else if o.roundsGiven && !slices.Contains(memoryNames, c.Name) {
+			c.rounds = 0 // except for memory, where an earlier round would distort the next
 		}
 		withRelease := slices.Contains(o.systems, nameRelease) || o.full && len(o.systems) == 0
 		if i := slices.Index(systems, c.subject()); i >= 0 && withRelease {

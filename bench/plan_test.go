@@ -40,6 +40,29 @@ func TestPlan(t *testing.T) {
 	}
 }
 
+func TestRoundsOfSlowCells(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		args []string
+		cell string
+		want int
+	}{
+		{[]string{"-cells", "starts"}, cellStarts, 1},
+		{[]string{"-cells", "starts", "-rounds", "12"}, cellStarts, 12},
+		{[]string{"-full", "-rounds", "12"}, cellStarts, 1},
+		{[]string{"-cells", "mute", "-rounds", "12"}, cellMute, 1},
+	} {
+		o, err := parseFlags(c.args)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cells := plan(o)
+		if got := cells[slices.Index(names(cells), c.cell)].turns(o.rounds); got != c.want {
+			t.Errorf("%v: %d rounds, want %d", c.args, got, c.want)
+		}
+	}
+}
+
 // scripted is a stage that counts.
 type scripted struct {
 	ran    []string
