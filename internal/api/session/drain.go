@@ -46,7 +46,13 @@ func (m *Manager) Drain(ctx context.Context) error {
 	// The users return afterwards. Their new sessions would slow the servers down while the drain,
 	// which has a deadline, needs them.
 	turn, interval := time.Now().Add(expected), m.reconnectInterval(len(users))
-	for _, s := range all {
+	for i, s := range all {
+		if i == len(workers) && len(all) > maxEnding {
+			// Workers return at once. The crowd must not delay the release of their leases.
+			waiting, cancel := context.WithTimeout(ctx, pace.patience)
+			_ = awaitTeardowns(waiting, workers) // a slow worker ends beside the users
+			cancel()
+		}
 		pace.await(ctx, s)
 		after := rand.N(reconnectWithin)
 		if s.kind == acl.User { // a worker must return within its grace window

@@ -64,6 +64,24 @@ func TestCrowdMovesFromAStoppedGateway(t *testing.T) {
 	})
 }
 
+func TestDrainReleasesWorkersBeforeItEndsACrowd(t *testing.T) {
+	withCrowd(t, admissionRate, func(t *testing.T, c *crowd) {
+		const lastCommit = 50 * time.Millisecond
+		c.w.Host("worker").MustConnect(client.Options{Identity: agent("1")}, c.w.Gateways[0])
+		c.commits.cost.Store(int64(lastCommit))
+		var stopping sync.WaitGroup
+		defer stopping.Wait()
+		stopping.Go(func() { check(t, c.w.Gateways[0].Stop()) })
+
+		time.Sleep(lastCommit / 2)
+		c.commits.cost.Store(0)
+		if asked := c.asked.Load(); asked > 0 {
+			t.Errorf("the gateway has ended %d users during the worker's last commit", asked)
+		}
+		now(t).within(2*lastCommit, "the users follow the worker", func() bool { return c.asked.Load() > 0 })
+	})
+}
+
 // The store begins sessions more slowly than the rate admits them.
 func TestCrowdMovesFromAKilledGatewayToAnOverloadedOne(t *testing.T) {
 	withCrowd(t, admissionRate, func(t *testing.T, c *crowd) {
@@ -90,6 +108,7 @@ type crowd struct {
 	killed              atomic.Bool     // the first gateway sends nothing more
 	accepted            [2]atomic.Int64 // sessions, by gateway
 	received            [2]atomic.Int64 // messages, by gateway
+	asked               atomic.Int64    // users who were asked to return
 	early               atomic.Int64    // users who were asked to return before notBefore
 	notBefore           time.Time
 	rejected, abandoned atomic.Int64 // handshakes
@@ -212,6 +231,7 @@ func (s *userStream) Send(encoded []byte) error {
 		s.received[s.gateway].Add(1)
 	}
 	if signal := frame.GetSignal(); signal != nil {
+		s.asked.Add(1)
 		s.returnAt = time.Now().Add(time.Duration(signal.GetReconnectAfterMs()) * time.Millisecond)
 		if s.returnAt.Add(time.Millisecond).Before(s.notBefore) {
 			s.early.Add(1)
