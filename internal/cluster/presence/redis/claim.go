@@ -12,8 +12,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// maxAttempts bounds how often a claim starts over because its name has changed holders.
-const maxAttempts = 3
+const (
+	// maxAttempts bounds how often a claim starts over because its name has changed holders.
+	maxAttempts = 3
+	// turnTimeouts bounds the wait of a claim for its turn, as a multiple of a call's time limit.
+	turnTimeouts = 3
+)
+
+var errTooManyClaims = &presence.UnavailableError{Reason: "too many concurrent lease requests"}
 
 // Acquire implements [presence.Leases].
 func (p *Presence) Acquire(ctx context.Context, sessionID string, names ...string) (presence.Lease, error) {
@@ -68,9 +74,16 @@ var errSessionIDUsed = fmt.Errorf("%w: the session id is in use", presence.ErrIn
 func (p *Presence) claim(ctx context.Context, a *attempt) (presence.ClaimResult, error) {
 	for range maxAttempts {
 		args := append([]any{a.SessionID, a.Resume}, a.names...)
+		if err := p.awaitTurn(ctx); err != nil {
+			return presence.ClaimResult{}, err
+		}
 		r, err := p.run(ctx, claimScript, a.incarnation, args...)
 		if err != nil {
-			return presence.ClaimResult{}, p.abandonClaim(ctx, a, err)
+			err = p.abandonClaim(ctx, a, err)
+		}
+		<-p.claims // only now, so that the next claim learns of a failure
+		if err != nil {
+			return presence.ClaimResult{}, err
 		}
 		if r.status == statusTake {
 			g, again, err := p.takeOver(ctx, a, r)
@@ -89,6 +102,25 @@ func (p *Presence) claim(ctx context.Context, a *attempt) (presence.ClaimResult,
 		return p.adopt(a, uint64(r.number(0)), r.list(3), g)
 	}
 	return presence.ClaimResult{}, presence.ErrHeld
+}
+
+// awaitTurn takes a place in p.claims. In the library's own queue, a burst of claims would use up
+// their time limits and those of all other calls, and a healthy Redis would count as down.
+func (p *Presence) awaitTurn(ctx context.Context) error {
+	select {
+	case p.claims <- struct{}{}:
+	case <-time.After(turnTimeouts * p.server.timeout):
+		return errTooManyClaims
+	case <-ctx.Done():
+		return &presence.UnavailableError{Reason: ctx.Err().Error()}
+	}
+	p.mu.RLock()
+	defer p.mu.RUnlock()
+	err := p.ready()
+	if err != nil {
+		<-p.claims
+	}
+	return err
 }
 
 // takeOver asks the holder in r to yield, and then takes its lease (delivery rule L4). again
@@ -170,7 +202,7 @@ func (p *Presence) adopt(a *attempt, epoch uint64, preds []string, g presence.Cl
 func (p *Presence) abandonClaim(ctx context.Context, a *attempt, err error) error {
 	fault := p.wrapError(err)
 	if errors.Is(err, goredis.ErrPoolTimeout) {
-		return &presence.UnavailableError{Reason: "too many concurrent lease requests"} // the claim was not sent
+		return errTooManyClaims // the claim was not sent
 	}
 	p.mu.Lock()
 	p.releases[a.SessionID] = ""

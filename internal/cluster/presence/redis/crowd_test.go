@@ -11,6 +11,7 @@ import (
 	goredis "github.com/redis/go-redis/v9"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 )
 
 // eachCommand is a hook that calls a function before each command.
@@ -75,6 +76,55 @@ func TestConcurrentReleasesShareTheirCalls(t *testing.T) {
 	all.Wait()
 	if n := int(calls.Load()); n > len(leases)/4 {
 		t.Errorf("%d releases took %d calls", len(leases), n)
+	}
+}
+
+// The time limit of a call begins before the hook, so each claim that reaches it is using up its time.
+func TestABurstOfClaimsWaitsOutsideTheCallsTimeLimit(t *testing.T) {
+	t.Parallel()
+	const claims = 128
+	for name, redisFails := range map[string]bool{"Redis is slow": false, "Redis fails": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			_, m := settled(t, 1)
+			p := m[0].p
+			var calls, granted atomic.Int32
+			answer := make(chan struct{})
+			p.client.AddHook(eachCommand(func() {
+				calls.Add(1)
+				<-answer
+			}))
+			var all sync.WaitGroup
+			for i := range claims {
+				all.Go(func() {
+					if _, err := p.Acquire(t.Context(), fmt.Sprint("s", i), fmt.Sprint("us::", i)); err == nil {
+						granted.Add(1)
+					}
+				})
+			}
+			presencetest.Eventually(t, "all claims have begun", func() bool {
+				p.mu.RLock()
+				defer p.mu.RUnlock()
+				return len(p.pending) == claims && calls.Load() >= defaultPool
+			})
+			const most = 2 * defaultPool // the directory has calls of its own
+			if n := calls.Load(); n > most {
+				t.Errorf("%d calls compete for %d connections", n, defaultPool)
+			}
+			if redisFails {
+				p.mu.Lock()
+				p.markDown(errReply)
+				p.mu.Unlock()
+			}
+			close(answer)
+			all.Wait()
+			if n := granted.Load(); redisFails && n > defaultPool || !redisFails && n != claims {
+				t.Errorf("%d of %d claims have reached Redis", n, claims)
+			}
+			if n := len(p.claims); n > 0 {
+				t.Errorf("%d claims have kept their places", n)
+			}
+		})
 	}
 }
 

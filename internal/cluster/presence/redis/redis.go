@@ -84,6 +84,7 @@ type Presence struct {
 	wg      sync.WaitGroup
 	beatNow chan struct{} // capacity 1: requests a heartbeat
 	rescan  chan struct{} // capacity 1: requests a scan
+	claims  chan struct{} // a semaphore of PoolSize
 	yields  chan struct{} // bounds the concurrent yields for other gateways
 
 	mu           sync.RWMutex
@@ -161,6 +162,7 @@ func New(o Options) (*Presence, error) {
 		self:    presence.Instance{ID: o.ID, Name: o.Instance},
 		dir:     newDirectory(o.now),
 		beatNow: make(chan struct{}, 1), rescan: make(chan struct{}, 1), yields: make(chan struct{}, maxYields),
+		claims: make(chan struct{}, o.PoolSize),
 		own: map[string]*ownLease{}, names: map[string]*ownLease{}, wild: map[string]*ownLease{}, pending: map[string]bool{},
 		releases: map[string]string{}, confirms: map[string]uint64{}, yieldReplies: map[string]chan yielded{},
 	}
