@@ -39,9 +39,8 @@ func (c *devCmd) Run(p *program) error {
 	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
 	d := &devMode{p: p, cfg: cfg, log: log, waits: newWaits(cfg, log), hold: c.DemoHold}
 	logNotes(log, cfg)
-	adaptGarbage(garbagePercent)
 	err = p.serve(startup{
-		cfg: cfg, log: log, waits: d.waits, open: d.open, begin: d.begin,
+		cfg: cfg, log: log, waits: d.waits, open: d.open, begin: d.begin, garbagePercent: garbagePercent,
 		serving: func(ctx context.Context, g *running) { d.serving(ctx, g, c.Demo) },
 	})
 	if err == nil {

@@ -156,7 +156,7 @@ func TestSecondSignalExitsAtOnce(t *testing.T) {
 	result := make(chan error, 1)
 	log := newLogger(io.Discard, "info", "json")
 	go func() {
-		result <- p.serve(startup{cfg: cfg, log: log, waits: newWaits(cfg, log), open: func(context.Context, *tlsfile.Server) (*backend, *credentials, error) {
+		result <- p.serve(startup{cfg: cfg, log: log, garbagePercent: garbagePercent, waits: newWaits(cfg, log), open: func(context.Context, *tlsfile.Server) (*backend, *credentials, error) {
 			close(opening)
 			<-release // ignores its context
 			return nil, nil, errors.New("released")

@@ -1,12 +1,15 @@
 package cli
 
 import (
+	"context"
 	"os"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"sync"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // Bounds of the garbage that dev allows between two collections.
@@ -45,13 +48,37 @@ func busyPercent(h heap) int {
 	return max(int(100*h.busyBytes()/max(h.live, leastHeap)), 100)
 }
 
+// reservePercent returns what a heap of many sessions adds to GOGC. Go starts a collection shortly
+// before the heap's limit, and makes each goroutine that allocates help to finish it in time. With a
+// crowd, that stalls the gateway for seconds. So the gateway starts the collection itself at the usual
+// size, and the reserve lets it run in the background.
+func reservePercent(h heap) int {
+	const crowdBytes = 96 << 20 // about 4,000 sessions
+	if h.scanned < crowdBytes {
+		return 0
+	}
+	return int(100 * h.scanned / max(h.live, h.scanned))
+}
+
+// collectAt starts a collection when the process has allocated so many bytes in all, unless ctx ends first.
+func collectAt(ctx context.Context, allocated uint64) {
+	sample := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}}
+	for delay.Sleep(ctx, 100*time.Millisecond) {
+		metrics.Read(sample)
+		if sample[0].Value.Uint64() >= allocated {
+			runtime.GC()
+			return
+		}
+	}
+}
+
 var garbageOnce sync.Once
 
 // adaptGarbage sets GOGC after each collection, for the life of the process. A GOGC variable takes
-// precedence.
-func adaptGarbage(percent func(heap) int) {
+// precedence. After ctx has ended, the gateway starts no collection, because a drain needs the CPU time.
+func adaptGarbage(ctx context.Context, percent func(heap) int) {
 	if os.Getenv("GOGC") == "" {
-		garbageOnce.Do(func() { collected(collection{percentOf: percent, percent: 100, at: time.Now()}) })
+		garbageOnce.Do(func() { collected(ctx, collection{percentOf: percent, percent: 100, at: time.Now()}) })
 	}
 }
 
@@ -60,10 +87,10 @@ type collection struct {
 	percent   int
 	at        time.Time
 	allocated uint64
-	release   *time.Timer // nil unless percent is above the default
+	cancel    func() // cancels the next collection that the gateway has planned; may be nil
 }
 
-func collected(last collection) {
+func collected(ctx context.Context, last collection) {
 	samples := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/total:bytes"}, {Name: "/gc/heap/allocs:bytes"}}
 	metrics.Read(samples)
 	now := collection{percentOf: last.percentOf, at: time.Now(), allocated: samples[2].Value.Uint64()}
@@ -72,16 +99,23 @@ func collected(last collection) {
 		h.rate = float64(now.allocated-last.allocated) / max(now.at.Sub(last.at), time.Millisecond).Seconds()
 	}
 	// Each change stops the world, so the value moves in steps.
-	now.percent = now.percentOf(h) / 5 * 5
+	usual, reserve := now.percentOf(h)/5*5, reservePercent(h)/5*5
+	now.percent = usual + reserve
 	if now.percent != last.percent {
 		debug.SetGCPercent(now.percent)
 	}
-	// Without this, the garbage of a burst would stay until the runtime's collection after two minutes.
-	if last.release != nil {
-		last.release.Stop()
+	if last.cancel != nil {
+		last.cancel()
 	}
-	if now.percent > 100 {
-		now.release = time.AfterFunc(2*busyInterval, debug.FreeOSMemory)
+	switch {
+	case reserve > 0:
+		waiting, cancel := context.WithCancel(ctx)
+		now.cancel = cancel
+		go collectAt(waiting, now.allocated+max(h.live, h.scanned)*uint64(usual)/100)
+	case usual > 100:
+		// Without this, the garbage of a burst would stay until the runtime's collection after two minutes.
+		release := time.AfterFunc(2*busyInterval, debug.FreeOSMemory)
+		now.cancel = func() { release.Stop() }
 	}
-	runtime.AddCleanup(new(*byte), collected, now)
+	runtime.AddCleanup(new(*byte), func(c collection) { collected(ctx, c) }, now)
 }

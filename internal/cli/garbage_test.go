@@ -1,6 +1,49 @@
 package cli
 
-import "testing"
+import (
+	"context"
+	"math"
+	"runtime"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestOnlyACrowdGetsAReserve(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		liveMiB, scannedMiB uint64
+		want                int
+	}{
+		"before the first collection": {0, 0, 0},
+		"few sessions":                {30, 30, 0},
+		"mostly buffers":              {500, 50, 0},
+		"a crowd and its stacks":      {400, 500, 100},
+		"a crowd with full buffers":   {2000, 500, 25},
+	} {
+		if got := reservePercent(heap{live: c.liveMiB << 20, scanned: c.scannedMiB << 20}); got != c.want {
+			t.Errorf("%s: the reserve is %d%%, want %d%%", name, got, c.want)
+		}
+	}
+}
+
+func TestAPlannedCollectionWaitsForItsSize(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), 1050*time.Millisecond)
+		defer cancel()
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		collectAt(ctx, 1)
+		runtime.ReadMemStats(&after)
+		if after.NumForcedGC == before.NumForcedGC || ctx.Err() != nil {
+			t.Error("no collection has started at its size")
+		}
+		collectAt(ctx, math.MaxUint64)
+		if ctx.Err() == nil {
+			t.Error("a collection has started below its size")
+		}
+	})
+}
 
 func TestBuffersGetLittleGarbageHeadroom(t *testing.T) {
 	t.Parallel()

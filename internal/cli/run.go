@@ -28,6 +28,8 @@ type startup struct {
 	// serving runs while the gateway serves, until its context ends. It may be
 	// nil.
 	serving func(ctx context.Context, g *running)
+	// garbagePercent returns the GOGC value for a heap.
+	garbagePercent func(heap) int
 }
 
 // errSecondSignal ends the process at once.
@@ -37,6 +39,7 @@ var errSecondSignal = errors.New("second signal received; exiting immediately")
 func (p *program) serve(s startup) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
+	adaptGarbage(ctx, s.garbagePercent)
 	finished := make(chan error, 1)
 	go func() { finished <- s.run(ctx, p) }()
 	select {

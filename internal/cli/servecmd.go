@@ -54,10 +54,9 @@ func (c *serveCmd) Run(p *program) error {
 	if cfg.Redis.URL == "" && !cfg.EmbeddedLog() {
 		log.Info("redis.url is not set: running as a single gateway with in-memory leases")
 	}
-	adaptGarbage(busyPercent)
 	w := newWaits(cfg, log)
 	return p.serve(startup{
-		cfg: cfg, log: log, waits: w,
+		cfg: cfg, log: log, waits: w, garbagePercent: busyPercent,
 		open: func(ctx context.Context, t *tlsfile.Server) (*backend, *credentials, error) {
 			c, err := openCredentials(cfg, log, t, keyFiles(cfg))
 			if err != nil {
