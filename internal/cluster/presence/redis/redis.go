@@ -163,7 +163,7 @@ func New(o Options) (*Presence, error) {
 		dir:     newDirectory(o.now),
 		beatNow: make(chan struct{}, 1), rescan: make(chan struct{}, 1), yields: make(chan struct{}, maxYields),
 		claims: make(chan struct{}, o.PoolSize),
-		own: map[string]*ownLease{}, names: map[string]*ownLease{}, wild: map[string]*ownLease{}, pending: map[string]bool{},
+		own:    map[string]*ownLease{}, names: map[string]*ownLease{}, wild: map[string]*ownLease{}, pending: map[string]bool{},
 		releases: map[string]string{}, confirms: map[string]uint64{}, yieldReplies: map[string]chan yielded{},
 	}
 	p.out.p = p
