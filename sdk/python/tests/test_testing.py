@@ -1,6 +1,7 @@
 """`aether.testing`. The guide docs/build/testing.md is tested too."""
 
 import asyncio
+import collections
 import time
 import types
 import uuid
@@ -274,6 +275,43 @@ def test_harmless_deploy_passes_at_each_wait(agent_tester):
 def test_deploy_fails_at_the_first_wait_that_would_hold_the_call(agent_tester, renamed, wait):
     with pytest.raises(CallHeld, match=f"(?s)not repeated the step '{renamed}'.*at wait {wait} "):
         agent_tester.call(trip(renamed=renamed), **TRIP)
+
+
+@pytest.fixture(params=["slow child", "slow parent"])
+def hotel(request, monkeypatch):
+    """Returns a child that ends after its parent has become quiet, or before."""
+    advance = Run.advance
+
+    def advance_after_reads(run):
+        reads = [o for o in run.open.values() if o.child_id and o.task]
+        if all(read.result is not None for read in reads) or run.waits.draining:
+            advance(run)
+
+    async def slow(call):
+        await call.step("work", asyncio.sleep, 0.1)
+
+    if request.param == "slow child":
+        return slow
+    monkeypatch.setattr(Run, "advance", advance_after_reads)
+    return "ok"
+
+
+def test_deploy_happens_once_for_each_child_however_fast_it_is(agent_tester, hotel):
+    def tour(code):
+        async def handle(call):
+            async def visit(city):
+                await (await call.call(HOTEL, city)).text()
+                await call.step(city, visits[call.id].append, code)
+
+            await visit("Rome")
+            await asyncio.gather(visit("Oslo"), visit("Bern"))
+            await visit("Riga")
+
+        return handle
+
+    visits = collections.defaultdict(list)
+    agent_tester.call(tour("new"), begun_by=tour("old"), children={HOTEL: hotel})
+    assert list(visits.values()) == [["old"] * n + ["new"] * (4 - n) for n in range(5)]
 
 
 @pytest.mark.parametrize("source", ["callback", "message"])

@@ -444,7 +444,10 @@ class Run:
         if operation := self.work.next_abandoned():
             self.hand(operation, abandoned=True)
         elif operation := self.work.next_ended():
-            self._hand_result(operation)
+            if self.rehearsal and self.waits.rehearse_deploy_before(operation):
+                self.work.drop_next_ended()  # The new handler reads the child again.
+            else:
+                self._hand_result(operation)
         else:
             self.waits.consider()
 

@@ -51,6 +51,8 @@ class Rehearsal:
     """The tested handler has reached its end once."""
     leaves_at: Callable[[str], bool] | None = None
     """Gets the id of a wait for children or for input. True ends the run, as a deploy does."""
+    awaited: set[str] = dataclasses.field(default_factory=set)
+    """The ids of the children that the tested handler has waited for."""
     holds: dict[str, str] = dataclasses.field(default_factory=dict)
     """The cause for each held call."""
     differences: list[str] = dataclasses.field(default_factory=list)

@@ -155,6 +155,20 @@ class Waits:
         self.drain()
         return True
 
+    def rehearse_deploy_before(self, ended: Operation) -> bool:
+        """As `rehearse_deploy`, for a child that has answered before the handler became quiet."""
+        is_last = ended.result is not None and ended.result.last
+        is_wait = bool(ended.child_id) and (is_last or not self._run.work.busy)
+        return is_wait and self._rehearse_deploy_at_children()
+
+    def _rehearse_deploy_at_children(self) -> bool:
+        """Counts one wait for each child, in whichever order the children begin and end."""
+        rehearsal = self._run.rehearsal
+        if rehearsal is None or self._run.has_parent or not (children := self._children()):
+            return False
+        rehearsal.awaited.update(children)
+        return self.rehearse_deploy(f"child {len(rehearsal.awaited) - len(children)}")
+
     def has_struck_out(self, op_id: str) -> bool:
         """Whether a question would probably lose its reply once more."""
         run, order = self._run, self._run.order
@@ -205,8 +219,7 @@ class Waits:
         if run.work.stalled and not self.draining:
             run.work.check_stalled()
             return
-        if run.rehearsal and (children := self._children()):
-            self.rehearse_deploy(" ".join(children))
+        self._rehearse_deploy_at_children()
         self._yielding = self._yielding and bool(self._children())
         if self._yielding and not (self.draining or wait) and self._stays_for_timer():
             self._decline()

@@ -175,6 +175,10 @@ class Work:
             return None if self._inserted else operation
         return None if operation.cancelled else operation
 
+    def drop_next_ended(self) -> None:
+        """Leaves the operation of `next_ended` open for the rest of the run."""
+        heapq.heappop(self._ended)
+
     def check_stalled(self) -> None:
         """Fails a call whose new code would use what its old code has given up."""
         operation = min(self.stalled, key=self.stalled.__getitem__)
