@@ -5,12 +5,14 @@ import "slices"
 // shorten gives some systems fewer rounds in a run of all cells. They are far from the gateway on RabbitMQ,
 // so that noise does not change their message.
 func (c *cell) shorten() {
-	c.minor = []string{nameLimit, nameClaim, nameGraph, nameDBOS, nameJetStreamSync, nameRelaySQLite, nameHTTPTwo, nameHTTPTwoJoin}
+	c.minor = []string{nameLimit, nameClaim, nameGraph, nameDBOS, nameJetStreamSync, nameRelaySQLite, nameHTTPTwo, nameHTTPTwoJoin, namePrepared}
 	if c.subject() == nameRabbitMQ {
 		c.minor = append(c.minor, nameEmbedded)
 	}
 	switch c.Name {
 	case cellReturn, cellReturn10x: // their last round checks the messages of all rounds
+		c.minor = nil
+	case cellEarlyTurn, cellLateTurn: // each round has other turns
 		c.minor = nil
 	case cellSmall, cellFleet:
 		c.minor = append(c.minor, nameJetStream, nameRelayStream)

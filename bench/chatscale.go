@@ -32,10 +32,11 @@ func chatScaleCells(o options) []cell {
 	})
 	around := func(name string, turn int, peers ...string) cell {
 		work := pythonWork{name: "long-chat", size: shrunk(turn, o.shrink)}
-		return isolated(cell{
+		return inShortRounds(cell{
 			Name: name, Title: fmt.Sprintf("the turns around turn %d of a conversation", work.size),
-			Systems: append([]string{nameRabbitMQ, nameGraph}, peers...), Shrunk: o.shrink > 1, rounds: 1, takes: deployTime + 6*time.Second,
-		}, work.measure)
+			Systems: append([]string{nameRabbitMQ, nameGraph}, peers...), Shrunk: o.shrink > 1,
+			rounds: roundsPerDeployment, setup: 20 * time.Second, takes: time.Second,
+		}, work.prepare)
 	}
 	return []cell{far, around(cellEarlyTurn, 20), around(cellLateTurn, 200, nameCheckpointer)}
 }
@@ -53,7 +54,7 @@ func (d *deployment) delayDatabase(ctx context.Context) error {
 }
 
 const aboutChatScale = "A proxy in the benchmark's process delays each request to PostgreSQL; its own CPU time counts against the gateway. " +
-	"The CPU time of a turn in a long conversation is the mean of the 40 turns around it. " +
+	"The CPU time of a turn in a long conversation comes from the 40 turns around it, in ten rounds of four. " +
 	"The turns that a core carries are those of the cell `turns`, divided by the CPU time of the process."
 
 // chatScale returns the figures of chatScaleCells, and the capacity that manyTurns shows.

@@ -12,7 +12,7 @@ import (
 func fanoutCell(l load) cell {
 	l.Duration *= 3 // for several windows of broadcasts
 	return cell{
-		Name: cellFanout, Title: fmt.Sprintf("1 → %d", crowdSize), Load: l, rounds: fewRounds,
+		Name: cellFanout, Title: fmt.Sprintf("1 → %d", crowdSize), Load: l,
 		Systems: []string{namePrepared, nameRabbitMQ}, takes: 4*time.Second + l.Warmup + l.Duration,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) {
 			return &fanout{s, c.Load}, nil

@@ -95,15 +95,6 @@ var installPython = sync.OnceValues(func() (p pythonSetup, err error) {
 	return p, err
 })
 
-// measure starts the workload's processes, and returns the result of one round.
-func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error) {
-	round, err := w.prepare(ctx, d)
-	if err != nil {
-		return outcome{}, err
-	}
-	return round(ctx)
-}
-
 // prepare starts the workload's processes, which end with the deployment.
 func (w pythonWork) prepare(ctx context.Context, d *deployment) (roundFunc, error) {
 	library, addr, roles := d.system, "", []string{"agent", "caller"}

@@ -22,7 +22,7 @@ import (
 func startsCell() cell {
 	return cell{
 		Name: cellStarts, Title: fmt.Sprintf("one message to each of %d offline agents", startedAgents),
-		Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1, setup: time.Second, takes: 15 * time.Second,
+		Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: fewRounds, setup: time.Second, takes: 15 * time.Second,
 		open: func(ctx context.Context, s *site, c cell, _ int) (stage, error) {
 			return openStarting(ctx, s, c.Systems)
 		},

@@ -13,6 +13,8 @@ CHILDREN = 100
 TURNS = 5
 TURNS_AT_ONCE = 16
 TURNS_AROUND = 20
+TURNS_IN_ROUND = 4
+"""A deployment has ten rounds, which together cover TURNS_AROUND on both sides."""
 CHAT_CELLS = ("turn", "turns", "long-chat", "paced-turns", "guarded-turn")
 SLEEP = 0.2
 
@@ -23,6 +25,7 @@ class Caller(Protocol):
 
 
 _warm: set[Caller] = set()
+_next_turn: dict[Caller, int] = {}
 
 
 def chat_tokens(turn: int) -> list[str]:
@@ -72,7 +75,7 @@ def _chat_answer(turn: int) -> str:
 
 
 async def _long_chat(caller: Caller, middle: int) -> workloads.Result:
-    """Measures the turns before and after one turn of a conversation."""
+    """Measures the next few of the turns around one turn of a conversation."""
 
     async def converse(conversation: str, turns: range) -> None:
         for turn in turns:
@@ -80,10 +83,13 @@ async def _long_chat(caller: Caller, middle: int) -> workloads.Result:
             if answer != _chat_answer(turn):
                 raise ValueError(f"the answer of turn {turn} is {answer!r}")
 
-    around = min(TURNS_AROUND, middle)
-    measured = range(middle - around + 1, middle + around + 1)
-    await converse("warm-up", range(1, len(measured) + 1))
-    await converse("long", range(1, measured.start))
+    if caller not in _next_turn:
+        around = min(TURNS_AROUND, middle)
+        _next_turn[caller] = middle - around + 1
+        await converse("warm-up", range(1, 2 * around + 1))
+        await converse("long", range(1, _next_turn[caller]))
+    measured = range(_next_turn[caller], _next_turn[caller] + TURNS_IN_ROUND)
+    _next_turn[caller] = measured.stop
     print("begin", flush=True)
     began = time.monotonic_ns()
     await converse("long", measured)
