@@ -1,6 +1,8 @@
 """A chat finds each change that an agent makes to an earlier message in place."""
 
+import json
 import pickle
+import random
 
 import pydantic
 import pytest
@@ -53,3 +55,37 @@ def test_untouched_message_is_not_pickled_again(monkeypatch, message):
     opened, _ = open_chat(message)
     monkeypatch.delattr(chat, "_snapshot")
     assert opened.revise(opened.earlier()) == []
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_next_call_reads_the_list_that_the_agent_has_left(seed):
+    rng, stored, memo, changes = random.Random(seed), {}, Memo(), []
+    form = chat.Format(lambda m: json.dumps(m).encode(), json.loads, lambda m: m["id"])
+
+    def new_message():
+        return {"id": rng.random()}
+
+    edits = [
+        lambda messages: messages.append(new_message()),
+        lambda messages: messages.insert(0, new_message()),
+        lambda messages: messages.pop(),
+        lambda messages: messages.reverse(),
+        lambda messages: messages.append({**messages.pop(), "note": rng.random()}),
+        lambda messages: rng.choice(messages).update(note=rng.random()),
+    ]
+    for call in map(str, range(60)):
+        memo = Memo(memo)
+        opened = chat.Chat("messages", stored, form, f"run {call}", changes.append, memo)
+        expected = list(map(json.loads, stored.values()))
+        if rng.random() < 0.2:
+            expected.append(new_message())
+            opened.append(expected[-1])
+        messages = opened.earlier()
+        assert messages == expected
+        for _ in range(rng.randint(1, 3)):
+            (rng.choice(edits) if messages else edits[0])(messages)
+            turn = opened.revise(messages)
+            opened.set_turn(turn)
+            assert opened.earlier() + turn == messages
+        chat.apply(stored, call, changes[-1])
+        assert list(map(json.loads, stored.values())) == messages

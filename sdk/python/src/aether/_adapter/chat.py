@@ -8,6 +8,7 @@ import collections
 import dataclasses
 import functools
 import itertools
+import operator
 import pickle
 from collections.abc import Callable, Sequence
 from typing import Any, NotRequired, TypedDict
@@ -126,7 +127,10 @@ class Chat:
             decode = functools.partial(_Decoded, data, form)
             self._decoded[key] = memo.get((name, key, data), decode, _Decoded.memory)
         self._stored = {key: decoded.data for key, decoded in self._decoded.items()}
-        self._earlier = dict(self._stored)
+        self._earlier = self._stored
+        """The same object until the run revises it. Neither changes in place."""
+        self._originals: list[Any] | None = [d.message for d in self._decoded.values()]
+        """The decoded form of `_stored`, or None once a message was added or decoded again."""
         self._own: dict[int, tuple[object, bytes]] = {}
         self._watched: tuple[Contents, list[str]] | None = None
         """The contents of all decoded messages, and the keys of those that have none."""
@@ -137,7 +141,9 @@ class Chat:
         for key in self._changed():
             if known[key].data == self._earlier.get(key):
                 known[key].hold(decode(known[key].data))
-                self._watched = None
+                self._watched = self._originals = None
+        if self._earlier is self._stored and self._originals is not None:
+            return list(self._originals)
         return [
             decoded.message
             if (decoded := known.get(key)) and decoded.data == data
@@ -153,12 +159,16 @@ class Chat:
         """Adds an earlier message. A request gives way to its call's turn, if that is retried."""
         key = f"{request_of}:0" if request_of else f"{self._run}:extra {len(self._earlier)}"
         self._decoded[key] = _Decoded(self._form.encode(message), self._form)
-        self._earlier[key] = self._decoded[key].data
-        self._watched = None
+        self._earlier = self._earlier | {key: self._decoded[key].data}
+        self._watched = self._originals = None
 
     def revise(self, messages: Sequence[Any]) -> list[Any]:
         """Takes the framework's whole list. Returns the messages after the last earlier one."""
         keys, encoded, known, changed = [], [], self._decoded.items(), self._changed()
+        if not changed and self._begins_with_originals(messages):
+            self._earlier, turn = self._stored, list(messages[len(known) :])
+            self._own = {id(message): (message, self._form.encode(message)) for message in turn}
+            return turn
         for message, (key, decoded) in zip(messages, known, strict=False):
             if message is not decoded.message or key in changed:
                 break
@@ -186,7 +196,8 @@ class Chat:
 
     def set_turn(self, messages: Sequence[Any]) -> None:
         """Sets what later calls see of this one, and stores it with the last revision."""
-        stored, earlier = self._stored, self._earlier
+        is_revised = self._earlier is not self._stored
+        stored, earlier = (self._stored, self._earlier) if is_revised else ({}, {})
         remaining = iter(stored)
         change = Change(
             removed=[key for key in stored if key not in earlier],
@@ -197,6 +208,11 @@ class Chat:
             turn=[self.encode(message) for message in messages],
         )
         self._store(change)
+
+    def _begins_with_originals(self, messages: Sequence[Any]) -> bool:
+        if self._originals is None or len(messages) < len(self._originals):
+            return False
+        return all(map(operator.is_, messages, self._originals))
 
     def _changed(self) -> set[str]:
         """Returns the keys of the decoded messages that the agent has changed in place."""
