@@ -85,6 +85,9 @@ func fullTier(c *checkout) tier {
 	const withDetector = "-race -tags unit"
 	// By default, a test program with the race detector sleeps for a second before it exits.
 	const promptExit = "GORACE=atexit_sleep_ms=10"
+	// This package takes most of the race detector's stage, so it must not start last.
+	const longest = `/internal/task$`
+	longestFirst := slices.Concat(c.quick.matching(longest), c.quick.except(longest))
 	memoryPackages, memoryTests := c.selectTests(`(?m)^//go:build !race`, "")
 	return tier{
 		target:       "test-all",
@@ -104,7 +107,7 @@ func fullTier(c *checkout) tier {
 			{
 				{
 					goTest{flags: "-p 1"}.stage("virtual time", c.slow.matching("/test/sim")...).with(roomy),
-					goTest{build: withDetector, flags: "-p 4"}.stage("race detector", c.quick...).with(roomy, promptExit),
+					goTest{build: withDetector, flags: "-p 4"}.stage("race detector", longestFirst...).with(roomy, promptExit),
 				},
 				{nodeTest("TypeScript")},
 				{pytest("Python adapters", "test", adapters...)},
