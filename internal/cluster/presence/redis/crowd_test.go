@@ -2,10 +2,12 @@ package redis
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	goredis "github.com/redis/go-redis/v9"
@@ -126,6 +128,22 @@ func TestABurstOfClaimsWaitsOutsideTheCallsTimeLimit(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAClaimWaitsForItsTurnForThreeTimeLimits(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		p := &Presence{server: &server{timeout: time.Second}, claims: make(chan struct{}, 1)}
+		p.claims <- struct{}{}
+		began := time.Now()
+		_, err := p.claim(t.Context(), &attempt{})
+		if waited := time.Since(began); !errors.Is(err, errTooManyClaims) || waited != 3*time.Second {
+			t.Errorf("the claim returned %v after %v", err, waited)
+		}
+		if len(p.claims) != 1 {
+			t.Error("the claim has freed the place of another")
+		}
+	})
 }
 
 func TestALongFlushKeepsRenewingTheLeases(t *testing.T) {
