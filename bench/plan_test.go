@@ -47,9 +47,9 @@ func TestRoundsOfSlowCells(t *testing.T) {
 		cell string
 		want int
 	}{
-		{[]string{"-cells", "starts"}, cellStarts, 1},
+		{[]string{"-cells", "starts"}, cellStarts, 3},
 		{[]string{"-cells", "starts", "-rounds", "12"}, cellStarts, 12},
-		{[]string{"-full", "-rounds", "12"}, cellStarts, 1},
+		{[]string{"-full", "-rounds", "12"}, cellStarts, 3},
 		{[]string{"-cells", "mute", "-rounds", "12"}, cellMute, 1},
 	} {
 		o, err := parseFlags(c.args)
