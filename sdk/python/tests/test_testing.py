@@ -314,6 +314,25 @@ def test_deploy_happens_once_for_each_child_however_fast_it_is(agent_tester, hot
     assert list(visits.values()) == [["old"] * n + ["new"] * (4 - n) for n in range(5)]
 
 
+def test_deploy_happens_when_a_second_child_joins_a_wait(agent_tester):
+    async def silent(call):
+        await asyncio.Event().wait()
+
+    def hedge(name):
+        async def handle(call):
+            first = asyncio.create_task((await call.call("tb::travel::inn", "")).text())
+            await call.sleep(0.2)
+            await call.step(name, str, name)
+            await (await call.call(HOTEL, "")).text()
+            first.cancel()
+
+        return handle
+
+    children = {"tb::travel::inn": silent, HOTEL: "ok"}
+    with pytest.raises(CallHeld, match="not repeated the step 'old'"):
+        agent_tester.call(hedge("new"), begun_by=hedge("old"), children=children)
+
+
 @pytest.mark.parametrize("source", ["callback", "message"])
 def test_deploy_also_happens_at_a_wait_for_input(agent_tester, source):
     def shop(name):

@@ -128,7 +128,7 @@ class Chat:
             self._decoded[key] = memo.get((name, key, data), decode, _Decoded.memory)
         self._stored = {key: decoded.data for key, decoded in self._decoded.items()}
         self._earlier = self._stored
-        """The same object until the run revises it. Neither changes in place."""
+        """It is `_stored` itself until the run revises it, so neither may change in place."""
         self._originals: list[Any] | None = [d.message for d in self._decoded.values()]
         """The decoded form of `_stored`, or None once a message was added or decoded again."""
         self._own: dict[int, tuple[object, bytes]] = {}
@@ -196,6 +196,7 @@ class Chat:
 
     def set_turn(self, messages: Sequence[Any]) -> None:
         """Sets what later calls see of this one, and stores it with the last revision."""
+        # Without a revision, there is nothing to compare.
         is_revised = self._earlier is not self._stored
         stored, earlier = (self._stored, self._earlier) if is_revised else ({}, {})
         remaining = iter(stored)

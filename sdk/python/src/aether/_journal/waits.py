@@ -158,16 +158,18 @@ class Waits:
     def rehearse_deploy_before(self, ended: Operation) -> bool:
         """As `rehearse_deploy`, for a child that has answered before the handler became quiet."""
         is_last = ended.result is not None and ended.result.last
-        is_wait = bool(ended.child_id) and (is_last or not self._run.work.busy)
+        # Unlike `work.busy`, this includes the work whose result the handler has not got yet.
+        is_working = any(o.task and o.keeps_worker for o in self._run.open.values())
+        is_wait = bool(ended.child_id) and (is_last or not is_working)
         return is_wait and self._rehearse_deploy_at_children()
 
     def _rehearse_deploy_at_children(self) -> bool:
-        """Counts one wait for each child, in whichever order the children begin and end."""
+        """Names the wait by counts, which do not depend on the order in which children end."""
         rehearsal = self._run.rehearsal
         if rehearsal is None or self._run.has_parent or not (children := self._children()):
             return False
         rehearsal.awaited.update(children)
-        return self.rehearse_deploy(f"child {len(rehearsal.awaited) - len(children)}")
+        return self.rehearse_deploy(f"{len(children)} of {len(rehearsal.awaited)} children")
 
     def has_struck_out(self, op_id: str) -> bool:
         """Whether a question would probably lose its reply once more."""
