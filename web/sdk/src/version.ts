@@ -1,2 +1,2 @@
 /** The version of this package. */
-export const version = "0.6.0-dev";
+export const version = "0.7.0-dev";
