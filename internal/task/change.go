@@ -46,8 +46,7 @@ func (s *Service) Change(ctx context.Context, id string, in machine.Input) (stor
 	return s.update(ctx, id, update{input: always(in), cached: s.cachedCall(id)})
 }
 
-// update applies an input to a stored task, and decides again after a revision conflict. Every
-// input takes this path. Only the bulk writes of heartbeats and of notified revisions bypass it.
+// update applies an input to a stored task, and decides again after a revision conflict.
 func (s *Service) update(ctx context.Context, id string, u update) (store.Task, error) {
 	read := s.readRepaired
 	if u.repairs {
@@ -87,7 +86,7 @@ func (s *Service) update(ctx context.Context, id string, u update) (store.Task, 
 			if len(events) > 0 && before.State == w.Task.State {
 				s.events.Announce(id)
 			}
-			s.runEffects(c, w)
+			s.afterWrite(c, w)
 			return w.Task, c.Rejection
 		}
 		s.stats.Races.Add(1)
@@ -104,7 +103,8 @@ func (s *Service) read(ctx context.Context, id string) (store.Task, error) {
 	return t, err
 }
 
-// decide returns the change of one revision and its events.
+// decide runs the state machine on one revision, and checks that the change is permitted. It returns the
+// change and its events, and stores nothing.
 func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machine.Change, events []store.TaskEvent, err error) {
 	in, err := u.input(t)
 	if err != nil {
@@ -114,23 +114,58 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 	if err != nil || c.Rejection != nil {
 		return c, nil, err
 	}
-	if t.IsCall() && t.State.Over() && !c.Task.State.Over() {
-		if err := s.checkNoCleanup(ctx, t); err != nil {
-			return nil, nil, err
-		}
-		if denied := s.permitCall(ctx, t); denied != nil {
-			return nil, nil, denied
-		}
-	}
-	if c.GrantCheck != nil && s.o.Grants != nil {
-		if denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck); denied != nil {
-			return nil, nil, denied
-		}
+	if err := s.permitChange(ctx, c); err != nil {
+		return nil, nil, err
 	}
 	if u.events != nil {
 		events, err = u.events(t)
 	}
 	return c, events, err
+}
+
+// prepareWrite returns the write for a decided change that must share another transaction, such as that of a
+// journal's record. The caller stores the write, and then calls [Service.afterWrite].
+func (s *Service) prepareWrite(c *machine.Change) *store.TaskWrite {
+	c.Task.NotifiedRev = s.notifiedRev(c)
+	return &store.TaskWrite{Task: c.Task}
+}
+
+// afterWrite remembers a stored change in case the database loses it, and runs its effects.
+func (s *Service) afterWrite(c *machine.Change, w *store.TaskWrite) {
+	s.witnesses.noteWrite(w)
+	s.runEffects(c, w)
+}
+
+// changeUnstored applies an input to a task that is not stored yet, and modifies that task. It makes no
+// further check, because the task's creation checks its grant, rules and budgets.
+func (s *Service) changeUnstored(t *store.Task, in machine.Input) error {
+	return s.machine.StepUnstored(t, in, s.o.Now())
+}
+
+// arrange decides which calls of a conversation's thread may run, and which end. It runs under the conversation's
+// lock, so it does no I/O. Its changes need no further check, because none retries a call or uses a grant.
+func (s *Service) arrange(view *store.ThreadView) ([]*machine.Change, error) {
+	return s.machine.Arrange(view, s.o.Now())
+}
+
+// permitChange makes the checks for which the state machine would need I/O. The retry of an ended call must pass
+// the same rules and budgets as a new call, and some changes need a grant that is still valid.
+func (s *Service) permitChange(ctx context.Context, c *machine.Change) error {
+	t := c.Before
+	if t.IsCall() && t.State.Over() && !c.Task.State.Over() {
+		if err := s.checkNoCleanup(ctx, t); err != nil {
+			return err
+		}
+		if denied := s.permitCall(ctx, t); denied != nil {
+			return denied
+		}
+	}
+	if c.GrantCheck != nil && s.o.Grants != nil {
+		if denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck); denied != nil {
+			return denied
+		}
+	}
+	return nil
 }
 
 // runEffects follows the write of a change. It blocks only for the transfer of a grant.
@@ -139,7 +174,6 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	s.stats.count(before, after)
 	s.stats.Agents.countTokens(after, w.Output)
 	s.traces.Write(before, w)
-	s.witnesses.noteWrite(w)
 	s.dispatcher.Observe(after)
 	s.transferGrant(before, after)
 	if effects.Has(machine.NotifyCreator) {

@@ -96,11 +96,15 @@ func (x conversationTasks) OpenQuestion(ctx context.Context, id string) (store.T
 	return x.s.openQuestion(ctx, id)
 }
 
+func (x conversationTasks) Arrange(view *store.ThreadView) ([]*machine.Change, error) {
+	return x.s.arrange(view)
+}
+
 func (x conversationTasks) Commit(ctx context.Context, w *store.TaskWrite) error {
 	return x.s.commit(ctx, w)
 }
 
-func (x conversationTasks) RunEffects(c *machine.Change, w *store.TaskWrite) { x.s.runEffects(c, w) }
+func (x conversationTasks) RunEffects(c *machine.Change, w *store.TaskWrite) { x.s.afterWrite(c, w) }
 
 func (x conversationTasks) CheckWait(id string) { x.s.later.checkWait(id) }
 

@@ -199,11 +199,11 @@ func (s *Service) setFirstState(c *Caller, t *store.Task) error {
 	case err != nil:
 		return err
 	case machine.IsCleanup(t):
-		return s.machine.StepUnstored(t, machine.AwaitParent{}, s.o.Now())
+		return s.changeUnstored(t, machine.AwaitParent{})
 	case t.Mode == store.TaskSelf:
-		return s.machine.StepUnstored(t, machine.AssignWorker{To: s.actor(c).Holder}, s.o.Now())
+		return s.changeUnstored(t, machine.AssignWorker{To: s.actor(c).Holder})
 	case s.dispatcher.BeginsAsLaunch(t):
-		return s.machine.StepUnstored(t, machine.BecomeLaunch{}, s.o.Now())
+		return s.changeUnstored(t, machine.BecomeLaunch{})
 	}
 	return nil
 }

@@ -138,12 +138,11 @@ func (s *Service) joinedBy(ctx context.Context, reader *store.Task, record *aeth
 		if call.Reason == machine.ReadBy(reader) {
 			return nil, errBusy // an earlier try of this write has just been stored
 		}
-		changes[i], err = s.machine.Step(call, machine.EventRead{Reader: reader}, s.o.Now())
+		changes[i], _, err = s.decide(ctx, call, update{input: always(machine.EventRead{Reader: reader})})
 		if err != nil {
 			return nil, err
 		}
-		changes[i].Task.NotifiedRev = s.notifiedRev(changes[i])
-		joined.Calls = append(joined.Calls, &store.TaskWrite{Task: changes[i].Task})
+		joined.Calls = append(joined.Calls, s.prepareWrite(changes[i]))
 		events[i] = store.QueuedEvent{ID: id, Spec: call.Spec, CreatedMS: call.CreatedAt.UnixMilli()}
 	}
 	messages, err := s.messagesOf(ctx, events)
@@ -157,7 +156,7 @@ func (s *Service) joinedBy(ctx context.Context, reader *store.Task, record *aeth
 	joined.Stored = func() {
 		for i, w := range joined.Calls {
 			if w.Done {
-				s.runEffects(changes[i], w)
+				s.afterWrite(changes[i], w)
 			}
 		}
 	}

@@ -85,7 +85,7 @@ func (h heldTurn) Call(ctx context.Context, current bool) (*store.Task, error) {
 func (h heldTurn) Progress(ctx context.Context, write *store.JournalWrite) (*store.TaskWrite, func(), error) {
 	s, call := h.s, write.Call
 	in := machine.Record{By: s.actor(h.caller), Turn: h.request.GetTurn(), Step: len(write.Steps) > 0, Ordered: true, Version: journal.FirstVersion(&write.Record)}
-	c, err := s.machine.Step(call, in, s.o.Now())
+	c, _, err := s.decide(ctx, call, update{input: always(in)})
 	switch {
 	case err != nil:
 		return nil, nil, err
@@ -97,9 +97,8 @@ func (h heldTurn) Progress(ctx context.Context, write *store.JournalWrite) (*sto
 	case c.Task.Replay == call.Replay:
 		return nil, nil, nil
 	}
-	c.Task.NotifiedRev = s.notifiedRev(c)
-	w := &store.TaskWrite{Task: c.Task}
-	return w, func() { s.runEffects(c, w) }, nil
+	w := s.prepareWrite(c)
+	return w, func() { s.afterWrite(c, w) }, nil
 }
 
 func (h heldTurn) GoesOn(ctx context.Context, onlyTries bool) error {

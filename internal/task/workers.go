@@ -15,28 +15,40 @@ import (
 // This file connects the service with its dispatcher, which owns the workers.
 
 // dispatchedTasks is the service as its dispatcher uses it.
-type dispatchedTasks struct{ *Service }
+type dispatchedTasks struct{ s *Service }
 
 var _ dispatch.Tasks = dispatchedTasks{}
 
-func (s dispatchedTasks) Read(ctx context.Context, id string) (store.Task, error) {
-	return s.read(ctx, id)
+func (x dispatchedTasks) Read(ctx context.Context, id string) (store.Task, error) {
+	return x.s.read(ctx, id)
 }
 
-func (s dispatchedTasks) Update(ctx context.Context, id string, cached *store.Task, input func(*store.Task) machine.Input) (store.Task, error) {
-	return s.update(ctx, id, update{cached: cached, input: func(t *store.Task) (machine.Input, error) { return input(t), nil }})
+func (x dispatchedTasks) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
+	return x.s.Create(ctx, t)
 }
 
-func (s dispatchedTasks) Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error) {
-	return s.assignmentOf(ctx, t)
+func (x dispatchedTasks) Change(ctx context.Context, id string, in machine.Input) (store.Task, error) {
+	return x.s.Change(ctx, id, in)
 }
 
-func (s dispatchedTasks) Version(ctx context.Context, t *store.Task) (int32, error) {
-	return s.journals.Version(ctx, t)
+func (x dispatchedTasks) ChangeUnstored(t *store.Task, in machine.Input) error {
+	return x.s.changeUnstored(t, in)
 }
 
-func (s dispatchedTasks) EraseTree(ctx context.Context, id string) error {
-	return s.eraseTrees(ctx, []string{id}, eraseCleanups)
+func (x dispatchedTasks) Update(ctx context.Context, id string, cached *store.Task, input func(*store.Task) machine.Input) (store.Task, error) {
+	return x.s.update(ctx, id, update{cached: cached, input: func(t *store.Task) (machine.Input, error) { return input(t), nil }})
+}
+
+func (x dispatchedTasks) Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error) {
+	return x.s.assignmentOf(ctx, t)
+}
+
+func (x dispatchedTasks) Version(ctx context.Context, t *store.Task) (int32, error) {
+	return x.s.journals.Version(ctx, t)
+}
+
+func (x dispatchedTasks) EraseTree(ctx context.Context, id string) error {
+	return x.s.eraseTrees(ctx, []string{id}, eraseCleanups)
 }
 
 // Dispatcher returns the part of the service that knows this gateway's workers and launches.
@@ -67,7 +79,7 @@ func (s *Service) StartReplica(ctx context.Context, c *Caller, a address.Address
 		return t, "", wireerr.New(wireerr.InvalidArgument, "the address of a worker of %s would be too long", a)
 	}
 	token, hash := s.o.NewToken()
-	if err := s.machine.StepUnstored(&t, machine.StartReplica{Launcher: s.actor(c).Holder, TokenHash: hash}, s.o.Now()); err != nil {
+	if err := s.changeUnstored(&t, machine.StartReplica{Launcher: s.actor(c).Holder, TokenHash: hash}); err != nil {
 		return t, "", err
 	}
 	t, created, err := s.Create(ctx, t)

@@ -88,7 +88,7 @@ func (a *arrangement) decide(view *store.ThreadView) (writes []*store.TaskWrite,
 	if t := view.New; t != nil && t.Mode == store.TaskPool && t.State != store.TaskQueued && view.Default != "" {
 		return nil, machine.ErrNeedsAdmission
 	}
-	if a.changes, err = a.s.o.Machine.Arrange(view, a.s.o.Now()); err != nil {
+	if a.changes, err = a.s.tasks.Arrange(view); err != nil {
 		return nil, err
 	}
 	for i := range view.Open {

@@ -39,6 +39,8 @@ type Tasks interface {
 	Info(t *store.Task) *aetherv1.TaskInfo
 	// OpenQuestion returns the status event of a call's open question, or else the zero event.
 	OpenQuestion(ctx context.Context, id string) (store.TaskEvent, error)
+	// Arrange decides which calls of a thread may run, and which end. It does no I/O.
+	Arrange(view *store.ThreadView) ([]*machine.Change, error)
 	// Commit stores a write, in the transaction that calls share.
 	Commit(ctx context.Context, w *store.TaskWrite) error
 	// RunEffects follows a change that this package has stored.

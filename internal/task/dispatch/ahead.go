@@ -40,7 +40,7 @@ func (d *Dispatcher) createAssigned(ctx context.Context, t *store.Task) (*Starte
 		stored.Payload = []byte{} // deliver would read it from the store
 	}
 	var created, delivered bool
-	err := d.o.Machine.StepUnstored(&stored, machine.AssignNew(w.assignInput()), d.o.Now())
+	err := d.tasks.ChangeUnstored(&stored, machine.AssignNew(w.assignInput()))
 	if err == nil {
 		created, delivered, err = d.storeAssigned(ctx, &stored, w, x)
 	}
@@ -90,7 +90,7 @@ func (d *Dispatcher) awaitClaim(ctx context.Context, t *store.Task, w *Worker, u
 	select {
 	case claim := <-u.claims:
 		if claim != nil {
-			_ = d.o.Machine.StepUnstored(t, claim, d.o.Now()) // a rejected claim is decided again after the write
+			_ = d.tasks.ChangeUnstored(t, claim) // a rejected claim is decided again after the write
 		}
 	case <-timeout.C:
 		w.claimsPromptly.Store(false)

@@ -27,7 +27,9 @@ type Tasks interface {
 	Create(ctx context.Context, t store.Task) (stored store.Task, created bool, err error)
 	// Change applies an input to a stored task. An input without an effect succeeds.
 	Change(ctx context.Context, id string, in machine.Input) (store.Task, error)
-	// Update is Change for an input that depends on the task's current revision. cached is a recent
+	// ChangeUnstored applies an input to a task that is not stored yet, and modifies that task.
+	ChangeUnstored(t *store.Task, in machine.Input) error
+	// Update applies an input that depends on the task's current revision. cached is a recent
 	// revision that saves a read, or nil.
 	Update(ctx context.Context, id string, cached *store.Task, input func(*store.Task) machine.Input) (store.Task, error)
 	// Version returns the [store.Replay.Version] that a call should have, by its journal.
