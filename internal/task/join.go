@@ -2,7 +2,6 @@ package task
 
 import (
 	"context"
-	"fmt"
 	"math"
 
 	"google.golang.org/protobuf/proto"
@@ -10,6 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -81,13 +81,11 @@ func (s *Service) inputArrived(ctx context.Context, call *store.Task) (bool, err
 	return len(queue.Events) > 0 && hasRoom(queue.Read, queue.ReadBytes), err
 }
 
-// endlessWait is the key of a hibernation that only input ends.
-const endlessWait = "callback"
-
 // checkEventWait rejects a wait that no event can end, because it would block the call's key for good.
 func checkEventWait(call *store.Task, w *machine.Wait) *wireerr.Error {
 	position, forMessages := w.Callbacks[""]
-	if forMessages && len(w.Callbacks) == 1 && w.Key == endlessWait && machine.Joins(call) && !hasRoom(int64(position), call.MessageBytes) {
+	onlyEventsEndIt := forMessages && len(w.Callbacks) == 1 && w.Key == journalid.EndlessWait && machine.Joins(call)
+	if onlyEventsEndIt && !hasRoom(int64(position), call.MessageBytes) {
 		return wireerr.New(wireerr.CallLimit, "a call reads at most %d events, of about %d bytes together; return, and the next call gets the others", store.MaxInputs, store.MaxInputBytes)
 	}
 	return nil
@@ -108,10 +106,9 @@ func (s *Service) newlyRead(ctx context.Context, callID string, record *aetherv1
 				return nil, err
 			}
 		}
-		var position int
-		_, err = fmt.Sscanf(entry.GetId(), "messages:%d#", &position)
+		position, ok := journalid.MessagesPosition(entry.GetId())
 		known := int(lengths[store.MessageList]) + len(ids) - position
-		if err != nil || position < 0 || known < 0 || position+len(joined) > store.MaxInputs {
+		if !ok || known < 0 || position+len(joined) > store.MaxInputs {
 			return nil, wireerr.New(wireerr.InvalidArgument, "joined does not continue the messages that the call has read")
 		}
 		ids = append(ids, joined[min(known, len(joined)):]...)

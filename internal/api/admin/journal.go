@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/task/journal"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
 )
 
 // divergences returns the last runs of a call's handler that differed from its journal.
@@ -33,7 +34,7 @@ func (x *export) writeJournal(ctx context.Context, id string) error {
 		if failure := e.GetResult().GetError(); failure != nil {
 			r["error"] = failure
 		}
-		if strings.HasPrefix(e.GetId(), "callback:") {
+		if journalid.IsCallback(e.GetId()) {
 			x.line(r) // the result is a URL with which the user could pose as its sender
 			return
 		}

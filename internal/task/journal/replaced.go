@@ -3,10 +3,10 @@ package journal
 import (
 	"context"
 	"slices"
-	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
 )
 
 // A journal with more divergences, or more begins of steps and children, replaces no clean-up.
@@ -53,7 +53,7 @@ func (h *history) isTooLong() bool { return h.cuts > maxCuts || h.begins > maxBe
 
 func (h *history) add(entry *aetherv1.JournalEntry) {
 	id := entry.GetId()
-	isChild := strings.HasPrefix(id, "child:")
+	isChild := journalid.IsChild(id)
 	switch {
 	case h.isTooLong():
 	case isCut(entry):
@@ -62,11 +62,11 @@ func (h *history) add(entry *aetherv1.JournalEntry) {
 		for _, e := range h.truncate(entry.GetPosition()) {
 			e.droppedBy = cut
 		}
-	case entry.GetKind() == aetherv1.JournalEntry_KIND_BEGIN && (isChild || strings.HasPrefix(id, "step:")):
+	case entry.GetKind() == aetherv1.JournalEntry_KIND_BEGIN && (isChild || journalid.IsStep(id)):
 		h.begins++
 		h.truncate(entry.GetPosition()) // a RETRY may have shortened the order
 		if h.byID[id] == nil {
-			h.byID[id] = &effect{keyed: strings.HasPrefix(id, "child:key ")}
+			h.byID[id] = &effect{keyed: journalid.IsKeyedChild(id)}
 		}
 		e := h.byID[id]
 		e.position, e.droppedBy = entry.GetPosition(), nil

@@ -1,20 +1,24 @@
 package machine
 
 import (
-	"strings"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
 )
 
-// A strict step that asks for a later try makes its call sleep. It may do so for months, and the status events
-// of each try would fill the call's history. So the call keeps the status of that sleep until it gets further.
+// A step of a strict handler can ask to be tried again later, for example to poll another system until a
+// parcel has arrived. Between two tries its call sleeps, and for each try it is queued, assigned and run.
+//
+// Each of those transitions would normally add a status event, and a call that polls for months would reach
+// its limit of events. So the first such sleep marks the call as polling, and the later tries add no status
+// event. Readers see one long sleep, until the handler stores something other than a further try.
 
-// isPoll reports whether a wait is such a sleep. The SDKs begin its key with the type of its operation.
+// isPoll reports whether a wait is the sleep between two tries of a step.
 func (w *Wait) isPoll() bool {
-	return w.Ordered && w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION) && strings.HasPrefix(w.Key, "step:")
+	return w.Ordered && w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION) && journalid.IsStep(w.Key)
 }
 
-// endPolling makes the next write of a polling call add a status event, even that of a sleep.
+// endPolling lets a call add status events again. The store adds one only if the status differs from the last
+// stored one. That is cleared here, so that readers also see an ordinary sleep that follows the polling.
 func (c *Change) endPolling() {
 	if c.Task.Polls() {
 		c.Task.StoredStatus = ""

@@ -1,0 +1,33 @@
+// Package journalid has all that the gateway knows about the ids in a call's journal.
+//
+// The SDKs choose these ids, in the form TYPE:NAME#NUMBER, and the gateway otherwise treats them as opaque.
+// Released SDKs depend on each form in this package, so none may change. They are listed in
+// docs/internals/journal-specification.md.
+package journalid
+
+import (
+	"fmt"
+	"strings"
+)
+
+// EndlessWait is the key of a hibernation that has no timer, so that only input ends it.
+const EndlessWait = "callback"
+
+// IsStep reports whether an id, or the key of a hibernation, belongs to a step.
+func IsStep(id string) bool { return strings.HasPrefix(id, "step:") }
+
+// IsChild reports whether an operation makes a child.
+func IsChild(id string) bool { return strings.HasPrefix(id, "child:") }
+
+// IsKeyedChild reports whether an operation makes a child with an idempotency key of the handler's choice.
+func IsKeyedChild(id string) bool { return strings.HasPrefix(id, "child:key ") }
+
+// IsCallback reports whether an operation opens a callback. Its result is then a secret URL.
+func IsCallback(id string) bool { return strings.HasPrefix(id, "callback:") }
+
+// MessagesPosition returns how many follow-ups the handler had got before an operation that reads further ones.
+// ok is false for any other id.
+func MessagesPosition(id string) (position int, ok bool) {
+	_, err := fmt.Sscanf(id, "messages:%d#", &position)
+	return position, err == nil && position >= 0
+}
