@@ -301,8 +301,8 @@ type TaskPage struct {
 // Pool identifies the workers of an implementation in a workspace.
 type Pool struct{ Workspace, Implementation string }
 
-// TaskHold is the part of a task that names its holder's session.
-type TaskHold struct {
+// TaskAssignment is the part of a task that names its holder's session.
+type TaskAssignment struct {
 	ID, Session string
 	Rev         int64
 	// RunningTurn is the turn of a running pool or targeted task that is not a launch, and otherwise 0.
@@ -372,9 +372,9 @@ type Tasks interface {
 	// TargetsWithQueue returns those of the identities for which targeted tasks
 	// are queued.
 	TargetsWithQueue(ctx context.Context, identities []string) ([]string, error)
-	// TaskHolds returns the tasks that workers and orchestrators at a gateway hold. It omits a
+	// TaskAssignments returns the tasks that are assigned to the workers and orchestrators at a gateway. It omits a
 	// task whose creator starts the worker itself.
-	TaskHolds(ctx context.Context, gateway string) ([]TaskHold, error)
+	TaskAssignments(ctx context.Context, gateway string) ([]TaskAssignment, error)
 	// TasksQueuedBefore returns up to limit tasks that have been queued since
 	// before the time, the oldest first.
 	TasksQueuedBefore(ctx context.Context, before time.Time, limit int) ([]Task, error)

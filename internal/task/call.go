@@ -70,10 +70,10 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	return nil
 }
 
-// cachedCall returns the last revision that this gateway saw of a call that one of its
-// workers holds, or nil. It omits a child, whose revision does not cover the state of its parent.
+// cachedCall returns the last revision that this gateway saw of a call that is assigned to one of
+// its workers, or nil. It omits a child, whose revision does not cover the state of its parent.
 func (s *Service) cachedCall(id string) *store.Task {
-	if t := s.dispatcher.Held(id); t != nil && t.IsCall() && !t.IsChild() {
+	if t := s.dispatcher.Assigned(id); t != nil && t.IsCall() && !t.IsChild() {
 		return t
 	}
 	return nil

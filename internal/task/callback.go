@@ -13,12 +13,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// OpenCallback returns the URL of a callback of a call that the caller holds.
+// OpenCallback returns the URL of a callback of a call whose turn the caller owns.
 func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
 	if invalid := machine.CheckCallbackName(r.GetName()); invalid != nil {
 		return nil, invalid
 	}
-	t, err := heldTurn{s, c, r}.current(ctx)
+	t, err := ownedTurn{s, c, r}.current(ctx)
 	if err == nil && r.GetRepeats() {
 		err = s.checkFinal(ctx, "a callback with repeats") // release 0.4.0 answers its URL with 404
 	}
@@ -32,9 +32,9 @@ func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenC
 	return &aetherv1.CallbackAddress{RequestId: r.GetRequestId(), Url: s.o.CallbackBase + input.Path + token, Repeats: r.GetRepeats()}, s.rejection(err)
 }
 
-// ReadInput returns the next body of a callback, or the next messages, of a call that the caller holds.
+// ReadInput returns the next body of a callback, or the next messages, of a call whose turn the caller owns.
 func (s *Service) ReadInput(ctx context.Context, c *Caller, r *aetherv1.ReadInput) (*aetherv1.InputPage, *wireerr.Error) {
-	t, err := heldTurn{s, c, r}.current(ctx)
+	t, err := ownedTurn{s, c, r}.current(ctx)
 	if err != nil {
 		return nil, s.rejection(err)
 	}
@@ -46,8 +46,8 @@ func (s *Service) ReadInput(ctx context.Context, c *Caller, r *aetherv1.ReadInpu
 	return page, s.rejection(err)
 }
 
-// current is [heldTurn.Call] without the cache.
-func (h heldTurn) current(ctx context.Context) (*store.Task, error) { return h.Call(ctx, true) }
+// current is [ownedTurn.Call] without the cache.
+func (h ownedTurn) current(ctx context.Context) (*store.Task, error) { return h.Call(ctx, true) }
 
 // VerifyCallback returns the callback of a token, or ERR_NOT_FOUND.
 func (s *Service) VerifyCallback(ctx context.Context, token string) (input.Callback, *wireerr.Error) {

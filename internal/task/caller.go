@@ -18,7 +18,7 @@ type Caller struct {
 	Principal         acl.Principal
 	// Implementation is the principal's implementation, or empty.
 	Implementation string
-	// Worker is nil if the session cannot hold tasks.
+	// Worker is nil if the session cannot take tasks.
 	Worker *dispatch.Worker
 	// Apps, Replica and EndUser are those of [machine.Actor].
 	Apps, Replica bool

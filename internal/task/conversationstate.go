@@ -22,12 +22,12 @@ import (
 // statePage bounds the entries in one response.
 const statePage = 256
 
-// CallState reads or writes the state of a call whose turn the caller holds.
+// CallState reads or writes the state of a call whose turn the caller owns.
 func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, *wireerr.Error) {
 	if err := s.checkStateOperation(r); err != nil {
 		return nil, err
 	}
-	holds := func(t *store.Task) error {
+	owns := func(t *store.Task) error {
 		if !t.IsCall() {
 			return machine.NoTask()
 		}
@@ -35,7 +35,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 	}
 	t, err := s.read(ctx, r.GetTaskId())
 	if err == nil {
-		err = holds(&t)
+		err = owns(&t)
 	}
 	if err != nil {
 		return nil, s.rejection(err)
@@ -50,7 +50,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 				return nil, s.rejection(err)
 			}
 		}
-		err = s.o.Store.WriteState(ctx, &t, w, holds)
+		err = s.o.Store.WriteState(ctx, &t, w, owns)
 		if err == nil && t.Replay.Required {
 			// A new revision of the call lets the gateway notice if the database loses this write.
 			return response, s.record(ctx, c, r, nil, func(*store.Task, *machine.Record) ([]store.TaskEvent, error) { return nil, nil })

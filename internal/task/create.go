@@ -209,7 +209,7 @@ func (s *Service) setFirstState(c *Caller, t *store.Task) error {
 }
 
 // issueToken issues the token for a task whose creator starts the worker itself. The creator
-// holds the task as an orchestrator would.
+// is assigned the task, as an orchestrator would be.
 func (s *Service) issueToken(ctx context.Context, c *Caller, t *store.Task, response *aetherv1.CreateTaskResponse) {
 	token, hash := s.o.NewToken()
 	stored, err := s.Change(ctx, t.ID, machine.IssueToken{Creator: s.actor(c).Holder, TokenHash: hash})

@@ -81,7 +81,7 @@ func (s *Service) announceFile(ctx context.Context, c *Caller, r *aetherv1.FileR
 	return s.o.Files.Announce(ctx, workspace, uploader(s.actor(c)), ref)
 }
 
-// runs reports whether the caller holds the current turn of a task.
+// runs reports whether the caller owns the current turn of a task.
 func (s *Service) runs(a machine.Actor, t *store.Task) bool {
 	return s.machine.MayWrite(a, t, uint64(t.Turn)) == nil
 }

@@ -25,7 +25,7 @@ func (s *Service) prepareHold(ctx context.Context, c *Caller, t *store.Task, in 
 // endHold precedes each write of a worker that has a record or output. A strict handler writes nothing until it fits the journal.
 // It also ends the status of a call that polls.
 func (s *Service) endHold(ctx context.Context, c *Caller, r turnRequest) error {
-	if t := s.dispatcher.Held(r.GetTaskId()); t == nil || !t.Held() && !t.Polls() {
+	if t := s.dispatcher.Assigned(r.GetTaskId()); t == nil || !t.Held() && !t.Polls() {
 		return nil
 	}
 	_, err := s.Change(ctx, r.GetTaskId(), machine.Fits{By: s.actor(c), Turn: r.GetTurn()})

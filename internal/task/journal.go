@@ -21,7 +21,7 @@ import (
 // number of entries from the events that earlier pages had.
 const stepsFrom = "step:"
 
-// ReadJournal returns a page of the journal of a resumable call that the caller holds. It first voids
+// ReadJournal returns a page of the journal of a resumable call whose turn the caller owns. It first voids
 // the output of the steps that have no result.
 func (s *Service) ReadJournal(ctx context.Context, c *Caller, r *aetherv1.ReadJournal) (*aetherv1.CallJournal, *wireerr.Error) {
 	t, rejected := s.visible(ctx, c, r.GetTaskId())

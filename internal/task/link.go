@@ -72,7 +72,7 @@ func (s *Service) stampRoot(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 // if a plain call gets no link.
 func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t *store.Task) (*store.Task, *wireerr.Error) {
 	link := links[p.GetLink()]
-	parent, rejected := s.heldParent(ctx, c, p, t.Workspace)
+	parent, rejected := s.ownedParent(ctx, c, p, t.Workspace)
 	if rejected != nil {
 		if link == store.LinkPlain && rejected.Code != wireerr.Unavailable {
 			s.keepApart(c, parent, t)
@@ -115,9 +115,9 @@ func (s *Service) keepApart(c *Caller, parent, t *store.Task) {
 	}
 }
 
-// heldParent reads the parent of a new call in a workspace, and checks that the caller holds its turn. If the
+// ownedParent reads the parent of a new call in a workspace, and checks that the caller owns its turn. If the
 // parent exists, it is also returned with an error.
-func (s *Service) heldParent(ctx context.Context, c *Caller, p *aetherv1.CallParent, workspace string) (*store.Task, *wireerr.Error) {
+func (s *Service) ownedParent(ctx context.Context, c *Caller, p *aetherv1.CallParent, workspace string) (*store.Task, *wireerr.Error) {
 	parent, err := s.read(ctx, p.GetTaskId())
 	switch {
 	case errors.Is(err, store.ErrText):

@@ -7,7 +7,7 @@ func (s *Service) Show(session string, r *aetherv1.LiveOutput) {
 	s.events.Show(session, r.GetPieces(), s.o.Router.MaxPayload())
 }
 
-// Audience returns the kinds of readers of a call that the caller holds. The caller gets a ReaderJoined
+// Audience returns the kinds of readers of a call whose turn the caller owns. The caller gets a ReaderJoined
 // at the next new reader.
 func (s *Service) Audience(c *Caller, id string) aetherv1.Audience {
 	if c.Worker == nil || !c.Worker.WatchAudience(id) {

@@ -51,9 +51,9 @@ func (s *Service) repairLoss(ctx context.Context, id string, lost loss) error {
 	if known := s.witnesses.of(id); known.turn == lost.turn {
 		lost.seq = max(lost.seq, known.seq)
 	}
-	if held := s.dispatcher.Held(id); held != nil && held.Turn <= lost.turn {
+	if assigned := s.dispatcher.Assigned(id); assigned != nil && assigned.Turn <= lost.turn {
 		// The slot would take the lower revisions that follow for outdated ones.
-		s.dispatcher.Observe(&store.Task{ID: id, Rev: held.Rev, State: store.TaskQueued})
+		s.dispatcher.Observe(&store.Task{ID: id, Rev: assigned.Rev, State: store.TaskQueued})
 	}
 	var events []store.TaskEvent
 	_, err := s.update(ctx, id, update{

@@ -137,7 +137,7 @@ func (s *Service) readWroteState(ctx context.Context, t *store.Task, in *machine
 // lack a confirmed notice, which these two changes replace with a new one. An operation without an id reads
 // first: a stalled store could commit its write late, and its retry would then be rejected.
 func (s *Service) cachedTask(op *aetherv1.TaskOperation) *store.Task {
-	switch t := s.dispatcher.Held(op.GetTaskId()); {
+	switch t := s.dispatcher.Assigned(op.GetTaskId()); {
 	case t == nil || t.IsCall() || op.GetOperationId() == "":
 	case op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM && t.State == store.TaskAssigned:
 		return t

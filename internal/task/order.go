@@ -13,34 +13,34 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// OpenJournal returns a page of the ordered journal of a call that the caller holds.
+// OpenJournal returns a page of the ordered journal of a call whose turn the caller owns.
 func (s *Service) OpenJournal(ctx context.Context, c *Caller, r *aetherv1.OpenJournal) (*aetherv1.JournalPage, *wireerr.Error) {
-	page, err := s.journals.Open(ctx, heldTurn{s, c, r}, r)
+	page, err := s.journals.Open(ctx, ownedTurn{s, c, r}, r)
 	return page, s.rejection(err)
 }
 
-// WriteJournal appends a record to the ordered journal of a call that the caller holds.
+// WriteJournal appends a record to the ordered journal of a call whose turn the caller owns.
 func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.WriteJournal) *wireerr.Error {
 	if r.GetLate() {
-		_, err := s.journals.Write(ctx, endedTurn{heldTurn{s, c, r}}, r)
+		_, err := s.journals.Write(ctx, endedTurn{ownedTurn{s, c, r}}, r)
 		return s.rejection(err)
 	}
-	changedState, err := s.journals.Write(ctx, heldTurn{s, c, r}, r)
+	changedState, err := s.journals.Write(ctx, ownedTurn{s, c, r}, r)
 	if err == nil && !r.GetMore() && r.GetEnd() == nil {
 		s.witnesses.noteRecord(callTurn{r.GetTaskId(), int64(r.GetTurn())}, int64(r.GetSeq()), changedState)
 	}
 	return s.rejection(err)
 }
 
-// ReadSteps returns stored steps of a call that the caller holds.
+// ReadSteps returns stored steps of a call whose turn the caller owns.
 func (s *Service) ReadSteps(ctx context.Context, c *Caller, r *aetherv1.ReadSteps) (*aetherv1.CallJournal, *wireerr.Error) {
-	page, err := s.journals.Steps(ctx, heldTurn{s, c, r}, r)
+	page, err := s.journals.Steps(ctx, ownedTurn{s, c, r}, r)
 	return page, s.rejection(err)
 }
 
-// RepairOutput voids or restores output of a call that the caller holds.
+// RepairOutput voids or restores output of a call whose turn the caller owns.
 func (s *Service) RepairOutput(ctx context.Context, c *Caller, r *aetherv1.RepairOutput) *wireerr.Error {
-	return s.rejection(s.journals.Repair(ctx, heldTurn{s, c, r}, r))
+	return s.rejection(s.journals.Repair(ctx, ownedTurn{s, c, r}, r))
 }
 
 // checkRecords ends a turn instead of its last operation if the database has lost records that this gateway
@@ -59,14 +59,14 @@ func (s *Service) checkRecords(ctx context.Context, op *aetherv1.TaskOperation) 
 	return s.continueAfterLoss(ctx, op.GetTaskId(), loss{turn: known.turn})
 }
 
-// heldTurn implements journal.Turn for one request.
-type heldTurn struct {
+// ownedTurn implements journal.Turn for one request.
+type ownedTurn struct {
 	s       *Service
 	caller  *Caller
 	request turnRequest
 }
 
-func (h heldTurn) Call(ctx context.Context, current bool) (*store.Task, error) {
+func (h ownedTurn) Call(ctx context.Context, current bool) (*store.Task, error) {
 	s, id, turn := h.s, h.request.GetTaskId(), h.request.GetTurn()
 	if id == "" || len(id) > maxID {
 		return nil, machine.NoTask()
@@ -82,7 +82,7 @@ func (h heldTurn) Call(ctx context.Context, current bool) (*store.Task, error) {
 	return &t, s.machine.MayReplay(s.actor(h.caller), &t, turn)
 }
 
-func (h heldTurn) Progress(ctx context.Context, write *store.JournalWrite) (*store.TaskWrite, func(), error) {
+func (h ownedTurn) Progress(ctx context.Context, write *store.JournalWrite) (*store.TaskWrite, func(), error) {
 	s, call := h.s, write.Call
 	in := machine.Record{By: s.actor(h.caller), Turn: h.request.GetTurn(), Step: len(write.Steps) > 0, Ordered: true, Version: journal.FirstVersion(&write.Record)}
 	c, _, err := s.decide(ctx, call, update{input: always(in)})
@@ -101,19 +101,19 @@ func (h heldTurn) Progress(ctx context.Context, write *store.JournalWrite) (*sto
 	return w, func() { s.afterWrite(c, w) }, nil
 }
 
-func (h heldTurn) GoesOn(ctx context.Context, onlyTries bool) error {
-	if t := h.s.dispatcher.Held(h.request.GetTaskId()); onlyTries && t != nil && t.Polls() {
+func (h ownedTurn) GoesOn(ctx context.Context, onlyTries bool) error {
+	if t := h.s.dispatcher.Assigned(h.request.GetTaskId()); onlyTries && t != nil && t.Polls() {
 		return nil
 	}
 	return h.s.endHold(ctx, h.caller, h.request)
 }
 
-func (h heldTurn) UsedState() bool {
+func (h ownedTurn) UsedState() bool {
 	known := h.s.witnesses.of(h.request.GetTaskId())
 	return uint64(known.turn) == h.request.GetTurn() && (known.readState || known.changedState)
 }
 
-func (h heldTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallStep) (store.CallStep, error) {
+func (h ownedTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallStep) (store.CallStep, error) {
 	result := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: p.GetMediaType(), Data: p.GetData(), Files: p.GetFiles()}
 	err := h.s.attachFiles(ctx, h.s.actor(h.caller), call, store.FileOfStep, result)
 	return store.CallStep{
@@ -123,11 +123,11 @@ func (h heldTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallSt
 	}, err
 }
 
-func (h heldTurn) Attach(ctx context.Context, call *store.Task, output []*aetherv1.StoredEvent) error {
+func (h ownedTurn) Attach(ctx context.Context, call *store.Task, output []*aetherv1.StoredEvent) error {
 	return h.s.attachFiles(ctx, h.s.actor(h.caller), call, store.FileOfCall, output...)
 }
 
-func (h heldTurn) AddEvents(ctx context.Context, build func(*taskevent.Journal) ([]store.TaskEvent, error)) error {
+func (h ownedTurn) AddEvents(ctx context.Context, build func(*taskevent.Journal) ([]store.TaskEvent, error)) error {
 	rejected := h.s.record(ctx, h.caller, h.request, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
 		j, err := h.s.journal(ctx, t.ID)
 		if err != nil {
@@ -145,7 +145,7 @@ func (h heldTurn) AddEvents(ctx context.Context, build func(*taskevent.Journal) 
 	return nil
 }
 
-func (h heldTurn) Append(ctx context.Context, offset uint64, events []*aetherv1.StoredEvent, commit taskevent.CommitFunc) error {
+func (h ownedTurn) Append(ctx context.Context, offset uint64, events []*aetherv1.StoredEvent, commit taskevent.CommitFunc) error {
 	r := &aetherv1.AppendTaskEvents{TaskId: h.request.GetTaskId(), Turn: h.request.GetTurn(), Offset: offset, Events: events}
 	if _, rejected := h.s.appendWith(ctx, h.caller, r, commit); rejected != nil {
 		return rejected
@@ -153,7 +153,7 @@ func (h heldTurn) Append(ctx context.Context, offset uint64, events []*aetherv1.
 	return nil
 }
 
-func (h heldTurn) End(ctx context.Context, op *aetherv1.TaskOperation, record *store.JournalRecord) error {
+func (h ownedTurn) End(ctx context.Context, op *aetherv1.TaskOperation, record *store.JournalRecord) error {
 	if _, rejected := h.s.operateWith(ctx, h.caller, op, record); rejected != nil {
 		h.s.recordRejection(h.caller, "task "+opName(op.GetOp()), op.GetTaskId(), rejected)
 		return rejected
@@ -161,23 +161,23 @@ func (h heldTurn) End(ctx context.Context, op *aetherv1.TaskOperation, record *s
 	return nil
 }
 
-func (h heldTurn) EndedBy(call *store.Task, op *aetherv1.TaskOperation) bool {
+func (h ownedTurn) EndedBy(call *store.Task, op *aetherv1.TaskOperation) bool {
 	return (&machine.Operation{By: h.s.actor(h.caller), Request: op}).AppliedTo(call)
 }
 
-func (h heldTurn) CheckWritten(ctx context.Context, call *store.Task, events int64) error {
+func (h ownedTurn) CheckWritten(ctx context.Context, call *store.Task, events int64) error {
 	return h.s.continueAfterHole(ctx, call.ID, h.s.checkWritten(ctx, call, events))
 }
 
-func (h heldTurn) Lost(ctx context.Context) error {
+func (h ownedTurn) Lost(ctx context.Context) error {
 	return h.s.continueAfterLoss(ctx, h.request.GetTaskId(), loss{turn: int64(h.request.GetTurn())})
 }
 
 // endedTurn implements journal.Turn for a late write, which never changes its call.
-type endedTurn struct{ heldTurn }
+type endedTurn struct{ ownedTurn }
 
 func (e endedTurn) Call(ctx context.Context, _ bool) (*store.Task, error) {
-	call, err := e.heldTurn.Call(ctx, true)
+	call, err := e.ownedTurn.Call(ctx, true)
 	if call == nil {
 		return nil, err
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Append stores output of a task that the caller holds, and returns its last seq.
+// Append stores output of a task whose turn the caller owns, and returns its last seq.
 func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error) {
 	return s.appendWith(ctx, c, r, nil)
 }

@@ -212,7 +212,7 @@ func New(o Options) *Service {
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.logFailure, Now: s.o.Now,
-		ClaimWait: s.o.ClaimWait, MaxHeld: s.openCeiling(), Controls: s.controls,
+		ClaimWait: s.o.ClaimWait, MaxAssigned: s.openCeiling(), Controls: s.controls,
 	})
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,

@@ -88,8 +88,8 @@ func (s *Service) outline(t *store.Task) *Snapshot {
 	x := &Snapshot{Task: *t, Phase: t.Phase(), Metadata: machine.SpecOf(t).Metadata}
 	x.Target, _ = machine.WorkerAddress(t)
 	if t.State == store.TaskQueued && t.Mode == store.TaskTargeted {
-		held, certain := s.o.Presence.Held(t.Target)
-		x.Offline = certain && !held
+		online, certain := s.o.Presence.Held(t.Target)
+		x.Offline = certain && !online
 		x.Launchable = s.dispatcher.CanLaunchFor(t)
 	}
 	return x

@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// SaveStep stores the result of a step of a call that the caller holds.
+// SaveStep stores the result of a step of a call whose turn the caller owns.
 func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep) *wireerr.Error {
 	p := r.GetStep()
 	if err := journal.CheckStep(p, s.o.Router.MaxPayload()); err != nil {
@@ -28,7 +28,7 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 		case len(stored) > 0 && replays(&stored[0], t):
 			return nil, machine.ErrUnchanged
 		}
-		*step, err = heldTurn{s, c, r}.Step(ctx, t, p)
+		*step, err = ownedTurn{s, c, r}.Step(ctx, t, p)
 		if err != nil {
 			return nil, err
 		}
@@ -99,7 +99,7 @@ func (s *Service) voidText(ctx context.Context, c *Caller, r *aetherv1.VoidOutpu
 	})
 }
 
-// voidOutput withdraws output of a call that the caller holds, and returns the remaining journal. void
+// voidOutput withdraws output of a call whose turn the caller owns, and returns the remaining journal. void
 // gets the names of the successful steps.
 func (s *Service) voidOutput(ctx context.Context, c *Caller, r turnRequest, void func(*store.EventDetail, map[string]bool) bool) (j *taskevent.Journal, rejected *wireerr.Error) {
 	rejected = s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
@@ -119,7 +119,7 @@ func (s *Service) voidOutput(ctx context.Context, c *Caller, r turnRequest, void
 	return j, rejected
 }
 
-// turnRequest is a request of the worker that holds a turn.
+// turnRequest is a request of the worker that owns a turn.
 type turnRequest interface {
 	GetTaskId() string
 	GetTurn() uint64

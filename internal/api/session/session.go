@@ -84,7 +84,7 @@ type Session struct {
 	sender  *router.Sender
 	account *limits.Account  // nil: nothing is limited
 	memory  *budget.Claim    // charged for the requests that run beside the receive loop
-	worker  *dispatch.Worker // nil if the session cannot hold tasks
+	worker  *dispatch.Worker // nil if the session cannot take tasks
 	sub     *router.Subscription
 	http    *proxy.Port
 

@@ -53,7 +53,7 @@ type Tasks interface {
 
 var _ Tasks = (*task.Service)(nil)
 
-// newWorker describes the session to the task service. It returns nil if it cannot hold tasks.
+// newWorker describes the session to the task service. It returns nil if it cannot take tasks.
 func (s *Session) newWorker(init *aetherv1.InitConnection) *dispatch.Worker {
 	if s.m.o.Tasks == nil || s.kind == acl.MetricsBridge {
 		return nil

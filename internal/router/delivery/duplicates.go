@@ -16,7 +16,7 @@ func (in *Inbox) Twin(seq uint64, position int64) (delivered bool) {
 	}
 	for i := range in.held {
 		if in.held[i].seq == seq {
-			in.addHeld(-len(in.held[i].envelope))
+			in.addAssigned(-len(in.held[i].envelope))
 			in.held = append(in.held[:i], in.held[i+1:]...)
 			break
 		}

@@ -218,7 +218,7 @@ func (in *Inbox) Starve(position int64) {
 func (in *Inbox) stall() {
 	in.feeder = FedByNobody
 	in.held = nil
-	in.addHeld(-in.heldSize)
+	in.addAssigned(-in.heldSize)
 	if !in.box.closed && !in.stalled {
 		in.stalled = true
 		in.box.stalled = append(in.box.stalled, in)
@@ -400,12 +400,12 @@ func (in *Inbox) hold(raw []byte, seq, fence uint64) bool {
 		return false
 	}
 	in.held = append(in.held, heldMessage{append([]byte(nil), raw...), seq, fence})
-	in.addHeld(len(raw))
+	in.addAssigned(len(raw))
 	return true
 }
 
-// addHeld records a change in the bytes that wait for a fence.
-func (in *Inbox) addHeld(bytes int) {
+// addAssigned records a change in the bytes that wait for a fence.
+func (in *Inbox) addAssigned(bytes int) {
 	in.heldSize += bytes
 	in.box.fenced += bytes
 	in.box.account()
@@ -430,7 +430,7 @@ func (in *Inbox) Unfence(seen uint64) bool {
 			kept = append(kept, h)
 			continue
 		}
-		in.addHeld(-len(h.envelope))
+		in.addAssigned(-len(h.envelope))
 		var v envelope.View
 		if v.Parse(h.envelope) != nil {
 			continue

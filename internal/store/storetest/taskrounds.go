@@ -8,8 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 func queuedTasks(t *testing.T, b *fixture) {
@@ -49,8 +50,8 @@ func queuedTasks(t *testing.T, b *fixture) {
 	if targets, err = b.s.TargetsWithQueue(context.Background(), []string{"z", "a", "c", "none"}); !slices.Equal(targets, []string{"a"}) || err != nil {
 		t.Error(targets, err)
 	}
-	if holds, err := b.s.TaskHolds(context.Background(), "g"); !slices.Equal(holds, []store.TaskHold{{ID: "targeted3", Rev: 2, RunningTurn: 3}}) || err != nil {
-		t.Error(holds, err)
+	if assignments, err := b.s.TaskAssignments(context.Background(), "g"); !slices.Equal(assignments, []store.TaskAssignment{{ID: "targeted3", Rev: 2, RunningTurn: 3}}) || err != nil {
+		t.Error(assignments, err)
 	}
 	all, err = b.s.TasksQueuedBefore(context.Background(), young.ChangedAt, 10)
 	if diff := cmp.Diff([]string{"low", "old"}, ids(all)); diff != "" || err != nil {

@@ -56,7 +56,7 @@ var taskIndexes = []struct {
 	{"tasks_idle_calls", "a caller's queued and waiting calls, in a full workspace", query{"IdleCalls", []any{"w", "u", 1}}},
 	{"tasks_assigned", "the tasks that a reconnected worker adopts", query{"AssignedTasks", []any{[]string{"a"}, 1}}},
 	{"tasks_held", "the launches that a reconnected orchestrator adopts", list(filter{Holder: "o", Launches: true, Active: true, States: []store.TaskState{store.TaskAssigned, store.TaskStarting}})},
-	{"tasks_held_at", "the tasks of a gateway, which may have died", query{"TaskHolds", []any{"g"}}},
+	{"tasks_held_at", "the tasks of a gateway, which may have died", query{"TaskAssignments", []any{"g"}}},
 	{"tasks_starts", "an identity's recent launches, for its cooldown", list(filter{Target: "t", Modes: []store.TaskMode{store.TaskStart}})},
 	{"tasks_due", "the backoffs, waits and grace windows that are over", query{"DueTasks", []any{time.Now(), 1}}},
 	{"tasks_deadline", "the calls whose deadline is near", query{"ExpiringCalls", []any{time.Now(), 1}}},

@@ -335,16 +335,16 @@ func (t *Tables) TargetsWithQueue(ctx context.Context, identities []string) ([]s
 	return t.texts(ctx, "list identities with queued tasks", fmt.Sprintf(targetsWithQueue, strings.Join(rows, ", ")), q.args...)
 }
 
-// TaskHolds implements [store.Tasks].
-func (t *Tables) TaskHolds(ctx context.Context, gateway string) ([]store.TaskHold, error) {
+// TaskAssignments implements [store.Tasks].
+func (t *Tables) TaskAssignments(ctx context.Context, gateway string) ([]store.TaskAssignment, error) {
 	if err := checkTexts(gateway); err != nil {
 		return nil, err
 	}
-	var all []store.TaskHold
+	var all []store.TaskAssignment
 	err := t.db.Read(ctx, "list the tasks of a gateway", func(r Reader) error {
 		all = nil
 		return r.Query(taskHolds, []any{gateway}, func(scan Scan) error {
-			var h store.TaskHold
+			var h store.TaskAssignment
 			err := scan(&h.ID, &h.Session, &h.Rev, &h.RunningTurn)
 			all = append(all, h)
 			return err

@@ -68,7 +68,7 @@ func (d *Dispatcher) adoptAll(ctx context.Context, list []*Worker) bool {
 	if !d.arriveWithOwnCredential(ctx, by) {
 		return false
 	}
-	tasks, err := d.o.Store.AssignedTasks(ctx, identitiesOf(list), d.o.MaxHeld)
+	tasks, err := d.o.Store.AssignedTasks(ctx, identitiesOf(list), d.o.MaxAssigned)
 	if err != nil {
 		d.o.LogFailure("reading the tasks of new workers failed", err)
 		return false
@@ -142,7 +142,7 @@ func (d *Dispatcher) adopt(ctx context.Context, id string, w *Worker) bool {
 	if t.HolderSession != w.Session {
 		return true
 	}
-	d.workers.addHeld(w, &t)
+	d.workers.addAssigned(w, &t)
 	switch {
 	case t.Mode == store.TaskStart, w.Deliver == nil, len(w.Profiles) > 0:
 		announced = true

@@ -155,7 +155,7 @@ func (d *Dispatcher) sweepWaits(ctx context.Context) error {
 	return nil
 }
 
-// sessionsWithCalls returns the sessions of the workers that hold calls.
+// sessionsWithCalls returns the sessions of the workers that have assigned calls.
 func (ws *workers) sessionsWithCalls() (sessions []string) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()

@@ -20,13 +20,13 @@ type later struct {
 	failQueued      func(failedLaunch)
 	assignToCreator func(id string)
 	findSlot        func(id string)
-	lendAgain       func(heldTurn)
-	requeue         func(heldTurn)
-	checkTurn       func(heldTurn)
+	lendAgain       func(ownedTurn)
+	requeue         func(ownedTurn)
+	checkTurn       func(ownedTurn)
 	acquit          func(store.CallQueue)
 	endSleep        func(sleeper)
 	adoptNew        func()
-	release         func(endedHold)
+	release         func(endedAssignment)
 	storeDefault    func(*Worker)
 }
 
@@ -45,15 +45,15 @@ type targetQueue struct {
 // failedLaunch is an identity or a pool that could not be launched.
 type failedLaunch struct{ identity, why string }
 
-// heldTurn is a worker's turn of a task.
-type heldTurn struct {
+// ownedTurn is a worker's turn of a task.
+type ownedTurn struct {
 	worker *Worker
 	id     string
 	turn   int64
 }
 
-// endedHold is a task whose holder's session has ended.
-type endedHold struct {
+// endedAssignment is a task whose holder's session has ended.
+type endedAssignment struct {
 	id  string
 	end sessionEnd
 }
@@ -77,13 +77,13 @@ func (d *Dispatcher) defineChores() {
 			d.o.LogFailure("holding the calls of a version failed", d.holdUnserved(ctx, need))
 		}),
 		announcePins: chore.DefineSingle(q, func(context.Context) { d.announcePins() }),
-		lendAgain:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.lendAgain(ctx, x.worker, x.id) }),
-		checkTurn:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
-		requeue:      chore.Define(q, func(ctx context.Context, x heldTurn) { d.requeue(ctx, x.worker, x.id) }),
+		lendAgain:    chore.Define(q, func(ctx context.Context, x ownedTurn) { d.lendAgain(ctx, x.worker, x.id) }),
+		checkTurn:    chore.Define(q, func(ctx context.Context, x ownedTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
+		requeue:      chore.Define(q, func(ctx context.Context, x ownedTurn) { d.requeue(ctx, x.worker, x.id) }),
 		acquit:       chore.Define(q, d.acquit),
 		endSleep:     chore.Define(q, d.endSleep),
 		adoptNew:     chore.DefineSingle(q, d.adoptNew),
-		release:      chore.Define(q, func(ctx context.Context, x endedHold) { d.release(ctx, x.id, x.end) }),
+		release:      chore.Define(q, func(ctx context.Context, x endedAssignment) { d.release(ctx, x.id, x.end) }),
 		storeDefault: chore.Define(q, func(ctx context.Context, w *Worker) { w.StoreDefault(ctx) }),
 	}
 }

@@ -89,8 +89,8 @@ type Options struct {
 	Now        func() time.Time
 	// ClaimWait is how long a new call waits for the claim of a prompt worker, so that one write stores both.
 	ClaimWait time.Duration
-	// MaxHeld bounds the tasks that one identity can hold.
-	MaxHeld int
+	// MaxAssigned bounds the tasks that can be assigned to one identity.
+	MaxAssigned int
 }
 
 // Dispatcher gives tasks to the workers of one gateway. It is safe for concurrent use.
@@ -106,9 +106,9 @@ type Dispatcher struct {
 	later    later
 	uptime   uptime
 	timers   timers
-	reading  chan struct{}           // a semaphore of maxConcurrentReads
-	unknown  map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
-	blocking map[string][]string     // of the last round of releaseIdleParents; only that uses it
+	reading  chan struct{}                 // a semaphore of maxConcurrentReads
+	unknown  map[store.TaskAssignment]bool // the last reconcile's assignments without a session; only reconcile uses it
+	blocking map[string][]string           // of the last round of releaseIdleParents; only that uses it
 
 	currentLauncher atomic.Pointer[Launcher]
 	// launchQueued is set from when this gateway queues a launch until it serves that queue.

@@ -2,8 +2,8 @@
 // the lock of both. It checks no permission, and writes tasks only through [Tasks], where package machine
 // decides each change.
 //
-// A session joins as a [Worker]. Each task that a worker holds takes one of its slots (slots.go). The
-// store is the authority on who holds a task: the slots follow it through [Dispatcher.Observe], and the
+// A session joins as a [Worker]. Each task that is assigned to a worker takes one of its slots (slots.go). The
+// store is the authority on assignments: the slots follow it through [Dispatcher.Observe], and the
 // periodic jobs repair any difference (sweep.go).
 //
 // # How a call reaches its worker

@@ -21,7 +21,7 @@ const (
 
 	// kindLaunchQueued is the notice to other gateways that launches are queued.
 	kindLaunchQueued = "orchestrator.queued"
-	// maxLaunches is the number of launches that one orchestrator holds at most. It is also the
+	// maxLaunches is the number of launches that one orchestrator has at most. It is also the
 	// number that one query reads.
 	maxLaunches = 256
 	// missedPause is how long a requeued launch avoids the orchestrators in its Missed: those that

@@ -166,7 +166,7 @@ func (w *Worker) leaveChain(x *slot) {
 			lender.returned, lender.returnedAt = x.id, time.Now()
 		}
 		if len(lender.askers) > 0 && !w.left {
-			w.d.later.lendAgain(heldTurn{id: lender.id, worker: w})
+			w.d.later.lendAgain(ownedTurn{id: lender.id, worker: w})
 		}
 	}
 }

@@ -110,13 +110,13 @@ func (d *Dispatcher) assignTo(ctx context.Context, t offer, c candidate) bool {
 	return assigned
 }
 
-// assignTarget assigns a task to its target. held reports that the target is or may be online.
-func (d *Dispatcher) assignTarget(ctx context.Context, target string, t offer) (assigned, held bool) {
+// assignTarget assigns a task to its target. online reports that the target is or may be online.
+func (d *Dispatcher) assignTarget(ctx context.Context, target string, t offer) (assigned, online bool) {
 	if w := d.workers.find(target); w != nil {
 		return d.assignLocal(ctx, t, w), true
 	}
-	held, certain := d.o.Presence.Held(target)
-	if !held {
+	online, certain := d.o.Presence.Held(target)
+	if !online {
 		return false, !certain
 	}
 	entry, ok := d.o.Presence.Lookup(target)

@@ -166,7 +166,7 @@ func (d *Dispatcher) serveTarget(ctx context.Context, identity string, calls boo
 		if q.Wanted == 0 {
 			return
 		}
-	} else if held, _ := d.o.Presence.Held(identity); held && !calls {
+	} else if online, _ := d.o.Presence.Held(identity); online && !calls {
 		q.Wanted = assignPage
 	} // otherwise the first task launches the identity, or makes its gateway serve the queue
 	tasks, more, err := d.readQueue(ctx, q, calls)
@@ -194,8 +194,8 @@ func (d *Dispatcher) assignInOrder(ctx context.Context, tasks []store.Task) bool
 	for i := range tasks {
 		o := offerOf(&tasks[i])
 		o.New = o.Call
-		if assigned, held := d.assignTarget(ctx, tasks[i].Target, o); !assigned {
-			if !held {
+		if assigned, online := d.assignTarget(ctx, tasks[i].Target, o); !assigned {
+			if !online {
 				d.launchTarget(ctx, &tasks[i])
 			}
 			return false

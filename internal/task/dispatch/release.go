@@ -22,7 +22,7 @@ const (
 	maxFailedReleases = 1 << 14
 )
 
-// sessionEnd describes the end of a session that held tasks.
+// sessionEnd describes the end of a session that had assigned tasks.
 type sessionEnd struct {
 	session string
 	token   Token
@@ -50,7 +50,7 @@ func (w *Worker) release(clean, cancelled bool) {
 	slots := d.workers.forget(w)
 	if !clean {
 		for _, x := range slots {
-			release := endedHold{x.id, sessionEnd{session: w.Session, cancelled: cancelled}}
+			release := endedAssignment{x.id, sessionEnd{session: w.Session, cancelled: cancelled}}
 			if x.lane == laneLaunches {
 				time.AfterFunc(resumeWait, func() { d.later.release(release) })
 			} else {
@@ -115,10 +115,10 @@ func (d *Dispatcher) release(ctx context.Context, id string, end sessionEnd) boo
 }
 
 func (d *Dispatcher) presenceOf(identity string) machine.Presence {
-	switch held, certain := d.o.Presence.Held(identity); {
+	switch online, certain := d.o.Presence.Held(identity); {
 	case !certain:
 		return machine.Unknown
-	case held:
+	case online:
 		return machine.Online
 	}
 	return machine.Offline
@@ -128,14 +128,14 @@ func (d *Dispatcher) presenceOf(identity string) machine.Presence {
 // failed writes and writes with an unknown outcome.
 func (d *Dispatcher) reconcile(ctx context.Context) {
 	asOf := d.workers.readClock()
-	holds, err := d.o.Store.TaskHolds(ctx, d.o.Presence.Self().ID)
+	assignments, err := d.o.Store.TaskAssignments(ctx, d.o.Presence.Self().ID)
 	if err != nil {
 		d.uptime.interrupt(d.o.Now())
 		d.o.LogFailure("reading the tasks of this gateway failed", err)
 		return
 	}
-	adopt, unknown := d.workers.compare(holds, asOf)
-	d.workers.listRunning(holds)
+	adopt, unknown := d.workers.compare(assignments, asOf)
+	d.workers.listRunning(assignments)
 	for id, w := range adopt {
 		if !d.adopt(ctx, id, w) {
 			return
@@ -143,7 +143,7 @@ func (d *Dispatcher) reconcile(ctx context.Context) {
 	}
 	// A session may be about to join or to release its tasks, so it must be unknown twice.
 	before := d.unknown
-	d.unknown = make(map[store.TaskHold]bool, len(unknown))
+	d.unknown = make(map[store.TaskAssignment]bool, len(unknown))
 	for _, h := range unknown {
 		d.unknown[h] = true
 		if ctx.Err() != nil {
@@ -157,12 +157,12 @@ func (d *Dispatcher) reconcile(ctx context.Context) {
 	}
 }
 
-// releaseOrphans releases the tasks that dead gateways held.
+// releaseOrphans releases the tasks that were assigned at dead gateways.
 func (d *Dispatcher) releaseOrphans(ctx context.Context) {
-	held, err := d.o.Store.TaskGateways(ctx)
-	d.o.LogFailure("reading the gateways that hold tasks failed", err)
+	gateways, err := d.o.Store.TaskGateways(ctx)
+	d.o.LogFailure("reading the gateways that have assigned tasks failed", err)
 	live, certain := d.o.Presence.Instances()
-	for _, gateway := range held {
+	for _, gateway := range gateways {
 		if certain && !slices.ContainsFunc(live, func(i presence.Instance) bool { return i.ID == gateway }) {
 			d.releaseOrphansOf(ctx, gateway)
 		}

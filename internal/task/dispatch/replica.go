@@ -45,9 +45,9 @@ func (d *Dispatcher) moveWork(ctx context.Context, replica *store.Task) error {
 		cancel()
 	}
 	exited := machine.WorkerExited{Identity: machine.LaunchedIdentity(replica), Session: replica.HolderSession, Why: "its worker exited"}
-	held, err := d.o.Store.AssignedTasks(ctx, []string{exited.Identity}, d.o.MaxHeld)
-	for i := range held {
-		if _, err := d.tasks.Change(ctx, held[i].ID, exited); err != nil && !machine.LostRace(err) {
+	assigned, err := d.o.Store.AssignedTasks(ctx, []string{exited.Identity}, d.o.MaxAssigned)
+	for i := range assigned {
+		if _, err := d.tasks.Change(ctx, assigned[i].ID, exited); err != nil && !machine.LostRace(err) {
 			return err
 		}
 	}
@@ -67,10 +67,10 @@ func (d *Dispatcher) handleExited(_ context.Context, session []byte) []byte {
 
 // Activity describes the work of a session.
 type Activity struct {
-	// Load counts the work that it holds. Total rises whenever it gets work.
+	// Load counts the work that it has. Total rises whenever it gets work.
 	Load  int    `json:"load"`
 	Total uint64 `json:"total"`
-	// Hung reports that it holds no work, and has not responded for the grace window. Ending it loses nothing.
+	// Hung reports that it has no work, and has not responded for the grace window. Ending it loses nothing.
 	Hung bool `json:"hung,omitempty"`
 }
 

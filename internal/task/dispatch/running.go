@@ -26,11 +26,11 @@ type quiet struct {
 // listRunning sends each worker its tasks that have been quiet for quietRounds. If a restore
 // has brought an assignment back, it makes the next reconciliation send that assignment again. A resumable
 // call does not wait for quietRounds, because that adoption ends the turn whose writes are lost.
-func (ws *workers) listRunning(holds []store.TaskHold) {
+func (ws *workers) listRunning(assignments []store.TaskAssignment) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	lists := map[*Worker]map[string]uint64{}
-	for _, h := range holds {
+	for _, h := range assignments {
 		w := ws.sessions[h.Session]
 		if w == nil || w.slots[h.ID] == nil {
 			continue

@@ -76,7 +76,7 @@ func (w *Worker) reserve(o offer) *slot {
 	return x
 }
 
-// reclaim takes a slot for a task that the worker's identity holds, even above the worker's limit.
+// reclaim takes a slot for a task that is assigned to the worker's identity, even above the worker's limit.
 // It returns nil if the worker has left, or if the slot is busy or already announced.
 func (ws *workers) reclaim(w *Worker, id string) *slot {
 	ws.mu.Lock()
@@ -126,8 +126,8 @@ func (d *Dispatcher) Observe(t *store.Task) {
 	ws.vacate(t.ID, t.Rev)
 }
 
-// addHeld gives a worker a slot for a task that its session is about to hold.
-func (ws *workers) addHeld(w *Worker, t *store.Task) {
+// addAssigned gives a worker a slot for a task that its session is about to get.
+func (ws *workers) addAssigned(w *Worker, t *store.Task) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if !w.left {
@@ -148,7 +148,7 @@ func (d *Dispatcher) ObserveRemote(c *taskevent.Transition) {
 	}
 }
 
-// confirm records that a worker holds a task. The caller holds ws.mu, as it does for vacate, add,
+// confirm records that a worker assignments a task. The caller holds ws.mu, as it does for vacate, add,
 // remove, serveIfDeclined and serveQueues.
 func (ws *workers) confirm(w *Worker, t *store.Task) {
 	if old := ws.holders[t.ID]; old != nil && old.slots[t.ID].rev > t.Rev {
@@ -256,16 +256,16 @@ func (ws *workers) readClock() uint64 {
 	return ws.clock
 }
 
-// compare matches the slots against holds, which were read after the clock showed asOf. It
-// frees the slots that are missing from holds, except those confirmed after asOf, which the
-// read may have missed. It returns the holds that live workers have yet to adopt, and those of
+// compare matches the slots against assignments, which were read after the clock showed asOf. It
+// frees the slots that are missing from assignments, except those confirmed after asOf, which the
+// read may have missed. It returns the assignments that live workers have yet to adopt, and those of
 // unknown sessions.
-func (ws *workers) compare(holds []store.TaskHold, asOf uint64) (adopt map[string]*Worker, unknown []store.TaskHold) {
+func (ws *workers) compare(assignments []store.TaskAssignment, asOf uint64) (adopt map[string]*Worker, unknown []store.TaskAssignment) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	adopt = map[string]*Worker{}
-	stored := make(map[string]string, len(holds))
-	for _, h := range holds {
+	stored := make(map[string]string, len(assignments))
+	for _, h := range assignments {
 		stored[h.ID] = h.Session
 		switch w := ws.sessions[h.Session]; {
 		case w == nil:
@@ -278,7 +278,7 @@ func (ws *workers) compare(holds []store.TaskHold, asOf uint64) (adopt map[strin
 		if x := w.slots[id]; stored[id] != w.Session && x.stamp <= asOf {
 			ws.vacate(id, x.rev)
 			if x.lane == laneCalls && !x.unanswered {
-				w.d.later.checkTurn(heldTurn{id: id, worker: w, turn: x.row.Turn})
+				w.d.later.checkTurn(ownedTurn{id: id, worker: w, turn: x.row.Turn})
 			}
 		}
 	}

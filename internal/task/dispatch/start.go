@@ -72,14 +72,14 @@ func (d *Dispatcher) DispatchNew(ctx context.Context, t *store.Task) {
 		}
 		first := offerOf(t)
 		first.New = true
-		switch assigned, held := d.assignTarget(ctx, t.Target, first); {
+		switch assigned, online := d.assignTarget(ctx, t.Target, first); {
 		case assigned && t.IsCall(): // the response needs no more than this
 			t.State, t.AssignedTo = store.TaskAssigned, t.Target
 		case assigned:
 			if now, ok, err := d.o.Store.Task(ctx, t.ID); err == nil && ok {
 				*t = now
 			}
-		case !held && launchesSeparately(t):
+		case !online && launchesSeparately(t):
 			d.Dispatch(t)
 		}
 	case t.Mode == store.TaskPool:

@@ -139,8 +139,8 @@ func (d *Dispatcher) launchPools(ctx context.Context) error {
 // sweepTargets serves the queues of the identities that are online or can be launched.
 func (d *Dispatcher) sweepTargets(ctx context.Context) error {
 	return eachQueue(ctx, d.o.Store.QueuedTargets, func(target string) {
-		held, certain := d.o.Presence.Held(target)
-		if to, ok := addressOf(target); held || ok && certain && d.launchable(to.Workspace(), to.Implementation()) {
+		online, certain := d.o.Presence.Held(target)
+		if to, ok := addressOf(target); online || ok && certain && d.launchable(to.Workspace(), to.Implementation()) {
 			d.later.serveBothQueues(target)
 		}
 	})

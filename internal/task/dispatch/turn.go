@@ -11,9 +11,9 @@ import (
 
 // This file has what a slot knows of the turn that runs in it, and the notices to its worker.
 
-// Held returns the last revision that this gateway saw of a task that one of its workers holds, or nil.
+// Assigned returns the last revision that this gateway saw of a task that is assigned to one of its workers, or nil.
 // The result has no payload, and the caller must not modify it.
-func (d *Dispatcher) Held(id string) *store.Task {
+func (d *Dispatcher) Assigned(id string) *store.Task {
 	_, t := d.workers.holderOf(id)
 	return t
 }
@@ -80,7 +80,7 @@ func (d *Dispatcher) checkTurn(ctx context.Context, w *Worker, id string, turn i
 }
 
 // WatchAudience makes the next new reader of a call send the worker a ReaderJoined. It reports whether
-// the worker holds the call.
+// the call is assigned to the worker.
 func (w *Worker) WatchAudience(id string) bool {
 	return w.withSlot(id, func(x *slot) { x.knowsAudience = true })
 }

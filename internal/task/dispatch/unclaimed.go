@@ -118,7 +118,7 @@ func (ws *workers) findUnclaimed(now time.Time) (silenced []*Worker) {
 		}
 		for _, x := range unclaimed {
 			if w.silent && x.unanswered || !now.Before(x.claimBy) {
-				w.d.later.requeue(heldTurn{worker: w, id: x.id})
+				w.d.later.requeue(ownedTurn{worker: w, id: x.id})
 			}
 		}
 		if w.left || len(unclaimed) == 0 && (w.silent || w.askedAt.IsZero()) {

@@ -18,13 +18,13 @@ const (
 	// DefaultMaxTasks and MaxTasks are the default and the upper bound of
 	// [Worker.MaxTasks] for a client that negotiated the tasks extension.
 	DefaultMaxTasks, MaxTasks = 16, 1024
-	// Any other client gets pool tasks while it holds fewer than maxPooled tasks, and targeted
-	// ones while it holds fewer than maxTargeted.
+	// Any other client gets pool tasks while it has fewer than maxPooled tasks, and targeted
+	// ones while it has fewer than maxTargeted.
 	maxPooled   = 16
 	maxTargeted = 128
 )
 
-// Worker is a session that can hold tasks. Its exported fields do not change
+// Worker is a session that can be assigned tasks. Its exported fields do not change
 // after [Dispatcher.Admit] or [Dispatcher.Join].
 type Worker struct {
 	Identity, Session string
@@ -110,7 +110,7 @@ func (w *Worker) holder() machine.Holder {
 	return machine.Holder{Identity: w.Identity, Session: w.Session, Gateway: w.d.o.Presence.Self().ID, Instance: w.Instance}
 }
 
-// slot is a task that a worker holds or is about to hold. The store is the
+// slot is a task that is assigned to a worker, or is about to be. The store is the
 // authority; [Dispatcher.reconcile] repairs slots that differ from it.
 type slot struct {
 	id, workspace string
@@ -168,7 +168,7 @@ func (ws *workers) init() {
 	ws.rotation.init()
 }
 
-// register lets a worker hold tasks.
+// register lets a worker take tasks.
 func (d *Dispatcher) register(w *Worker) {
 	w.d, w.slots, w.whenBusy.storing = d, map[string]*slot{}, make(chan struct{}, 1)
 	w.lanes[laneTasks].limit, w.lanes[laneLaunches].limit = w.MaxTasks, maxLaunches
@@ -218,7 +218,7 @@ func (ws *workers) hasSibling(w *Worker) bool {
 	return false
 }
 
-// Calls returns the number of calls that the worker holds. A nil worker has none.
+// Calls returns the number of calls that are assigned to the worker. A nil worker has none.
 func (w *Worker) Calls() (n int) {
 	if w == nil || w.d == nil {
 		return 0

@@ -34,7 +34,7 @@ type Cluster struct {
 	Store *sqlite.Store
 	// StoreDown fails the calls of nodes. ResponsesLost applies writes and then fails them.
 	StoreDown, ResponsesLost, PresenceDown, NoticesLost atomic.Bool
-	// PayloadsDown fails only the reads of payloads. RevisionsLost lists the holds with revision 1, as
+	// PayloadsDown fails only the reads of payloads. RevisionsLost lists the assignments with revision 1, as
 	// after a restore.
 	PayloadsDown, RevisionsLost atomic.Bool
 	// CallQueuesDown fails only the reads of the queues of calls.
@@ -239,15 +239,15 @@ func (r faultyStore) DueTasks(ctx context.Context, now time.Time, limit int) ([]
 	return r.healthy.DueTasks(ctx, now, limit)
 }
 
-func (r faultyStore) TaskHolds(ctx context.Context, gateway string) ([]store.TaskHold, error) {
+func (r faultyStore) TaskAssignments(ctx context.Context, gateway string) ([]store.TaskAssignment, error) {
 	if r.down() {
 		return nil, ErrDown
 	}
-	holds, err := r.healthy.TaskHolds(ctx, gateway)
-	for i := 0; i < len(holds) && r.n.c.RevisionsLost.Load(); i++ {
-		holds[i].Rev = 1
+	assignments, err := r.healthy.TaskAssignments(ctx, gateway)
+	for i := 0; i < len(assignments) && r.n.c.RevisionsLost.Load(); i++ {
+		assignments[i].Rev = 1
 	}
-	return holds, err
+	return assignments, err
 }
 
 func (r faultyStore) TaskByToken(ctx context.Context, hash string) (store.Task, bool, error) {
