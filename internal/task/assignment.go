@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // assignmentOf returns a task as its worker gets it. It contains no token.
@@ -19,7 +20,7 @@ func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.
 		TargetImplementation: t.Implementation, Workspace: t.Workspace, Payload: t.Payload, TaskClass: aetherv1.TaskClass(t.Class),
 		Attempt: t.Attempt, Status: Status(t.State), Metadata: machine.SpecOf(t).Metadata,
 	}
-	if to, ok := addressOf(t.Target); ok {
+	if to, err := address.Parse(t.Target); err == nil {
 		a.Specifier = to.Specifier()
 	}
 	if t.Launch == "" { // a launch needs no turn, because its token identifies the attempt
@@ -58,7 +59,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts
-		a.MaxSteps, a.WakesForMessages = uint32(s.maxSteps()), s.final.Has(longCallsSchema)
+		a.MaxSteps, a.WakesForMessages = uint32(s.maxSteps()), s.allowsLongCalls()
 	}
 	if t.Replay.Journal {
 		a.KeySeed, a.Version = cmp.Or(spec.KeySeed, t.ID), t.Replay.Version

@@ -47,7 +47,7 @@ func (s *Service) DraftCall(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		err = s.draftFiles(ctx, c, r.GetCall(), t)
 	}
 	if err != nil {
-		s.recordRejection(c, "draft call", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+		s.recordRejection(c.Identity, "draft call", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
 	}
 	return t, err
 }

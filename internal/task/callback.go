@@ -19,11 +19,18 @@ func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenC
 		return nil, invalid
 	}
 	t, err := ownedTurn{s, c, r}.current(ctx)
-	if err == nil && r.GetRepeats() {
-		err = s.checkFinal(ctx, "a callback with repeats") // release 0.4.0 answers its URL with 404
-	}
 	if err != nil {
 		return nil, s.rejection(err)
+	}
+	return s.callbackAddress(ctx, t, r)
+}
+
+// callbackAddress signs the URL of a call's callback. It checks no permission.
+func (s *Service) callbackAddress(ctx context.Context, t *store.Task, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
+	if r.GetRepeats() { // release 0.4.0 answers such a URL with 404
+		if err := s.checkFinal(ctx, "a callback with repeats"); err != nil {
+			return nil, s.rejection(err)
+		}
 	}
 	if s.o.CallbackBase == "" {
 		return nil, wireerr.New(wireerr.NotImplemented, "a callback needs the URL at which other systems reach the gateway; an operator sets it with the key http.public_url")

@@ -8,7 +8,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -27,8 +26,10 @@ type Caller struct {
 	Files bool
 	// HTTPService and asFormer are those of [machine.Actor].
 	HTTPService, asFormer bool
-	// triggered is set if the caller is a trigger, which has no session.
-	triggered *Triggered
+	// Trigger is set if the caller is a trigger, which has no session. Hops is then the distance of its event
+	// from the start of a chain of calls and events.
+	Trigger *machine.Trigger
+	Hops    uint32
 }
 
 // actor returns a caller as the state machine knows it.
@@ -44,11 +45,6 @@ func (s *Service) actor(c *Caller) machine.Actor {
 
 // roles returns the caller's roles in a task. A task is invisible to a caller without a role.
 func (s *Service) roles(c *Caller, t *store.Task) machine.Role { return s.machine.Roles(s.actor(c), t) }
-
-func addressOf(text string) (address.Address, bool) {
-	a, err := address.Parse(text)
-	return a, err == nil
-}
 
 const maxID = 128
 

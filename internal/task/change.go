@@ -187,7 +187,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.watchDeadline(after.DeadlineAt) // a retry restarts the time
 	}
 	if effects.Has(machine.CheckDependencies) {
-		s.later.checkWait(after.ID)
+		s.checkWaitLater(after.ID)
 	}
 	if effects.Has(machine.Ended) || after.State == store.TaskWaitingInput {
 		s.index.Observe(after)
@@ -195,7 +195,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	if effects.Has(machine.Ended) {
 		s.recordEnd(before, after)
 		s.emitCompletion(after)
-		s.open.drop(after.Workspace)
+		s.countEnded(after)
 		s.noteEnded(after)
 	}
 	if effects.Has(machine.WakeDependents) {

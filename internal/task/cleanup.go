@@ -67,7 +67,7 @@ func (s *Service) isReplaced(ctx context.Context, cleanup *store.Task) (bool, er
 // watchParent lets the end of its parent start a stored clean-up. The periodic check of waits makes up for a failure.
 func (s *Service) watchParent(ctx context.Context, cleanup *store.Task) {
 	s.logFailure("storing the dependency of a clean-up failed", s.o.Store.WaitTask(ctx, cleanup.ID, []string{cleanup.ParentID}))
-	s.later.checkWait(cleanup.ID)
+	s.checkWaitLater(cleanup.ID)
 }
 
 // parentStatus returns how the parent of a clean-up has ended. It is unspecified if that has expired.

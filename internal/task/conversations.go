@@ -106,7 +106,7 @@ func (x conversationTasks) Commit(ctx context.Context, w *store.TaskWrite) error
 
 func (x conversationTasks) RunEffects(c *machine.Change, w *store.TaskWrite) { x.s.afterWrite(c, w) }
 
-func (x conversationTasks) CheckWait(id string) { x.s.later.checkWait(id) }
+func (x conversationTasks) CheckWait(id string) { x.s.checkWaitLater(id) }
 
 func (x conversationTasks) EraseTrees(ctx context.Context, ids []string) error {
 	return x.s.eraseTrees(ctx, ids, spareCleanups)

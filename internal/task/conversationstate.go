@@ -80,7 +80,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 			return response, nil
 		}
 		if err == nil && t.Replay.Journal {
-			s.witnesses.noteStateRead(callTurn{t.ID, t.Turn})
+			s.noteStateRead(t.ID, t.Turn)
 		}
 		response.Known = len(keys.Known) > 0
 		for _, e := range entries {

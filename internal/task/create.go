@@ -35,7 +35,7 @@ func (s *Service) CreateFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 func (s *Service) CreateWithHistory(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
 	if err := s.createFor(ctx, c, r, history, response); err != nil {
-		s.recordRejection(c, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+		s.recordRejection(c.Identity, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
 		return &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId(), ErrorCode: string(err.Code), ErrorMessage: err.Message}, err
 	}
 	response.Success = true
@@ -68,7 +68,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 			return err
 		}
 		if earlier != nil {
-			s.witnesses.noteChild(parent, earlier)
+			s.noteChild(parent, earlier)
 			describe(earlier, response)
 			return nil
 		}
@@ -112,7 +112,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if storeErr != nil {
 		return s.storeError(storeErr)
 	}
-	if !created && t.IsCall() && c.triggered == nil {
+	if !created && t.IsCall() && c.Trigger == nil {
 		if err := s.sameCall(ctx, &stored, t); err != nil {
 			return err
 		}
@@ -130,7 +130,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	default:
 		s.dispatcher.DispatchNew(ctx, &stored)
 	}
-	s.witnesses.noteChild(parent, &stored)
+	s.noteChild(parent, &stored)
 	describe(&stored, response)
 	return nil
 }
@@ -264,7 +264,7 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 		s.events.Publish(nil, w)
 		s.watchDeadline(w.Task.DeadlineAt)
 		if w.Task.IsChild() {
-			s.later.checkParent(w.Task.ParentID)
+			s.checkParentLater(w.Task.ParentID)
 		}
 		if w.Task.Mode == store.TaskStart {
 			s.dispatcher.Dispatch(&w.Task)

@@ -38,7 +38,7 @@ func (s *Service) watchDeadline(at time.Time) {
 	}
 	a.at, a.timer = at, time.AfterFunc(at.Sub(s.o.Now()), func() {
 		a.stop()
-		s.later.sweepDeadlines()
+		s.sweepDeadlinesLater()
 	})
 }
 
@@ -66,7 +66,10 @@ func (s *Service) sweepDeadlines(ctx context.Context) error {
 		return err
 	}
 	if len(calls) == sweepPage {
-		s.later.sweepDeadlines()
+		s.sweepDeadlinesLater()
 	}
 	return nil
 }
+
+// stopAlarm stops the timer for the next deadline.
+func (s *Service) stopAlarm() { s.alarm.stop() }

@@ -143,8 +143,8 @@ func tokenIdentity(r *aetherv1.CreateTaskRequest) string {
 	if identity == "" {
 		return ""
 	}
-	if _, ok := addressOf(identity); !ok {
-		if agent, ok := addressOf("ag::" + identity); ok {
+	if _, err := address.Parse(identity); err != nil {
+		if agent, err := address.Parse("ag::" + identity); err == nil {
 			return agent.String()
 		}
 	}

@@ -44,7 +44,7 @@ func (s *Service) noteEnded(t *store.Task) {
 		}
 		e.threads[id] = t.Thread()
 	}
-	s.later.findAwaited()
+	s.findAwaitedLater()
 }
 
 func (s *Service) findAwaited(ctx context.Context) {
@@ -61,13 +61,13 @@ func (s *Service) findAwaited(ctx context.Context) {
 		}
 	}
 	if len(e.ids) > 0 {
-		s.later.findAwaited()
+		s.findAwaitedLater()
 	}
 	e.mu.Unlock()
 	awaited, err := s.o.Store.AwaitedTasks(ctx, ids)
 	s.logFailure("reading the dependents of ended tasks failed", err)
 	for _, id := range awaited {
-		s.later.followEnd(id)
+		s.followEndLater(id)
 		if thread, ok := threads[id]; ok {
 			s.conversations.Arrange(thread)
 		}

@@ -28,9 +28,12 @@ func (s *Service) watchFinal(ctx context.Context) error {
 	return err
 }
 
+// allowsLongCalls reports whether calls may wait for messages, and have more steps than release 0.4.0 accepts.
+func (s *Service) allowsLongCalls() bool { return s.final.Has(longCallsSchema) }
+
 // maxSteps returns the most steps that a call may have now.
 func (s *Service) maxSteps() int {
-	if s.final.Has(longCallsSchema) {
+	if s.allowsLongCalls() {
 		return s.o.MaxSteps
 	}
 	return min(s.o.MaxSteps, store.MaxCallSteps)

@@ -27,7 +27,7 @@ func (s *Service) transferGrant(before, after *store.Task) {
 		transferred = s.o.Grants.AssignTask(ctx, after.ID, after.AssignedTo) == nil
 	}
 	if !transferred {
-		s.later.syncGrant(after.ID)
+		s.syncGrantLater(after.ID)
 	}
 }
 

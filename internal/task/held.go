@@ -63,10 +63,10 @@ func (s *Service) Continue(ctx context.Context, id string, missing []string, ver
 // call that shows a hold repeats that, which repairs a race between two gateways.
 func (s *Service) spreadHold(before, after *store.Task) {
 	if after.Link == store.LinkChild && (before.ShowsHold() || after.ShowsHold()) {
-		s.later.reviewChildren(after.ParentID)
+		s.reviewChildrenLater(after.ParentID)
 	}
 	if before.HeldBelow || after.HeldBelow {
-		s.later.reviewChildren(after.ID)
+		s.reviewChildrenLater(after.ID)
 	}
 }
 

@@ -23,7 +23,7 @@ func TestAnInterjectionIsNotTheInputOfTheNextTurn(t *testing.T) {
 			t.Fatal(err)
 		}
 		row.Turn++
-		if a, err := s.callAssignment(t.Context(), &row); err != nil || string(a.GetInput().GetData()) != want {
+		if a, err := s.assignmentOf(t.Context(), &row); err != nil || string(a.GetCall().GetInput().GetData()) != want {
 			t.Errorf("the next turn gets %v, %v; want the input %q", a, err, want)
 		}
 	}

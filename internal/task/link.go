@@ -62,8 +62,8 @@ func (s *Service) stampRoot(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 	if text := r.GetMetadata()["traceparent"]; spec.Traceparent == "" && validTraceparent(text) {
 		spec.Traceparent = text // A2A and MCP pass it there
 	}
-	if c.triggered != nil {
-		spec.Trigger, spec.Hops = &c.triggered.Trigger, c.triggered.Hops
+	if c.Trigger != nil {
+		spec.Trigger, spec.Hops = c.Trigger, c.Hops
 	}
 	machine.StartTime(t, spec.DeadlineMS, s.o.Now())
 }

@@ -30,7 +30,7 @@ func (s *Service) SendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToC
 	}
 	rejected := s.rejection(err)
 	if rejected != nil && !errors.Is(err, ErrNoMessages) {
-		s.recordRejection(c, "task message", r.GetTaskId(), rejected)
+		s.recordRejection(c.Identity, "task message", r.GetTaskId(), rejected)
 	}
 	return rejected
 }

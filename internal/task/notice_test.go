@@ -54,7 +54,7 @@ func (l *fakeRouter) confirm() {
 }
 
 // newService returns a service without periodic jobs, so that a test runs each sweep itself.
-func newService(t *testing.T) (*Service, *fakeRouter) {
+func newService(t *testing.T, changes ...func(*Options)) (*Service, *fakeRouter) {
 	t.Helper()
 	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "aether.db"))
 	t.Cleanup(func() { _ = file.Close() })
@@ -65,7 +65,11 @@ func newService(t *testing.T) (*Service, *fakeRouter) {
 	t.Cleanup(func() { _ = db.Close() })
 	leases := local.New(nil)
 	l, net := &fakeRouter{}, rpc.NewPeers(leases, nil)
-	s := New(Options{Store: db, Router: l, Peers: net, Presence: leases})
+	o := Options{Store: db, Router: l, Peers: net, Presence: leases}
+	for _, change := range changes {
+		change(&o)
+	}
+	s := New(o)
 	t.Cleanup(func() {
 		s.Close()
 		net.Close()

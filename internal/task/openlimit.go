@@ -16,7 +16,10 @@ func (s *Service) MaxOpen() int { return s.o.MaxOpen }
 func (s *Service) fewCalls() int { return max(s.o.MaxOpen/100, 1) }
 
 // openCeiling bounds the open tasks of a workspace, including the calls of callers with few.
-func (s *Service) openCeiling() int { return 2 * s.o.MaxOpen }
+func openCeiling(maxOpen int) int { return 2 * maxOpen }
+
+// countEnded takes a task that has ended out of its workspace's count of open tasks.
+func (s *Service) countEnded(t *store.Task) { s.open.drop(t.Workspace) }
 
 // checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks. Up to the ceiling, it
 // admits the call of a root caller with few, so that one caller cannot lock out the others.
@@ -32,7 +35,7 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 	switch {
 	case n < s.o.MaxOpen:
 		return nil
-	case !t.IsCall() || n >= s.openCeiling():
+	case !t.IsCall() || n >= openCeiling(s.o.MaxOpen):
 		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", s.o.MaxOpen)
 	}
 	// Only a count that rejects is cached, so a caller that keeps trying costs no reads.

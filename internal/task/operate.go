@@ -24,7 +24,7 @@ func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	t, err := s.operate(ctx, c, op)
 	if err != nil {
 		response.Error, response.Message = err.Error(), err.Message
-		s.recordRejection(c, "task "+opName(op.GetOp()), op.GetTaskId(), err)
+		s.recordRejection(c.Identity, "task "+opName(op.GetOp()), op.GetTaskId(), err)
 		return response
 	}
 	response.Success = true
@@ -40,12 +40,12 @@ func opName(op aetherv1.TaskOperation_OpType) string {
 }
 
 // recordRejection records a rejected request in the audit log, unless the server is at fault.
-func (s *Service) recordRejection(c *Caller, action, target string, err *wireerr.Error) {
+func (s *Service) recordRejection(actor, action, target string, err *wireerr.Error) {
 	if serverFault(err) {
 		return
 	}
 	s.o.Audit.Record(audit.Event{
-		Kind: audit.Refusal, Actor: c.Identity, Action: action, Target: target, Outcome: audit.Refused, Reason: string(err.Code), Detail: err.Message,
+		Kind: audit.Refusal, Actor: actor, Action: action, Target: target, Outcome: audit.Refused, Reason: string(err.Code), Detail: err.Message,
 	})
 }
 

@@ -27,7 +27,7 @@ func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.Write
 	}
 	changedState, err := s.journals.Write(ctx, ownedTurn{s, c, r}, r)
 	if err == nil && !r.GetMore() && r.GetEnd() == nil {
-		s.witnesses.noteRecord(callTurn{r.GetTaskId(), int64(r.GetTurn())}, int64(r.GetSeq()), changedState)
+		s.noteRecord(r.GetTaskId(), int64(r.GetTurn()), int64(r.GetSeq()), changedState)
 	}
 	return s.rejection(err)
 }
@@ -108,10 +108,7 @@ func (h ownedTurn) GoesOn(ctx context.Context, onlyTries bool) error {
 	return h.s.endHold(ctx, h.caller, h.request)
 }
 
-func (h ownedTurn) UsedState() bool {
-	known := h.s.witnesses.of(h.request.GetTaskId())
-	return uint64(known.turn) == h.request.GetTurn() && (known.readState || known.changedState)
-}
+func (h ownedTurn) UsedState() bool { return h.s.usedState(h.request) }
 
 func (h ownedTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallStep) (store.CallStep, error) {
 	result := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: p.GetMediaType(), Data: p.GetData(), Files: p.GetFiles()}
@@ -155,7 +152,7 @@ func (h ownedTurn) Append(ctx context.Context, offset uint64, events []*aetherv1
 
 func (h ownedTurn) End(ctx context.Context, op *aetherv1.TaskOperation, record *store.JournalRecord) error {
 	if _, rejected := h.s.operateWith(ctx, h.caller, op, record); rejected != nil {
-		h.s.recordRejection(h.caller, "task "+opName(op.GetOp()), op.GetTaskId(), rejected)
+		h.s.recordRejection(h.caller.Identity, "task "+opName(op.GetOp()), op.GetTaskId(), rejected)
 		return rejected
 	}
 	return nil

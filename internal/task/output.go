@@ -46,12 +46,12 @@ func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendT
 	})
 	switch {
 	case resumable && err == nil:
-		s.witnesses.noteOutput(callTurn{r.GetTaskId(), int64(w.Turn)}, int64(w.Offset)+int64(len(w.Events)), last)
+		s.noteOutput(r.GetTaskId(), int64(w.Turn), int64(w.Offset)+int64(len(w.Events)), last)
 	case resumable:
 		err = s.continueAfterHole(ctx, r.GetTaskId(), err)
 	}
 	if err == nil && w.Offset == 0 && len(w.Events) > 0 {
-		s.noteFirstOutput(s.cachedCall(r.GetTaskId()))
+		s.stats.noteFirstOutput(s.cachedCall(r.GetTaskId()), s.o.Now())
 	}
 	return uint64(last), s.rejection(err)
 }
@@ -94,7 +94,7 @@ func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.
 	case kind != aetherv1.TaskOperation_OP_TYPE_RESUME:
 		w.Turn, w.Offset = op.GetTurn(), op.GetOffset()
 		if w.Offset == 0 {
-			s.noteFirstOutput(t)
+			s.stats.noteFirstOutput(t, s.o.Now())
 		}
 	default:
 		w.By, w.Operation, w.Interjected = cmp.Or(in.Approver, in.By.Author()), in.Digest(), in.Interjected

@@ -93,3 +93,16 @@ func (s *Service) sendReport(r *report) {
 		s.events.Progress(r.ID, r.Workspace, r.AtMS, p)
 	}
 }
+
+func (s *Service) initNotify() {
+	s.stopListening = s.o.Presence.Listen(kindReported, s.onReportNotice)
+}
+
+// stopReports stops receiving the progress reports of other gateways.
+func (s *Service) stopReports() { s.stopListening() }
+
+// encode returns a report as the payload of its notice.
+func encode(r report) []byte {
+	payload, _ := json.Marshal(r) // a report has only strings, numbers and bytes
+	return payload
+}

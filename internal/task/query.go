@@ -2,7 +2,6 @@ package task
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"strings"
 	"time"
@@ -20,15 +19,18 @@ import (
 )
 
 const (
-	// DefaultPage and MaxPage are the default and the maximum number of tasks in a page.
-	DefaultPage, MaxPage = 50, 500
 	// maxOffset bounds the offset, because all skipped tasks are read.
 	maxOffset = 10_000
 	// MaxTotal is the number at which the count of matching tasks stops.
-	MaxTotal = 10_000
+	MaxTotal  = 10_000
+	maxFilter = 64 // entries of each list in a filter
+)
+
+const (
+	// DefaultPage and MaxPage are the default and the maximum number of tasks in a page.
+	DefaultPage, MaxPage = 50, 500
 	// maxPageBytes keeps a page below the clients' message size limit.
 	maxPageBytes = 2 << 20
-	maxFilter    = 64 // entries of each list in a filter
 )
 
 // Query reads one task, or lists the tasks in which the caller has a role.
@@ -226,13 +228,4 @@ func (s *Service) readable(ctx context.Context, c *Caller, id string) (*store.Ta
 		betweenTurns := t.IsCall() && t.Turn > 0 && t.AssignedTo == ""
 		return s.roles(c, t) != 0 || betweenTurns && machine.Claimable(s.actor(c), t)
 	})
-}
-
-// encode returns the JSON of a value whose type always has one.
-func encode(v any) []byte {
-	b, err := json.Marshal(v)
-	if err != nil {
-		panic("task: a request cannot be encoded: " + err.Error())
-	}
-	return b
 }

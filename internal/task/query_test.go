@@ -22,8 +22,7 @@ func (h hookedReads) Task(ctx context.Context, id string) (store.Task, bool, err
 
 func TestWorkerSeesItsCallWhileAReplyReturnsIt(t *testing.T) {
 	t.Parallel()
-	s, _ := newService(t)
-	s.o.Store = hookedReads{s.o.Store}
+	s, _ := newService(t, func(o *Options) { o.Store = hookedReads{o.Store} })
 	x := join(s, "s1", "process")
 	x.serve(t, 1)
 	id := ask(t, s, "hello", "")

@@ -65,13 +65,12 @@ func (l *Latencies) Since(since time.Time) (ms []int64) {
 }
 
 // noteFirstOutput measures only the first turn of a call. A later turn may follow a wait for a person.
-func (s *Service) noteFirstOutput(t *store.Task) {
+func (c *Stats) noteFirstOutput(t *store.Task, now time.Time) {
 	if t == nil || !t.IsCall() || t.Turn != 1 {
 		return
 	}
-	now := s.o.Now()
-	s.stats.Agents.of(t).firstToken.observe(t.CreatedAt, now)
+	c.Agents.of(t).firstToken.observe(t.CreatedAt, now)
 	if t.Link == "" {
-		s.stats.FirstToken.observe(t.CreatedAt, now)
+		c.FirstToken.observe(t.CreatedAt, now)
 	}
 }

@@ -91,3 +91,17 @@ func (s *Service) flushSaves(group []*store.TaskWrite) {
 		}
 	}
 }
+
+func (s *Service) initWriter() {
+	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
+	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
+	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
+	s.witnesses.init()
+}
+
+// awaitWrites waits until the group commits in flight have ended.
+func (s *Service) awaitWrites() {
+	s.creates.Wait()
+	s.updates.Wait()
+	s.finishes.Wait()
+}

@@ -154,7 +154,6 @@ type Service struct {
 	stats  Stats
 	ctx    context.Context
 	cancel context.CancelFunc
-	stops  []func()
 
 	machine machine.Machine
 	final   store.FinalSchema
@@ -168,7 +167,6 @@ type Service struct {
 	controls    *control.Controls
 	traces      *calltrace.Recorder
 	chores      *chore.Queue
-	later       later
 	heartbeats  heartbeats
 	reports     reports
 	notified    notifiedRevs
@@ -182,6 +180,15 @@ type Service struct {
 	callbacks     input.Tokens
 
 	triggering *permit.Pool // all triggers together use the store as much as one session
+
+	findAwaitedLater    func()
+	followEndLater      func(id string)
+	reviewChildrenLater func(id string)
+	syncGrantLater      func(id string)
+	sweepDeadlinesLater func()
+	parentChore         func(id string)
+	waitChore           func(id string)
+	stopListening       func()
 
 	witnesses   witnesses
 	growing     growingTrees
@@ -199,25 +206,28 @@ func New(o Options) *Service {
 		Grace: s.o.Grace, StartDeadline: s.o.StartDeadline, Retention: s.o.Retention,
 		Rules: o.Rules, Decide: o.Router.Decide, Creator: o.Creator, Random: rand.Float64, HideErrors: o.HideErrors,
 	}
-	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
-	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
-	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
 	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: o.Shares.Chores(), Timeout: storeTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
-	s.defineChores()
-	s.witnesses.init()
-	s.triggering = permit.NewPool(o.Shares.Session())
-	s.inputs.Store, s.callbacks.Store = o.Store, o.Store
+	s.findAwaitedLater = chore.DefineSingle(s.chores, s.findAwaited)
+	s.followEndLater = chore.Define(s.chores, s.followEnd)
+	s.reviewChildrenLater = chore.Define(s.chores, s.reviewChildren)
+	s.syncGrantLater = chore.Define(s.chores, s.syncGrant)
+	s.inputs.Store = o.Store
 	s.traces = calltrace.New(o.Tracer, o.Store, s.chores)
 	s.controls = control.New(control.Options{Store: o.Store, Feed: o.Feed, Peers: o.Peers, Logger: s.o.Logger, Now: s.o.Now})
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.logFailure, Now: s.o.Now,
-		ClaimWait: s.o.ClaimWait, MaxAssigned: s.openCeiling(), Controls: s.controls,
+		ClaimWait: s.o.ClaimWait, MaxAssigned: openCeiling(s.o.MaxOpen), Controls: s.controls,
 	})
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
 		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,
-		Supersede: s.supersede, OnMissing: s.noteMissing, ExplainQueues: s.explainQueues, OnOutput: s.stats.Agents.countTokens,
+		OnOutput:  s.stats.Agents.countTokens,
+		Supersede: func(ctx context.Context, id string, seq int64) error { return s.supersede(ctx, id, seq) },
+		OnMissing: func(ctx context.Context, id string) error { return s.noteMissing(ctx, id) },
+		ExplainQueues: func(ctx context.Context, calls []*store.Task) map[string]taskevent.QueueReason {
+			return s.explainQueues(ctx, calls)
+		},
 	})
 	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
 		Store: o.Store, Machine: &s.machine, Events: s.events, Inputs: s.inputs, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,
@@ -226,14 +236,19 @@ func New(o Options) *Service {
 		s.index = search.New(o.Store, s.conversations.EachEntry)
 	}
 	s.journals = journal.New(s.ctx, journal.Options{
-		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, MaxSteps: s.maxSteps, Logger: s.o.Logger, OnStep: s.traces.Step,
-		Joined: s.joinedBy,
+		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, Logger: s.o.Logger, OnStep: s.traces.Step,
+		MaxSteps: func() int { return s.maxSteps() },
+		Joined: func(ctx context.Context, reader *store.Task, record *aetherv1.JournalRecord) (*store.Joined, error) {
+			return s.joinedBy(ctx, reader, record)
+		},
 	})
+	s.initNotify()
+	s.initWriter()
+	s.initCascade()
+	s.initWait()
+	s.initCreate()
+	s.initQuery()
 	s.dispatcher.Open(s.events)
-	s.o.Peers.Handle(kindFollow, s.handleFollow)
-	s.stops = []func(){
-		s.o.Presence.Listen(kindReported, s.onReportNotice),
-	}
 	if o.Maintenance != nil {
 		o.Maintenance.Add(s.jobs()...)
 	}
@@ -242,18 +257,14 @@ func New(o Options) *Service {
 
 // Close stops the service and waits for its goroutines. All sessions must have ended.
 func (s *Service) Close() {
-	for _, stop := range s.stops {
-		stop()
-	}
+	s.stopReports()
 	s.cancel()
 	s.dispatcher.Close()
 	s.chores.Close()
-	s.alarm.stop()
+	s.stopAlarm()
 	s.events.Close()
 	s.journals.Close()
-	s.creates.Wait()
-	s.updates.Wait()
-	s.finishes.Wait()
+	s.awaitWrites()
 	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
 	defer cancel()
 	s.writeHeartbeats(ctx)

@@ -186,7 +186,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 func (s *Service) Apply(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *wireerr.Error {
 	_, err := s.operate(ctx, c, op)
 	if err != nil {
-		s.recordRejection(c, "task "+opName(op.GetOp()), op.GetTaskId(), err)
+		s.recordRejection(c.Identity, "task "+opName(op.GetOp()), op.GetTaskId(), err)
 	}
 	return err
 }

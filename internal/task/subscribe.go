@@ -91,3 +91,7 @@ func (s *Service) withoutHidden(c *Caller, tasks []store.Task) []store.Task {
 
 // Forget ends the subscriptions of a session.
 func (s *Service) Forget(session string) { s.events.Forget(session) }
+
+func (s *Service) initQuery() {
+	s.o.Peers.Handle(kindFollow, s.handleFollow)
+}

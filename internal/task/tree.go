@@ -8,6 +8,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
@@ -15,12 +16,11 @@ import (
 // (ended.go) also finds whether it has any. A child that is stored after that lookup checks its parent
 // itself, and [Service.sweepParents] repairs what a dead gateway leaves of either.
 
-const (
-	// maxConcurrentEnds bounds the calls that one job ends at once. Their writes share statements.
-	maxConcurrentEnds = 32
-	// parentsPage is the number of open children whose parents one sweep checks.
-	parentsPage = 5000
-)
+// maxConcurrentEnds bounds the calls that one job ends at once. Their writes share statements.
+const maxConcurrentEnds = 32
+
+// parentsPage is the number of open children whose parents one sweep checks.
+const parentsPage = 5000
 
 // cancelChildren cancels the descendants of ended calls, level by level. It stops at detached ones.
 func (s *Service) cancelChildren(ctx context.Context, parents ...string) error {
@@ -69,6 +69,18 @@ func (s *Service) endAll(ctx context.Context, calls []store.Task, in machine.Inp
 	}
 	return slices.DeleteFunc(ended, func(id string) bool { return id == "" }), err
 }
+
+func (s *Service) initCascade() {
+	s.parentChore = chore.Define(s.chores, func(ctx context.Context, id string) {
+		s.logFailure("checking the parent of a call failed", s.checkParent(ctx, id))
+	})
+	s.sweepDeadlinesLater = chore.DefineSingle(s.chores, func(ctx context.Context) {
+		s.logFailure("failing overdue calls failed", s.sweepDeadlines(ctx))
+	})
+}
+
+// checkParentLater checks in the background that the parent of a new child is still open. It does not block.
+func (s *Service) checkParentLater(id string) { s.parentChore(id) }
 
 // checkParent ends the new children of a call that has ended while they were being stored. Children that
 // are stored together share one check.

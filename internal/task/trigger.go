@@ -56,7 +56,7 @@ func (s *Service) CreateTriggered(ctx context.Context, t *Triggered) (string, *w
 	defer permits.Release()
 	ctx, cancel := context.WithTimeout(ctx, 2*storeTimeout)
 	defer cancel()
-	caller := &Caller{Identity: t.Caller.Address.String(), Principal: t.Caller, Implementation: t.Caller.Address.Implementation(), triggered: t}
+	caller := &Caller{Identity: t.Caller.Address.String(), Principal: t.Caller, Implementation: t.Caller.Address.Implementation(), Trigger: &t.Trigger, Hops: t.Hops}
 	created, rejected := s.CreateFor(permits.Context(ctx), caller, t.request())
 	return created.GetTaskId(), rejected
 }
@@ -105,4 +105,8 @@ func (s *Service) checkWhenBusy(ctx context.Context, w aetherv1.WhenBusy) *wiree
 		return nil
 	}
 	return s.requireEvents(ctx, `when_busy "exclusive"`)
+}
+
+func (s *Service) initCreate() {
+	s.triggering = permit.NewPool(s.o.Shares.Session())
 }

@@ -9,6 +9,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -167,7 +168,15 @@ func (s *Service) wakeWaiters(ctx context.Context, id string) {
 	}
 }
 
-// checkWait is endWait as background work.
+func (s *Service) initWait() {
+	s.waitChore = chore.Define(s.chores, s.checkWait)
+	s.callbacks.Store = s.o.Store
+}
+
+// checkWaitLater resumes a task in the background if its wait is over. It does not block.
+func (s *Service) checkWaitLater(id string) { s.waitChore(id) }
+
+// checkWait resumes a task if its wait is over. It only logs a failure, because a periodic check follows.
 func (s *Service) checkWait(ctx context.Context, id string) {
 	_, err := s.endWait(ctx, id)
 	s.logFailure("resuming a waiting task failed", err)

@@ -96,38 +96,44 @@ func (ws *witnesses) noteWrite(write *store.TaskWrite) {
 }
 
 // noteOutput records that a turn has a number of stored events, and that the call's last event is seq.
-func (ws *witnesses) noteOutput(at callTurn, written, seq int64) {
-	ws.change(at.id, func(w *witness) {
-		if w.enter(at.turn) {
+func (s *Service) noteOutput(id string, turn, written, seq int64) {
+	s.witnesses.change(id, func(w *witness) {
+		if w.enter(turn) {
 			w.written, w.seq = max(w.written, written), max(w.seq, seq)
 		}
 	})
 }
 
 // noteRecord records that a turn has written a record of its call's journal.
-func (ws *witnesses) noteRecord(at callTurn, seq int64, changedState bool) {
-	ws.change(at.id, func(w *witness) {
-		if w.enter(at.turn) {
+func (s *Service) noteRecord(id string, turn, seq int64, changedState bool) {
+	s.witnesses.change(id, func(w *witness) {
+		if w.enter(turn) {
 			w.record, w.changedState = max(w.record, seq), w.changedState || changedState
 		}
 	})
 }
 
 // noteStateRead records that a turn has read its call's state.
-func (ws *witnesses) noteStateRead(at callTurn) {
-	ws.change(at.id, func(w *witness) {
-		if w.enter(at.turn) {
+func (s *Service) noteStateRead(id string, turn int64) {
+	s.witnesses.change(id, func(w *witness) {
+		if w.enter(turn) {
 			w.readState = true
 		}
 	})
 }
 
+// usedState reports whether a turn has read or changed its call's state through this gateway.
+func (s *Service) usedState(r turnRequest) bool {
+	known := s.witnesses.of(r.GetTaskId())
+	return uint64(known.turn) == r.GetTurn() && (known.readState || known.changedState)
+}
+
 // noteChild records a linked call that the current turn of its parent has made or found.
-func (ws *witnesses) noteChild(parent, child *store.Task) {
+func (s *Service) noteChild(parent, child *store.Task) {
 	if child.Link == "" || parent == nil || !parent.Replay.Required {
 		return
 	}
-	at := callTurn{parent.ID, parent.Turn}
+	ws, at := &s.witnesses, callTurn{parent.ID, parent.Turn}
 	ws.change(parent.ID, func(w *witness) {
 		known, _ := ws.parents.Get(child.ID)
 		ws.parents.Put(child.ID, at)

@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/locate"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/schedule"
@@ -89,7 +90,7 @@ type Options struct {
 	// Keep says how long audit records are kept; nil is no limit.
 	Keep store.RetentionSource
 	// Tasks manages the tasks of all clients. If it is nil, task calls fail.
-	Tasks Tasks
+	Tasks *task.Service
 	// Grants manages authority grants. If it is nil, grant calls fail.
 	Grants Grants
 	// Credentials creates and revokes API keys, and revokes tokens. If it is nil, those calls fail.

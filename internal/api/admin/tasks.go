@@ -19,39 +19,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
-	"github.com/aether-gateway/gateway/internal/task/control"
-	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
-	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
-
-// Tasks manages the tasks of all clients; see [task.Service].
-type Tasks interface {
-	Controls() *control.Controls
-	Failures(ctx context.Context, id string) ([]store.CallFailure, *wireerr.Error)
-	RetryCalls(ctx context.Context, r task.BulkRetry, token string) ([]task.Retried, string, *wireerr.Error)
-	Continue(ctx context.Context, id string, missing []string, version uint32) *wireerr.Error
-	EachPage(ctx context.Context, f store.TaskFilter, visit func([]store.Task) error) error
-	Erase(ctx context.Context, f store.TaskFilter) (int64, error)
-	EraseReplicaOutput(ctx context.Context) error
-	Transcript(ctx context.Context, t *store.Task) (*aetherv1.TaskInfo, []*aetherv1.StoredEvent, error)
-	Dispatcher() *dispatch.Dispatcher
-	Stats() *task.Stats
-	Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*task.Page, *wireerr.Error)
-	PublicPage(ctx context.Context, f store.TaskFilter, token string, limit int) (*task.Page, *wireerr.Error)
-	Search() *search.Index
-	ConversationOf(ctx context.Context, call *store.Task, token string) (*aetherv1.ConversationResponse, *wireerr.Error)
-	Stored(ctx context.Context, id string) (*store.Task, *wireerr.Error)
-	Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo
-	Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error)
-	Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error)
-	Command(ctx context.Context, id string, command machine.Command) (*aetherv1.TaskInfo, *wireerr.Error)
-	CountSteps(ctx context.Context, calls []store.Task) *wireerr.Error
-	Steps(ctx context.Context, id, first string, limit int, withData bool) (steps []store.CallStep, next string, err *wireerr.Error)
-	CancelCalls(ctx context.Context, f store.TaskFilter, token, reason string) (cancelled int, next string, err *wireerr.Error)
-}
 
 // statusName is a status as operators write it.
 func statusName(s aetherv1.TaskStatus) string {
@@ -69,7 +40,7 @@ func taskMessage(i *aetherv1.TaskInfo) *adminv1.Task {
 	}
 }
 
-func (s *Service) tasks() (Tasks, error) {
+func (s *Service) tasks() (*task.Service, error) {
 	if s.o.Tasks == nil {
 		return nil, status.Error(codes.FailedPrecondition, "this gateway does not support tasks")
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/locate"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
@@ -84,7 +85,7 @@ type Options struct {
 	// Refusals counts rejected requests. It may be nil.
 	Refusals wireerr.Counter
 	// Tasks serves task requests; nil rejects them.
-	Tasks Tasks
+	Tasks *task.Service
 	// Shares bounds the requests that use the store at once.
 	Shares store.Shares
 	// Workers checks progress reports on tasks; nil rejects them.

@@ -12,46 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
-	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
-
-// Tasks serves task requests and assigns tasks to sessions. It is a [task.Service], except in
-// tests.
-type Tasks interface {
-	Dispatcher() *dispatch.Dispatcher
-	CreateFor(ctx context.Context, c *task.Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error)
-	Query(ctx context.Context, c *task.Caller, q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse
-	Operate(ctx context.Context, c *task.Caller, op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse
-	Subscribe(ctx context.Context, c *task.Caller, op *aetherv1.TaskSubscriptionOperation, give func(*aetherv1.TaskEvent)) *aetherv1.TaskSubscriptionOperationResponse
-	ServeCalls(c *task.Caller, r *aetherv1.ServeCalls) *wireerr.Error
-	Append(ctx context.Context, c *task.Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error)
-	Show(session string, r *aetherv1.LiveOutput)
-	Audience(c *task.Caller, id string) aetherv1.Audience
-	SubscribeEvents(ctx context.Context, c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error)
-	SubscribeNew(c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse
-	UnsubscribeEvents(session, id string)
-	Conversation(ctx context.Context, c *task.Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error)
-	ReadJournal(ctx context.Context, c *task.Caller, r *aetherv1.ReadJournal) (*aetherv1.CallJournal, *wireerr.Error)
-	OpenJournal(ctx context.Context, c *task.Caller, r *aetherv1.OpenJournal) (*aetherv1.JournalPage, *wireerr.Error)
-	WriteJournal(ctx context.Context, c *task.Caller, r *aetherv1.WriteJournal) *wireerr.Error
-	ReadSteps(ctx context.Context, c *task.Caller, r *aetherv1.ReadSteps) (*aetherv1.CallJournal, *wireerr.Error)
-	RepairOutput(ctx context.Context, c *task.Caller, r *aetherv1.RepairOutput) *wireerr.Error
-	OpenCallback(ctx context.Context, c *task.Caller, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error)
-	ReadInput(ctx context.Context, c *task.Caller, r *aetherv1.ReadInput) (*aetherv1.InputPage, *wireerr.Error)
-	SendToCall(ctx context.Context, c *task.Caller, r *aetherv1.SendToCall) *wireerr.Error
-	SaveStep(ctx context.Context, c *task.Caller, r *aetherv1.SaveStep) *wireerr.Error
-	VoidOutput(ctx context.Context, c *task.Caller, r *aetherv1.VoidOutput) *wireerr.Error
-	ListQuestions(ctx context.Context, c *task.Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error)
-	ListConversations(ctx context.Context, c *task.Caller, r *aetherv1.ListConversations) (*aetherv1.ConversationList, *wireerr.Error)
-	ChangeConversation(ctx context.Context, c *task.Caller, r *aetherv1.ConversationOperation) *wireerr.Error
-	CallState(ctx context.Context, c *task.Caller, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, *wireerr.Error)
-	File(ctx context.Context, c *task.Caller, r *aetherv1.FileRequest) (*aetherv1.FileResponse, *wireerr.Error)
-	Reported(p *aetherv1.ProgressReport, workspace string)
-	Forget(session string)
-}
-
-var _ Tasks = (*task.Service)(nil)
 
 // newWorker describes the session to the task service. It returns nil if it cannot take tasks.
 func (s *Session) newWorker(init *aetherv1.InitConnection) *dispatch.Worker {
