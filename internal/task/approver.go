@@ -2,7 +2,6 @@ package task
 
 import (
 	"context"
-	"errors"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -36,9 +35,6 @@ func (s *Service) Approval(ctx context.Context, c *Caller, id string, question u
 	return x, nil
 }
 
-// Person returns the name by which a question can have the caller as an approver, or "".
-func (s *Service) Person(c *Caller) string { return s.actor(c).Person() }
-
 // FindInput returns the seq of the first input that the caller has given to a call and that matches,
 // or 0. Unlike the operation ids of a task, it covers the call's whole life. For a message, the seq is that of
 // the event before it.
@@ -65,16 +61,4 @@ func (s *Service) FindInput(ctx context.Context, c *Caller, id string, matches f
 	}
 	seq, err := s.findMessage(ctx, t, matches)
 	return seq, s.rejection(err)
-}
-
-// anyCall reads a call without a permission check.
-func (s *Service) anyCall(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
-	if len(id) > maxID {
-		return nil, machine.NoTask()
-	}
-	t, err := s.read(ctx, id)
-	if errors.Is(err, store.ErrText) || err == nil && !t.IsCall() {
-		return nil, machine.NoTask()
-	}
-	return &t, s.rejection(err)
 }

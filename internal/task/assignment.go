@@ -6,11 +6,13 @@ import (
 	"errors"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // assignmentOf returns a task as its worker gets it. It contains no token.
@@ -79,4 +81,15 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 		a.Input = taskevent.Wire(reply)
 	}
 	return a, err
+}
+
+// ServeCalls sets how many calls a worker takes at once. It does not block, except as [Service.checkWhenBusy] does.
+func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
+	if kind := c.Principal.Kind; c.Worker == nil || kind != acl.Agent && kind != acl.UniqueTask && kind != acl.Task {
+		return wireerr.New(wireerr.InvalidPrincipal, "only agents and tasks can serve calls")
+	}
+	if err := s.checkWhenBusy(s.ctx, r.GetWhenBusy()); err != nil {
+		return err
+	}
+	return c.Worker.ServeCalls(r)
 }

@@ -70,15 +70,6 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	return nil
 }
 
-// cachedCall returns the last revision that this gateway saw of a call that is assigned to one of
-// its workers, or nil. It omits a child, whose revision does not cover the state of its parent.
-func (s *Service) cachedCall(id string) *store.Task {
-	if t := s.dispatcher.Assigned(id); t != nil && t.IsCall() && !t.IsChild() {
-		return t
-	}
-	return nil
-}
-
 // precedenceOf returns [store.Task.Precedence] for a new call.
 func precedenceOf(t *store.Task) int32 {
 	const normal = int32(aetherv1.TaskPriority_TASK_PRIORITY_NORMAL)
@@ -86,4 +77,19 @@ func precedenceOf(t *store.Task) int32 {
 		return 0
 	}
 	return t.Priority - normal
+}
+
+// draftFiles resolves the files of a request into its drafted call.
+func (s *Service) draftFiles(ctx context.Context, c *Caller, r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
+	if len(r.GetFiles()) == 0 {
+		return nil
+	}
+	request := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: r.GetMediaType(), Data: t.Payload, Files: r.GetFiles()}
+	if err := s.resolveFiles(ctx, s.actor(c), t.Workspace, request); err != nil {
+		return err
+	}
+	spec := machine.SpecOf(t)
+	spec.MediaType, spec.Files = request.GetMediaType(), file.Encode(request.GetFiles())
+	t.Spec, t.Payload = spec.Encode(), request.GetData()
+	return nil
 }

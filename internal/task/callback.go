@@ -9,21 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/input"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
-
-// OpenCallback returns the URL of a callback of a call whose turn the caller owns.
-func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
-	if invalid := machine.CheckCallbackName(r.GetName()); invalid != nil {
-		return nil, invalid
-	}
-	t, err := ownedTurn{s, c, r}.current(ctx)
-	if err != nil {
-		return nil, s.rejection(err)
-	}
-	return s.callbackAddress(ctx, t, r)
-}
 
 // callbackAddress signs the URL of a call's callback. It checks no permission.
 func (s *Service) callbackAddress(ctx context.Context, t *store.Task, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
@@ -38,23 +25,6 @@ func (s *Service) callbackAddress(ctx context.Context, t *store.Task, r *aetherv
 	token, err := s.callbacks.Sign(ctx, input.Callback{CallID: t.ID, List: input.ListOf(r.GetName()), Repeats: r.GetRepeats()})
 	return &aetherv1.CallbackAddress{RequestId: r.GetRequestId(), Url: s.o.CallbackBase + input.Path + token, Repeats: r.GetRepeats()}, s.rejection(err)
 }
-
-// ReadInput returns the next body of a callback, or the next messages, of a call whose turn the caller owns.
-func (s *Service) ReadInput(ctx context.Context, c *Caller, r *aetherv1.ReadInput) (*aetherv1.InputPage, *wireerr.Error) {
-	t, err := ownedTurn{s, c, r}.current(ctx)
-	if err != nil {
-		return nil, s.rejection(err)
-	}
-	read := s.inputs.Read
-	if r.GetCallback() == "" && machine.Joins(t) {
-		read = s.readEvents
-	}
-	page, err := read(ctx, t, r)
-	return page, s.rejection(err)
-}
-
-// current is [ownedTurn.Call] without the cache.
-func (h ownedTurn) current(ctx context.Context) (*store.Task, error) { return h.Call(ctx, true) }
 
 // VerifyCallback returns the callback of a token, or ERR_NOT_FOUND.
 func (s *Service) VerifyCallback(ctx context.Context, token string) (input.Callback, *wireerr.Error) {

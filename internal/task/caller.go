@@ -1,13 +1,11 @@
 package task
 
 import (
-	"context"
-	"errors"
-
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -46,46 +44,40 @@ func (s *Service) actor(c *Caller) machine.Actor {
 // roles returns the caller's roles in a task. A task is invisible to a caller without a role.
 func (s *Service) roles(c *Caller, t *store.Task) machine.Role { return s.machine.Roles(s.actor(c), t) }
 
-const maxID = 128
+// Person returns the name by which a question can have the caller as an approver, or "".
+func (s *Service) Person(c *Caller) string { return s.actor(c).Person() }
 
-// visible reads a task in which the caller has a role.
-func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
-	return s.readIf(ctx, id, func(t *store.Task) bool { return s.roles(c, t) != 0 })
-}
-
-// readIf reads a task once, and hides it unless that revision is permitted.
-func (s *Service) readIf(ctx context.Context, id string, permitted func(*store.Task) bool) (*store.Task, *wireerr.Error) {
-	if id == "" {
-		return nil, wireerr.New(wireerr.InvalidArgument, "task_id is empty")
+// workspace resolves and checks a task's workspace: the named one, or else the caller's, the
+// target's, or the only one of the credential.
+func (s *Service) workspace(c *Caller, named string, to address.Address) (string, *wireerr.Error) {
+	p := &c.Principal
+	ws := named
+	if ws == "" {
+		ws = p.Workspace
 	}
-	if len(id) > maxID {
-		return nil, machine.NoTask()
+	if ws == "" {
+		ws = to.Workspace()
 	}
-	t, err := s.readRepaired(ctx, id)
+	if only, one := p.Workspaces.Only(); ws == "" && one && !p.Kind.WorkspaceScoped() {
+		ws = only
+	}
 	switch {
-	case errors.Is(err, store.ErrText), errors.Is(err, store.ErrNotFound):
-		return nil, machine.NoTask()
-	case err != nil:
-		return nil, s.storeError(err)
-	case !permitted(&t):
-		return nil, machine.NoTask()
+	case ws == "":
+		return "", wireerr.New(wireerr.InvalidArgument, "workspace is empty, and the credential covers several")
+	case address.ValidWorkspace(ws) != nil:
+		return "", wireerr.New(wireerr.InvalidArgument, "workspace: %v", address.ValidWorkspace(ws))
+	case !acl.CoversWorkspace(p, ws):
+		return "", wireerr.New(wireerr.PermissionDenied, "the caller is not in workspace %.64q", ws)
+	case to.Workspace() != "" && to.Workspace() != ws:
+		return "", wireerr.New(wireerr.InvalidArgument, "the target is not in the task's workspace")
+	case !s.o.Exists(ws):
+		return "", wireerr.New(wireerr.NotFound, "workspace %.64q does not exist", ws)
 	}
-	return &t, nil
+	return ws, nil
 }
 
-// storeError converts a store error into an error for the client. Anything but a rejection by the
-// quota or by a conversation, or invalid text, is logged and returned as Unavailable.
-func (s *Service) storeError(err error) *wireerr.Error {
-	if rejected, ok := errors.AsType[*wireerr.Error](err); ok {
-		if entry, _ := wireerr.Lookup(rejected.Code); entry.Fault != wireerr.Server {
-			return rejected
-		}
-	}
-	if errors.Is(err, store.ErrText) {
-		return wireerr.New(wireerr.InvalidArgument, "a string is not valid UTF-8 or contains a zero byte")
-	}
-	if s.ctx.Err() == nil {
-		s.o.Logger.Warn("tasks are temporarily unavailable", "error", err)
-	}
-	return wireerr.New(wireerr.Unavailable, "tasks are temporarily unavailable").After(retryAfter).Because(err)
-}
+// OwnerOf returns the owner of the calls that a caller makes.
+func (s *Service) OwnerOf(c *Caller) string { return s.actor(c).Owner() }
+
+// Owns reports whether a call belongs to the caller.
+func (s *Service) Owns(c *Caller, t *store.Task) bool { return s.actor(c).IsOwner(t.Owner) }

@@ -3,9 +3,6 @@ package task
 import (
 	"context"
 	"slices"
-	"sync/atomic"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -13,9 +10,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
-
-// cancelsAtOnce is the number of concurrent cancellations, which share their statements.
-const cancelsAtOnce = 128
 
 // CancelCalls cancels a page of the open calls that match a filter, newest first, for an operator.
 // next is the token of the next page; empty after the last one.
@@ -43,37 +37,4 @@ func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, re
 func namesCleanup(f *store.TaskFilter, cleanup *store.Task) bool {
 	parent, _ := address.Parse(cleanup.Creator) // a worker has an address
 	return len(f.IDs) > 0 || f.Target+f.Implementation != "" && parent.Implementation() != cleanup.Implementation
-}
-
-// pageAfter returns the position after the last of some tasks.
-func pageAfter(tasks []store.Task) store.TaskPage {
-	last := &tasks[len(tasks)-1]
-	return store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}
-}
-
-// cancelAll cancels those of the calls that are still open, and in one of the states if any are given.
-// It also counts a call that its parent's cancellation has reached first.
-func (s *Service) cancelAll(ctx context.Context, calls []store.Task, states []store.TaskState, reason string) (int, error) {
-	input := func(t *store.Task) (machine.Input, error) {
-		if t.State.Over() || len(states) > 0 && !slices.Contains(states, t.State) {
-			return nil, machine.ErrUnchanged
-		}
-		return machine.Command{Event: machine.Cancel, Reason: reason}, nil
-	}
-	var cancelled atomic.Int64
-	var group errgroup.Group
-	group.SetLimit(cancelsAtOnce)
-	for i := range calls {
-		group.Go(func() error {
-			t, err := s.update(ctx, calls[i].ID, update{input: input, cached: &calls[i]})
-			if t.State == store.TaskCancelled {
-				cancelled.Add(1)
-			} else if !machine.LostRace(err) {
-				return err
-			}
-			return nil
-		})
-	}
-	err := group.Wait()
-	return int(cancelled.Load()), err
 }

@@ -1,11 +1,9 @@
 package task
 
 import (
-	"cmp"
 	"context"
 	"errors"
 
-	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
@@ -94,15 +92,6 @@ func (s *Service) update(ctx context.Context, id string, u update) (store.Task, 
 	return store.Task{}, errBusy
 }
 
-// read returns a task, or [store.ErrNotFound].
-func (s *Service) read(ctx context.Context, id string) (store.Task, error) {
-	t, ok, err := s.o.Store.Task(ctx, id)
-	if err == nil && !ok {
-		err = store.ErrNotFound
-	}
-	return t, err
-}
-
 // decide runs the state machine on one revision, and checks that the change is permitted. It returns the
 // change and its events, and stores nothing.
 func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machine.Change, events []store.TaskEvent, err error) {
@@ -146,86 +135,4 @@ func (s *Service) changeUnstored(t *store.Task, in machine.Input) error {
 // lock, so it does no I/O. Its changes need no further check, because none retries a call or uses a grant.
 func (s *Service) arrange(view *store.ThreadView) ([]*machine.Change, error) {
 	return s.machine.Arrange(view, s.o.Now())
-}
-
-// permitChange makes the checks for which the state machine would need I/O. The retry of an ended call must pass
-// the same rules and budgets as a new call, and some changes need a grant that is still valid.
-func (s *Service) permitChange(ctx context.Context, c *machine.Change) error {
-	t := c.Before
-	if t.IsCall() && t.State.Over() && !c.Task.State.Over() {
-		if err := s.checkNoCleanup(ctx, t); err != nil {
-			return err
-		}
-		if denied := s.permitCall(ctx, t); denied != nil {
-			return denied
-		}
-	}
-	if c.GrantCheck != nil && s.o.Grants != nil {
-		if denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck); denied != nil {
-			return denied
-		}
-	}
-	return nil
-}
-
-// runEffects follows the write of a change. It blocks only for the transfer of a grant.
-func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
-	before, after, effects := c.Before, &w.Task, c.Effects()
-	s.stats.count(before, after)
-	s.stats.Agents.countTokens(after, w.Output)
-	s.traces.Write(before, w)
-	s.dispatcher.Observe(after)
-	s.transferGrant(before, after)
-	if effects.Has(machine.NotifyCreator) {
-		s.notifyCreator(before, after)
-	}
-	if effects.Has(machine.StopWorker) {
-		s.notifyStop(after, before.AssignedTo)
-	}
-	s.events.Publish(before, w)
-	if before.State.Over() {
-		s.watchDeadline(after.DeadlineAt) // a retry restarts the time
-	}
-	if effects.Has(machine.CheckDependencies) {
-		s.checkWaitLater(after.ID)
-	}
-	if effects.Has(machine.Ended) || after.State == store.TaskWaitingInput {
-		s.index.Observe(after)
-	}
-	if effects.Has(machine.Ended) {
-		s.recordEnd(before, after)
-		s.emitCompletion(after)
-		s.countEnded(after)
-		s.noteEnded(after)
-	}
-	if effects.Has(machine.WakeDependents) {
-		s.noteEnded(after)
-	}
-	if after.InConversation() {
-		s.conversations.Observe(before, after, effects)
-	}
-	s.spreadHold(before, after)
-	s.dispatcher.RunEffects(before, after, effects)
-}
-
-// recordEnd records a task's end in the audit log.
-func (s *Service) recordEnd(before, after *store.Task) {
-	if machine.IsCleanup(after) {
-		s.reportCleanup(after)
-	}
-	if after.IsCall() && after.State == store.TaskCompleted {
-		return // see recordStart
-	}
-	s.o.Audit.Record(audit.Event{
-		Kind: audit.Task, Actor: cmp.Or(before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
-		Outcome: audit.OK, Detail: machine.LoggedReason(after),
-	})
-}
-
-// logFailure logs an error of background work that a sweep will repeat. It ignores nil, lost
-// races and errors during shutdown.
-func (s *Service) logFailure(what string, err error) {
-	if err != nil && !machine.LostRace(err) && !errors.Is(err, context.Canceled) && s.ctx.Err() == nil {
-		s.o.Logger.Warn(what, "error", err)
-	}
 }

@@ -8,7 +8,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
-	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -72,15 +71,6 @@ func (s *Service) timeQuestion(ctx context.Context, t *store.Task, in *machine.O
 		return ignoreNotFound(err)
 	}
 	return nil
-}
-
-// openQuestion returns the status event of a task's open question, or else the zero event.
-func (s *Service) openQuestion(ctx context.Context, id string) (store.TaskEvent, error) {
-	last, err := s.events.Last(ctx, id)
-	if err != nil || !taskevent.Asks(&last) {
-		return store.TaskEvent{}, err
-	}
-	return last, nil
 }
 
 // passDown gives a reply to the descendant that has asked, unless its question is closed. It then

@@ -14,24 +14,6 @@ import (
 
 // A clean-up is a child with CallParent.after_end. It is stored as a call that waits for its parent.
 
-// afterParent returns the input for a clean-up whose parent has ended. A step that Stop could not interrupt
-// may still have the effect that the clean-up must undo, so the clean-up waits for it.
-func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine.Input, error) {
-	parent, found, err := s.parentOfCleanup(ctx, cleanup)
-	if !found {
-		return machine.DependenciesRead{}, err
-	}
-	age := s.o.Now().Sub(parent.EndedAt)
-	if machine.MayLinger(&parent, s.o.Now()) && (age < machine.LingerNotice || s.dispatcher.Lingers(ctx, parent.AssignedTo)) {
-		return machine.ParentLingers{}, nil
-	}
-	replaced, err := s.isReplaced(ctx, cleanup)
-	if replaced {
-		return machine.Command{Event: machine.Cancel, Reason: "new code of its parent has ordered another clean-up in its place"}, nil
-	}
-	return machine.DependenciesRead{}, err
-}
-
 // parentOfCleanup reads a parent. Of a deleted one, it returns what its spared clean-up has kept.
 func (s *Service) parentOfCleanup(ctx context.Context, cleanup *store.Task) (parent store.Task, found bool, err error) {
 	parent, found, err = s.o.Store.Task(ctx, cleanup.ParentID)
@@ -62,12 +44,6 @@ func (s *Service) isReplaced(ctx context.Context, cleanup *store.Task) (bool, er
 		return false, err
 	}
 	return journal.IsReplaced(ctx, s.o.Store, cleanup.ParentID, cleanup.ID, addresses)
-}
-
-// watchParent lets the end of its parent start a stored clean-up. The periodic check of waits makes up for a failure.
-func (s *Service) watchParent(ctx context.Context, cleanup *store.Task) {
-	s.logFailure("storing the dependency of a clean-up failed", s.o.Store.WaitTask(ctx, cleanup.ID, []string{cleanup.ParentID}))
-	s.checkWaitLater(cleanup.ID)
 }
 
 // parentStatus returns how the parent of a clean-up has ended. It is unspecified if that has expired.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
-	"io"
 	"strconv"
 	"strings"
 
@@ -13,7 +12,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -111,30 +109,6 @@ func (s *Service) requireReader(ctx context.Context, c *Caller, t *store.Task) e
 		return err
 	}
 	return wireerr.New(wireerr.TurnEnded, machine.UnreadableStateReason)
-}
-
-// uploadedValue reads a value that has travelled as a file.
-func (s *Service) uploadedValue(ctx context.Context, c *Caller, ref *aetherv1.FileRef) ([]byte, error) {
-	if s.o.Files == nil {
-		return nil, errNoFiles()
-	}
-	f, err := s.readableFile(ctx, s.actor(c), ref)
-	switch {
-	case err != nil:
-		return nil, err
-	case f == nil:
-		return nil, file.NotAttachable(ref.GetId())
-	case f.Size > journal.MaxStateValue:
-		return nil, wireerr.New(wireerr.PayloadTooLarge, "the value has %d bytes; the limit is %d", f.Size, journal.MaxStateValue)
-	}
-	content, err := s.o.Files.Open(ctx, f.ID)
-	if err != nil {
-		return nil, err
-	}
-	defer content.Close()
-	value := make([]byte, f.Size)
-	_, err = io.ReadFull(content, value)
-	return value, err
 }
 
 // stateEntry returns an entry as a request reads it. Of a value that exceeds a frame it has one slice.

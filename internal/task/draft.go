@@ -179,35 +179,6 @@ func (s *Service) targetTokenIdentity(c *Caller, r *aetherv1.CreateTaskRequest, 
 	return nil
 }
 
-// workspace resolves and checks a task's workspace: the named one, or else the caller's, the
-// target's, or the only one of the credential.
-func (s *Service) workspace(c *Caller, named string, to address.Address) (string, *wireerr.Error) {
-	p := &c.Principal
-	ws := named
-	if ws == "" {
-		ws = p.Workspace
-	}
-	if ws == "" {
-		ws = to.Workspace()
-	}
-	if only, one := p.Workspaces.Only(); ws == "" && one && !p.Kind.WorkspaceScoped() {
-		ws = only
-	}
-	switch {
-	case ws == "":
-		return "", wireerr.New(wireerr.InvalidArgument, "workspace is empty, and the credential covers several")
-	case address.ValidWorkspace(ws) != nil:
-		return "", wireerr.New(wireerr.InvalidArgument, "workspace: %v", address.ValidWorkspace(ws))
-	case !acl.CoversWorkspace(p, ws):
-		return "", wireerr.New(wireerr.PermissionDenied, "the caller is not in workspace %.64q", ws)
-	case to.Workspace() != "" && to.Workspace() != ws:
-		return "", wireerr.New(wireerr.InvalidArgument, "the target is not in the task's workspace")
-	case !s.o.Exists(ws):
-		return "", wireerr.New(wireerr.NotFound, "workspace %.64q does not exist", ws)
-	}
-	return ws, nil
-}
-
 func (s *Service) checkOverrides(t *store.Task, overrides map[string]string) *wireerr.Error {
 	if len(overrides) == 0 {
 		return nil

@@ -2,67 +2,44 @@ package task
 
 import (
 	"context"
-	"math"
+	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
-// Erase cancels the tasks that match a filter, and then deletes them with their events, steps and state. It
-// returns their number. A task that is created meanwhile may remain.
-func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, err error) {
-	open := f
-	open.Active = true
-	err = s.EachPage(ctx, open, func(tasks []store.Task) error {
-		return s.cancelForErasure(ctx, tasks, "the user was erased", eraseCleanups)
-	})
-	if err != nil {
-		return 0, err
-	}
-	err = s.EachPage(ctx, f, func(tasks []store.Task) error {
-		ids := make([]string, len(tasks))
-		for i := range tasks {
-			ids[i] = tasks[i].ID
-			// The conversation of a plain call may also have the calls of other users, and then remains.
-			if tasks[i].Link == store.LinkPlain && tasks[i].InConversation() {
-				if err := s.o.Store.RemoveTraces(ctx, &tasks[i]); err != nil {
-					return err
-				}
-			}
+// eraseTrees cancels and deletes calls with all their children, also the detached ones. It deletes the
+// leaves first, so that a repetition after a failure finds the rest.
+func (s *Service) eraseTrees(ctx context.Context, ids []string, cleanups cleanupPolicy) error {
+	for part := range slices.Chunk(ids, sweepPage) {
+		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: part, Active: true}, store.TaskPage{}, len(part))
+		if err == nil {
+			err = s.cancelForErasure(ctx, open, "it was deleted", cleanups)
 		}
-		erased += int64(len(ids))
-		return s.eraseTrees(ctx, ids, eraseCleanups)
-	})
-	if err == nil {
-		_, err = s.o.Store.PurgeTaskEvents(ctx, math.MaxInt64)
-	}
-	return erased, err
-}
-
-// EraseReplicaOutput deletes the stored standard error of all replicas, because any of them may quote any user.
-func (s *Service) EraseReplicaOutput(ctx context.Context) error {
-	return s.EachPage(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskStart}, Type: machine.TypeReplica}, func(replicas []store.Task) error {
-		for i := range replicas {
-			if t := &replicas[i]; t.Reason != machine.PublicReason(t) {
-				if _, err := s.Change(ctx, t.ID, machine.ForgetOutput{}); err != nil && !machine.LostRace(err) {
-					return err
-				}
-			}
+		if err == nil {
+			err = s.eraseChildren(ctx, part, cleanups)
 		}
-		return nil
-	})
-}
-
-// EachPage passes the tasks that match a filter to visit, newest first, until that fails.
-func (s *Service) EachPage(ctx context.Context, f store.TaskFilter, visit func([]store.Task) error) error {
-	for after := (store.TaskPage{}); ; {
-		tasks, err := s.o.Store.Tasks(ctx, f, after, sweepPage)
-		if err != nil || len(tasks) == 0 {
+		if err == nil {
+			err = s.o.Store.DeleteTasks(ctx, part)
+		}
+		if err != nil {
 			return err
 		}
-		if err := visit(tasks); err != nil || len(tasks) < sweepPage {
-			return err
-		}
-		after = pageAfter(tasks)
 	}
+	return nil
+}
+
+func (s *Service) eraseChildren(ctx context.Context, parents []string, cleanups cleanupPolicy) error {
+	return s.EachPage(ctx, store.TaskFilter{ChildrenOf: parents}, func(children []store.Task) error {
+		var ids []string
+		for i := range children {
+			spared, err := s.spare(ctx, &children[i], cleanups)
+			if err != nil {
+				return err
+			}
+			if !spared {
+				ids = append(ids, children[i].ID)
+			}
+		}
+		return s.eraseTrees(ctx, ids, cleanups)
+	})
 }

@@ -3,6 +3,7 @@ package task
 import (
 	"cmp"
 	"context"
+	"io"
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -11,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -207,43 +209,6 @@ func hasFiles(events []*aetherv1.StoredEvent) bool {
 	return slices.ContainsFunc(events, func(e *aetherv1.StoredEvent) bool { return len(e.GetFiles()) > 0 })
 }
 
-// draftFiles resolves the files of a request into its drafted call.
-func (s *Service) draftFiles(ctx context.Context, c *Caller, r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
-	if len(r.GetFiles()) == 0 {
-		return nil
-	}
-	request := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: r.GetMediaType(), Data: t.Payload, Files: r.GetFiles()}
-	if err := s.resolveFiles(ctx, s.actor(c), t.Workspace, request); err != nil {
-		return err
-	}
-	spec := machine.SpecOf(t)
-	spec.MediaType, spec.Files = request.GetMediaType(), file.Encode(request.GetFiles())
-	t.Spec, t.Payload = spec.Encode(), request.GetData()
-	return nil
-}
-
-// saveNew stores a new task, after it has attached the files of the request.
-func (s *Service) saveNew(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
-	files := machine.FilesOf(&t)
-	if files == "" {
-		return s.save(ctx, t)
-	}
-	w, err := &store.TaskWrite{}, s.o.Files.Attach(ctx, t.ID, store.FileOfCall, files)
-	if err == nil {
-		w, err = s.save(ctx, t)
-	}
-	// After a failure of the store, the write may still succeed.
-	if err == nil && !w.Done || err != nil && isRejection(err) {
-		s.o.Files.Detach(ctx, t.ID)
-	}
-	return w, err
-}
-
-func isRejection(err error) bool {
-	entry, _ := wireerr.Lookup(wireerr.From(err).Code)
-	return entry.Fault != wireerr.Server
-}
-
 // attachFiles resolves the files of events that the caller may add to a task, and attaches them.
 func (s *Service) attachFiles(ctx context.Context, a machine.Actor, t *store.Task, role store.FileRole, events ...*aetherv1.StoredEvent) error {
 	if !hasFiles(events) {
@@ -262,17 +227,26 @@ func (s *Service) attachFiles(ctx context.Context, a machine.Actor, t *store.Tas
 	return s.o.Files.Attach(ctx, t.ID, role, file.Encode(refs))
 }
 
-// attachOutput is [Service.attachFiles] for an append.
-func (s *Service) attachOutput(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents) error {
-	if !hasFiles(r.GetEvents()) {
-		return nil
+// uploadedValue reads a value that has travelled as a file.
+func (s *Service) uploadedValue(ctx context.Context, c *Caller, ref *aetherv1.FileRef) ([]byte, error) {
+	if s.o.Files == nil {
+		return nil, errNoFiles()
 	}
-	t, err := s.read(ctx, r.GetTaskId())
-	if err == nil {
-		err = s.machine.MayWrite(s.actor(c), &t, r.GetTurn())
+	f, err := s.readableFile(ctx, s.actor(c), ref)
+	switch {
+	case err != nil:
+		return nil, err
+	case f == nil:
+		return nil, file.NotAttachable(ref.GetId())
+	case f.Size > journal.MaxStateValue:
+		return nil, wireerr.New(wireerr.PayloadTooLarge, "the value has %d bytes; the limit is %d", f.Size, journal.MaxStateValue)
 	}
+	content, err := s.o.Files.Open(ctx, f.ID)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return s.attachFiles(ctx, s.actor(c), &t, store.FileOfCall, r.GetEvents()...)
+	defer content.Close()
+	value := make([]byte, f.Size)
+	_, err = io.ReadFull(content, value)
+	return value, err
 }

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // A gateway of release 0.4.0 rejects every record of a call with more than [store.MaxCallSteps] steps, and wakes no
@@ -37,4 +39,22 @@ func (s *Service) maxSteps() int {
 		return s.o.MaxSteps
 	}
 	return min(s.o.MaxSteps, store.MaxCallSteps)
+}
+
+// requireEvents rejects a feature until the schema is finalised. From then on it does not block.
+func (s *Service) requireEvents(ctx context.Context, feature string) *wireerr.Error {
+	if s.final.Has(store.EventsAndPermissionsSchema) || s.o.RequireFinal == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
+	return s.rejection(s.final.Require(ctx, s.o.RequireFinal, store.EventsAndPermissionsSchema, feature))
+}
+
+// checkWhenBusy applies requireEvents to an exclusive call or handler.
+func (s *Service) checkWhenBusy(ctx context.Context, w aetherv1.WhenBusy) *wireerr.Error {
+	if w != aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE {
+		return nil
+	}
+	return s.requireEvents(ctx, `when_busy "exclusive"`)
 }

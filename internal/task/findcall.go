@@ -48,12 +48,6 @@ func (s *Service) newestCall(ctx context.Context, a machine.Actor, workspace str
 	return calls[0], true, nil
 }
 
-// OwnerOf returns the owner of the calls that a caller makes.
-func (s *Service) OwnerOf(c *Caller) string { return s.actor(c).Owner() }
-
-// Owns reports whether a call belongs to the caller.
-func (s *Service) Owns(c *Caller, t *store.Task) bool { return s.actor(c).IsOwner(t.Owner) }
-
 // UnknownTarget reports whether an agent or a pool is not registered and has never connected. It reports
 // false if the gateway cannot tell.
 func (s *Service) UnknownTarget(ctx context.Context, c *Caller, to address.Address) bool {

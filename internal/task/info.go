@@ -2,7 +2,6 @@ package task
 
 import (
 	"context"
-	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -10,35 +9,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
-
-// statuses maps the stored states to those of the protocol.
-var statuses = map[store.TaskState]aetherv1.TaskStatus{
-	store.TaskQueued:            aetherv1.TaskStatus_TASK_STATUS_QUEUED,
-	store.TaskAssigned:          aetherv1.TaskStatus_TASK_STATUS_QUEUED,
-	store.TaskStarting:          aetherv1.TaskStatus_TASK_STATUS_QUEUED,
-	store.TaskRunning:           aetherv1.TaskStatus_TASK_STATUS_RUNNING,
-	store.TaskWaitingInput:      aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT,
-	store.TaskWaitingAuthority:  aetherv1.TaskStatus_TASK_STATUS_WAITING_AUTHORITY,
-	store.TaskWaitingDependency: aetherv1.TaskStatus_TASK_STATUS_WAITING_DEPENDENCY,
-	store.TaskHibernated:        aetherv1.TaskStatus_TASK_STATUS_HIBERNATED,
-	store.TaskCompleted:         aetherv1.TaskStatus_TASK_STATUS_COMPLETED,
-	store.TaskFailed:            aetherv1.TaskStatus_TASK_STATUS_FAILED,
-	store.TaskCancelled:         aetherv1.TaskStatus_TASK_STATUS_CANCELLED,
-	store.TaskRejected:          aetherv1.TaskStatus_TASK_STATUS_REJECTED,
-}
-
-// Status returns the protocol's status for a stored state.
-func Status(s store.TaskState) aetherv1.TaskStatus { return statuses[s] }
-
-// statesOf returns the stored states that map to a status.
-func statesOf(status aetherv1.TaskStatus) (states []store.TaskState) {
-	for _, s := range machine.States() {
-		if statuses[s] == status {
-			states = append(states, s)
-		}
-	}
-	return states
-}
 
 // Info returns a task as clients see it, without its token, payload and launch parameters.
 func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
@@ -70,14 +40,6 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		info.DependsOn = info.GetWaitSpec().GetDependsOn()
 	}
 	return info
-}
-
-// seconds returns Unix seconds, or 0 for the zero time.
-func seconds(at time.Time) int64 {
-	if at.IsZero() {
-		return 0
-	}
-	return at.Unix()
 }
 
 // infoAfterChange is [Service.Info] for the response to an operation. A call that returns to the queue is blocked

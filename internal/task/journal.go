@@ -12,7 +12,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/journal"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -119,30 +118,4 @@ func (s *Service) addSteps(ctx context.Context, page *aetherv1.CallJournal, t *s
 		page.Steps = append(page.Steps, journal.WireStep(&step, t.ID))
 	}
 	return err
-}
-
-// journalLength returns [store.TaskRestart.JournalLength].
-func (s *Service) journalLength(ctx context.Context, t *store.Task) (length *int64, err error) {
-	if t.State != store.TaskRunning || !t.Replay.Journal {
-		return nil, nil
-	}
-	last, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
-	return &last.Seq, err
-}
-
-// keptOutput returns the output that the next attempt of a resumable call repeats. last are the
-// numbered events that end the attempt.
-func (s *Service) keptOutput(ctx context.Context, c *machine.Change, last []store.TaskEvent) ([]store.TaskEvent, error) {
-	t := c.Before
-	steps, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID})
-	if err != nil {
-		return nil, err
-	}
-	j, err := s.journal(ctx, t.ID)
-	if err != nil {
-		return nil, err
-	}
-	j.Add(last)
-	output := j.Kept(steps)
-	return output, c.Repeat(taskevent.Size(output))
 }

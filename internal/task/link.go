@@ -131,19 +131,3 @@ func (s *Service) ownedParent(ctx context.Context, c *Caller, p *aetherv1.CallPa
 	}
 	return &parent, s.rejection(err)
 }
-
-// linkedParent returns the id of a call's checked parent, or "".
-func linkedParent(t *store.Task) string {
-	if t.Link == "" {
-		return ""
-	}
-	return t.ParentID
-}
-
-// unixMilli returns Unix ms, or 0 for the zero time.
-func unixMilli(at time.Time) int64 {
-	if at.IsZero() {
-		return 0
-	}
-	return at.UnixMilli()
-}

@@ -184,3 +184,25 @@ func (s *Service) checkWritten(ctx context.Context, t *store.Task, written int64
 	}
 	return taskevent.CheckWritten(&last, uint64(t.Turn), uint64(written))
 }
+
+// checkRecords ends a turn instead of its last operation if the database has lost records that this gateway
+// has stored for it. A call that completes needs only those that have changed the state.
+func (s *Service) checkRecords(ctx context.Context, op *aetherv1.TaskOperation) error {
+	known := s.witnesses.of(op.GetTaskId())
+	waits, completes := op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE
+	needed := waits || completes && known.changedState
+	if !needed || known.record == 0 || uint64(known.turn) != op.GetTurn() {
+		return nil
+	}
+	last, err := s.o.Store.LastJournalRecord(ctx, op.GetTaskId(), known.record)
+	if err != nil || last.Seq == known.record {
+		return err
+	}
+	return s.continueAfterLoss(ctx, op.GetTaskId(), loss{turn: known.turn})
+}
+
+// turnRequest is a request of the worker that owns a turn.
+type turnRequest interface {
+	GetTaskId() string
+	GetTurn() uint64
+}

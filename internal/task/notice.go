@@ -5,6 +5,7 @@ import (
 	"context"
 	"strconv"
 	"sync"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
@@ -130,4 +131,20 @@ func (s *Service) writeNotified(ctx context.Context) {
 			s.notified.add(id, rev)
 		}
 	}
+}
+
+const (
+	// renotifyAfter is the delay before an unconfirmed notice to a creator is repeated.
+	renotifyAfter = 15 * time.Second
+	// renotifyPage is the number of notices that one run repeats.
+	renotifyPage = 200
+)
+
+// renotifyAll repeats the notices to creators that the log has not confirmed.
+func (s *Service) renotifyAll(ctx context.Context) error {
+	unnotified, err := s.o.Store.UnnotifiedTasks(ctx, s.o.Now().Add(-renotifyAfter), renotifyPage)
+	for i := range unnotified {
+		s.renotify(&unnotified[i])
+	}
+	return err
 }

@@ -4,19 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"strings"
-	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
-
-// retryAfter is the delay that a client is advised to wait after a store error.
-const retryAfter = time.Second
 
 // Operate applies a caller's operation to a task. The response contains any error.
 func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse {
@@ -33,25 +27,6 @@ func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		response.Task, response.Message = s.infoAfterChange(t), "the task is "+machine.StateText(t.State)
 	}
 	return response
-}
-
-func opName(op aetherv1.TaskOperation_OpType) string {
-	return strings.ToLower(strings.TrimPrefix(op.String(), "OP_TYPE_"))
-}
-
-// recordRejection records a rejected request in the audit log, unless the server is at fault.
-func (s *Service) recordRejection(actor, action, target string, err *wireerr.Error) {
-	if serverFault(err) {
-		return
-	}
-	s.o.Audit.Record(audit.Event{
-		Kind: audit.Refusal, Actor: actor, Action: action, Target: target, Outcome: audit.Refused, Reason: string(err.Code), Detail: err.Message,
-	})
-}
-
-func serverFault(err *wireerr.Error) bool {
-	entry, ok := wireerr.Lookup(err.Code)
-	return ok && entry.Fault == wireerr.Server
 }
 
 func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*store.Task, *wireerr.Error) {
@@ -158,26 +133,11 @@ func (s *Service) request(ctx context.Context, id string, u update) (*store.Task
 	return &t, nil
 }
 
-// rejection converts the error of a change into an error for the client. It returns nil for
-// nil.
-func (s *Service) rejection(err error) *wireerr.Error {
-	rejected, isWire := errors.AsType[*wireerr.Error](err)
-	switch {
-	case err == nil, isWire:
-		return rejected
-	case errors.Is(err, store.ErrNotFound):
-		return machine.NoTask()
-	case errors.Is(err, machine.ErrInvalidTransition):
-		return wireerr.New(wireerr.InvalidArgument, "%s", strings.TrimPrefix(err.Error(), machine.ErrInvalidTransition.Error()+": ")).Because(err)
-	case errors.As(err, new(*store.NotFinalError)):
-		return wireerr.New(wireerr.NotImplemented, "%v", err)
-	case errors.Is(err, store.ErrActive):
-		return wireerr.New(wireerr.InvalidArgument, "another launch of the identity is active")
+// Apply is [Service.Operate] with a typed error.
+func (s *Service) Apply(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *wireerr.Error {
+	_, err := s.operate(ctx, c, op)
+	if err != nil {
+		s.recordRejection(c.Identity, "task "+opName(op.GetOp()), op.GetTaskId(), err)
 	}
-	return s.storeError(err)
-}
-
-func known(names map[int32]string, value int32) bool {
-	_, ok := names[value]
-	return ok
+	return err
 }

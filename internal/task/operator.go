@@ -5,9 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/machine"
-	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -89,8 +87,14 @@ func (s *Service) ConversationOf(ctx context.Context, call *store.Task, token st
 	return page, s.rejection(err)
 }
 
-// Search returns the search index, which is nil if search is off.
-func (s *Service) Search() *search.Index { return s.index }
+// Events returns a page of a task's events to an operator.
+func (s *Service) Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error) {
+	page, err := s.events.Read(ctx, id, int64(min(after, 1<<60)))
+	return page, s.rejection(err)
+}
 
-// Controls returns the pauses and limits of agents.
-func (s *Service) Controls() *control.Controls { return s.controls }
+// Transcript returns any task with its request and its folded events, for an operator.
+func (s *Service) Transcript(ctx context.Context, t *store.Task) (*aetherv1.TaskInfo, []*aetherv1.StoredEvent, error) {
+	entry, err := s.conversations.Entry(ctx, t)
+	return entry.GetTask(), append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...), err
+}

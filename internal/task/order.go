@@ -43,22 +43,6 @@ func (s *Service) RepairOutput(ctx context.Context, c *Caller, r *aetherv1.Repai
 	return s.rejection(s.journals.Repair(ctx, ownedTurn{s, c, r}, r))
 }
 
-// checkRecords ends a turn instead of its last operation if the database has lost records that this gateway
-// has stored for it. A call that completes needs only those that have changed the state.
-func (s *Service) checkRecords(ctx context.Context, op *aetherv1.TaskOperation) error {
-	known := s.witnesses.of(op.GetTaskId())
-	waits, completes := op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE
-	needed := waits || completes && known.changedState
-	if !needed || known.record == 0 || uint64(known.turn) != op.GetTurn() {
-		return nil
-	}
-	last, err := s.o.Store.LastJournalRecord(ctx, op.GetTaskId(), known.record)
-	if err != nil || last.Seq == known.record {
-		return err
-	}
-	return s.continueAfterLoss(ctx, op.GetTaskId(), loss{turn: known.turn})
-}
-
 // ownedTurn implements journal.Turn for one request.
 type ownedTurn struct {
 	s       *Service
@@ -190,3 +174,6 @@ func (endedTurn) UsedState() bool { return false }
 func (endedTurn) Lost(context.Context) error {
 	return wireerr.New(wireerr.TurnEnded, "the journal lacks an earlier record")
 }
+
+// current is [ownedTurn.Call] without the cache.
+func (h ownedTurn) current(ctx context.Context) (*store.Task, error) { return h.Call(ctx, true) }

@@ -1,13 +1,9 @@
 package task
 
 import (
-	"cmp"
 	"context"
 
-	"google.golang.org/protobuf/proto"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -73,99 +69,17 @@ func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, "%s takes no events", opName(op.GetOp()))
 }
 
-// eventsOf returns the rows that an operation adds to a task, which it takes as it
-// was before the transition.
-func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.Task) ([]store.TaskEvent, error) {
-	op := in.Request
-	w := taskevent.Write{Events: op.GetEvents(), Selection: in.Selection, Standing: in.Questions.Standing != ""}
-	switch kind := op.GetOp(); {
-	case len(w.Events) == 0:
-		// A client can repeat only these without limit, and each adds a status event.
-		releases := kind == aetherv1.TaskOperation_OP_TYPE_REJECT && t.Replay.Required && t.State == store.TaskRunning
-		if kind != aetherv1.TaskOperation_OP_TYPE_RETRY && kind != aetherv1.TaskOperation_OP_TYPE_PAUSE && kind != aetherv1.TaskOperation_OP_TYPE_WAIT_FOR && !releases {
-			return nil, nil
-		}
-		if kind == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR { // the quota cuts any reason but a question
-			w.Transition = proto.Size(op.GetWaitSpec()) + min(len(op.GetReason()), diagnostic.MaxReason)
-			if in.Wait.Child != nil {
-				w.Transition += len(in.Text) + proto.Size(in.Wait.Question.Wire())
-			}
-		}
-	case kind != aetherv1.TaskOperation_OP_TYPE_RESUME:
-		w.Turn, w.Offset = op.GetTurn(), op.GetOffset()
-		if w.Offset == 0 {
-			s.stats.noteFirstOutput(t, s.o.Now())
-		}
-	default:
-		w.By, w.Operation, w.Interjected = cmp.Or(in.Approver, in.By.Author()), in.Digest(), in.Interjected
+// attachOutput is [Service.attachFiles] for an append.
+func (s *Service) attachOutput(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents) error {
+	if !hasFiles(r.GetEvents()) {
+		return nil
 	}
-	if err := s.attachFiles(ctx, in.By, t, store.FileOfCall, w.Events...); err != nil {
-		return nil, err
+	t, err := s.read(ctx, r.GetTaskId())
+	if err == nil {
+		err = s.machine.MayWrite(s.actor(c), &t, r.GetTurn())
 	}
-	return s.events.Prepare(ctx, t, w)
-}
-
-// SubscribeEvents streams the stored events of a task that the caller may see,
-// until [Service.UnsubscribeEvents] or [Service.Forget].
-func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error) {
-	if response := s.SubscribeNew(c, r, sink); response != nil {
-		return response, nil
-	}
-	t, rejected := s.visible(ctx, c, r.GetTaskId())
-	if rejected != nil {
-		return nil, rejected
-	}
-	last, err := s.events.Last(ctx, t.ID)
 	if err != nil {
-		return nil, s.rejection(err)
+		return err
 	}
-	if err := s.events.Subscribe(c.Session, waitingParent(c, r, t), r, last, sink, s.readableBy(c)); err != nil {
-		return nil, err
-	}
-	if r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_STORED {
-		s.events.Join(t.ID, t.HolderGateway)
-	}
-	return s.subscribed(c, r, t, last.Seq), nil
-}
-
-// SubscribeNew is [Service.SubscribeEvents] for a call that the caller's session has just created.
-// It does not block. It returns nil if the subscription needs the store.
-func (s *Service) SubscribeNew(c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse {
-	if t, last := s.events.SubscribeExpected(c.Session, r, sink, s.readableBy(c)); t != nil {
-		return s.subscribed(c, r, t, last)
-	}
-	return nil
-}
-
-func (s *Service) readableBy(c *Caller) func(*store.Task) bool {
-	return func(t *store.Task) bool { return s.roles(c, t) != 0 }
-}
-
-// waitingParent returns the call whose handler waits while a subscription lasts, or "".
-func waitingParent(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task) string {
-	if c.Worker == nil || r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED {
-		return ""
-	}
-	return linkedParent(t)
-}
-
-func (s *Service) subscribed(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
-	if waitingParent(c, r, t) != "" {
-		s.events.Await(c.Session, r.GetSubscriptionId(), t.ParentID)
-		c.Worker.BeginWait(t)
-	}
-	response := &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), LastSeq: uint64(last)}
-	if !r.GetOmitTask() {
-		response.Task = s.Info(t)
-	}
-	return response
-}
-
-// UnsubscribeEvents ends a subscription of [Service.SubscribeEvents].
-func (s *Service) UnsubscribeEvents(session, id string) { s.events.Unsubscribe(session, id) }
-
-// Events returns a page of a task's events to an operator.
-func (s *Service) Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error) {
-	page, err := s.events.Read(ctx, id, int64(min(after, 1<<60)))
-	return page, s.rejection(err)
+	return s.attachFiles(ctx, s.actor(c), &t, store.FileOfCall, r.GetEvents()...)
 }

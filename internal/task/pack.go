@@ -65,3 +65,6 @@ func (s *Service) packMissed(ctx context.Context) error {
 	}
 	return nil
 }
+
+// maxPages bounds the pages that one run of packMissed reads.
+const maxPages = 20

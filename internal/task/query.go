@@ -2,7 +2,6 @@ package task
 
 import (
 	"context"
-	"errors"
 	"strings"
 	"time"
 
@@ -12,7 +11,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
-	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -24,13 +22,6 @@ const (
 	// MaxTotal is the number at which the count of matching tasks stops.
 	MaxTotal  = 10_000
 	maxFilter = 64 // entries of each list in a filter
-)
-
-const (
-	// DefaultPage and MaxPage are the default and the maximum number of tasks in a page.
-	DefaultPage, MaxPage = 50, 500
-	// maxPageBytes keeps a page below the clients' message size limit.
-	maxPageBytes = 2 << 20
 )
 
 // Query reads one task, or lists the tasks in which the caller has a role.
@@ -146,13 +137,6 @@ func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f sto
 	return page, nil
 }
 
-func (s *Service) filterError(err error) *wireerr.Error {
-	if errors.Is(err, store.ErrText) {
-		return wireerr.New(wireerr.InvalidArgument, "filter: a string is not valid UTF-8 or contains a zero byte")
-	}
-	return s.storeError(err)
-}
-
 // AllWindows returns an identity for a filter. It turns us::USER and us::USER::* into the prefix of
 // all the user's windows, which ends in "::".
 func AllWindows(identity string) string {
@@ -219,13 +203,4 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 	f.Class, f.Priority, f.MinPriority = int32(p.GetTaskClass()), int32(p.GetPriority()), int32(p.GetMinPriority())
 	f.Creator, f.CorrelationID, f.RootID = AllWindows(p.GetCreatorActor().GetPrincipalId()), p.GetCorrelationId(), p.GetRootTaskId()
 	return f, nil
-}
-
-// readable is like visible, but also shows a call without a worker to the workers that may run
-// its next turn. They learn in this way that a call has ended while it waited for input.
-func (s *Service) readable(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
-	return s.readIf(ctx, id, func(t *store.Task) bool {
-		betweenTurns := t.IsCall() && t.Turn > 0 && t.AssignedTo == ""
-		return s.roles(c, t) != 0 || betweenTurns && machine.Claimable(s.actor(c), t)
-	})
 }

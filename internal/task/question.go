@@ -10,10 +10,8 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
-	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
-	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -105,49 +103,4 @@ func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.
 		_, in.Questions.Replied, err = s.o.Store.LastTaskEvent(ctx, t.ID, store.EventInput)
 	}
 	return err
-}
-
-// restart stores a new attempt of a call that keeps some output. If a call that is not resumable was at
-// a question, it waits at that question again. restart returns nil if the change needs only an
-// ordinary write.
-func (s *Service) restart(ctx context.Context, c *machine.Change, events []store.TaskEvent, record *store.JournalRecord) (*store.TaskWrite, error) {
-	length, err := s.journalLength(ctx, c.Before)
-	if err != nil {
-		return nil, err
-	}
-	turns, err := s.keptTurns(ctx, c, events)
-	if err == nil && turns.Question == nil && len(turns.Output) == 0 && length == nil {
-		return nil, nil
-	}
-	if err == nil {
-		err = s.events.Reserve(ctx, &c.Task, turns.Output)
-	}
-	if full, ok := errors.AsType[*wireerr.Error](err); ok && !c.Before.State.Over() {
-		return nil, c.FailRestart(full) // no client waits for this error, so the call reports it
-	}
-	if err != nil {
-		return nil, err
-	}
-	r := &store.TaskRestart{Reason: c.Task.Reason, Repeated: turns.Output, JournalLength: length}
-	if turns.Question != nil {
-		c.AskAgain(turns.Question)
-	}
-	c.Task.NotifiedRev = s.notifiedRev(c)
-	w := &store.TaskWrite{Task: c.Task, Output: events, Record: record, Restart: r, Failure: c.Failure}
-	err = s.commit(ctx, w)
-	if errors.Is(err, store.ErrJournalGrew) {
-		return w, nil // it is not done, as after a new revision
-	}
-	return w, err
-}
-
-// keptTurns returns what the new attempt of a call keeps. A resumable handler asks its question again
-// by itself.
-func (s *Service) keptTurns(ctx context.Context, c *machine.Change, events []store.TaskEvent) (*taskevent.Turns, error) {
-	if c.Before.Replay.Required {
-		output, err := s.keptOutput(ctx, c, events)
-		return &taskevent.Turns{Output: output}, err
-	}
-	defer permit.Yield(ctx)() // Turns bounds its own reads
-	return s.events.Turns(ctx, c.Before.ID)
 }

@@ -3,7 +3,6 @@ package task
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 
@@ -16,12 +15,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
-
-// approverKey is the dependency under which a call that waits for an approver is stored.
-func approverKey(user string) string { return "us::" + user }
-
-// rootCallerKey is the same for a call that [machine.AsksRootCaller].
-func rootCallerKey(owner string) string { return "root " + owner }
 
 // ListQuestions returns a page of the open questions that the caller may answer.
 func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error) {
@@ -104,11 +97,4 @@ func (s *Service) listedAbove(ctx context.Context, t *store.Task) (bool, error) 
 		}
 	}
 	return false, err
-}
-
-func ignoreNotFound(err error) error {
-	if errors.Is(err, store.ErrNotFound) {
-		return nil
-	}
-	return err
 }

@@ -1,19 +1,11 @@
 package task
 
 import (
-	"context"
 	"sync"
 	"time"
 
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 )
-
-// Transcript returns any task with its request and its folded events, for an operator.
-func (s *Service) Transcript(ctx context.Context, t *store.Task) (*aetherv1.TaskInfo, []*aetherv1.StoredEvent, error) {
-	entry, err := s.conversations.Entry(ctx, t)
-	return entry.GetTask(), append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...), err
-}
 
 // latencyBounds are the upper bounds of a histogram's buckets, in seconds.
 var latencyBounds = [...]float64{0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300}

@@ -3,6 +3,7 @@ package task
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -30,15 +31,6 @@ func (s *Service) write(ctx context.Context, c *machine.Change, events []store.T
 		return s.write(ctx, c, nil, update{})
 	}
 	return w, err
-}
-
-// save stores a new task. If the write is not done, it has the existing task.
-func (s *Service) save(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
-	if t.InConversation() {
-		return s.conversations.Create(ctx, t)
-	}
-	w := &store.TaskWrite{Task: t, Create: true}
-	return w, s.commit(ctx, w)
 }
 
 // commit stores a write. Calls share a transaction. Other tasks do not: their requests run one at a
@@ -105,3 +97,6 @@ func (s *Service) awaitWrites() {
 	s.updates.Wait()
 	s.finishes.Wait()
 }
+
+// storeTimeout bounds the store operations of background work.
+const storeTimeout = 5 * time.Second

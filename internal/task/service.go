@@ -271,5 +271,14 @@ func (s *Service) Close() {
 	s.writeNotified(ctx)
 }
 
-// storeTimeout bounds the store operations of background work.
-const storeTimeout = 5 * time.Second
+// Search returns the search index, which is nil if search is off.
+func (s *Service) Search() *search.Index { return s.index }
+
+// Controls returns the pauses and limits of agents.
+func (s *Service) Controls() *control.Controls { return s.controls }
+
+// Stats returns the counters.
+func (s *Service) Stats() *Stats { return &s.stats }
+
+// Dispatcher returns the part of the service that knows this gateway's workers and launches.
+func (s *Service) Dispatcher() *dispatch.Dispatcher { return s.dispatcher }

@@ -182,11 +182,21 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	return page, nil
 }
 
-// Apply is [Service.Operate] with a typed error.
-func (s *Service) Apply(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *wireerr.Error {
-	_, err := s.operate(ctx, c, op)
-	if err != nil {
-		s.recordRejection(c.Identity, "task "+opName(op.GetOp()), op.GetTaskId(), err)
+// callsOfOwners returns the next limit calls of each owner, the most recently changed first, and the
+// number of calls on all pages.
+func (s *Service) callsOfOwners(ctx context.Context, owners []string, f store.TaskFilter, after store.TaskPage, limit int) (calls []store.Task, total int, err error) {
+	for _, owner := range owners {
+		f.Owner = owner
+		found, err := s.o.Store.Tasks(ctx, f, after, limit)
+		if err != nil {
+			return nil, 0, err
+		}
+		count, err := s.o.Store.CountTasks(ctx, f, MaxTotal)
+		if err != nil {
+			return nil, 0, err
+		}
+		calls, total = append(calls, found...), min(total+count, MaxTotal)
 	}
-	return err
+	slices.SortFunc(calls, func(a, b store.Task) int { return cmp.Or(b.ChangedAt.Compare(a.ChangedAt), cmp.Compare(b.ID, a.ID)) })
+	return calls, total, nil
 }

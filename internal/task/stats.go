@@ -23,9 +23,6 @@ type Stats struct {
 	Agents     AgentStats
 }
 
-// Stats returns the counters.
-func (s *Service) Stats() *Stats { return &s.stats }
-
 func (c *Stats) countNew(t *store.Task) {
 	c.Created.Add(1)
 	if (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskQueued {

@@ -119,12 +119,6 @@ func (s *Service) voidOutput(ctx context.Context, c *Caller, r turnRequest, void
 	return j, rejected
 }
 
-// turnRequest is a request of the worker that owns a turn.
-type turnRequest interface {
-	GetTaskId() string
-	GetTurn() uint64
-}
-
 // record applies a [machine.Record] and stores step, which may be nil. prepare completes the input and
 // returns the events. The call's appends wait meanwhile, so that a steady writer cannot starve it.
 func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *store.CallStep, prepare func(*store.Task, *machine.Record) ([]store.TaskEvent, error)) *wireerr.Error {
@@ -156,9 +150,4 @@ func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *st
 		current: step == nil, // a rejection would repeat the read of all events
 	})
 	return rejected
-}
-
-func (s *Service) journal(ctx context.Context, id string) (*taskevent.Journal, error) {
-	defer permit.Yield(ctx)() // Journal bounds its own reads
-	return s.events.Journal(ctx, id)
 }

@@ -8,21 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 )
 
-// sweepPage is the number of tasks that one query of a sweep reads.
-const sweepPage = 200
-
-// maxPages bounds the pages that one run of packMissed reads.
-const maxPages = 20
-
 // repairEvery is the interval of the jobs that make up for lost notices and dead gateways.
 const repairEvery = 3 * time.Second
-
-const (
-	// renotifyAfter is the delay before an unconfirmed notice to a creator is repeated.
-	renotifyAfter = 15 * time.Second
-	// renotifyPage is the number of notices that one run repeats.
-	renotifyPage = 200
-)
 
 // jobs returns the periodic work of the service.
 func (s *Service) jobs() []maintenance.Job {
@@ -57,15 +44,6 @@ func (s *Service) flush(ctx context.Context) error {
 	s.writeHeartbeats(ctx)
 	s.writeNotified(ctx)
 	return nil
-}
-
-// renotifyAll repeats the notices to creators that the log has not confirmed.
-func (s *Service) renotifyAll(ctx context.Context) error {
-	unnotified, err := s.o.Store.UnnotifiedTasks(ctx, s.o.Now().Add(-renotifyAfter), renotifyPage)
-	for i := range unnotified {
-		s.renotify(&unnotified[i])
-	}
-	return err
 }
 
 func (s *Service) purgeEvents(ctx context.Context) error {

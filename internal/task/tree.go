@@ -2,10 +2,7 @@ package task
 
 import (
 	"context"
-	"errors"
 	"slices"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/chore"
@@ -15,9 +12,6 @@ import (
 // The gateway that stores the end of a call cancels its children. The lookup of the call's dependents
 // (ended.go) also finds whether it has any. A child that is stored after that lookup checks its parent
 // itself, and [Service.sweepParents] repairs what a dead gateway leaves of either.
-
-// maxConcurrentEnds bounds the calls that one job ends at once. Their writes share statements.
-const maxConcurrentEnds = 32
 
 // parentsPage is the number of open children whose parents one sweep checks.
 const parentsPage = 5000
@@ -41,33 +35,6 @@ func (s *Service) cancelChildren(ctx context.Context, parents ...string) error {
 		parents = append(parents, ended...)
 	}
 	return nil
-}
-
-// endAll applies an input to calls that were just read, and returns those that have ended. The queued
-// ones come first, so that none is assigned to a slot that another one frees.
-func (s *Service) endAll(ctx context.Context, calls []store.Task, in machine.Input) (ended []string, err error) {
-	ended = make([]string, len(calls))
-	for _, queued := range []bool{true, false} {
-		var group errgroup.Group
-		group.SetLimit(maxConcurrentEnds)
-		for i := range calls {
-			if (calls[i].State == store.TaskQueued) != queued {
-				continue
-			}
-			group.Go(func() error {
-				t, err := s.update(ctx, calls[i].ID, update{input: always(in), cached: &calls[i]})
-				if t.State.Over() {
-					ended[i] = t.ID
-				}
-				if machine.LostRace(err) {
-					return nil
-				}
-				return err
-			})
-		}
-		err = errors.Join(err, group.Wait())
-	}
-	return slices.DeleteFunc(ended, func(id string) bool { return id == "" }), err
 }
 
 func (s *Service) initCascade() {
@@ -111,41 +78,4 @@ func (s *Service) sweepParents(ctx context.Context) error {
 	}
 	s.sweptParent = next
 	return s.cancelChildren(ctx, parents...)
-}
-
-// eraseTrees cancels and deletes calls with all their children, also the detached ones. It deletes the
-// leaves first, so that a repetition after a failure finds the rest.
-func (s *Service) eraseTrees(ctx context.Context, ids []string, cleanups cleanupPolicy) error {
-	for part := range slices.Chunk(ids, sweepPage) {
-		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: part, Active: true}, store.TaskPage{}, len(part))
-		if err == nil {
-			err = s.cancelForErasure(ctx, open, "it was deleted", cleanups)
-		}
-		if err == nil {
-			err = s.eraseChildren(ctx, part, cleanups)
-		}
-		if err == nil {
-			err = s.o.Store.DeleteTasks(ctx, part)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (s *Service) eraseChildren(ctx context.Context, parents []string, cleanups cleanupPolicy) error {
-	return s.EachPage(ctx, store.TaskFilter{ChildrenOf: parents}, func(children []store.Task) error {
-		var ids []string
-		for i := range children {
-			spared, err := s.spare(ctx, &children[i], cleanups)
-			if err != nil {
-				return err
-			}
-			if !spared {
-				ids = append(ids, children[i].ID)
-			}
-		}
-		return s.eraseTrees(ctx, ids, cleanups)
-	})
 }

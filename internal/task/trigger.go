@@ -89,24 +89,6 @@ func (s *Service) FailedTriggerCalls(ctx context.Context, name string, to addres
 	return count, err
 }
 
-// requireEvents rejects a feature until the schema is finalised. From then on it does not block.
-func (s *Service) requireEvents(ctx context.Context, feature string) *wireerr.Error {
-	if s.final.Has(store.EventsAndPermissionsSchema) || s.o.RequireFinal == nil {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
-	defer cancel()
-	return s.rejection(s.final.Require(ctx, s.o.RequireFinal, store.EventsAndPermissionsSchema, feature))
-}
-
-// checkWhenBusy applies requireEvents to an exclusive call or handler.
-func (s *Service) checkWhenBusy(ctx context.Context, w aetherv1.WhenBusy) *wireerr.Error {
-	if w != aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE {
-		return nil
-	}
-	return s.requireEvents(ctx, `when_busy "exclusive"`)
-}
-
 func (s *Service) initCreate() {
 	s.triggering = permit.NewPool(s.o.Shares.Session())
 }

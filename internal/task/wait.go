@@ -230,31 +230,20 @@ func (s *Service) readDependencies(ctx context.Context, t *store.Task, on []stri
 	return read, nil
 }
 
-// readPage is the number of ids in one query.
-const readPage = 500
-
-// readAll returns those of some tasks that exist, by id.
-func (s *Service) readAll(ctx context.Context, ids []string) (map[string]*store.Task, error) {
-	if len(ids) == 0 {
-		return nil, nil
+// prepareHold completes the operation with which a worker holds a call.
+func (s *Service) prepareHold(ctx context.Context, c *Caller, t *store.Task, in *machine.Operation) (err error) {
+	version, err := s.journals.Version(ctx, t)
+	if err != nil {
+		return err
 	}
-	found := make(map[string]*store.Task, len(ids))
-	for page := range slices.Chunk(ids, readPage) {
-		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: page}, store.TaskPage{}, len(page))
-		if err != nil {
-			return nil, err
-		}
-		for i := range tasks {
-			found[tasks[i].ID] = &tasks[i]
-		}
-	}
-	for _, id := range ids {
-		if found[id] != nil {
-			continue
-		}
-		if err := s.noteMissing(ctx, id); err != nil {
-			return nil, err
-		}
-	}
-	return found, nil
+	in.Handler, in.Version = c.Worker.HandlerMark(), max(version, 0)
+	in.Misrouted = version != t.Replay.Version && !c.Worker.Versions().Takes(version)
+	in.OthersHeld, err = s.dispatcher.CountHeld(ctx, t.Pool())
+	return err
 }
+
+// approverKey is the dependency under which a call that waits for an approver is stored.
+func approverKey(user string) string { return "us::" + user }
+
+// rootCallerKey is the same for a call that [machine.AsksRootCaller].
+func rootCallerKey(owner string) string { return "root " + owner }

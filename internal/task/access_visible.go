@@ -1,0 +1,60 @@
+package task
+
+import (
+	"context"
+	"errors"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// anyCall reads a call without a permission check.
+func (s *Service) anyCall(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
+	if len(id) > maxID {
+		return nil, machine.NoTask()
+	}
+	t, err := s.read(ctx, id)
+	if errors.Is(err, store.ErrText) || err == nil && !t.IsCall() {
+		return nil, machine.NoTask()
+	}
+	return &t, s.rejection(err)
+}
+
+// visible reads a task in which the caller has a role.
+func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
+	return s.readIf(ctx, id, func(t *store.Task) bool { return s.roles(c, t) != 0 })
+}
+
+// readIf reads a task once, and hides it unless that revision is permitted.
+func (s *Service) readIf(ctx context.Context, id string, permitted func(*store.Task) bool) (*store.Task, *wireerr.Error) {
+	if id == "" {
+		return nil, wireerr.New(wireerr.InvalidArgument, "task_id is empty")
+	}
+	if len(id) > maxID {
+		return nil, machine.NoTask()
+	}
+	t, err := s.readRepaired(ctx, id)
+	switch {
+	case errors.Is(err, store.ErrText), errors.Is(err, store.ErrNotFound):
+		return nil, machine.NoTask()
+	case err != nil:
+		return nil, s.storeError(err)
+	case !permitted(&t):
+		return nil, machine.NoTask()
+	}
+	return &t, nil
+}
+
+func (s *Service) readableBy(c *Caller) func(*store.Task) bool {
+	return func(t *store.Task) bool { return s.roles(c, t) != 0 }
+}
+
+// readable is like visible, but also shows a call without a worker to the workers that may run
+// its next turn. They learn in this way that a call has ended while it waited for input.
+func (s *Service) readable(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
+	return s.readIf(ctx, id, func(t *store.Task) bool {
+		betweenTurns := t.IsCall() && t.Turn > 0 && t.AssignedTo == ""
+		return s.roles(c, t) != 0 || betweenTurns && machine.Claimable(s.actor(c), t)
+	})
+}

@@ -1,0 +1,49 @@
+package task
+
+import (
+	"context"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// This file connects the service with its dispatcher, which owns the workers.
+
+// dispatchedTasks is the service as its dispatcher uses it.
+type dispatchedTasks struct{ s *Service }
+
+var _ dispatch.Tasks = dispatchedTasks{}
+
+func (x dispatchedTasks) Read(ctx context.Context, id string) (store.Task, error) {
+	return x.s.read(ctx, id)
+}
+
+func (x dispatchedTasks) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
+	return x.s.Create(ctx, t)
+}
+
+func (x dispatchedTasks) Change(ctx context.Context, id string, in machine.Input) (store.Task, error) {
+	return x.s.Change(ctx, id, in)
+}
+
+func (x dispatchedTasks) ChangeUnstored(t *store.Task, in machine.Input) error {
+	return x.s.changeUnstored(t, in)
+}
+
+func (x dispatchedTasks) Update(ctx context.Context, id string, cached *store.Task, input func(*store.Task) machine.Input) (store.Task, error) {
+	return x.s.update(ctx, id, update{cached: cached, input: func(t *store.Task) (machine.Input, error) { return input(t), nil }})
+}
+
+func (x dispatchedTasks) Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error) {
+	return x.s.assignmentOf(ctx, t)
+}
+
+func (x dispatchedTasks) Version(ctx context.Context, t *store.Task) (int32, error) {
+	return x.s.journals.Version(ctx, t)
+}
+
+func (x dispatchedTasks) EraseTree(ctx context.Context, id string) error {
+	return x.s.eraseTrees(ctx, []string{id}, eraseCleanups)
+}

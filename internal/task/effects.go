@@ -1,0 +1,104 @@
+package task
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// permitChange makes the checks for which the state machine would need I/O. The retry of an ended call must pass
+// the same rules and budgets as a new call, and some changes need a grant that is still valid.
+func (s *Service) permitChange(ctx context.Context, c *machine.Change) error {
+	t := c.Before
+	if t.IsCall() && t.State.Over() && !c.Task.State.Over() {
+		if err := s.checkNoCleanup(ctx, t); err != nil {
+			return err
+		}
+		if denied := s.permitCall(ctx, t); denied != nil {
+			return denied
+		}
+	}
+	if c.GrantCheck != nil && s.o.Grants != nil {
+		if denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck); denied != nil {
+			return denied
+		}
+	}
+	return nil
+}
+
+// runEffects follows the write of a change. It blocks only for the transfer of a grant.
+func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
+	before, after, effects := c.Before, &w.Task, c.Effects()
+	s.stats.count(before, after)
+	s.stats.Agents.countTokens(after, w.Output)
+	s.traces.Write(before, w)
+	s.dispatcher.Observe(after)
+	s.transferGrant(before, after)
+	if effects.Has(machine.NotifyCreator) {
+		s.notifyCreator(before, after)
+	}
+	if effects.Has(machine.StopWorker) {
+		s.notifyStop(after, before.AssignedTo)
+	}
+	s.events.Publish(before, w)
+	if before.State.Over() {
+		s.watchDeadline(after.DeadlineAt) // a retry restarts the time
+	}
+	if effects.Has(machine.CheckDependencies) {
+		s.checkWaitLater(after.ID)
+	}
+	if effects.Has(machine.Ended) || after.State == store.TaskWaitingInput {
+		s.index.Observe(after)
+	}
+	if effects.Has(machine.Ended) {
+		s.recordEnd(before, after)
+		s.emitCompletion(after)
+		s.countEnded(after)
+		s.noteEnded(after)
+	}
+	if effects.Has(machine.WakeDependents) {
+		s.noteEnded(after)
+	}
+	if after.InConversation() {
+		s.conversations.Observe(before, after, effects)
+	}
+	s.spreadHold(before, after)
+	s.dispatcher.RunEffects(before, after, effects)
+}
+
+// recordEnd records a task's end in the audit log.
+func (s *Service) recordEnd(before, after *store.Task) {
+	if machine.IsCleanup(after) {
+		s.reportCleanup(after)
+	}
+	if after.IsCall() && after.State == store.TaskCompleted {
+		return // see recordStart
+	}
+	s.o.Audit.Record(audit.Event{
+		Kind: audit.Task, Actor: cmp.Or(before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
+		Outcome: audit.OK, Detail: machine.LoggedReason(after),
+	})
+}
+
+// spreadHold follows a change, and passes a hold or its end on towards the root's caller. Each later change of a
+// call that shows a hold repeats that, which repairs a race between two gateways.
+func (s *Service) spreadHold(before, after *store.Task) {
+	if after.Link == store.LinkChild && (before.ShowsHold() || after.ShowsHold()) {
+		s.reviewChildrenLater(after.ParentID)
+	}
+	if before.HeldBelow || after.HeldBelow {
+		s.reviewChildrenLater(after.ID)
+	}
+}
+
+// reviewChildren brings the [store.Task.HeldBelow] of a call up to date.
+func (s *Service) reviewChildren(ctx context.Context, id string) {
+	_, err := s.update(ctx, id, update{input: func(*store.Task) (machine.Input, error) {
+		held, err := s.o.Store.CountTasks(ctx, store.TaskFilter{ChildrenOf: []string{id}, Attached: true, ShowsHold: true}, 1)
+		return machine.ChildrenRead{ShowHold: held > 0}, err
+	}})
+	s.logFailure("showing the hold of a child failed", err)
+}

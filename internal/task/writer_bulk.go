@@ -1,0 +1,73 @@
+package task
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// cancelsAtOnce is the number of concurrent cancellations, which share their statements.
+const cancelsAtOnce = 128
+
+// cancelAll cancels those of the calls that are still open, and in one of the states if any are given.
+// It also counts a call that its parent's cancellation has reached first.
+func (s *Service) cancelAll(ctx context.Context, calls []store.Task, states []store.TaskState, reason string) (int, error) {
+	input := func(t *store.Task) (machine.Input, error) {
+		if t.State.Over() || len(states) > 0 && !slices.Contains(states, t.State) {
+			return nil, machine.ErrUnchanged
+		}
+		return machine.Command{Event: machine.Cancel, Reason: reason}, nil
+	}
+	var cancelled atomic.Int64
+	var group errgroup.Group
+	group.SetLimit(cancelsAtOnce)
+	for i := range calls {
+		group.Go(func() error {
+			t, err := s.update(ctx, calls[i].ID, update{input: input, cached: &calls[i]})
+			if t.State == store.TaskCancelled {
+				cancelled.Add(1)
+			} else if !machine.LostRace(err) {
+				return err
+			}
+			return nil
+		})
+	}
+	err := group.Wait()
+	return int(cancelled.Load()), err
+}
+
+// maxConcurrentEnds bounds the calls that one job ends at once. Their writes share statements.
+const maxConcurrentEnds = 32
+
+// endAll applies an input to calls that were just read, and returns those that have ended. The queued
+// ones come first, so that none is assigned to a slot that another one frees.
+func (s *Service) endAll(ctx context.Context, calls []store.Task, in machine.Input) (ended []string, err error) {
+	ended = make([]string, len(calls))
+	for _, queued := range []bool{true, false} {
+		var group errgroup.Group
+		group.SetLimit(maxConcurrentEnds)
+		for i := range calls {
+			if (calls[i].State == store.TaskQueued) != queued {
+				continue
+			}
+			group.Go(func() error {
+				t, err := s.update(ctx, calls[i].ID, update{input: always(in), cached: &calls[i]})
+				if t.State.Over() {
+					ended[i] = t.ID
+				}
+				if machine.LostRace(err) {
+					return nil
+				}
+				return err
+			})
+		}
+		err = errors.Join(err, group.Wait())
+	}
+	return slices.DeleteFunc(ended, func(id string) bool { return id == "" }), err
+}
