@@ -46,7 +46,7 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 	}
 	w, err := s.saveNew(ctx, t)
 	if err == nil && w.Done {
-		s.stats.countNew(&w.Task)
+		s.stats.CountNew(&w.Task)
 		s.open.add(t.Workspace)
 		s.dispatcher.Observe(&w.Task)
 		s.events.Publish(nil, w)

@@ -32,8 +32,8 @@ func (s *Service) permitChange(ctx context.Context, c *machine.Change) error {
 // runEffects follows the write of a change. It blocks only for the transfer of a grant.
 func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	before, after, effects := c.Before, &w.Task, c.Effects()
-	s.stats.count(before, after)
-	s.stats.Agents.countTokens(after, w.Output)
+	s.stats.Count(before, after)
+	s.stats.Agents.CountTokens(after, w.Output)
 	s.traces.Write(before, w)
 	s.dispatcher.Observe(after)
 	s.transferGrant(before, after)

@@ -47,7 +47,7 @@ func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendT
 		err = s.continueAfterHole(ctx, r.GetTaskId(), err)
 	}
 	if err == nil && w.Offset == 0 && len(w.Events) > 0 {
-		s.stats.noteFirstOutput(s.cachedCall(r.GetTaskId()), s.o.Now())
+		s.stats.NoteFirstOutput(s.cachedCall(r.GetTaskId()), s.o.Now())
 	}
 	return uint64(last), s.rejection(err)
 }

@@ -25,6 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskstats"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -151,7 +152,7 @@ func setDefault[T any](field *T, value T, unset bool) {
 // Service manages tasks on one gateway. It is safe for concurrent use, and must be closed.
 type Service struct {
 	o      Options
-	stats  Stats
+	stats  taskstats.Stats
 	ctx    context.Context
 	cancel context.CancelFunc
 
@@ -222,7 +223,7 @@ func New(o Options) *Service {
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
 		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,
-		OnOutput:  s.stats.Agents.countTokens,
+		OnOutput:  s.stats.Agents.CountTokens,
 		Supersede: func(ctx context.Context, id string, seq int64) error { return s.supersede(ctx, id, seq) },
 		OnMissing: func(ctx context.Context, id string) error { return s.noteMissing(ctx, id) },
 		ExplainQueues: func(ctx context.Context, calls []*store.Task) map[string]taskevent.QueueReason {
@@ -278,7 +279,7 @@ func (s *Service) Search() *search.Index { return s.index }
 func (s *Service) Controls() *control.Controls { return s.controls }
 
 // Stats returns the counters.
-func (s *Service) Stats() *Stats { return &s.stats }
+func (s *Service) Stats() *taskstats.Stats { return &s.stats }
 
 // Dispatcher returns the part of the service that knows this gateway's workers and launches.
 func (s *Service) Dispatcher() *dispatch.Dispatcher { return s.dispatcher }

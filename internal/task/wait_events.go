@@ -34,7 +34,7 @@ func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.
 	case kind != aetherv1.TaskOperation_OP_TYPE_RESUME:
 		w.Turn, w.Offset = op.GetTurn(), op.GetOffset()
 		if w.Offset == 0 {
-			s.stats.noteFirstOutput(t, s.o.Now())
+			s.stats.NoteFirstOutput(t, s.o.Now())
 		}
 	default:
 		w.By, w.Operation, w.Interjected = cmp.Or(in.Approver, in.By.Author()), in.Digest(), in.Interjected

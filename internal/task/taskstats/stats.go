@@ -1,4 +1,4 @@
-package task
+package taskstats
 
 import (
 	"sync/atomic"
@@ -23,14 +23,14 @@ type Stats struct {
 	Agents     AgentStats
 }
 
-func (c *Stats) countNew(t *store.Task) {
+func (c *Stats) CountNew(t *store.Task) {
 	c.Created.Add(1)
 	if (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskQueued {
 		c.Assigned.Add(1)
 	}
 }
 
-func (c *Stats) count(before, after *store.Task) {
+func (c *Stats) Count(before, after *store.Task) {
 	if after.Attempt > before.Attempt {
 		c.Retried.Add(1)
 		if before.Launch != "" {

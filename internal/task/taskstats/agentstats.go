@@ -1,4 +1,4 @@
-package task
+package taskstats
 
 import (
 	"maps"
@@ -66,7 +66,7 @@ func (a *AgentStats) countEnd(t *store.Task) {
 	}
 }
 
-func (a *AgentStats) countTokens(t *store.Task, output []store.TaskEvent) {
+func (a *AgentStats) CountTokens(t *store.Task, output []store.TaskEvent) {
 	for i := range output {
 		if n := output[i].ReportedTokens(); n != (store.Tokens{}) {
 			c := a.of(t)

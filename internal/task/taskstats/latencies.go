@@ -1,4 +1,4 @@
-package task
+package taskstats
 
 import (
 	"sync"
@@ -56,8 +56,8 @@ func (l *Latencies) Since(since time.Time) (ms []int64) {
 	return ms
 }
 
-// noteFirstOutput measures only the first turn of a call. A later turn may follow a wait for a person.
-func (c *Stats) noteFirstOutput(t *store.Task, now time.Time) {
+// NoteFirstOutput measures only the first turn of a call. A later turn may follow a wait for a person.
+func (c *Stats) NoteFirstOutput(t *store.Task, now time.Time) {
 	if t == nil || !t.IsCall() || t.Turn != 1 {
 		return
 	}
