@@ -6,19 +6,20 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // anyCall reads a call without a permission check.
 func (s *Service) anyCall(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
-	if len(id) > maxID {
+	if len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
 	t, err := s.read(ctx, id)
 	if errors.Is(err, store.ErrText) || err == nil && !t.IsCall() {
 		return nil, machine.NoTask()
 	}
-	return &t, s.rejection(err)
+	return &t, s.errors.Rejection(err)
 }
 
 // visible reads a task in which the caller has a role.
@@ -31,7 +32,7 @@ func (s *Service) readIf(ctx context.Context, id string, permitted func(*store.T
 	if id == "" {
 		return nil, wireerr.New(wireerr.InvalidArgument, "task_id is empty")
 	}
-	if len(id) > maxID {
+	if len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
 	t, err := s.readRepaired(ctx, id)
@@ -39,7 +40,7 @@ func (s *Service) readIf(ctx context.Context, id string, permitted func(*store.T
 	case errors.Is(err, store.ErrText), errors.Is(err, store.ErrNotFound):
 		return nil, machine.NoTask()
 	case err != nil:
-		return nil, s.storeError(err)
+		return nil, s.errors.StoreError(err)
 	case !permitted(&t):
 		return nil, machine.NoTask()
 	}

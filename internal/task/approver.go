@@ -22,7 +22,7 @@ func (s *Service) Approval(ctx context.Context, c *Caller, id string, question u
 		e, err = s.events.At(ctx, id, int64(min(question, 1<<60)))
 	}
 	if err != nil {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	if !taskevent.Asks(&e) || !s.machine.Approves(s.actor(c), t, machine.QuestionOf(e.Detail.Wait)) {
 		return nil, machine.NoTask()
@@ -57,8 +57,8 @@ func (s *Service) FindInput(ctx context.Context, c *Caller, id string, matches f
 		}
 	}
 	if err != nil || !hasRole {
-		return 0, s.rejection(err)
+		return 0, s.errors.Rejection(err)
 	}
 	seq, err := s.findMessage(ctx, t, matches)
-	return seq, s.rejection(err)
+	return seq, s.errors.Rejection(err)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -18,9 +19,9 @@ import (
 // assignmentOf returns a task as its worker gets it. It contains no token.
 func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.TaskAssignment, err error) {
 	a = &aetherv1.TaskAssignment{
-		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: seconds(t.ChangedAt), Profile: t.Profile,
+		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: taskwire.Seconds(t.ChangedAt), Profile: t.Profile,
 		TargetImplementation: t.Implementation, Workspace: t.Workspace, Payload: t.Payload, TaskClass: aetherv1.TaskClass(t.Class),
-		Attempt: t.Attempt, Status: Status(t.State), Metadata: machine.SpecOf(t).Metadata,
+		Attempt: t.Attempt, Status: taskwire.Status(t.State), Metadata: machine.SpecOf(t).Metadata,
 	}
 	if to, err := address.Parse(t.Target); err == nil {
 		a.Specifier = to.Specifier()
@@ -52,7 +53,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	}
 	spec := machine.SpecOf(t)
 	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType, ConversationScope: machine.ConversationScope(t)}
-	a.User, a.EndUser, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, unixMilli(t.DeadlineAt), linkedParent(t)
+	a.User, a.EndUser, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, taskwire.UnixMilli(t.DeadlineAt), taskwire.LinkedParent(t)
 	a.Traceparent = cmp.Or(s.traces.Traceparent(t), spec.Traceparent)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))

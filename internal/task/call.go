@@ -47,7 +47,7 @@ func (s *Service) DraftCall(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		err = s.draftFiles(ctx, c, r.GetCall(), t)
 	}
 	if err != nil {
-		s.recordRejection(c.Identity, "draft call", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+		s.errors.RecordRejection(c.Identity, "draft call", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
 	}
 	return t, err
 }
@@ -59,7 +59,7 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	}
 	payload, err := s.o.Store.TaskPayload(ctx, first.ID)
 	if err != nil {
-		return s.storeError(err)
+		return s.errors.StoreError(err)
 	}
 	if !first.IsCall() || first.Target != t.Target || first.Implementation != t.Implementation || first.ContextID != t.ContextID ||
 		t.ContextID != "" && first.ConversationOwner != t.ConversationOwner && first.RootCaller != t.RootCaller ||

@@ -16,20 +16,20 @@ import (
 func (s *Service) callbackAddress(ctx context.Context, t *store.Task, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
 	if r.GetRepeats() { // release 0.4.0 answers such a URL with 404
 		if err := s.checkFinal(ctx, "a callback with repeats"); err != nil {
-			return nil, s.rejection(err)
+			return nil, s.errors.Rejection(err)
 		}
 	}
 	if s.o.CallbackBase == "" {
 		return nil, wireerr.New(wireerr.NotImplemented, "a callback needs the URL at which other systems reach the gateway; an operator sets it with the key http.public_url")
 	}
 	token, err := s.callbacks.Sign(ctx, input.Callback{CallID: t.ID, List: input.ListOf(r.GetName()), Repeats: r.GetRepeats()})
-	return &aetherv1.CallbackAddress{RequestId: r.GetRequestId(), Url: s.o.CallbackBase + input.Path + token, Repeats: r.GetRepeats()}, s.rejection(err)
+	return &aetherv1.CallbackAddress{RequestId: r.GetRequestId(), Url: s.o.CallbackBase + input.Path + token, Repeats: r.GetRepeats()}, s.errors.Rejection(err)
 }
 
 // VerifyCallback returns the callback of a token, or ERR_NOT_FOUND.
 func (s *Service) VerifyCallback(ctx context.Context, token string) (input.Callback, *wireerr.Error) {
 	callback, err := s.callbacks.Verify(ctx, token)
-	return callback, s.rejection(err)
+	return callback, s.errors.Rejection(err)
 }
 
 // PostCallback stores a body for a verified callback, and wakes the call if it waits for that. It is
@@ -41,7 +41,7 @@ func (s *Service) PostCallback(ctx context.Context, to input.Callback, mediaType
 	if errors.Is(err, store.ErrCallEnded) || errors.Is(err, store.ErrNotFound) {
 		return wireerr.New(wireerr.TurnEnded, "the call of this callback has ended")
 	}
-	return s.rejection(err)
+	return s.errors.Rejection(err)
 }
 
 func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aetherv1.StoredEvent) error {

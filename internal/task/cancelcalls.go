@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -20,16 +21,16 @@ func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, re
 	if rejected != nil {
 		return 0, "", rejected
 	}
-	calls, err := s.o.Store.Tasks(ctx, f, after, MaxPage)
+	calls, err := s.o.Store.Tasks(ctx, f, after, taskwire.MaxPage)
 	if err != nil {
-		return 0, "", s.filterError(err)
+		return 0, "", s.errors.FilterError(err)
 	}
-	if len(calls) == MaxPage {
+	if len(calls) == taskwire.MaxPage {
 		next = pagetoken.Encode(pageAfter(calls), key)
 	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool { return machine.IsCleanup(&t) && !namesCleanup(&f, &t) })
 	cancelled, err = s.cancelAll(ctx, calls, f.States, reason)
-	return cancelled, next, s.rejection(err)
+	return cancelled, next, s.errors.Rejection(err)
 }
 
 // namesCleanup reports whether a filter means a clean-up that it matches: by its id, or by an agent that is not also

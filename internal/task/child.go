@@ -18,19 +18,19 @@ import (
 // child t. If there is none, it returns nil, and t has its seed and the key by which a later run finds it.
 func (s *Service) earlierChild(ctx context.Context, r *aetherv1.CreateTaskRequest, parent, t *store.Task) (*store.Task, *wireerr.Error) {
 	if err := s.seedChild(ctx, r, parent, t); err != nil {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	ownKey := t.IdempotencyKey != ""
 	if !ownKey {
 		var err error
 		if t.IdempotencyKey, err = s.childKey(ctx, r.GetCall(), parent, t); err != nil {
-			return nil, s.rejection(err)
+			return nil, s.errors.Rejection(err)
 		}
 	}
 	for {
 		found, ok, err := s.o.Store.ExistingTask(ctx, &store.Task{Owner: t.Owner, Creator: t.Creator, Workspace: t.Workspace, IdempotencyKey: t.IdempotencyKey})
 		if err != nil || !ok {
-			return nil, s.rejection(err)
+			return nil, s.errors.Rejection(err)
 		}
 		if ownKey {
 			if err := s.sameCall(ctx, &found, t); err != nil {
@@ -42,7 +42,7 @@ func (s *Service) earlierChild(ctx context.Context, r *aetherv1.CreateTaskReques
 		}
 		child, err := s.update(ctx, found.ID, update{input: always(machine.CalledAgain{ParentAttempt: parent.Attempt}), cached: &found})
 		if !errors.Is(err, machine.ErrFinal) {
-			return &child, s.rejection(err)
+			return &child, s.errors.Rejection(err)
 		}
 		t.IdempotencyKey = successorKey(found.ID)
 		seedSuccessor(t, &found)

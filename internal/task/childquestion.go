@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -30,7 +31,7 @@ func (s *Service) copyQuestion(ctx context.Context, c *Caller, in *machine.Opera
 	}
 	question, err := s.openQuestion(ctx, child.ID)
 	if err != nil {
-		return s.rejection(err)
+		return s.errors.Rejection(err)
 	}
 	if in.Overtaken = uint64(question.Seq) != w.Child.Question || question.Name != string(store.TaskWaitingInput); in.Overtaken {
 		return nil
@@ -59,7 +60,7 @@ func (s *Service) timeQuestion(ctx context.Context, t *store.Task, in *machine.O
 	if t.Link == store.LinkChild {
 		parent, err := s.read(ctx, t.ParentID)
 		if err != nil {
-			return ignoreNotFound(err)
+			return taskwire.IgnoreNotFound(err)
 		}
 		goesUp = parent.Replay.Required
 	}
@@ -68,7 +69,7 @@ func (s *Service) timeQuestion(ctx context.Context, t *store.Task, in *machine.O
 		w.HoldTimeout(s.o.Now())
 	case !goesUp && w.Child != nil:
 		_, err := s.Change(ctx, w.Child.Asker, machine.QuestionShown{})
-		return ignoreNotFound(err)
+		return taskwire.IgnoreNotFound(err)
 	}
 	return nil
 }
@@ -136,7 +137,7 @@ func (s *Service) childQuestionEnd(ctx context.Context, t *store.Task, child *ma
 		return machine.ChildQuestionClosed{}, nil, err
 	}
 	// An erased file must not keep the call waiting.
-	if err := s.o.Files.Attach(ctx, t.ID, store.FileOfCall, reply.Detail.Files); err != nil && !isRejection(err) {
+	if err := s.o.Files.Attach(ctx, t.ID, store.FileOfCall, reply.Detail.Files); err != nil && !taskwire.IsRejection(err) {
 		return nil, nil, err
 	}
 	events, err := s.events.Copy(ctx, t, reply)

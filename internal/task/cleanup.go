@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -52,7 +53,7 @@ func (s *Service) parentStatus(ctx context.Context, cleanup *store.Task) (aether
 	if !found {
 		return aetherv1.TaskStatus_TASK_STATUS_UNSPECIFIED, err
 	}
-	return Status(parent.State), err
+	return taskwire.Status(parent.State), err
 }
 
 // checkNoCleanup rejects the retry of an ended call whose clean-up has started, or may start at any moment.
@@ -109,7 +110,7 @@ func (s *Service) spare(ctx context.Context, child *store.Task, cleanups cleanup
 	if err == nil {
 		_, err = s.Change(ctx, child.ID, machine.Spare{Parent: &parent})
 	}
-	return true, ignoreNotFound(err) // a concurrent deletion has come first
+	return true, taskwire.IgnoreNotFound(err) // a concurrent deletion has come first
 }
 
 // cancelForErasure cancels calls. With eraseCleanups, it first cancels the clean-ups that wait below them, so that none starts.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -35,7 +36,7 @@ func (s *Service) emitCompletion(t *store.Task) {
 		return
 	}
 	spec := machine.SpecOf(t)
-	if spec.Done == nil || len(spec.Done.On) > 0 && !slices.Contains(spec.Done.On, int32(Status(t.State))) {
+	if spec.Done == nil || len(spec.Done.On) > 0 && !slices.Contains(spec.Done.On, int32(taskwire.Status(t.State))) {
 		return
 	}
 	if spec.Metadata == nil {
@@ -52,7 +53,7 @@ func (s *Service) emitCompletion(t *store.Task) {
 		})
 	}
 	if err != nil {
-		s.logFailure("encoding a completion event failed", err)
+		s.errors.LogFailure("encoding a completion event failed", err)
 		return
 	}
 	s.o.Emit(to, t.Creator, payload)

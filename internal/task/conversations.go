@@ -23,14 +23,14 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 			return nil, rejected
 		}
 		page, err := s.conversations.History(ctx, reader, call, q)
-		return page, s.rejection(err)
+		return page, s.errors.Rejection(err)
 	}
 	key, rejected := s.ownConversation(ctx, c, q.GetWorkspace(), q.GetContextId())
 	if rejected != nil {
 		return nil, rejected
 	}
 	page, err := s.conversations.Calls(ctx, reader, key, q)
-	return page, s.rejection(err)
+	return page, s.errors.Rejection(err)
 }
 
 // ListConversations returns a page of the caller's conversations, last used first.
@@ -49,7 +49,7 @@ func (s *Service) SearchConversations(ctx context.Context, c *Caller, r *aetherv
 		return nil, rejected
 	}
 	page, err := s.conversations.List(ctx, s.actor(c), own, r, terms)
-	return page, s.rejection(err)
+	return page, s.errors.Rejection(err)
 }
 
 // ChangeConversation renames or deletes one of the caller's conversations.
@@ -62,14 +62,14 @@ func (s *Service) ChangeConversation(ctx context.Context, c *Caller, r *aetherv1
 	if err == nil && s.index != nil && r.GetOp() == aetherv1.ConversationOperation_OP_TYPE_RENAME {
 		s.indexTitle(ctx, key)
 	}
-	return s.rejection(err)
+	return s.errors.Rejection(err)
 }
 
 // indexTitle renews the search entries of a conversation's last calls. The index's sweep finds the others.
 func (s *Service) indexTitle(ctx context.Context, key store.ConversationKey) {
 	const lastCalls = 200
 	calls, err := s.o.Store.Tasks(ctx, conversation.CallsOf(key), store.TaskPage{}, lastCalls)
-	s.logFailure("listing the calls of a renamed conversation failed", err)
+	s.errors.LogFailure("listing the calls of a renamed conversation failed", err)
 	for i := range calls {
 		s.index.Observe(&calls[i])
 	}

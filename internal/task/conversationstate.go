@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -36,7 +37,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 		err = owns(&t)
 	}
 	if err != nil {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	response := &aetherv1.CallStateResponse{RequestId: r.GetRequestId()}
 	switch op := r.GetOp(); op {
@@ -45,7 +46,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 		if r.GetFile() != nil {
 			w.Value, err = s.uploadedValue(ctx, c, r.GetFile())
 			if err != nil {
-				return nil, s.rejection(err)
+				return nil, s.errors.Rejection(err)
 			}
 		}
 		err = s.o.Store.WriteState(ctx, &t, w, owns)
@@ -55,7 +56,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 		}
 	default:
 		if err := s.requireReader(ctx, c, &t); err != nil {
-			return nil, s.rejection(err)
+			return nil, s.errors.Rejection(err)
 		}
 		keys := store.StateRange{Prefix: r.GetKey(), After: r.GetAfter(), Exact: op == aetherv1.CallStateOperation_OP_TYPE_GET, Known: r.GetKnownSha256()}
 		var lookup errgroup.Group // beside the read, so that it adds no round trip
@@ -72,7 +73,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 			})
 		}
 		var entries []store.StateEntry
-		entries, response.More, err = s.o.Store.ReadState(ctx, &t, keys, statePage, maxPageBytes)
+		entries, response.More, err = s.o.Store.ReadState(ctx, &t, keys, statePage, taskwire.MaxPageBytes)
 		err = cmp.Or(lookup.Wait(), err)
 		if errors.Is(err, store.ErrOtherKeys) {
 			return response, nil
@@ -92,7 +93,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 	if errors.Is(err, store.ErrFull) {
 		return nil, journal.StateFull()
 	}
-	return response, s.rejection(err)
+	return response, s.errors.Rejection(err)
 }
 
 // requireReader takes a call from a released SDK if its thread has kept state. The adapters of that SDK
@@ -113,7 +114,7 @@ func (s *Service) requireReader(ctx context.Context, c *Caller, t *store.Task) e
 
 // stateEntry returns an entry as a request reads it. Of a value that exceeds a frame it has one slice.
 func (s *Service) stateEntry(e store.StateEntry, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse_Entry, *wireerr.Error) {
-	if len(e.Value) <= max(maxPageBytes, s.o.Router.MaxPayload()) {
+	if len(e.Value) <= max(taskwire.MaxPageBytes, s.o.Router.MaxPayload()) {
 		return &aetherv1.CallStateResponse_Entry{Key: e.Key, Value: e.Value}, nil
 	}
 	if !r.GetSliced() {
@@ -121,15 +122,15 @@ func (s *Service) stateEntry(e store.StateEntry, r *aetherv1.CallStateOperation)
 	}
 	size, sum := uint64(len(e.Value)), sha256.Sum256(e.Value)
 	rest := e.Value[min(r.GetOffset(), size):]
-	return &aetherv1.CallStateResponse_Entry{Key: e.Key, Value: rest[:min(len(rest), maxPageBytes)], Size: size, Sha256: sum[:]}, nil
+	return &aetherv1.CallStateResponse_Entry{Key: e.Key, Value: rest[:min(len(rest), taskwire.MaxPageBytes)], Size: size, Sha256: sum[:]}, nil
 }
 
 func (s *Service) checkStateOperation(r *aetherv1.CallStateOperation) *wireerr.Error {
 	badKey := func(key string) bool { return len(key) > machine.MaxText || strings.ContainsRune(key, 0) }
 	switch size, limit := len(r.GetValue()), s.o.Router.MaxPayload(); {
-	case r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_UNSPECIFIED || !known(aetherv1.CallStateOperation_OpType_name, int32(r.GetOp())):
+	case r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_UNSPECIFIED || !taskwire.KnownEnum(aetherv1.CallStateOperation_OpType_name, int32(r.GetOp())):
 		return wireerr.New(wireerr.InvalidArgument, "op %d of a call's state is unknown", r.GetOp())
-	case r.GetTaskId() == "" || len(r.GetTaskId()) > maxID:
+	case r.GetTaskId() == "" || len(r.GetTaskId()) > taskwire.MaxID:
 		return machine.NoTask()
 	case r.GetTurn() == 0:
 		return wireerr.New(wireerr.InvalidArgument, "turn is 0")

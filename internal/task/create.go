@@ -35,7 +35,7 @@ func (s *Service) CreateFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 func (s *Service) CreateWithHistory(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
 	if err := s.createFor(ctx, c, r, history, response); err != nil {
-		s.recordRejection(c.Identity, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+		s.errors.RecordRejection(c.Identity, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
 		return &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId(), ErrorCode: string(err.Code), ErrorMessage: err.Message}, err
 	}
 	response.Success = true
@@ -94,7 +94,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		}
 	}
 	if err := s.setFirstState(c, t); err != nil {
-		return s.storeError(err)
+		return s.errors.StoreError(err)
 	}
 	if t.IsCall() {
 		s.events.Expect(c.Session, t.ID)
@@ -107,10 +107,10 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		stored, created, storeErr = s.Create(ctx, *t)
 	}
 	if t.Grant.GrantID != "" && (storeErr != nil || !created) {
-		s.logFailure("revoking the grant of a task that was not created failed", s.o.Grants.EndTask(ctx, t.ID))
+		s.errors.LogFailure("revoking the grant of a task that was not created failed", s.o.Grants.EndTask(ctx, t.ID))
 	}
 	if storeErr != nil {
-		return s.storeError(storeErr)
+		return s.errors.StoreError(storeErr)
 	}
 	if !created && t.IsCall() && c.Trigger == nil {
 		if err := s.sameCall(ctx, &stored, t); err != nil {
@@ -214,7 +214,7 @@ func (s *Service) issueToken(ctx context.Context, c *Caller, t *store.Task, resp
 	token, hash := s.o.NewToken()
 	stored, err := s.Change(ctx, t.ID, machine.IssueToken{Creator: s.actor(c).Holder, TokenHash: hash})
 	if err != nil {
-		s.logFailure("storing a task's token failed", err)
+		s.errors.LogFailure("storing a task's token failed", err)
 		return // the task stays queued, and the response has no token
 	}
 	*t, response.TaskToken = stored, token

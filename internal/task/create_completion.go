@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -23,7 +24,7 @@ func (s *Service) completionOf(c *Caller, e *aetherv1.TaskCompletionEvent, works
 	}
 	done := &machine.CompletionEvent{Name: e.GetEventName()}
 	for _, status := range e.GetOnStatuses() {
-		if !slices.ContainsFunc(statesOf(status), store.TaskState.Over) {
+		if !slices.ContainsFunc(taskwire.StatesOf(status), store.TaskState.Over) {
 			return nil, wireerr.New(wireerr.InvalidArgument, "completion_event.on_statuses: %v does not end a task", status)
 		}
 		if !slices.Contains(done.On, int32(status)) {

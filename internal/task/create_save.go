@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 )
 
 // initialise gives a new task its id, times and defaults.
@@ -72,7 +73,7 @@ func (s *Service) saveNew(ctx context.Context, t store.Task) (*store.TaskWrite, 
 		w, err = s.save(ctx, t)
 	}
 	// After a failure of the store, the write may still succeed.
-	if err == nil && !w.Done || err != nil && isRejection(err) {
+	if err == nil && !w.Done || err != nil && taskwire.IsRejection(err) {
 		s.o.Files.Detach(ctx, t.ID)
 	}
 	return w, err

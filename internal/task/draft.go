@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -33,11 +34,11 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	switch {
 	case len(r.GetRequestId()) > maxRequestID:
 		return bad("request_id has %d bytes; the limit is %d", len(r.GetRequestId()), maxRequestID)
-	case !known(aetherv1.TaskAssignmentMode_name, int32(r.GetAssignmentMode())):
+	case !taskwire.KnownEnum(aetherv1.TaskAssignmentMode_name, int32(r.GetAssignmentMode())):
 		return bad("assignment_mode %d is unknown", r.GetAssignmentMode())
-	case !known(aetherv1.TaskClass_name, int32(r.GetTaskClass())):
+	case !taskwire.KnownEnum(aetherv1.TaskClass_name, int32(r.GetTaskClass())):
 		return bad("task_class %d is unknown", r.GetTaskClass())
-	case !known(aetherv1.TaskPriority_name, int32(r.GetPriority())):
+	case !taskwire.KnownEnum(aetherv1.TaskPriority_name, int32(r.GetPriority())):
 		return bad("priority %d is unknown", r.GetPriority())
 	case len(r.GetPayload()) > s.o.Router.MaxPayload():
 		return nil, address.Address{}, wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes; the limit is %d", len(r.GetPayload()), s.o.Router.MaxPayload())

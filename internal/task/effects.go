@@ -100,5 +100,5 @@ func (s *Service) reviewChildren(ctx context.Context, id string) {
 		held, err := s.o.Store.CountTasks(ctx, store.TaskFilter{ChildrenOf: []string{id}, Attached: true, ShowsHold: true}, 1)
 		return machine.ChildrenRead{ShowHold: held > 0}, err
 	}})
-	s.logFailure("showing the hold of a child failed", err)
+	s.errors.LogFailure("showing the hold of a child failed", err)
 }

@@ -65,7 +65,7 @@ func (s *Service) findAwaited(ctx context.Context) {
 	}
 	e.mu.Unlock()
 	awaited, err := s.o.Store.AwaitedTasks(ctx, ids)
-	s.logFailure("reading the dependents of ended tasks failed", err)
+	s.errors.LogFailure("reading the dependents of ended tasks failed", err)
 	for _, id := range awaited {
 		s.followEndLater(id)
 		if thread, ok := threads[id]; ok {
@@ -82,6 +82,6 @@ func (s *Service) findAwaited(ctx context.Context) {
 
 // followEnd cancels the children of an ended task, and checks the tasks that wait for it.
 func (s *Service) followEnd(ctx context.Context, id string) {
-	s.logFailure("cancelling the children of a call failed", s.cancelChildren(ctx, id))
+	s.errors.LogFailure("cancelling the children of a call failed", s.cancelChildren(ctx, id))
 	s.wakeWaiters(ctx, id)
 }

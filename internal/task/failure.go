@@ -17,7 +17,7 @@ func (s *Service) Failures(ctx context.Context, id string) ([]store.CallFailure,
 	}
 	failures, err := s.o.Store.CallFailures(ctx, id, maxFailures)
 	if err != nil {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	quoting := make([]store.Task, len(failures))
 	for i := range failures {
@@ -27,5 +27,5 @@ func (s *Service) Failures(ctx context.Context, id string) ([]store.CallFailure,
 	for i := range failures {
 		failures[i].Cause = quoting[i].Reason
 	}
-	return failures, s.rejection(err)
+	return failures, s.errors.Rejection(err)
 }

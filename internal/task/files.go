@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -43,7 +44,7 @@ func (s *Service) File(ctx context.Context, c *Caller, r *aetherv1.FileRequest) 
 		err = wireerr.New(wireerr.InvalidArgument, "op %d of a file is unknown", op)
 	}
 	if err != nil {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	response.RequestId = r.GetRequestId()
 	return response, nil
@@ -108,7 +109,7 @@ func (s *Service) readableFile(ctx context.Context, a machine.Actor, ref *aether
 	switch {
 	case err != nil, f != nil && acl.CoversWorkspace(a.Principal, f.Workspace):
 		return f, err
-	case ref.GetTaskId() == "" || len(ref.GetTaskId()) > maxID:
+	case ref.GetTaskId() == "" || len(ref.GetTaskId()) > taskwire.MaxID:
 		return nil, nil
 	}
 	t, found, err := s.o.Store.Task(ctx, ref.GetTaskId())
@@ -189,7 +190,7 @@ func (s *Service) resolveFiles(ctx context.Context, a machine.Actor, workspace s
 	for i, ref := range refs {
 		switch f, err := s.readableFile(ctx, a, ref); {
 		case err != nil:
-			return s.rejection(err)
+			return s.errors.Rejection(err)
 		case f == nil:
 			return file.NotAttachable(ref.GetId())
 		case f.Workspace != workspace:

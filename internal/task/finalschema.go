@@ -48,7 +48,7 @@ func (s *Service) requireEvents(ctx context.Context, feature string) *wireerr.Er
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	return s.rejection(s.final.Require(ctx, s.o.RequireFinal, store.EventsAndPermissionsSchema, feature))
+	return s.errors.Rejection(s.final.Require(ctx, s.o.RequireFinal, store.EventsAndPermissionsSchema, feature))
 }
 
 // checkWhenBusy applies requireEvents to an exclusive call or handler.

@@ -27,7 +27,7 @@ func (s *Service) FindCall(ctx context.Context, c *Caller, workspace string, q C
 	}
 	t, found, err := s.newestCall(ctx, s.actor(c), workspace, q)
 	if err != nil || !found || !t.IsCall() || s.roles(c, &t) == 0 {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	return s.outline(&t), nil
 }

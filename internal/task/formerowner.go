@@ -22,7 +22,7 @@ func (s *Service) continuing(ctx context.Context, c *Caller, workspace, key, con
 		found, err = s.conversations.Exists(ctx, store.ConversationKey{Workspace: workspace, Owner: owner, ContextID: contextID})
 	}
 	if !found || err != nil {
-		return c, s.rejection(err)
+		return c, s.errors.Rejection(err)
 	}
 	former := *c
 	former.asFormer = true

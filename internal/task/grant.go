@@ -42,5 +42,5 @@ func (s *Service) syncGrant(ctx context.Context, id string) {
 			err = s.o.Grants.AssignTask(ctx, id, t.AssignedTo)
 		}
 	}
-	s.logFailure("transferring a task's grant failed", err)
+	s.errors.LogFailure("transferring a task's grant failed", err)
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 )
 
 // heartbeats buffers the last sign of life of each task until the next tick writes it.
@@ -44,14 +45,14 @@ func (s *Service) writeHeartbeats(ctx context.Context) {
 	for id, when := range at {
 		list = append(list, store.TaskBeat{ID: id, At: when})
 	}
-	s.logFailure("writing task heartbeats failed", s.o.Store.BeatTasks(ctx, list))
+	s.errors.LogFailure("writing task heartbeats failed", s.o.Store.BeatTasks(ctx, list))
 }
 
 // Owned returns the workspace of a task that is assigned to an identity. ok is false if the
 // task does not exist, has ended or has another worker. It is called for progress reports, so
 // it also marks an assigned task as running. caller is the root caller of a call, and "" for any other task.
 func (s *Service) Owned(ctx context.Context, task, identity string) (workspace, caller string, ok bool, err error) {
-	if task == "" || len(task) > maxID {
+	if task == "" || len(task) > taskwire.MaxID {
 		return "", "", false, nil
 	}
 	t, found, err := s.o.Store.Task(ctx, task)
@@ -60,7 +61,7 @@ func (s *Service) Owned(ctx context.Context, task, identity string) (workspace, 
 	}
 	if t.State == store.TaskAssigned && t.Launch == "" {
 		_, err := s.Change(ctx, task, machine.Progress{Identity: identity})
-		s.logFailure("marking a task as running failed", err)
+		s.errors.LogFailure("marking a task as running failed", err)
 	}
 	if t.IsCall() {
 		caller = cmp.Or(t.RootCaller, t.Creator)

@@ -8,21 +8,22 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 )
 
 // Info returns a task as clients see it, without its token, payload and launch parameters.
 func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	g := &t.Grant
 	info := &aetherv1.TaskInfo{
-		TaskId: t.ID, TaskType: t.Type, Status: Status(t.State), Workspace: t.Workspace, TargetTopic: t.Target, AssignedTo: t.AssignedTo,
-		CreatedAt: seconds(t.CreatedAt), StartedAt: seconds(t.StartedAt), CompletedAt: seconds(t.EndedAt),
+		TaskId: t.ID, TaskType: t.Type, Status: taskwire.Status(t.State), Workspace: t.Workspace, TargetTopic: t.Target, AssignedTo: t.AssignedTo,
+		CreatedAt: taskwire.Seconds(t.CreatedAt), StartedAt: taskwire.Seconds(t.StartedAt), CompletedAt: taskwire.Seconds(t.EndedAt),
 		Attempt: t.Attempt, MaxAttempts: t.MaxAttempts, Error: machine.PublicReason(t),
 		AuthorityMode: g.Mode, SubjectType: g.SubjectType, SubjectId: g.SubjectID, RootSubjectType: g.RootSubjectType, RootSubjectId: g.RootSubjectID,
 		AuthorityGrantId: g.GrantID, RootAuthorityGrantId: g.RootGrantID, ParentAuthorityGrantId: g.ParentGrantID,
 		CreatorActorId: t.Creator, ParentTaskId: t.ParentID, TaskClass: aetherv1.TaskClass(t.Class),
-		DisconnectedAt: seconds(t.DisconnectedAt), GraceWindowMs: s.o.Grace.Milliseconds(), ContextId: t.ContextID,
-		PausedAt: seconds(t.PausedAt), Priority: aetherv1.TaskPriority(t.Priority), CorrelationId: t.CorrelationID, RootTaskId: t.RootID,
-		Turn: uint64(t.Turn), Call: t.IsCall(), QueueReason: s.dispatcher.Reason(t), DeadlineAtMs: unixMilli(t.DeadlineAt),
+		DisconnectedAt: taskwire.Seconds(t.DisconnectedAt), GraceWindowMs: s.o.Grace.Milliseconds(), ContextId: t.ContextID,
+		PausedAt: taskwire.Seconds(t.PausedAt), Priority: aetherv1.TaskPriority(t.Priority), CorrelationId: t.CorrelationID, RootTaskId: t.RootID,
+		Turn: uint64(t.Turn), Call: t.IsCall(), QueueReason: s.dispatcher.Reason(t), DeadlineAtMs: taskwire.UnixMilli(t.DeadlineAt),
 	}
 	info.ConversationScope, info.Held = machine.ConversationScope(t), t.ShowsHold()
 	if t.Mode == store.TaskPool {

@@ -9,6 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/journalid"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -35,7 +36,7 @@ func (s *Service) readEvents(ctx context.Context, call *store.Task, r *aetherv1.
 		return page, err
 	}
 	var next []store.QueuedEvent
-	position, bytes, room := queue.Read, queue.ReadBytes, int64(maxPageBytes)
+	position, bytes, room := queue.Read, queue.ReadBytes, int64(taskwire.MaxPageBytes)
 	for _, e := range queue.Events {
 		size := e.Size + int64(len(e.Spec))
 		if !hasRoom(position, bytes) || len(next) > 0 && size > room {

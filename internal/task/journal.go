@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -25,16 +26,16 @@ const stepsFrom = "step:"
 func (s *Service) ReadJournal(ctx context.Context, c *Caller, r *aetherv1.ReadJournal) (*aetherv1.CallJournal, *wireerr.Error) {
 	t, rejected := s.visible(ctx, c, r.GetTaskId())
 	if rejected == nil {
-		rejected = s.rejection(s.machine.MayReplay(s.actor(c), t, r.GetTurn()))
+		rejected = s.errors.Rejection(s.machine.MayReplay(s.actor(c), t, r.GetTurn()))
 	}
 	if rejected != nil {
 		return nil, rejected
 	}
-	page, room := &aetherv1.CallJournal{RequestId: r.GetRequestId()}, int64(maxPageBytes)
+	page, room := &aetherv1.CallJournal{RequestId: r.GetRequestId()}, int64(taskwire.MaxPageBytes)
 	if r.GetPageToken() == "" && t.Replay.Steps > 0 {
 		last, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
 		if err != nil {
-			return nil, s.rejection(err)
+			return nil, s.errors.Rejection(err)
 		}
 		page.LastRecord = uint64(last.Seq)
 	}
@@ -57,7 +58,7 @@ func (s *Service) ReadJournal(ctx context.Context, c *Caller, r *aetherv1.ReadJo
 		}
 		first = ""
 	}
-	return page, s.rejection(s.addSteps(ctx, page, t, first, room))
+	return page, s.errors.Rejection(s.addSteps(ctx, page, t, first, room))
 }
 
 // journalEntries returns the parts of a journal that come from the events, each as a journal of its own.
@@ -104,7 +105,7 @@ func (s *Service) addSteps(ctx context.Context, page *aetherv1.CallJournal, t *s
 		return err
 	}
 	n := 0
-	for ; n < len(steps) && (steps[n].Bytes <= room || room == maxPageBytes); n++ {
+	for ; n < len(steps) && (steps[n].Bytes <= room || room == taskwire.MaxPageBytes); n++ {
 		room -= steps[n].Bytes
 	}
 	if n < len(steps) {

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -36,8 +37,8 @@ func checkLifetime(r *aetherv1.CallRequest) *wireerr.Error {
 	case p == nil:
 	case links[p.GetLink()] == "":
 		return wireerr.New(wireerr.InvalidArgument, "parent: link %d is unknown", p.GetLink())
-	case p.GetTaskId() == "" || len(p.GetTaskId()) > maxID:
-		return wireerr.New(wireerr.InvalidArgument, "parent: task_id must have 1 to %d bytes", maxID)
+	case p.GetTaskId() == "" || len(p.GetTaskId()) > taskwire.MaxID:
+		return wireerr.New(wireerr.InvalidArgument, "parent: task_id must have 1 to %d bytes", taskwire.MaxID)
 	case p.GetTurn() == 0:
 		return wireerr.New(wireerr.InvalidArgument, "parent: turn is 0")
 	case p.GetAfterEnd() && (links[p.GetLink()] != store.LinkDetached || r.GetReplaces() != "" || r.GetWhenBusy() != aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED):
@@ -123,11 +124,11 @@ func (s *Service) ownedParent(ctx context.Context, c *Caller, p *aetherv1.CallPa
 	case errors.Is(err, store.ErrText):
 		return nil, machine.NoTask()
 	case err != nil:
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	err = s.machine.MayCall(s.actor(c), &parent, p.GetTurn(), s.o.Now())
 	if err == nil && parent.Workspace != workspace { // a link would take the user and the erasure out of the workspace
 		err = wireerr.New(wireerr.InvalidArgument, "a child must be in the workspace of its parent")
 	}
-	return &parent, s.rejection(err)
+	return &parent, s.errors.Rejection(err)
 }

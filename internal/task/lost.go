@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -64,7 +65,7 @@ func (s *Service) repairLoss(ctx context.Context, id string, lost loss) error {
 			if err == nil && last.Seq < lost.seq {
 				events, err = s.superseding(ctx, t, lost.seq, &in)
 			}
-			if err != nil && isRejection(err) {
+			if err != nil && taskwire.IsRejection(err) {
 				return machine.LostCommits{Turn: lost.turn}, nil // only its readers fail
 			}
 			return in, err
@@ -144,7 +145,7 @@ func (s *Service) noteMissing(ctx context.Context, id string) error {
 	if err == nil && parent.State == store.TaskRunning && parent.Turn == at.turn {
 		err = s.repairLoss(ctx, at.id, loss{turn: at.turn})
 	}
-	return ignoreNotFound(err)
+	return taskwire.IgnoreNotFound(err)
 }
 
 // checkDetached calls noteMissing for the lost detached children of a call that is about to complete. No

@@ -28,9 +28,9 @@ func (s *Service) SendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToC
 	if errors.Is(err, store.ErrCallEnded) {
 		return wireerr.New(wireerr.InvalidArgument, "the call has ended, and takes no more messages").Because(err)
 	}
-	rejected := s.rejection(err)
+	rejected := s.errors.Rejection(err)
 	if rejected != nil && !errors.Is(err, ErrNoMessages) {
-		s.recordRejection(c.Identity, "task message", r.GetTaskId(), rejected)
+		s.errors.RecordRejection(c.Identity, "task message", r.GetTaskId(), rejected)
 	}
 	return rejected
 }

@@ -45,7 +45,7 @@ func (s *Service) notifyCreator(before, after *store.Task) {
 	}
 	id, rev := after.ID, after.Rev
 	err := s.o.Router.Notify(u, func() { s.notified.add(id, rev) })
-	s.logFailure("notifying a task's creator failed", err)
+	s.errors.LogFailure("notifying a task's creator failed", err)
 }
 
 // renotify repeats a notice that may have been lost. If the task's current state has no notice,
@@ -74,7 +74,7 @@ const maxMessageID = 64
 func (s *Service) notifyStop(after *store.Task, worker string) {
 	u := s.noticeOf(after, worker)
 	u.Source, u.MessageId = after.Creator, ""
-	s.logFailure("notifying a task's worker failed", s.o.Router.Notify(u, nil))
+	s.errors.LogFailure("notifying a task's worker failed", s.o.Router.Notify(u, nil))
 }
 
 // notifiedRevs buffers the revisions whose notices the log has confirmed, until a tick records
@@ -126,7 +126,7 @@ func (s *Service) writeNotified(ctx context.Context) {
 	}
 	defer s.notified.written()
 	if err := s.o.Store.MarkNotified(ctx, revs); err != nil {
-		s.logFailure("recording creator notifications failed", err)
+		s.errors.LogFailure("recording creator notifications failed", err)
 		for id, rev := range revs {
 			s.notified.add(id, rev)
 		}

@@ -28,7 +28,7 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 	if !known {
 		var err error
 		if n, err = s.o.Store.OpenTasks(ctx, t.Workspace); err != nil {
-			return s.storeError(err)
+			return s.errors.StoreError(err)
 		}
 		s.open.set(t.Workspace, n, s.o.Now())
 	}
@@ -43,7 +43,7 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 	if _, full := s.fullCallers.known(key, s.o.Now()); !full {
 		own, err := s.o.Store.IdleCalls(ctx, t.Workspace, t.RootCaller, s.fewCalls())
 		if err != nil {
-			return s.storeError(err)
+			return s.errors.StoreError(err)
 		}
 		if own < s.fewCalls() {
 			return nil

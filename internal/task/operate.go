@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -18,7 +19,7 @@ func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	t, err := s.operate(ctx, c, op)
 	if err != nil {
 		response.Error, response.Message = err.Error(), err.Message
-		s.recordRejection(c.Identity, "task "+opName(op.GetOp()), op.GetTaskId(), err)
+		s.errors.RecordRejection(c.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), err)
 		return response
 	}
 	response.Success = true
@@ -36,14 +37,14 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 // operateWith stores a record of the journal, which may be nil, together with the operation.
 func (s *Service) operateWith(ctx context.Context, c *Caller, op *aetherv1.TaskOperation, record *store.JournalRecord) (*store.Task, *wireerr.Error) {
 	switch {
-	case !known(aetherv1.TaskOperation_OpType_name, int32(op.GetOp())):
+	case !taskwire.KnownEnum(aetherv1.TaskOperation_OpType_name, int32(op.GetOp())):
 		return nil, wireerr.New(wireerr.InvalidArgument, "op %d of a task is unknown", op.GetOp())
 	case op.GetTaskId() == "":
 		return nil, wireerr.New(wireerr.InvalidArgument, "task_id is empty")
-	case len(op.GetTaskId()) > maxID:
+	case len(op.GetTaskId()) > taskwire.MaxID:
 		return nil, machine.NoTask()
-	case len(op.GetOperationId()) > maxID:
-		return nil, wireerr.New(wireerr.InvalidArgument, "operation_id has %d bytes; the limit is %d", len(op.GetOperationId()), maxID)
+	case len(op.GetOperationId()) > taskwire.MaxID:
+		return nil, wireerr.New(wireerr.InvalidArgument, "operation_id has %d bytes; the limit is %d", len(op.GetOperationId()), taskwire.MaxID)
 	case op.GetAttempt() < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "attempt is negative")
 	case (op.GetQuestion() != 0 || op.GetQuestionToken() != "") && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || len(op.GetEvents()) == 0):
@@ -79,12 +80,12 @@ func (s *Service) operateWith(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	}
 	if record == nil { // otherwise the journal has found its predecessor
 		if err := s.checkRecords(ctx, op); err != nil {
-			return nil, s.rejection(err)
+			return nil, s.errors.Rejection(err)
 		}
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
 		if err := s.checkDetached(ctx, op.GetTaskId()); err != nil {
-			return nil, s.rejection(err)
+			return nil, s.errors.Rejection(err)
 		}
 	}
 	return s.request(ctx, op.GetTaskId(), update{
@@ -128,7 +129,7 @@ func (s *Service) request(ctx context.Context, id string, u update) (*store.Task
 	case errors.Is(err, machine.ErrFinal):
 		return s.createSuccessor(ctx, id)
 	case err != nil:
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	return &t, nil
 }
@@ -137,7 +138,7 @@ func (s *Service) request(ctx context.Context, id string, u update) (*store.Task
 func (s *Service) Apply(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *wireerr.Error {
 	_, err := s.operate(ctx, c, op)
 	if err != nil {
-		s.recordRejection(c.Identity, "task "+opName(op.GetOp()), op.GetTaskId(), err)
+		s.errors.RecordRejection(c.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), err)
 	}
 	return err
 }

@@ -6,16 +6,17 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Stored returns the row of any task.
 func (s *Service) Stored(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
-	if id == "" || len(id) > maxID {
+	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
 	t, err := s.read(ctx, id)
-	return &t, s.rejection(err)
+	return &t, s.errors.Rejection(err)
 }
 
 // Find returns any task, for an operator.
@@ -26,14 +27,14 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 	}
 	found := []store.Task{*t}
 	if err := s.revealCauses(ctx, found); err != nil {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	return s.explain(ctx, s.dispatcher.Explainer(true), &found[0]), nil
 }
 
 // Command applies an operator's command to any task.
 func (s *Service) Command(ctx context.Context, id string, command machine.Command) (*aetherv1.TaskInfo, *wireerr.Error) {
-	if id == "" || len(id) > maxID {
+	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
 	t, err := s.request(ctx, id, update{input: always(command)})
@@ -49,11 +50,11 @@ func (s *Service) Steps(ctx context.Context, id, first string, limit int, withDa
 	q := store.StepQuery{TaskID: id, First: first}
 	steps, err := s.o.Store.CallSteps(ctx, q)
 	if err != nil || len(steps) == 0 {
-		return nil, "", s.rejection(err)
+		return nil, "", s.errors.Rejection(err)
 	}
 	var size int64
 	for i := range steps {
-		if size += steps[i].Bytes; i == limit || withData && i > 0 && size > maxPageBytes {
+		if size += steps[i].Bytes; i == limit || withData && i > 0 && size > taskwire.MaxPageBytes {
 			steps, next = steps[:i], steps[i].Name
 			break
 		}
@@ -62,7 +63,7 @@ func (s *Service) Steps(ctx context.Context, id, first string, limit int, withDa
 		q.Last, q.WithData = steps[len(steps)-1].Name, true
 		steps, err = s.o.Store.CallSteps(ctx, q)
 	}
-	return steps, next, s.rejection(err)
+	return steps, next, s.errors.Rejection(err)
 }
 
 // CountSteps sets Replay.Steps of some calls to their number of steps, for an operator. A stored row counts a
@@ -78,19 +79,19 @@ func (s *Service) CountSteps(ctx context.Context, calls []store.Task) *wireerr.E
 	for i := range calls {
 		calls[i].Replay.Steps = counts[calls[i].ID]
 	}
-	return s.rejection(err)
+	return s.errors.Rejection(err)
 }
 
 // ConversationOf returns a page of the conversation of any call.
 func (s *Service) ConversationOf(ctx context.Context, call *store.Task, token string) (*aetherv1.ConversationResponse, *wireerr.Error) {
 	page, err := s.conversations.Around(ctx, call, token)
-	return page, s.rejection(err)
+	return page, s.errors.Rejection(err)
 }
 
 // Events returns a page of a task's events to an operator.
 func (s *Service) Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error) {
 	page, err := s.events.Read(ctx, id, int64(min(after, 1<<60)))
-	return page, s.rejection(err)
+	return page, s.errors.Rejection(err)
 }
 
 // Transcript returns any task with its request and its folded events, for an operator.

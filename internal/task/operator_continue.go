@@ -34,5 +34,5 @@ func (s *Service) Continue(ctx context.Context, id string, missing []string, ver
 		return nil, err
 	}
 	_, err := s.update(ctx, id, u)
-	return s.rejection(err)
+	return s.errors.Rejection(err)
 }

@@ -10,37 +10,38 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // OpenJournal returns a page of the ordered journal of a call whose turn the caller owns.
 func (s *Service) OpenJournal(ctx context.Context, c *Caller, r *aetherv1.OpenJournal) (*aetherv1.JournalPage, *wireerr.Error) {
 	page, err := s.journals.Open(ctx, ownedTurn{s, c, r}, r)
-	return page, s.rejection(err)
+	return page, s.errors.Rejection(err)
 }
 
 // WriteJournal appends a record to the ordered journal of a call whose turn the caller owns.
 func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.WriteJournal) *wireerr.Error {
 	if r.GetLate() {
 		_, err := s.journals.Write(ctx, endedTurn{ownedTurn{s, c, r}}, r)
-		return s.rejection(err)
+		return s.errors.Rejection(err)
 	}
 	changedState, err := s.journals.Write(ctx, ownedTurn{s, c, r}, r)
 	if err == nil && !r.GetMore() && r.GetEnd() == nil {
 		s.noteRecord(r.GetTaskId(), int64(r.GetTurn()), int64(r.GetSeq()), changedState)
 	}
-	return s.rejection(err)
+	return s.errors.Rejection(err)
 }
 
 // ReadSteps returns stored steps of a call whose turn the caller owns.
 func (s *Service) ReadSteps(ctx context.Context, c *Caller, r *aetherv1.ReadSteps) (*aetherv1.CallJournal, *wireerr.Error) {
 	page, err := s.journals.Steps(ctx, ownedTurn{s, c, r}, r)
-	return page, s.rejection(err)
+	return page, s.errors.Rejection(err)
 }
 
 // RepairOutput voids or restores output of a call whose turn the caller owns.
 func (s *Service) RepairOutput(ctx context.Context, c *Caller, r *aetherv1.RepairOutput) *wireerr.Error {
-	return s.rejection(s.journals.Repair(ctx, ownedTurn{s, c, r}, r))
+	return s.errors.Rejection(s.journals.Repair(ctx, ownedTurn{s, c, r}, r))
 }
 
 // ownedTurn implements journal.Turn for one request.
@@ -52,7 +53,7 @@ type ownedTurn struct {
 
 func (h ownedTurn) Call(ctx context.Context, current bool) (*store.Task, error) {
 	s, id, turn := h.s, h.request.GetTaskId(), h.request.GetTurn()
-	if id == "" || len(id) > maxID {
+	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
 	cached := s.cachedCall(id)
@@ -136,7 +137,7 @@ func (h ownedTurn) Append(ctx context.Context, offset uint64, events []*aetherv1
 
 func (h ownedTurn) End(ctx context.Context, op *aetherv1.TaskOperation, record *store.JournalRecord) error {
 	if _, rejected := h.s.operateWith(ctx, h.caller, op, record); rejected != nil {
-		h.s.recordRejection(h.caller.Identity, "task "+opName(op.GetOp()), op.GetTaskId(), rejected)
+		h.s.errors.RecordRejection(h.caller.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), rejected)
 		return rejected
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -18,7 +19,7 @@ func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskE
 // appendWith is [Service.Append] with a [taskevent.Write.Commit].
 func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents, commit taskevent.CommitFunc) (uint64, *wireerr.Error) {
 	switch {
-	case r.GetTaskId() == "" || len(r.GetTaskId()) > maxID:
+	case r.GetTaskId() == "" || len(r.GetTaskId()) > taskwire.MaxID:
 		return 0, machine.NoTask()
 	case r.GetTurn() == 0:
 		return 0, wireerr.New(wireerr.InvalidArgument, "turn is 0")
@@ -28,11 +29,11 @@ func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendT
 	}
 	if len(r.GetEvents()) > 0 { // with an empty append, any handler only asks whether it still has its turn
 		if err := s.endHold(ctx, c, r); err != nil {
-			return 0, s.rejection(err)
+			return 0, s.errors.Rejection(err)
 		}
 	}
 	if err := s.attachOutput(ctx, c, r); err != nil {
-		return 0, s.rejection(err)
+		return 0, s.errors.Rejection(err)
 	}
 	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents(), Commit: commit}
 	resumable := false
@@ -49,7 +50,7 @@ func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendT
 	if err == nil && w.Offset == 0 && len(w.Events) > 0 {
 		s.stats.NoteFirstOutput(s.cachedCall(r.GetTaskId()), s.o.Now())
 	}
-	return uint64(last), s.rejection(err)
+	return uint64(last), s.errors.Rejection(err)
 }
 
 // checkEvents validates the events of an operation.
@@ -66,7 +67,7 @@ func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
 		}
 		return taskevent.CheckOutput(op.GetEvents(), s.o.Router.MaxPayload())
 	}
-	return wireerr.New(wireerr.InvalidArgument, "%s takes no events", opName(op.GetOp()))
+	return wireerr.New(wireerr.InvalidArgument, "%s takes no events", taskwire.OpName(op.GetOp()))
 }
 
 // attachOutput is [Service.attachFiles] for an append.

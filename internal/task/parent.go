@@ -45,13 +45,13 @@ func (s *Service) setParent(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 func (s *Service) guessParent(ctx context.Context, c *Caller, t *store.Task) *wireerr.Error {
 	within, err := s.currentTask(ctx, c)
 	if err != nil || within == "" {
-		return s.rejection(err)
+		return s.errors.Rejection(err)
 	}
 	parent, ok, err := s.o.Store.Task(ctx, within)
 	if ok && parent.Workspace == t.Workspace {
 		t.ParentID, t.RootID = parent.ID, parent.RootID
 	}
-	return s.rejection(err)
+	return s.errors.Rejection(err)
 }
 
 // joinRoot groups a task under the root of the task that its request names. That carries no user and no

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -58,7 +59,7 @@ func TestEveryOperationChecksItsPermission(t *testing.T) {
 				}
 			}
 		}
-		if slices.Contains(sends, opName(op)) != (denials > 0) {
+		if slices.Contains(sends, taskwire.OpName(op)) != (denials > 0) {
 			t.Errorf("%s was denied as a send %d times", op, denials)
 		}
 	}

@@ -15,12 +15,12 @@ func (s *Service) permitCall(ctx context.Context, t *store.Task) *wireerr.Error 
 		return denied
 	}
 	if err := s.controls.Await(ctx); err != nil {
-		return s.storeError(err)
+		return s.errors.StoreError(err)
 	}
 	if isNew := t.Rev == 0; isNew && machine.BudgetOf(t) == nil {
 		s.openBudget(t)
 	}
-	return s.rejection(s.checkBudgets(ctx, t))
+	return s.errors.Rejection(s.checkBudgets(ctx, t))
 }
 
 // permitNewCall is permitCall for a drafted task. It accepts the repeated
@@ -35,7 +35,7 @@ func (s *Service) permitNewCall(ctx context.Context, t *store.Task) *wireerr.Err
 	}
 	_, exists, err := s.o.Store.ExistingTask(ctx, t)
 	if err != nil || exists {
-		return s.rejection(err)
+		return s.errors.Rejection(err)
 	}
 	return denied
 }

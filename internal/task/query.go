@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -87,7 +88,7 @@ type Page struct {
 	Total int32
 }
 
-// Page reads a page of the tasks that match a filter, for an operator. A limit of 0 means [DefaultPage].
+// Page reads a page of the tasks that match a filter, for an operator. A limit of 0 means [taskwire.DefaultPage].
 func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
 	return s.page(ctx, s.dispatcher.Explainer(true), f, token, offset, limit)
 }
@@ -104,9 +105,9 @@ func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f sto
 	case offset > maxOffset:
 		return nil, wireerr.New(wireerr.InvalidArgument, "offset is above %d: use page_token", maxOffset)
 	case limit == 0:
-		limit = DefaultPage
+		limit = taskwire.DefaultPage
 	}
-	limit = min(limit, MaxPage)
+	limit = min(limit, taskwire.MaxPage)
 	key := pagetoken.KeyOf(&f)
 	f.ByID = f.ByID && !f.HasOwnIndex()
 	after, err := pagetoken.Decode(token, key)
@@ -115,19 +116,19 @@ func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f sto
 	}
 	all, total, failed := s.o.Store.SearchTasks(ctx, f, after, offset+limit+1, MaxTotal)
 	if failed != nil {
-		return nil, s.filterError(failed)
+		return nil, s.errors.FilterError(failed)
 	}
 	all = all[min(offset, len(all)):]
 	if explainer.Operator {
 		if err := s.revealCauses(ctx, all); err != nil {
-			return nil, s.storeError(err)
+			return nil, s.errors.StoreError(err)
 		}
 	}
 	page := &Page{Total: int32(total)}
 	size := 0
 	for i := range all {
 		info := s.explain(ctx, explainer, &all[i])
-		if size += proto.Size(info); i == limit || i > 0 && size > maxPageBytes {
+		if size += proto.Size(info); i == limit || i > 0 && size > taskwire.MaxPageBytes {
 			last := &all[i-1]
 			page.Next = pagetoken.Encode(store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}, key)
 			break
@@ -156,36 +157,36 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 		return bad("a list has more than %d entries", maxFilter)
 	}
 	f.IDs = p.GetTaskIds()
-	if len(f.IDs) > MaxPage {
-		return bad("task_ids has %d entries; the limit is %d", len(f.IDs), MaxPage)
+	if len(f.IDs) > taskwire.MaxPage {
+		return bad("task_ids has %d entries; the limit is %d", len(f.IDs), taskwire.MaxPage)
 	}
 	statuses := p.GetStatuses()
 	if one := p.GetStatus(); one != aetherv1.TaskStatus_TASK_STATUS_UNSPECIFIED {
 		statuses = append([]aetherv1.TaskStatus{one}, statuses...)
 	}
 	for _, x := range statuses {
-		states := statesOf(x)
+		states := taskwire.StatesOf(x)
 		if len(states) == 0 {
 			return bad("status %d is unknown", x)
 		}
 		f.States = append(f.States, states...)
 	}
 	for _, x := range p.GetExcludeStatuses() {
-		states := statesOf(x)
+		states := taskwire.StatesOf(x)
 		if len(states) == 0 {
 			return bad("status %d is unknown", x)
 		}
 		f.NotStates = append(f.NotStates, states...)
 	}
 	for _, x := range append([]aetherv1.TaskClass{p.GetTaskClass()}, p.GetExcludeTaskClasses()...) {
-		if !known(aetherv1.TaskClass_name, int32(x)) {
+		if !taskwire.KnownEnum(aetherv1.TaskClass_name, int32(x)) {
 			return bad("task class %d is unknown", x)
 		}
 	}
 	for _, x := range p.GetExcludeTaskClasses() {
 		f.NotClasses = append(f.NotClasses, int32(x))
 	}
-	if !known(aetherv1.TaskPriority_name, int32(p.GetPriority())) || !known(aetherv1.TaskPriority_name, int32(p.GetMinPriority())) {
+	if !taskwire.KnownEnum(aetherv1.TaskPriority_name, int32(p.GetPriority())) || !taskwire.KnownEnum(aetherv1.TaskPriority_name, int32(p.GetMinPriority())) {
 		return bad("a priority is unknown")
 	}
 	if p.GetStatusTimestampAfterUnixMs() < 0 {

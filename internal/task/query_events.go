@@ -6,6 +6,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -21,7 +22,7 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 	}
 	last, err := s.events.Last(ctx, t.ID)
 	if err != nil {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	if err := s.events.Subscribe(c.Session, waitingParent(c, r, t), r, last, sink, s.readableBy(c)); err != nil {
 		return nil, err
@@ -46,7 +47,7 @@ func waitingParent(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task) st
 	if c.Worker == nil || r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED {
 		return ""
 	}
-	return linkedParent(t)
+	return taskwire.LinkedParent(t)
 }
 
 func (s *Service) subscribed(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -47,7 +48,7 @@ func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task
 	if errors.Is(err, errAskedBelow) {
 		return nil, wireerr.New(wireerr.StaleQuestion, "the question is already answered or closed: the call waits at another question")
 	}
-	rejected := s.rejection(err)
+	rejected := s.errors.Rejection(err)
 	if !retry && !interjects {
 		s.recordReply(in, rejected)
 	}
@@ -63,8 +64,8 @@ func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task
 func (s *Service) recordReply(in *machine.Operation, err *wireerr.Error) {
 	e := audit.Event{Kind: audit.Task, Actor: in.By.Identity, Action: "reply", Target: in.Request.GetTaskId(), Outcome: audit.OK, Detail: replyDetail(in)}
 	if err != nil {
-		if !serverFault(err) {
-			return // see recordRejection
+		if !taskwire.ServerFault(err) {
+			return // see RecordRejection
 		}
 		e.Outcome, e.Reason, e.Detail = audit.Failed, string(err.Code), e.Detail+"; the reply may have been stored"
 	}

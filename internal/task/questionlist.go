@@ -13,12 +13,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // ListQuestions returns a page of the open questions that the caller may answer.
 func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error) {
-	if len(r.GetPageToken()) > maxID || len(r.GetWorkspace()) > machine.MaxText {
+	if len(r.GetPageToken()) > taskwire.MaxID || len(r.GetWorkspace()) > machine.MaxText {
 		return nil, wireerr.New(wireerr.InvalidArgument, "page_token or workspace is too long")
 	}
 	a, limit := s.actor(c), int(min(cmp.Or(r.GetLimit(), conversation.DefaultPage), conversation.MaxPage))
@@ -37,13 +38,13 @@ func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.List
 		}
 		found, err := s.o.Store.Tasks(ctx, f, store.TaskPage{ID: r.GetPageToken()}, limit+1)
 		if err != nil {
-			return nil, s.storeError(err)
+			return nil, s.errors.StoreError(err)
 		}
 		calls = append(calls, found...)
 	}
 	slices.SortFunc(calls, func(a, b store.Task) int { return strings.Compare(b.ID, a.ID) })
 	calls = slices.CompactFunc(calls, func(a, b store.Task) bool { return a.ID == b.ID })
-	page, room := &aetherv1.QuestionList{RequestId: r.GetRequestId()}, maxPageBytes
+	page, room := &aetherv1.QuestionList{RequestId: r.GetRequestId()}, taskwire.MaxPageBytes
 	for i := range calls {
 		if i == limit || room < 0 {
 			page.NextPageToken = calls[i-1].ID
@@ -51,7 +52,7 @@ func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.List
 		}
 		q, err := s.questionFor(ctx, a, &calls[i])
 		if err != nil {
-			return nil, s.storeError(err)
+			return nil, s.errors.StoreError(err)
 		}
 		if q != nil {
 			page.Questions, room = append(page.Questions, q), room-proto.Size(q)
@@ -65,7 +66,7 @@ func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.List
 func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Task) (*aetherv1.OpenQuestion, error) {
 	event, err := s.openQuestion(ctx, t.ID)
 	if err != nil || event.Seq == 0 {
-		return nil, ignoreNotFound(err)
+		return nil, taskwire.IgnoreNotFound(err)
 	}
 	own, q := a.IsOwner(t.Owner) && s.machine.Roles(a, t)&machine.Creator != 0, machine.QuestionOf(event.Detail.Wait)
 	if (q.Restricted() || !own) && !s.machine.Approves(a, t, q) {

@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 )
 
 const (
@@ -62,11 +63,11 @@ func (s *Service) cancelPageOf(ctx context.Context, who workspace.Removal, r rem
 	}
 	// The root caller also finds the detached children, which outlive the user's own calls.
 	f := store.TaskFilter{RootCaller: machine.OwnerOfUser(who.User), Workspaces: []string{who.Workspace}, Calls: true, Active: true}
-	calls, err := s.o.Store.Tasks(ctx, f, r.after, MaxPage)
+	calls, err := s.o.Store.Tasks(ctx, f, r.after, taskwire.MaxPage)
 	if err != nil {
 		return r, err
 	}
-	if len(calls) == MaxPage {
+	if len(calls) == taskwire.MaxPage {
 		r.after = pageAfter(calls)
 	} else {
 		r.after, r.done = store.TaskPage{}, r.passAt.Sub(who.Seen) >= removalSettles

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 )
 
 // queueCallsOf makes calls of a user to a pool without workers.
@@ -48,7 +49,7 @@ func TestRemovingAUserCancelsTheirCallsAlsoIfTheGatewayDies(t *testing.T) {
 		c.Configure = func(o *task.Options) { o.Removed = func() []workspace.Removal { return *removed.Load() } }
 		first := c.Start("a", 0)
 		queueCallsOf(t, first, "ann", "w", "p", 2)
-		queueCallsOf(t, first, "ann", "other", "p", task.MaxPage)
+		queueCallsOf(t, first, "ann", "other", "p", taskwire.MaxPage)
 		queueCallsOf(t, first, "anna", "w", "p", 1)
 		first.Kill()
 		removed.Store(&[]workspace.Removal{{User: "ann", Workspace: "w", Seen: time.Now()}})
@@ -63,7 +64,7 @@ func TestRemovingAUserCancelsTheirCallsAlsoIfTheGatewayDies(t *testing.T) {
 		queueCallsOf(t, second, "ann", "w", "p", 1)
 		removed.Store(&[]workspace.Removal{{User: "ann", Workspace: "w", Seen: time.Now()}})
 		tasktest.Eventually(t, "a second removal cancels her calls", cancelled)
-		if elsewhere, others := openCallsOf(t, c, "ann", "other"), openCallsOf(t, c, "anna", "w"); elsewhere != task.MaxPage || others != 1 {
+		if elsewhere, others := openCallsOf(t, c, "ann", "other"), openCallsOf(t, c, "anna", "w"); elsewhere != taskwire.MaxPage || others != 1 {
 			t.Errorf("she has %d calls in another workspace, and another user has %d", elsewhere, others)
 		}
 	})
@@ -73,7 +74,7 @@ func TestCancelCallsPagesThroughTheCallsThatMatch(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		c := tasktest.NewCluster(t)
 		n := c.Start("a", 0)
-		queueCallsOf(t, n, "ann", "w", "typo", task.MaxPage+3)
+		queueCallsOf(t, n, "ann", "w", "typo", taskwire.MaxPage+3)
 		queueCallsOf(t, n, "bob", "w", "typo", 1)
 		f := store.TaskFilter{RootCaller: "us::ann::", ByID: true}
 		first, token, err := n.Tasks.CancelCalls(t.Context(), f, "", "typo")
@@ -81,7 +82,7 @@ func TestCancelCallsPagesThroughTheCallsThatMatch(t *testing.T) {
 			t.Fatal(err)
 		}
 		second, token, err := n.Tasks.CancelCalls(t.Context(), f, token, "typo")
-		if err != nil || first != task.MaxPage || second != 3 || token != "" {
+		if err != nil || first != taskwire.MaxPage || second != 3 || token != "" {
 			t.Errorf("cancelled %d and %d, with token %q: %v", first, second, token, err)
 		}
 		if ann, bob := openCallsOf(t, c, "ann", "w"), openCallsOf(t, c, "bob", "w"); ann != 0 || bob != 1 {

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -57,7 +58,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 		err = s.revealCauses(ctx, calls)
 	}
 	if err != nil {
-		return nil, "", s.filterError(err)
+		return nil, "", s.errors.FilterError(err)
 	}
 	if len(calls) == retryPage {
 		next = pagetoken.Encode(pageAfter(calls), key)
@@ -72,9 +73,9 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 	for i := range calls {
 		results[i] = Retried{ID: calls[i].ID, Target: machine.QueueAddress(&calls[i])}
 		group.Go(func() error {
-			switch rejected := s.rejection(s.retryCall(ctx, &calls[i], &r)); {
+			switch rejected := s.errors.Rejection(s.retryCall(ctx, &calls[i], &r)); {
 			case rejected == nil:
-			case serverFault(rejected):
+			case taskwire.ServerFault(rejected):
 				return rejected
 			default:
 				results[i].Skipped = rejected.Message
@@ -82,7 +83,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 			return nil
 		})
 	}
-	return results, next, s.rejection(group.Wait())
+	return results, next, s.errors.Rejection(group.Wait())
 }
 
 // failedOrHeld returns a page of calls, newest first. The reason of a held one is the cause of its hold.
@@ -165,9 +166,9 @@ func (s *Service) checkSafeChildren(ctx context.Context, parent *store.Task, non
 			if child.Link == store.LinkDetached && !child.State.Over() { // it continues; the other open ones are being cancelled
 				continue
 			}
-			switch rejected := s.rejection(s.checkSafeRetry(ctx, child, nonResumable)); {
+			switch rejected := s.errors.Rejection(s.checkSafeRetry(ctx, child, nonResumable)); {
 			case rejected == nil:
-			case serverFault(rejected):
+			case taskwire.ServerFault(rejected):
 				return rejected
 			default:
 				return notRetried("its child to " + machine.QueueAddress(child) + " may run again, and " + rejected.Message)

@@ -26,6 +26,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -157,6 +158,7 @@ type Service struct {
 	cancel context.CancelFunc
 
 	machine machine.Machine
+	errors  *taskwire.Errors
 	final   store.FinalSchema
 
 	events      *taskevent.Service
@@ -203,6 +205,7 @@ type Service struct {
 func New(o Options) *Service {
 	s := &Service{o: o.withDefaults()}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
+	s.errors = taskwire.NewErrors(s.ctx, s.o.Logger, o.Audit)
 	s.machine = machine.Machine{
 		Grace: s.o.Grace, StartDeadline: s.o.StartDeadline, Retention: s.o.Retention,
 		Rules: o.Rules, Decide: o.Router.Decide, Creator: o.Creator, Random: rand.Float64, HideErrors: o.HideErrors,
@@ -217,7 +220,7 @@ func New(o Options) *Service {
 	s.controls = control.New(control.Options{Store: o.Store, Feed: o.Feed, Peers: o.Peers, Logger: s.o.Logger, Now: s.o.Now})
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
-		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.logFailure, Now: s.o.Now,
+		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.errors.LogFailure, Now: s.o.Now,
 		ClaimWait: s.o.ClaimWait, MaxAssigned: openCeiling(s.o.MaxOpen), Controls: s.controls,
 	})
 	s.events = taskevent.New(taskevent.Options{
@@ -231,7 +234,7 @@ func New(o Options) *Service {
 		},
 	})
 	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
-		Store: o.Store, Machine: &s.machine, Events: s.events, Inputs: s.inputs, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,
+		Store: o.Store, Machine: &s.machine, Events: s.events, Inputs: s.inputs, Chores: s.chores, Audit: o.Audit, LogFailure: s.errors.LogFailure, Now: s.o.Now,
 	})
 	if o.Search {
 		s.index = search.New(o.Store, s.conversations.EachEntry)

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -99,7 +100,7 @@ func (s *Service) outline(t *store.Task) *Snapshot {
 func (s *Service) Fill(ctx context.Context, x *Snapshot) *wireerr.Error {
 	entry, err := s.conversations.Entry(ctx, &x.Task)
 	if err != nil {
-		return s.storeError(err)
+		return s.errors.StoreError(err)
 	}
 	x.Request, x.Events, x.LastSeq = entry.GetRequest(), entry.GetEvents(), entry.GetLastSeq()
 	return nil
@@ -147,7 +148,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	if q.State != "" {
 		f.States = []store.TaskState{q.State}
 	}
-	key, limit := pagetoken.KeyOf(&f), min(cmp.Or(q.Limit, DefaultPage), MaxPage)
+	key, limit := pagetoken.KeyOf(&f), min(cmp.Or(q.Limit, taskwire.DefaultPage), taskwire.MaxPage)
 	after, rejected := pagetoken.Decode(q.PageToken, key)
 	if rejected != nil {
 		return nil, rejected
@@ -158,7 +159,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	}
 	tasks, total, err := s.callsOfOwners(ctx, owners, f, after, limit+1)
 	if err != nil {
-		return nil, s.filterError(err)
+		return nil, s.errors.FilterError(err)
 	}
 	page, size := &CallPage{}, 0
 	if len(tasks) > 0 && s.roles(c, &tasks[0]) == 0 {
@@ -166,7 +167,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	}
 	page.Total = total
 	for i := range tasks {
-		if i == limit || size > maxPageBytes {
+		if i == limit || size > taskwire.MaxPageBytes {
 			page.Next = pagetoken.Encode(store.TaskPage{CreatedAt: tasks[i-1].ChangedAt, ID: tasks[i-1].ID}, key)
 			break
 		}

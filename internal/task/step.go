@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -123,14 +124,14 @@ func (s *Service) voidOutput(ctx context.Context, c *Caller, r turnRequest, void
 // returns the events. The call's appends wait meanwhile, so that a steady writer cannot starve it.
 func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *store.CallStep, prepare func(*store.Task, *machine.Record) ([]store.TaskEvent, error)) *wireerr.Error {
 	id := r.GetTaskId()
-	if id == "" || len(id) > maxID {
+	if id == "" || len(id) > taskwire.MaxID {
 		return machine.NoTask()
 	}
 	resume := permit.Yield(ctx)
 	unlock, err := s.events.Lock(ctx, id)
 	resume()
 	if err != nil {
-		return s.rejection(err)
+		return s.errors.Rejection(err)
 	}
 	defer unlock()
 	save, _ := r.(*aetherv1.SaveStep) // only a step has an offset

@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -59,14 +60,14 @@ func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSub
 	if err != nil {
 		return "", err
 	}
-	if id := op.GetSubscriptionId(); len(id) > maxID {
-		return "", wireerr.New(wireerr.InvalidArgument, "subscription_id has %d bytes; the limit is %d", len(id), maxID)
+	if id := op.GetSubscriptionId(); len(id) > taskwire.MaxID {
+		return "", wireerr.New(wireerr.InvalidArgument, "subscription_id has %d bytes; the limit is %d", len(id), taskwire.MaxID)
 	}
 	tasks := []store.Task{*t}
 	if op.GetRecursive() {
 		below, err := s.o.Store.Tasks(ctx, store.TaskFilter{ParentID: t.ID, Descendants: true}, store.TaskPage{}, taskevent.MaxFollowed)
 		if err != nil {
-			return "", s.storeError(err)
+			return "", s.errors.StoreError(err)
 		}
 		tasks = append(tasks, s.withoutHidden(c, below)...)
 	}

@@ -20,7 +20,7 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 		return nil, machine.NoTask()
 	}
 	if err != nil {
-		return nil, s.storeError(err)
+		return nil, s.errors.StoreError(err)
 	}
 	if err := s.checkOpenLimit(ctx, &t); err != nil {
 		return nil, err
@@ -47,12 +47,12 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	machine.StartTime(&next, machine.SpecOf(&t).DeadlineMS, s.o.Now())
 	err = s.initialise(&next)
 	if err != nil {
-		return nil, s.storeError(err)
+		return nil, s.errors.StoreError(err)
 	}
 	s.openBudget(&next)
 	next, created, err := s.Create(ctx, next)
 	if err != nil {
-		return nil, s.storeError(err)
+		return nil, s.errors.StoreError(err)
 	}
 	if created {
 		s.dispatcher.Dispatch(&next)

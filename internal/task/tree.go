@@ -39,10 +39,10 @@ func (s *Service) cancelChildren(ctx context.Context, parents ...string) error {
 
 func (s *Service) initCascade() {
 	s.parentChore = chore.Define(s.chores, func(ctx context.Context, id string) {
-		s.logFailure("checking the parent of a call failed", s.checkParent(ctx, id))
+		s.errors.LogFailure("checking the parent of a call failed", s.checkParent(ctx, id))
 	})
 	s.sweepDeadlinesLater = chore.DefineSingle(s.chores, func(ctx context.Context) {
-		s.logFailure("failing overdue calls failed", s.sweepDeadlines(ctx))
+		s.errors.LogFailure("failing overdue calls failed", s.sweepDeadlines(ctx))
 	})
 }
 

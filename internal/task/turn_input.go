@@ -15,7 +15,7 @@ func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenC
 	}
 	t, err := ownedTurn{s, c, r}.current(ctx)
 	if err != nil {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	return s.callbackAddress(ctx, t, r)
 }
@@ -24,12 +24,12 @@ func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenC
 func (s *Service) ReadInput(ctx context.Context, c *Caller, r *aetherv1.ReadInput) (*aetherv1.InputPage, *wireerr.Error) {
 	t, err := ownedTurn{s, c, r}.current(ctx)
 	if err != nil {
-		return nil, s.rejection(err)
+		return nil, s.errors.Rejection(err)
 	}
 	read := s.inputs.Read
 	if r.GetCallback() == "" && machine.Joins(t) {
 		read = s.readEvents
 	}
 	page, err := read(ctx, t, r)
-	return page, s.rejection(err)
+	return page, s.errors.Rejection(err)
 }

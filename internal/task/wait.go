@@ -27,7 +27,7 @@ func (s *Service) pauseAsWait(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	}
 	t, ok, err := s.o.Store.Task(ctx, op.GetTaskId())
 	if err != nil {
-		return nil, s.storeError(err)
+		return nil, s.errors.StoreError(err)
 	}
 	wait := proto.CloneOf(op)
 	wait.Op = aetherv1.TaskOperation_OP_TYPE_WAIT_FOR
@@ -56,19 +56,19 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 		return denied
 	}
 	if op.GetWaitSpec().GetHold() != nil {
-		return s.rejection(s.prepareHold(ctx, c, t, in))
+		return s.errors.Rejection(s.prepareHold(ctx, c, t, in))
 	}
 	if err := checkEventWait(t, w); err != nil {
 		return err
 	}
 	if _, forMessages := w.Callbacks[""]; forMessages {
 		if err := s.checkFinal(ctx, "a wait for messages"); err != nil {
-			return s.rejection(err)
+			return s.errors.Rejection(err)
 		}
 	}
 	if slices.ContainsFunc(q.GetApprovers(), machine.IsEndUser) { // release 0.4.0 would not accept the reply
 		if err := s.checkFinal(ctx, "an end user as an approver"); err != nil {
-			return s.rejection(err)
+			return s.errors.Rejection(err)
 		}
 	}
 	if err := s.checkDependencies(ctx, c, in); err != nil {
@@ -87,9 +87,9 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 		return nil // the machine rejects the operation
 	}
 	if err := s.timeQuestion(ctx, t, in); err != nil || len(on) == 0 {
-		return s.rejection(err)
+		return s.errors.Rejection(err)
 	}
-	return s.rejection(s.o.Store.WaitTask(ctx, t.ID, on))
+	return s.errors.Rejection(s.o.Store.WaitTask(ctx, t.ID, on))
 }
 
 // checkDependencies rejects a wait for a task that the caller may not see, and one that would never end.
@@ -103,7 +103,7 @@ func (s *Service) checkDependencies(ctx context.Context, c *Caller, in *machine.
 	}
 	found, err := s.readAll(ctx, on)
 	if err != nil && !errors.Is(err, store.ErrText) {
-		return s.storeError(err)
+		return s.errors.StoreError(err)
 	}
 	if slices.ContainsFunc(on, func(other string) bool { return found[other] == nil || s.roles(c, found[other]) == 0 }) {
 		return machine.NoTask()
@@ -140,7 +140,7 @@ func (s *Service) checkCycle(ctx context.Context, id string, level map[string]*s
 		var err error
 		level, err = s.readAll(ctx, next)
 		if err != nil {
-			return s.storeError(err)
+			return s.errors.StoreError(err)
 		}
 	}
 	return nil
@@ -155,7 +155,7 @@ func (s *Service) wakeWaiters(ctx context.Context, id string) {
 	for {
 		waiters, err := s.o.Store.TaskWaiters(ctx, id, after, maxWaiters)
 		if err != nil {
-			s.logFailure("reading a task's dependents failed", err)
+			s.errors.LogFailure("reading a task's dependents failed", err)
 			return
 		}
 		for _, waiter := range waiters {
@@ -179,7 +179,7 @@ func (s *Service) checkWaitLater(id string) { s.waitChore(id) }
 // checkWait resumes a task if its wait is over. It only logs a failure, because a periodic check follows.
 func (s *Service) checkWait(ctx context.Context, id string) {
 	_, err := s.endWait(ctx, id)
-	s.logFailure("resuming a waiting task failed", err)
+	s.errors.LogFailure("resuming a waiting task failed", err)
 }
 
 // endWait resumes a task if its dependencies have ended, or if the question of its child is closed. A

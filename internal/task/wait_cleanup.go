@@ -27,6 +27,6 @@ func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine
 
 // watchParent lets the end of its parent start a stored clean-up. The periodic check of waits makes up for a failure.
 func (s *Service) watchParent(ctx context.Context, cleanup *store.Task) {
-	s.logFailure("storing the dependency of a clean-up failed", s.o.Store.WaitTask(ctx, cleanup.ID, []string{cleanup.ParentID}))
+	s.errors.LogFailure("storing the dependency of a clean-up failed", s.o.Store.WaitTask(ctx, cleanup.ID, []string{cleanup.ParentID}))
 	s.checkWaitLater(cleanup.ID)
 }

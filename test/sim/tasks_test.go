@@ -10,8 +10,8 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -165,7 +165,7 @@ func (l *tasks) check() {
 
 // openTasks returns those of the stored tasks that have not ended.
 func (r *run) openTasks(among func(store.Task) bool) []store.Task {
-	open, err := r.w.Database.Store().Tasks(r.ctx, store.TaskFilter{Active: true}, store.TaskPage{}, task.MaxPage)
+	open, err := r.w.Database.Store().Tasks(r.ctx, store.TaskFilter{Active: true}, store.TaskPage{}, taskwire.MaxPage)
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -175,7 +175,7 @@ func (r *run) openTasks(among func(store.Task) bool) []store.Task {
 // openCalls returns a page of the calls to an implementation that have not ended.
 func (r *run) openCalls(implementation string) []store.Task {
 	filter := store.TaskFilter{Active: true, Implementation: implementation}
-	open, err := r.w.Database.Store().Tasks(context.Background(), filter, store.TaskPage{}, task.MaxPage)
+	open, err := r.w.Database.Store().Tasks(context.Background(), filter, store.TaskPage{}, taskwire.MaxPage)
 	if err != nil {
 		r.t.Error(err)
 	}

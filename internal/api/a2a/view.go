@@ -13,8 +13,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -87,7 +87,7 @@ func (v *view) task(historyLength *int) *a2a.Task {
 	shown := &a2a.Task{
 		ID: v.TaskID, ContextID: v.ContextID, Artifacts: v.Artifacts.List, History: history, Metadata: metadata,
 		Status: v.Status(&aetherv1.StoredEvent{
-			Seq: v.call.LastSeq, Status: task.Status(t.State), Paused: t.Paused(), Data: []byte(reason), AtMs: t.ChangedAt.UnixMilli(),
+			Seq: v.call.LastSeq, Status: taskwire.Status(t.State), Paused: t.Paused(), Data: []byte(reason), AtMs: t.ChangedAt.UnixMilli(),
 		}),
 	}
 	if question := v.call.Question(); question != nil {

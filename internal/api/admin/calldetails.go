@@ -13,9 +13,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -106,7 +106,7 @@ func (s *Service) lastLaunch(ctx context.Context, target string) (*adminv1.LastL
 	if len(found) == 0 {
 		return nil, err
 	}
-	return &adminv1.LastLaunch{TaskId: found[0].ID, Status: statusName(task.Status(found[0].State)), Reason: found[0].Reason}, nil
+	return &adminv1.LastLaunch{TaskId: found[0].ID, Status: statusName(taskwire.Status(found[0].State)), Reason: found[0].Reason}, nil
 }
 
 // requestOf returns the request of a call, or nil for any other task.

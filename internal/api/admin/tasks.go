@@ -20,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -72,8 +73,8 @@ func statesOf(written []string) (states []store.TaskState, err error) {
 		}
 	}
 	for _, state := range machine.States() {
-		names = append(names, statusName(task.Status(state)))
-		if slices.Contains(statuses, statusName(task.Status(state))) {
+		names = append(names, statusName(taskwire.Status(state)))
+		if slices.Contains(statuses, statusName(taskwire.Status(state))) {
 			states = append(states, state)
 		}
 	}

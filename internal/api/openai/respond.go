@@ -10,7 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -146,7 +146,7 @@ func (c *completion) await(ctx context.Context) (*httpapi.Call, error) {
 
 // statusOf returns the event with which a settled call has ended or asks.
 func statusOf(call *httpapi.Call) *aetherv1.StoredEvent {
-	return cmp.Or(call.Question(), &aetherv1.StoredEvent{Status: task.Status(call.Task.State), Data: []byte(call.Task.Reason)})
+	return cmp.Or(call.Question(), &aetherv1.StoredEvent{Status: taskwire.Status(call.Task.State), Data: []byte(call.Task.Reason)})
 }
 
 // respondInChunks never ends quietly, because clients would take half an answer for a whole one.
@@ -200,7 +200,7 @@ func (c *completion) follow(ctx context.Context, a *answer) (status *aetherv1.St
 		}
 		a.addCall(call)
 		from.Seq = call.LastSeq
-		if wait := c.backgroundWait(task.Status(call.Task.State), call.LastSeq); wait != nil {
+		if wait := c.backgroundWait(taskwire.Status(call.Task.State), call.LastSeq); wait != nil {
 			return wait, nil
 		}
 	}

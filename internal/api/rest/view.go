@@ -12,7 +12,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
@@ -94,7 +94,7 @@ func callOf(c *httpapi.Call) *call {
 	t := &c.Task
 	shown := &call{
 		ID: t.ID, To: c.Target.String(), ContextID: t.ContextID, QueueReason: c.QueueReason, Metadata: c.Metadata,
-		State: stateOf(task.Status(t.State), t.Paused(), t.Reason), CreatedAt: t.CreatedAt.UTC(), EndedAt: t.EndedAt.UTC(),
+		State: stateOf(taskwire.Status(t.State), t.Paused(), t.Reason), CreatedAt: t.CreatedAt.UTC(), EndedAt: t.EndedAt.UTC(),
 	}
 	shown.Question, shown.Held = questionOf(c.Question()), t.ShowsHold()
 	shown.Output = outputOf(slices.DeleteFunc(transcript.Plain(c.Events), isTurnBoundary), c.Links)

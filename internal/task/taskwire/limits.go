@@ -1,10 +1,10 @@
-package task
+package taskwire
 
-const maxID = 128
+const MaxID = 128
 
 const (
 	// DefaultPage and MaxPage are the default and the maximum number of tasks in a page.
 	DefaultPage, MaxPage = 50, 500
-	// maxPageBytes keeps a page below the clients' message size limit.
-	maxPageBytes = 2 << 20
+	// MaxPageBytes keeps a page below the clients' message size limit.
+	MaxPageBytes = 2 << 20
 )

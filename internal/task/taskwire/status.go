@@ -1,4 +1,4 @@
-package task
+package taskwire
 
 import (
 	"strings"
@@ -28,8 +28,8 @@ var statuses = map[store.TaskState]aetherv1.TaskStatus{
 // Status returns the protocol's status for a stored state.
 func Status(s store.TaskState) aetherv1.TaskStatus { return statuses[s] }
 
-// statesOf returns the stored states that map to a status.
-func statesOf(status aetherv1.TaskStatus) (states []store.TaskState) {
+// StatesOf returns the stored states that map to a status.
+func StatesOf(status aetherv1.TaskStatus) (states []store.TaskState) {
 	for _, s := range machine.States() {
 		if statuses[s] == status {
 			states = append(states, s)
@@ -38,35 +38,35 @@ func statesOf(status aetherv1.TaskStatus) (states []store.TaskState) {
 	return states
 }
 
-// seconds returns Unix seconds, or 0 for the zero time.
-func seconds(at time.Time) int64 {
+// Seconds returns Unix seconds, or 0 for the zero time.
+func Seconds(at time.Time) int64 {
 	if at.IsZero() {
 		return 0
 	}
 	return at.Unix()
 }
 
-// linkedParent returns the id of a call's checked parent, or "".
-func linkedParent(t *store.Task) string {
+// LinkedParent returns the id of a call's checked parent, or "".
+func LinkedParent(t *store.Task) string {
 	if t.Link == "" {
 		return ""
 	}
 	return t.ParentID
 }
 
-// unixMilli returns Unix ms, or 0 for the zero time.
-func unixMilli(at time.Time) int64 {
+// UnixMilli returns Unix ms, or 0 for the zero time.
+func UnixMilli(at time.Time) int64 {
 	if at.IsZero() {
 		return 0
 	}
 	return at.UnixMilli()
 }
 
-func opName(op aetherv1.TaskOperation_OpType) string {
+func OpName(op aetherv1.TaskOperation_OpType) string {
 	return strings.ToLower(strings.TrimPrefix(op.String(), "OP_TYPE_"))
 }
 
-func known(names map[int32]string, value int32) bool {
+func KnownEnum(names map[int32]string, value int32) bool {
 	_, ok := names[value]
 	return ok
 }

@@ -1,8 +1,9 @@
-package task
+package taskwire
 
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"strings"
 	"time"
 
@@ -12,9 +13,22 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// storeError converts a store error into an error for the client. Anything but a rejection by the
+// Errors converts errors for clients, and reports them to operators. It is safe for concurrent use.
+type Errors struct {
+	ctx    context.Context
+	logger *slog.Logger
+	audit  *audit.Recorder
+}
+
+// NewErrors returns an Errors that stops logging when ctx ends, because a shutdown fails all work in flight.
+// recorder may be nil.
+func NewErrors(ctx context.Context, logger *slog.Logger, recorder *audit.Recorder) *Errors {
+	return &Errors{ctx: ctx, logger: logger, audit: recorder}
+}
+
+// StoreError converts a store error into an error for the client. Anything but a rejection by the
 // quota or by a conversation, or invalid text, is logged and returned as Unavailable.
-func (s *Service) storeError(err error) *wireerr.Error {
+func (e *Errors) StoreError(err error) *wireerr.Error {
 	if rejected, ok := errors.AsType[*wireerr.Error](err); ok {
 		if entry, _ := wireerr.Lookup(rejected.Code); entry.Fault != wireerr.Server {
 			return rejected
@@ -23,21 +37,21 @@ func (s *Service) storeError(err error) *wireerr.Error {
 	if errors.Is(err, store.ErrText) {
 		return wireerr.New(wireerr.InvalidArgument, "a string is not valid UTF-8 or contains a zero byte")
 	}
-	if s.ctx.Err() == nil {
-		s.o.Logger.Warn("tasks are temporarily unavailable", "error", err)
+	if e.ctx.Err() == nil {
+		e.logger.Warn("tasks are temporarily unavailable", "error", err)
 	}
 	return wireerr.New(wireerr.Unavailable, "tasks are temporarily unavailable").After(retryAfter).Because(err)
 }
 
-// logFailure logs an error of background work that a sweep will repeat. It ignores nil, lost
+// LogFailure logs an error of background work that a sweep will repeat. It ignores nil, lost
 // races and errors during shutdown.
-func (s *Service) logFailure(what string, err error) {
-	if err != nil && !machine.LostRace(err) && !errors.Is(err, context.Canceled) && s.ctx.Err() == nil {
-		s.o.Logger.Warn(what, "error", err)
+func (e *Errors) LogFailure(what string, err error) {
+	if err != nil && !machine.LostRace(err) && !errors.Is(err, context.Canceled) && e.ctx.Err() == nil {
+		e.logger.Warn(what, "error", err)
 	}
 }
 
-func isRejection(err error) bool {
+func IsRejection(err error) bool {
 	entry, _ := wireerr.Lookup(wireerr.From(err).Code)
 	return entry.Fault != wireerr.Server
 }
@@ -45,24 +59,24 @@ func isRejection(err error) bool {
 // retryAfter is the delay that a client is advised to wait after a store error.
 const retryAfter = time.Second
 
-// recordRejection records a rejected request in the audit log, unless the server is at fault.
-func (s *Service) recordRejection(actor, action, target string, err *wireerr.Error) {
-	if serverFault(err) {
+// RecordRejection records a rejected request in the audit log, unless the server is at fault.
+func (e *Errors) RecordRejection(actor, action, target string, err *wireerr.Error) {
+	if ServerFault(err) {
 		return
 	}
-	s.o.Audit.Record(audit.Event{
+	e.audit.Record(audit.Event{
 		Kind: audit.Refusal, Actor: actor, Action: action, Target: target, Outcome: audit.Refused, Reason: string(err.Code), Detail: err.Message,
 	})
 }
 
-func serverFault(err *wireerr.Error) bool {
+func ServerFault(err *wireerr.Error) bool {
 	entry, ok := wireerr.Lookup(err.Code)
 	return ok && entry.Fault == wireerr.Server
 }
 
-// rejection converts the error of a change into an error for the client. It returns nil for
+// Rejection converts the error of a change into an error for the client. It returns nil for
 // nil.
-func (s *Service) rejection(err error) *wireerr.Error {
+func (e *Errors) Rejection(err error) *wireerr.Error {
 	rejected, isWire := errors.AsType[*wireerr.Error](err)
 	switch {
 	case err == nil, isWire:
@@ -76,17 +90,17 @@ func (s *Service) rejection(err error) *wireerr.Error {
 	case errors.Is(err, store.ErrActive):
 		return wireerr.New(wireerr.InvalidArgument, "another launch of the identity is active")
 	}
-	return s.storeError(err)
+	return e.StoreError(err)
 }
 
-func (s *Service) filterError(err error) *wireerr.Error {
+func (e *Errors) FilterError(err error) *wireerr.Error {
 	if errors.Is(err, store.ErrText) {
 		return wireerr.New(wireerr.InvalidArgument, "filter: a string is not valid UTF-8 or contains a zero byte")
 	}
-	return s.storeError(err)
+	return e.StoreError(err)
 }
 
-func ignoreNotFound(err error) error {
+func IgnoreNotFound(err error) error {
 	if errors.Is(err, store.ErrNotFound) {
 		return nil
 	}
