@@ -115,7 +115,7 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 // prepareWrite returns the write for a decided change that must share another transaction, such as that of a
 // journal's record. The caller stores the write, and then calls [Service.afterWrite].
 func (s *Service) prepareWrite(c *machine.Change) *store.TaskWrite {
-	c.Task.NotifiedRev = s.notifiedRev(c)
+	c.Task.NotifiedRev = s.Notices.NotifiedRev(c)
 	return &store.TaskWrite{Task: c.Task}
 }
 

@@ -138,7 +138,7 @@ func (m *meter) workload(t *testing.T) int {
 		}
 		s.chores.Wait()
 	}
-	if err := errors.Join(s.renotifyAll(ctx), s.sweepDeadlines(ctx), s.sweepParents(ctx), s.cancelChildren(ctx, "parent"), s.eraseChildren(ctx, []string{"parent"}, eraseCleanups)); err != nil {
+	if err := errors.Join(s.Notices.RenotifyAll(ctx), s.sweepDeadlines(ctx), s.sweepParents(ctx), s.cancelChildren(ctx, "parent"), s.eraseChildren(ctx, []string{"parent"}, eraseCleanups)); err != nil {
 		t.Fatal(err)
 	}
 	runJobs(t, s, deadlinesJob, dispatchJob, reconcileJob)

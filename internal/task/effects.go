@@ -38,10 +38,10 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	s.dispatcher.Observe(after)
 	s.transferGrant(before, after)
 	if effects.Has(machine.NotifyCreator) {
-		s.notifyCreator(before, after)
+		s.Notices.NotifyCreator(before, after)
 	}
 	if effects.Has(machine.StopWorker) {
-		s.notifyStop(after, before.AssignedTo)
+		s.Notices.NotifyStop(after, before.AssignedTo)
 	}
 	s.events.Publish(before, w)
 	if before.State.Over() {
@@ -55,7 +55,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	}
 	if effects.Has(machine.Ended) {
 		s.recordEnd(before, after)
-		s.emitCompletion(after)
+		s.Notices.EmitCompletion(after)
 		s.countEnded(after)
 		s.noteEnded(after)
 	}

@@ -98,9 +98,9 @@ func TestProgressBeginsATaskAndReachesItsSubscribers(t *testing.T) {
 		}
 		workspace, _, _, _ := remote.Owned(t.Context(), id, echo)
 		remote.Beat(id, echo)
-		remote.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "replaced"}, workspace)
-		remote.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "half"}, workspace)
-		remote.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "private", Recipient: "us::u::1"}, workspace)
+		remote.Notices.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "replaced"}, workspace)
+		remote.Notices.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "half"}, workspace)
+		remote.Notices.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "private", Recipient: "us::u::1"}, workspace)
 		time.Sleep(2 * time.Second)
 		if x := stored(t, c, id); x.State != store.TaskRunning || x.HeartbeatAt.IsZero() || len(summaries) != 1 || <-summaries != "half" {
 			t.Errorf("%+v", x)

@@ -95,7 +95,7 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 	}
 	pending := func() int {
 		t.Helper()
-		s.writeNotified(ctx)
+		s.Notices.WriteNotified(ctx)
 		list, err := s.o.Store.UnnotifiedTasks(ctx, time.Now().Add(time.Hour), 10)
 		if err != nil {
 			t.Fatal(err)
@@ -114,7 +114,7 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 	if pending() != 1 {
 		t.Error("a change without a notice hides a pending notice")
 	}
-	_ = s.renotifyAll(ctx) // renotifyAfter has not passed, so nothing is repeated
+	_ = s.Notices.RenotifyAll(ctx) // renotifyAfter has not passed, so nothing is repeated
 	if len(router.notices) != 1 {
 		t.Errorf("%d notices", len(router.notices))
 	}

@@ -150,7 +150,7 @@ func TestTaskAndItsProgressSpareGatewaysWithoutAFollower(t *testing.T) {
 		toAgent(worker.Identity)(r)
 		created, _ := boss.Node.Tasks.CreateFor(t.Context(), &boss.Caller, r)
 		report := func() {
-			worker.Node.Tasks.Reported(&aetherv1.ProgressReport{TaskId: created.GetTaskId()}, "w")
+			worker.Node.Tasks.Notices.Reported(&aetherv1.ProgressReport{TaskId: created.GetTaskId()}, "w")
 			time.Sleep(2 * time.Second)
 		}
 		if report(); c.Notices.Load() != 3 {

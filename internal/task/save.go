@@ -21,7 +21,7 @@ func (s *Service) write(ctx context.Context, c *machine.Change, events []store.T
 			return w, err
 		}
 	}
-	c.Task.NotifiedRev = s.notifiedRev(c)
+	c.Task.NotifiedRev = s.Notices.NotifiedRev(c)
 	w := &store.TaskWrite{Task: c.Task, Output: events, Step: u.step, Record: u.record, Written: u.written, Failure: c.Failure}
 	if s.controls.Governs(c.Before, &c.Task) {
 		return w, s.controls.SaveAssignment(ctx, c.Before, w)

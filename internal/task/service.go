@@ -23,6 +23,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
@@ -152,6 +153,8 @@ func setDefault[T any](field *T, value T, unset bool) {
 
 // Service manages tasks on one gateway. It is safe for concurrent use, and must be closed.
 type Service struct {
+	Notices *notify.Service
+
 	o      Options
 	stats  taskstats.Stats
 	ctx    context.Context
@@ -171,8 +174,6 @@ type Service struct {
 	traces      *calltrace.Recorder
 	chores      *chore.Queue
 	heartbeats  heartbeats
-	reports     reports
-	notified    notifiedRevs
 	open        openTasks
 	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
 
@@ -191,7 +192,6 @@ type Service struct {
 	sweepDeadlinesLater func()
 	parentChore         func(id string)
 	waitChore           func(id string)
-	stopListening       func()
 
 	witnesses   witnesses
 	growing     growingTrees
@@ -246,12 +246,12 @@ func New(o Options) *Service {
 			return s.joinedBy(ctx, reader, record)
 		},
 	})
-	s.initNotify()
 	s.initWriter()
 	s.initCascade()
 	s.initWait()
 	s.initCreate()
 	s.initQuery()
+	s.newParts()
 	s.dispatcher.Open(s.events)
 	if o.Maintenance != nil {
 		o.Maintenance.Add(s.jobs()...)
@@ -261,7 +261,7 @@ func New(o Options) *Service {
 
 // Close stops the service and waits for its goroutines. All sessions must have ended.
 func (s *Service) Close() {
-	s.stopReports()
+	s.Notices.Close()
 	s.cancel()
 	s.dispatcher.Close()
 	s.chores.Close()
@@ -272,7 +272,7 @@ func (s *Service) Close() {
 	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
 	defer cancel()
 	s.writeHeartbeats(ctx)
-	s.writeNotified(ctx)
+	s.Notices.WriteNotified(ctx)
 }
 
 // Search returns the search index, which is nil if search is off.

@@ -18,7 +18,7 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "check whether the schema is final", Every: time.Second, AtStart: true, Run: s.watchFinal},
 		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.sweepDeadlines},
 		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.sweepParents},
-		{Name: "repeat the notices to creators", Every: repairEvery, Elected: true, Run: s.renotifyAll},
+		{Name: "repeat the notices to creators", Every: repairEvery, Elected: true, Run: s.Notices.RenotifyAll},
 		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.conversations.Sweep},
 		{Name: "cancel the calls of removed users", Every: time.Second, Elected: true, Run: s.cancelCallsOfRemoved},
 		{Name: "enforce budgets", Every: budgetsEvery, Elected: true, Run: s.sweepBudgets},
@@ -40,9 +40,9 @@ func (s *Service) jobs() []maintenance.Job {
 
 // flush writes and publishes what the last second has buffered.
 func (s *Service) flush(ctx context.Context) error {
-	s.publishReports()
+	s.Notices.PublishReports()
 	s.writeHeartbeats(ctx)
-	s.writeNotified(ctx)
+	s.Notices.WriteNotified(ctx)
 	return nil
 }
 

@@ -63,7 +63,7 @@ func (s *Service) restart(ctx context.Context, c *machine.Change, events []store
 	if turns.Question != nil {
 		c.AskAgain(turns.Question)
 	}
-	c.Task.NotifiedRev = s.notifiedRev(c)
+	c.Task.NotifiedRev = s.Notices.NotifiedRev(c)
 	w := &store.TaskWrite{Task: c.Task, Output: events, Record: record, Restart: r, Failure: c.Failure}
 	err = s.commit(ctx, w)
 	if errors.Is(err, store.ErrJournalGrew) {

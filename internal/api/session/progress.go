@@ -112,7 +112,7 @@ func (s *frameHandler) report(p *aetherv1.ProgressReport) {
 	if p.GetTaskId() != "" {
 		s.m.o.Workers.Beat(p.GetTaskId(), s.identity)
 		if s.m.o.Tasks != nil {
-			s.m.o.Tasks.Reported(p, workspace)
+			s.m.o.Tasks.Notices.Reported(p, workspace)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package task
+package notify
 
 import (
 	"cmp"
@@ -21,7 +21,7 @@ func (s *Service) noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUp
 	}
 	u := &aetherv1.ProgressUpdate{
 		Source: cmp.Or(t.AssignedTo, t.Target, t.Creator), TaskId: t.ID, State: string(t.State), Completion: completion,
-		Summary:     diagnostic.Clean(machine.PublicReason(t), diagnostic.Limit(s.o.Router.MaxPayload())),
+		Summary:     diagnostic.Clean(machine.PublicReason(t), diagnostic.Limit(s.o.MaxPayload())),
 		TimestampMs: t.ChangedAt.UnixMilli(), Workspace: t.Workspace, Recipient: recipient, Kind: aetherv1.ProgressKind_PROGRESS_KIND_TASK,
 		// The id identifies a repeated notice as a duplicate.
 		MessageId: t.ID + "-" + strconv.FormatInt(t.Rev, 10),
@@ -33,9 +33,9 @@ func (s *Service) noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUp
 	return u
 }
 
-// notifyCreator sends a task's state to its creator. before may be nil. A sweep repeats a
+// NotifyCreator sends a task's state to its creator. before may be nil. A sweep repeats a
 // notice that the log does not confirm.
-func (s *Service) notifyCreator(before, after *store.Task) {
+func (s *Service) NotifyCreator(before, after *store.Task) {
 	u := s.noticeOf(after, after.Creator)
 	if after.AssignedTo == "" && before != nil {
 		u.Source = cmp.Or(before.AssignedTo, u.Source)
@@ -44,8 +44,8 @@ func (s *Service) notifyCreator(before, after *store.Task) {
 		u.MessageId = ""
 	}
 	id, rev := after.ID, after.Rev
-	err := s.o.Router.Notify(u, func() { s.notified.add(id, rev) })
-	s.errors.LogFailure("notifying a task's creator failed", err)
+	err := s.o.Notify(u, func() { s.notified.add(id, rev) })
+	s.o.Errors.LogFailure("notifying a task's creator failed", err)
 }
 
 // renotify repeats a notice that may have been lost. If the task's current state has no notice,
@@ -55,12 +55,12 @@ func (s *Service) renotify(t *store.Task) {
 		s.notified.add(t.ID, t.Rev)
 		return
 	}
-	s.notifyCreator(nil, t)
+	s.NotifyCreator(nil, t)
 }
 
-// notifiedRev returns [store.Task.NotifiedRev] for a change. A change that needs no notice counts as
+// NotifiedRev returns [store.Task.NotifiedRev] for a change. A change that needs no notice counts as
 // notified, unless an earlier notice is still pending.
-func (s *Service) notifiedRev(c *machine.Change) int64 {
+func (s *Service) NotifiedRev(c *machine.Change) int64 {
 	t := c.Before
 	if !c.Effects().Has(machine.NotifyCreator) && (t.NotifiedRev >= t.Rev || s.notified.rev(t.ID) >= t.Rev) {
 		return t.Rev + 1
@@ -70,11 +70,11 @@ func (s *Service) notifiedRev(c *machine.Change) int64 {
 
 const maxMessageID = 64
 
-// notifyStop notifies a worker that its task was cancelled, paused or ended by another principal.
-func (s *Service) notifyStop(after *store.Task, worker string) {
+// NotifyStop notifies a worker that its task was cancelled, paused or ended by another principal.
+func (s *Service) NotifyStop(after *store.Task, worker string) {
 	u := s.noticeOf(after, worker)
 	u.Source, u.MessageId = after.Creator, ""
-	s.errors.LogFailure("notifying a task's worker failed", s.o.Router.Notify(u, nil))
+	s.o.Errors.LogFailure("notifying a task's worker failed", s.o.Notify(u, nil))
 }
 
 // notifiedRevs buffers the revisions whose notices the log has confirmed, until a tick records
@@ -119,14 +119,14 @@ func (t *notifiedRevs) written() {
 	t.writing = nil
 }
 
-func (s *Service) writeNotified(ctx context.Context) {
+func (s *Service) WriteNotified(ctx context.Context) {
 	revs := s.notified.take()
 	if len(revs) == 0 {
 		return
 	}
 	defer s.notified.written()
 	if err := s.o.Store.MarkNotified(ctx, revs); err != nil {
-		s.errors.LogFailure("recording creator notifications failed", err)
+		s.o.Errors.LogFailure("recording creator notifications failed", err)
 		for id, rev := range revs {
 			s.notified.add(id, rev)
 		}
@@ -140,8 +140,8 @@ const (
 	renotifyPage = 200
 )
 
-// renotifyAll repeats the notices to creators that the log has not confirmed.
-func (s *Service) renotifyAll(ctx context.Context) error {
+// RenotifyAll repeats the notices to creators that the log has not confirmed.
+func (s *Service) RenotifyAll(ctx context.Context) error {
 	unnotified, err := s.o.Store.UnnotifiedTasks(ctx, s.o.Now().Add(-renotifyAfter), renotifyPage)
 	for i := range unnotified {
 		s.renotify(&unnotified[i])

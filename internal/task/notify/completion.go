@@ -1,4 +1,4 @@
-package task
+package notify
 
 import (
 	"cmp"
@@ -29,9 +29,9 @@ type completionData struct {
 	Metadata      map[string]string `json:"metadata"`
 }
 
-// emitCompletion sends the completion event of a task that has just ended, if its creator asked for one.
+// EmitCompletion sends the completion event of a task that has just ended, if its creator asked for one.
 // The event is lost if the gateway dies before the log has it.
-func (s *Service) emitCompletion(t *store.Task) {
+func (s *Service) EmitCompletion(t *store.Task) {
 	if s.o.Emit == nil || !strings.Contains(t.Spec, `"done":`) { // spares most tasks the decoding
 		return
 	}
@@ -53,7 +53,7 @@ func (s *Service) emitCompletion(t *store.Task) {
 		})
 	}
 	if err != nil {
-		s.errors.LogFailure("encoding a completion event failed", err)
+		s.o.Errors.LogFailure("encoding a completion event failed", err)
 		return
 	}
 	s.o.Emit(to, t.Creator, payload)

@@ -1,4 +1,4 @@
-package task
+package notify
 
 import (
 	"encoding/json"
@@ -61,8 +61,8 @@ func (s *Service) Reported(p *aetherv1.ProgressReport, workspace string) {
 	}
 }
 
-// publishReports sends the buffered reports to the followers on all gateways.
-func (s *Service) publishReports() {
+// PublishReports sends the buffered reports to the followers on all gateways.
+func (s *Service) PublishReports() {
 	s.reports.mu.Lock()
 	by := s.reports.by
 	s.reports.by = nil
@@ -70,7 +70,7 @@ func (s *Service) publishReports() {
 	if len(by) == 0 {
 		return
 	}
-	gateways := s.events.Following()
+	gateways := s.o.Events.Following()
 	for _, r := range by {
 		s.sendReport(&r)
 		for _, gateway := range gateways {
@@ -90,16 +90,12 @@ func (s *Service) onReportNotice(n presence.Notice) {
 func (s *Service) sendReport(r *report) {
 	p := &aetherv1.TaskProgressEvent{}
 	if proto.Unmarshal(r.Event, p) == nil {
-		s.events.Progress(r.ID, r.Workspace, r.AtMS, p)
+		s.o.Events.Progress(r.ID, r.Workspace, r.AtMS, p)
 	}
 }
 
-func (s *Service) initNotify() {
-	s.stopListening = s.o.Presence.Listen(kindReported, s.onReportNotice)
-}
-
-// stopReports stops receiving the progress reports of other gateways.
-func (s *Service) stopReports() { s.stopListening() }
+// Close stops receiving the progress reports of other gateways.
+func (s *Service) Close() { s.stopListening() }
 
 // encode returns a report as the payload of its notice.
 func encode(r report) []byte {

@@ -1,0 +1,7 @@
+// Package notify publishes the changes of tasks: notices to creators and workers, progress reports to
+// subscribers, and completion events to workflow engines. It never changes a task's state.
+//
+// A notice to a creator counts only when the log has confirmed it. The package buffers the confirmed revisions,
+// stores them once a second, and repeats the other notices (notice.go). A progress report may be lost, because
+// the next one replaces it (progress.go).
+package notify
