@@ -54,9 +54,9 @@ func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 		t.Helper()
 		id := boss.Create(&aetherv1.CreateTaskRequest{AssignmentMode: gatewaytest.Pooled, TargetImplementation: impl}).GetTaskId()
 		holder := machine.Holder{Identity: "ta::w::" + impl + "::vanished", Session: "none", Gateway: "vanished"}
-		_, err := g.Tasks.Change(context.Background(), id, machine.AssignWorker{To: holder})
+		_, err := g.Tasks.Writer.Change(context.Background(), id, machine.AssignWorker{To: holder})
 		if err == nil && begun {
-			_, err = g.Tasks.Change(context.Background(), id, machine.Progress{Identity: holder.Identity})
+			_, err = g.Tasks.Writer.Change(context.Background(), id, machine.Progress{Identity: holder.Identity})
 		}
 		if err != nil {
 			t.Errorf("%s: %v", impl, err)

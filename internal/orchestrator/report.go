@@ -155,7 +155,7 @@ func (s *Service) reviewLaunches(ctx context.Context, c *task.Caller, a address.
 	for i := 0; i < len(launches) && err == nil; i++ {
 		switch t := &launches[i]; {
 		case t.State == store.TaskQueued:
-			_, err = s.o.Tasks.Change(ctx, t.ID, machine.YieldLaunch{})
+			_, err = s.o.Tasks.Writer.Change(ctx, t.ID, machine.YieldLaunch{})
 		case t.Creator == c.Identity && machine.IsReplica(t) && !slices.Contains(r.GetRunning(), t.ID):
 			err = s.o.Tasks.Dispatcher().EndReplica(ctx, t, "") // the response with its token was lost, or the launcher has restarted
 		default:

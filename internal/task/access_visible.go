@@ -15,7 +15,7 @@ func (s *Service) anyCall(ctx context.Context, id string) (*store.Task, *wireerr
 	if len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.read(ctx, id)
+	t, err := s.Writer.Read(ctx, id)
 	if errors.Is(err, store.ErrText) || err == nil && !t.IsCall() {
 		return nil, machine.NoTask()
 	}
@@ -35,7 +35,7 @@ func (s *Service) readIf(ctx context.Context, id string, permitted func(*store.T
 	if len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.readRepaired(ctx, id)
+	t, err := s.Writer.ReadRepaired(ctx, id)
 	switch {
 	case errors.Is(err, store.ErrText), errors.Is(err, store.ErrNotFound):
 		return nil, machine.NoTask()

@@ -17,7 +17,7 @@ func (s *Service) Approval(ctx context.Context, c *Caller, id string, question u
 	if rejected != nil {
 		return nil, rejected
 	}
-	e, err := s.openQuestion(ctx, id)
+	e, err := s.Writer.OpenQuestion(ctx, id)
 	if err == nil && question != 0 && question != uint64(e.Seq) {
 		e, err = s.events.At(ctx, id, int64(min(question, 1<<60)))
 	}

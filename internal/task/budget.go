@@ -144,12 +144,12 @@ func (s *Service) stopExceeded(ctx context.Context, charges []store.Charge) erro
 // stopRoot fails a root call unless it has ended, and cancels the calls that are made for it. group is their
 // [store.Task.RootID]. It works from the top down, so that no handler acts on the cancellation of its child.
 func (s *Service) stopRoot(ctx context.Context, root, group string, cause *wireerr.Error) error {
-	_, err := s.Change(ctx, root, machine.Command{Event: machine.Fail, Reason: cause.Error()})
+	_, err := s.Writer.Change(ctx, root, machine.Command{Event: machine.Fail, Reason: cause.Error()})
 	if err != nil && !machine.LostRace(err) {
 		return err
 	}
 	var levels [machine.MaxAncestors + 1][]store.Task
-	err = s.EachPage(ctx, store.TaskFilter{RootIDs: []string{group}, Active: true}, func(calls []store.Task) error {
+	err = s.Writer.EachPage(ctx, store.TaskFilter{RootIDs: []string{group}, Active: true}, func(calls []store.Task) error {
 		for _, call := range calls {
 			spec := machine.SpecOf(&call)
 			if spec.Budget != nil && spec.Budget.Root == root && !spec.Budget.Cleanup {
@@ -160,7 +160,7 @@ func (s *Service) stopRoot(ctx context.Context, root, group string, cause *wiree
 		return nil
 	})
 	for depth := 0; depth < len(levels) && err == nil; depth++ {
-		_, err = s.endAll(ctx, levels[depth], machine.Command{Event: machine.Cancel, Reason: cause.Error()})
+		_, err = s.Writer.EndAll(ctx, levels[depth], machine.Command{Event: machine.Cancel, Reason: cause.Error()})
 	}
 	return err
 }

@@ -60,7 +60,7 @@ func TestEndlessAgentsStopAtTheirBudgetOnPostgres(t *testing.T) {
 		t.Helper()
 		gatewaytest.Eventually(t, "all calls have ended", func() bool {
 			open := 0
-			err := g.Tasks.EachPage(t.Context(), store.TaskFilter{Calls: true, Active: true}, func(calls []store.Task) error {
+			err := g.Tasks.Writer.EachPage(t.Context(), store.TaskFilter{Calls: true, Active: true}, func(calls []store.Task) error {
 				open += len(calls)
 				return nil
 			})

@@ -45,7 +45,7 @@ func (s *Service) PostCallback(ctx context.Context, to input.Callback, mediaType
 }
 
 func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aetherv1.StoredEvent) error {
-	t, err := s.read(ctx, to.CallID)
+	t, err := s.Writer.Read(ctx, to.CallID)
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -26,10 +27,10 @@ func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, re
 		return 0, "", s.errors.FilterError(err)
 	}
 	if len(calls) == taskwire.MaxPage {
-		next = pagetoken.Encode(pageAfter(calls), key)
+		next = pagetoken.Encode(writer.PageAfter(calls), key)
 	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool { return machine.IsCleanup(&t) && !namesCleanup(&f, &t) })
-	cancelled, err = s.cancelAll(ctx, calls, f.States, reason)
+	cancelled, err = s.Writer.CancelAll(ctx, calls, f.States, reason)
 	return cancelled, next, s.errors.Rejection(err)
 }
 

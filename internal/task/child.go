@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -40,7 +41,7 @@ func (s *Service) earlierChild(ctx context.Context, r *aetherv1.CreateTaskReques
 		if !found.IsChild() || found.ParentAttempt >= parent.Attempt {
 			return &found, nil
 		}
-		child, err := s.update(ctx, found.ID, update{input: always(machine.CalledAgain{ParentAttempt: parent.Attempt}), cached: &found})
+		child, err := s.Writer.Update(ctx, found.ID, writer.Update{Input: writer.Always(machine.CalledAgain{ParentAttempt: parent.Attempt}), Cached: &found})
 		if !errors.Is(err, machine.ErrFinal) {
 			return &child, s.errors.Rejection(err)
 		}

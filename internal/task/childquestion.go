@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -29,7 +30,7 @@ func (s *Service) copyQuestion(ctx context.Context, c *Caller, in *machine.Opera
 	if !child.IsCall() || s.roles(c, child)&machine.Creator == 0 {
 		return wireerr.New(wireerr.PermissionDenied, "a call can only pass up the question of a call that it has made")
 	}
-	question, err := s.openQuestion(ctx, child.ID)
+	question, err := s.Writer.OpenQuestion(ctx, child.ID)
 	if err != nil {
 		return s.errors.Rejection(err)
 	}
@@ -58,7 +59,7 @@ func (s *Service) timeQuestion(ctx context.Context, t *store.Task, in *machine.O
 	}
 	goesUp := false
 	if t.Link == store.LinkChild {
-		parent, err := s.read(ctx, t.ParentID)
+		parent, err := s.Writer.Read(ctx, t.ParentID)
 		if err != nil {
 			return taskwire.IgnoreNotFound(err)
 		}
@@ -68,7 +69,7 @@ func (s *Service) timeQuestion(ctx context.Context, t *store.Task, in *machine.O
 	case goesUp && w.Child == nil && w.Timeout > 0:
 		w.HoldTimeout(s.o.Now())
 	case !goesUp && w.Child != nil:
-		_, err := s.Change(ctx, w.Child.Asker, machine.QuestionShown{})
+		_, err := s.Writer.Change(ctx, w.Child.Asker, machine.QuestionShown{})
 		return taskwire.IgnoreNotFound(err)
 	}
 	return nil
@@ -80,16 +81,16 @@ func (s *Service) passDown(ctx context.Context, top *store.Task, reply *machine.
 	above, err := []string{top.ID}, error(nil)
 	for link := machine.AskedFor(top); link != nil && len(above) < maxPassed; {
 		child, question := link.ID, link
-		_, err = s.update(ctx, child, update{
-			input: func(t *store.Task) (machine.Input, error) {
-				open, err := s.openQuestion(ctx, t.ID)
+		_, err = s.Writer.Update(ctx, child, writer.Update{
+			Input: func(t *store.Task) (machine.Input, error) {
+				open, err := s.Writer.OpenQuestion(ctx, t.ID)
 				link = machine.AskedFor(t)
 				if !question.Is(&open) {
 					link, open = nil, store.TaskEvent{}
 				}
 				return machine.PassedReply{Reply: reply, Question: question.Question, Open: uint64(open.Seq)}, err
 			},
-			events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, reply, t) },
+			Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, reply, t) },
 		})
 		if errors.Is(err, store.ErrNotFound) {
 			break
@@ -125,7 +126,7 @@ func (s *Service) wakeAbove(ctx context.Context, t store.Task) {
 // childQuestionEnd returns the input that resumes a call whose child has closed its question, and the
 // child's reply as an event of the call.
 func (s *Service) childQuestionEnd(ctx context.Context, t *store.Task, child *machine.ChildQuestion) (machine.Input, []store.TaskEvent, error) {
-	open, err := s.openQuestion(ctx, child.ID)
+	open, err := s.Writer.OpenQuestion(ctx, child.ID)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return machine.ChildQuestionClosed{}, nil, nil

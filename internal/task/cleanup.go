@@ -33,7 +33,7 @@ func (s *Service) isReplaced(ctx context.Context, cleanup *store.Task) (bool, er
 		return false, err
 	}
 	addresses := map[string]string{}
-	err = s.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{cleanup.ParentID}}, func(children []store.Task) error {
+	err = s.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{cleanup.ParentID}}, func(children []store.Task) error {
 		for i := range children {
 			if child := &children[i]; machine.IsCleanup(child) {
 				addresses[child.ID] = child.Implementation + " " + child.Target
@@ -59,7 +59,7 @@ func (s *Service) parentStatus(ctx context.Context, cleanup *store.Task) (aether
 // checkNoCleanup rejects the retry of an ended call whose clean-up has started, or may start at any moment.
 // The replay would rely on what the clean-up has undone.
 func (s *Service) checkNoCleanup(ctx context.Context, call *store.Task) error {
-	return s.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{call.ID}}, func(children []store.Task) error {
+	return s.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{call.ID}}, func(children []store.Task) error {
 		for i := range children {
 			child := &children[i]
 			neverRuns := child.State.Over() && child.Turn == 0
@@ -106,9 +106,9 @@ func (s *Service) spare(ctx context.Context, child *store.Task, cleanups cleanup
 	if replaced || err != nil {
 		return false, err
 	}
-	parent, err := s.read(ctx, child.ParentID)
+	parent, err := s.Writer.Read(ctx, child.ParentID)
 	if err == nil {
-		_, err = s.Change(ctx, child.ID, machine.Spare{Parent: &parent})
+		_, err = s.Writer.Change(ctx, child.ID, machine.Spare{Parent: &parent})
 	}
 	return true, taskwire.IgnoreNotFound(err) // a concurrent deletion has come first
 }
@@ -120,7 +120,7 @@ func (s *Service) cancelForErasure(ctx context.Context, calls []store.Task, reas
 	}
 	cancel, erased := machine.Command{Event: machine.Cancel, Reason: reason}, map[string]bool{}
 	if policy == spareCleanups {
-		_, err := s.endAll(ctx, calls, cancel)
+		_, err := s.Writer.EndAll(ctx, calls, cancel)
 		return err
 	}
 	waiting := store.TaskFilter{States: []store.TaskState{store.TaskWaitingDependency}}
@@ -128,15 +128,15 @@ func (s *Service) cancelForErasure(ctx context.Context, calls []store.Task, reas
 		erased[calls[i].ID] = true
 		waiting.RootIDs = append(waiting.RootIDs, calls[i].RootID)
 	}
-	err := s.EachPage(ctx, waiting, func(page []store.Task) error {
+	err := s.Writer.EachPage(ctx, waiting, func(page []store.Task) error {
 		cleanups := slices.DeleteFunc(slices.Clone(page), func(t store.Task) bool {
 			return !machine.IsCleanup(&t) || !slices.ContainsFunc(machine.SpecOf(&t).Ancestors, func(id string) bool { return erased[id] })
 		})
-		_, err := s.endAll(ctx, cleanups, cancel)
+		_, err := s.Writer.EndAll(ctx, cleanups, cancel)
 		return err
 	})
 	if err == nil {
-		_, err = s.endAll(ctx, calls, cancel)
+		_, err = s.Writer.EndAll(ctx, calls, cancel)
 	}
 	return err
 }

@@ -32,7 +32,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 		}
 		return s.machine.MayWrite(s.actor(c), t, r.GetTurn())
 	}
-	t, err := s.read(ctx, r.GetTaskId())
+	t, err := s.Writer.Read(ctx, r.GetTaskId())
 	if err == nil {
 		err = owns(&t)
 	}
@@ -79,7 +79,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 			return response, nil
 		}
 		if err == nil && t.Replay.Journal {
-			s.noteStateRead(t.ID, t.Turn)
+			s.Writer.NoteStateRead(t.ID, t.Turn)
 		}
 		response.Known = len(keys.Known) > 0
 		for _, e := range entries {
@@ -106,7 +106,7 @@ func (s *Service) requireReader(ctx context.Context, c *Caller, t *store.Task) e
 	if err != nil || !kept {
 		return err
 	}
-	if _, err := s.Change(ctx, t.ID, machine.UnreadableState{By: s.actor(c), Turn: uint64(t.Turn)}); err != nil {
+	if _, err := s.Writer.Change(ctx, t.ID, machine.UnreadableState{By: s.actor(c), Turn: uint64(t.Turn)}); err != nil {
 		return err
 	}
 	return wireerr.New(wireerr.TurnEnded, machine.UnreadableStateReason)

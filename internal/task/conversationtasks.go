@@ -14,18 +14,20 @@ type conversationTasks struct{ s *Service }
 func (x conversationTasks) Info(t *store.Task) *aetherv1.TaskInfo { return x.s.Info(t) }
 
 func (x conversationTasks) OpenQuestion(ctx context.Context, id string) (store.TaskEvent, error) {
-	return x.s.openQuestion(ctx, id)
+	return x.s.Writer.OpenQuestion(ctx, id)
 }
 
 func (x conversationTasks) Arrange(view *store.ThreadView) ([]*machine.Change, error) {
-	return x.s.arrange(view)
+	return x.s.Writer.Arrange(view)
 }
 
 func (x conversationTasks) Commit(ctx context.Context, w *store.TaskWrite) error {
-	return x.s.commit(ctx, w)
+	return x.s.Writer.Commit(ctx, w)
 }
 
-func (x conversationTasks) RunEffects(c *machine.Change, w *store.TaskWrite) { x.s.afterWrite(c, w) }
+func (x conversationTasks) RunEffects(c *machine.Change, w *store.TaskWrite) {
+	x.s.Writer.AfterWrite(c, w)
+}
 
 func (x conversationTasks) CheckWait(id string) { x.s.checkWaitLater(id) }
 

@@ -23,6 +23,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -144,11 +145,11 @@ func (m *meter) workload(t *testing.T) int {
 	runJobs(t, s, deadlinesJob, dispatchJob, reconcileJob)
 	for _, err := range []error{
 		errorOf(rows.CountChildren(ctx, "root", 1000)),
-		errorOf(rows.QueuedPools(ctx, store.Pool{}, sweepPage)),
+		errorOf(rows.QueuedPools(ctx, store.Pool{}, writer.SweepPage)),
 		errorOf(rows.TargetsWithQueue(ctx, []string{costTarget})),
 		errorOf(rows.Tasks(ctx, store.TaskFilter{LaunchOf: []string{costTarget, costCreator}, Active: true}, store.TaskPage{}, 2)),
-		errorOf(rows.AssignedTasks(ctx, []string{costTarget}, sweepPage)),
-		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Launches: true}, sweepPage)),
+		errorOf(rows.AssignedTasks(ctx, []string{costTarget}, writer.SweepPage)),
+		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Launches: true}, writer.SweepPage)),
 		errorOf(rows.Tasks(ctx, store.TaskFilter{Launch: costTarget, Active: true}, store.TaskPage{}, 1)),
 		errorOf(rows.Tasks(ctx, store.TaskFilter{Target: costTarget, Modes: []store.TaskMode{store.TaskStart}}, store.TaskPage{}, 3)),
 		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Target: costTarget, Modes: []store.TaskMode{store.TaskTargeted}, NoCalls: true}, 1)),

@@ -68,7 +68,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 			return err
 		}
 		if earlier != nil {
-			s.noteChild(parent, earlier)
+			s.Writer.NoteChild(parent, earlier)
 			describe(earlier, response)
 			return nil
 		}
@@ -130,7 +130,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	default:
 		s.dispatcher.DispatchNew(ctx, &stored)
 	}
-	s.noteChild(parent, &stored)
+	s.Writer.NoteChild(parent, &stored)
 	describe(&stored, response)
 	return nil
 }
@@ -199,11 +199,11 @@ func (s *Service) setFirstState(c *Caller, t *store.Task) error {
 	case err != nil:
 		return err
 	case machine.IsCleanup(t):
-		return s.changeUnstored(t, machine.AwaitParent{})
+		return s.Writer.ChangeUnstored(t, machine.AwaitParent{})
 	case t.Mode == store.TaskSelf:
-		return s.changeUnstored(t, machine.AssignWorker{To: s.actor(c).Holder})
+		return s.Writer.ChangeUnstored(t, machine.AssignWorker{To: s.actor(c).Holder})
 	case s.dispatcher.BeginsAsLaunch(t):
-		return s.changeUnstored(t, machine.BecomeLaunch{})
+		return s.Writer.ChangeUnstored(t, machine.BecomeLaunch{})
 	}
 	return nil
 }
@@ -212,7 +212,7 @@ func (s *Service) setFirstState(c *Caller, t *store.Task) error {
 // is assigned the task, as an orchestrator would be.
 func (s *Service) issueToken(ctx context.Context, c *Caller, t *store.Task, response *aetherv1.CreateTaskResponse) {
 	token, hash := s.o.NewToken()
-	stored, err := s.Change(ctx, t.ID, machine.IssueToken{Creator: s.actor(c).Holder, TokenHash: hash})
+	stored, err := s.Writer.Change(ctx, t.ID, machine.IssueToken{Creator: s.actor(c).Holder, TokenHash: hash})
 	if err != nil {
 		s.errors.LogFailure("storing a task's token failed", err)
 		return // the task stays queued, and the response has no token

@@ -23,7 +23,7 @@ func (s *Service) StartReplica(ctx context.Context, c *Caller, a address.Address
 		return t, "", wireerr.New(wireerr.InvalidArgument, "the address of a worker of %s would be too long", a)
 	}
 	token, hash := s.o.NewToken()
-	if err := s.changeUnstored(&t, machine.StartReplica{Launcher: s.actor(c).Holder, TokenHash: hash}); err != nil {
+	if err := s.Writer.ChangeUnstored(&t, machine.StartReplica{Launcher: s.actor(c).Holder, TokenHash: hash}); err != nil {
 		return t, "", err
 	}
 	t, created, err := s.Create(ctx, t)

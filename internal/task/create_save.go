@@ -85,5 +85,5 @@ func (s *Service) save(ctx context.Context, t store.Task) (*store.TaskWrite, err
 		return s.conversations.Create(ctx, t)
 	}
 	w := &store.TaskWrite{Task: t, Create: true}
-	return w, s.commit(ctx, w)
+	return w, s.Writer.Commit(ctx, w)
 }

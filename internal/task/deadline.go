@@ -8,6 +8,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
 // deadlineLookahead is how far [Service.sweepDeadlines] looks for the next deadline. It exceeds the
@@ -53,7 +54,7 @@ func (a *alarm) stop() {
 
 // sweepDeadlines fails a page of the calls whose deadline has passed, and schedules the next sweep.
 func (s *Service) sweepDeadlines(ctx context.Context) error {
-	calls, err := s.o.Store.ExpiringCalls(ctx, s.o.Now().Add(deadlineLookahead), sweepPage)
+	calls, err := s.o.Store.ExpiringCalls(ctx, s.o.Now().Add(deadlineLookahead), writer.SweepPage)
 	if err != nil {
 		return err
 	}
@@ -62,10 +63,10 @@ func (s *Service) sweepDeadlines(ctx context.Context) error {
 		s.watchDeadline(calls[next].DeadlineAt)
 		calls = calls[:next]
 	}
-	if _, err := s.endAll(ctx, calls, machine.Lapse{}); err != nil {
+	if _, err := s.Writer.EndAll(ctx, calls, machine.Lapse{}); err != nil {
 		return err
 	}
-	if len(calls) == sweepPage {
+	if len(calls) == writer.SweepPage {
 		s.sweepDeadlinesLater()
 	}
 	return nil

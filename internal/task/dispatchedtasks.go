@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
 // This file connects the service with its dispatcher, which owns the workers.
@@ -17,7 +18,7 @@ type dispatchedTasks struct{ s *Service }
 var _ dispatch.Tasks = dispatchedTasks{}
 
 func (x dispatchedTasks) Read(ctx context.Context, id string) (store.Task, error) {
-	return x.s.read(ctx, id)
+	return x.s.Writer.Read(ctx, id)
 }
 
 func (x dispatchedTasks) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
@@ -25,15 +26,15 @@ func (x dispatchedTasks) Create(ctx context.Context, t store.Task) (store.Task, 
 }
 
 func (x dispatchedTasks) Change(ctx context.Context, id string, in machine.Input) (store.Task, error) {
-	return x.s.Change(ctx, id, in)
+	return x.s.Writer.Change(ctx, id, in)
 }
 
 func (x dispatchedTasks) ChangeUnstored(t *store.Task, in machine.Input) error {
-	return x.s.changeUnstored(t, in)
+	return x.s.Writer.ChangeUnstored(t, in)
 }
 
 func (x dispatchedTasks) Update(ctx context.Context, id string, cached *store.Task, input func(*store.Task) machine.Input) (store.Task, error) {
-	return x.s.update(ctx, id, update{cached: cached, input: func(t *store.Task) (machine.Input, error) { return input(t), nil }})
+	return x.s.Writer.Update(ctx, id, writer.Update{Cached: cached, Input: func(t *store.Task) (machine.Input, error) { return input(t), nil }})
 }
 
 func (x dispatchedTasks) Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error) {

@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
 // permitChange makes the checks for which the state machine would need I/O. The retry of an ended call must pass
@@ -96,7 +97,7 @@ func (s *Service) spreadHold(before, after *store.Task) {
 
 // reviewChildren brings the [store.Task.HeldBelow] of a call up to date.
 func (s *Service) reviewChildren(ctx context.Context, id string) {
-	_, err := s.update(ctx, id, update{input: func(*store.Task) (machine.Input, error) {
+	_, err := s.Writer.Update(ctx, id, writer.Update{Input: func(*store.Task) (machine.Input, error) {
 		held, err := s.o.Store.CountTasks(ctx, store.TaskFilter{ChildrenOf: []string{id}, Attached: true, ShowsHold: true}, 1)
 		return machine.ChildrenRead{ShowHold: held > 0}, err
 	}})

@@ -5,12 +5,13 @@ import (
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
 // eraseTrees cancels and deletes calls with all their children, also the detached ones. It deletes the
 // leaves first, so that a repetition after a failure finds the rest.
 func (s *Service) eraseTrees(ctx context.Context, ids []string, cleanups cleanupPolicy) error {
-	for part := range slices.Chunk(ids, sweepPage) {
+	for part := range slices.Chunk(ids, writer.SweepPage) {
 		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: part, Active: true}, store.TaskPage{}, len(part))
 		if err == nil {
 			err = s.cancelForErasure(ctx, open, "it was deleted", cleanups)
@@ -29,7 +30,7 @@ func (s *Service) eraseTrees(ctx context.Context, ids []string, cleanups cleanup
 }
 
 func (s *Service) eraseChildren(ctx context.Context, parents []string, cleanups cleanupPolicy) error {
-	return s.EachPage(ctx, store.TaskFilter{ChildrenOf: parents}, func(children []store.Task) error {
+	return s.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: parents}, func(children []store.Task) error {
 		var ids []string
 		for i := range children {
 			spared, err := s.spare(ctx, &children[i], cleanups)

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -158,16 +159,16 @@ func (s *Service) earlierFile(ctx context.Context, a machine.Actor, t *store.Tas
 // anyBefore reports whether one of a filter's tasks is older than t and matches.
 func (s *Service) anyBefore(ctx context.Context, f store.TaskFilter, t *store.Task, matches func(*store.Task) (bool, error)) (bool, error) {
 	for after := (store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}); ; {
-		tasks, err := s.o.Store.Tasks(ctx, f, after, sweepPage)
+		tasks, err := s.o.Store.Tasks(ctx, f, after, writer.SweepPage)
 		for i := range tasks {
 			if ok, err := matches(&tasks[i]); ok || err != nil {
 				return ok, err
 			}
 		}
-		if err != nil || len(tasks) < sweepPage {
+		if err != nil || len(tasks) < writer.SweepPage {
 			return false, err
 		}
-		after = pageAfter(tasks)
+		after = writer.PageAfter(tasks)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -46,7 +47,7 @@ func (s *Service) requireEvents(ctx context.Context, feature string) *wireerr.Er
 	if s.final.Has(store.EventsAndPermissionsSchema) || s.o.RequireFinal == nil {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	ctx, cancel := context.WithTimeout(ctx, writer.StoreTimeout)
 	defer cancel()
 	return s.errors.Rejection(s.final.Require(ctx, s.o.RequireFinal, store.EventsAndPermissionsSchema, feature))
 }

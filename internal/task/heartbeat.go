@@ -60,7 +60,7 @@ func (s *Service) Owned(ctx context.Context, task, identity string) (workspace, 
 		return "", "", false, err
 	}
 	if t.State == store.TaskAssigned && t.Launch == "" {
-		_, err := s.Change(ctx, task, machine.Progress{Identity: identity})
+		_, err := s.Writer.Change(ctx, task, machine.Progress{Identity: identity})
 		s.errors.LogFailure("marking a task as running failed", err)
 	}
 	if t.IsCall() {

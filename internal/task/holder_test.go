@@ -62,7 +62,7 @@ func queueFor(t *testing.T, s *Service, attempts int32, spec machine.Spec) strin
 // cancelElsewhere cancels a task as another gateway does whose notice is lost.
 func cancelElsewhere(t *testing.T, s *Service, task store.Task) {
 	t.Helper()
-	if err := s.changeUnstored(&task, machine.Command{Event: machine.Cancel}); err != nil {
+	if err := s.Writer.ChangeUnstored(&task, machine.Command{Event: machine.Cancel}); err != nil {
 		t.Fatal(err)
 	}
 	if _, done, err := storetest.UpdateTask(t.Context(), s.o.Store, task); !done || err != nil {
@@ -164,7 +164,7 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 			}
 			task := wantState(t, s, id, store.TaskRunning, 1)
 			for _, e := range c.events {
-				if err := s.changeUnstored(&task, machine.Command{Event: e}); err != nil {
+				if err := s.Writer.ChangeUnstored(&task, machine.Command{Event: e}); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/journalid"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -123,7 +124,7 @@ func (s *Service) joinedBy(ctx context.Context, reader *store.Task, record *aeth
 	if len(ids) == 0 {
 		return nil, err
 	}
-	calls, err := s.readAll(ctx, ids)
+	calls, err := s.Writer.ReadAll(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
@@ -134,13 +135,13 @@ func (s *Service) joinedBy(ctx context.Context, reader *store.Task, record *aeth
 	for i, id := range ids {
 		call := calls[id]
 		if call.Reason == machine.ReadBy(reader) {
-			return nil, errBusy // an earlier try of this write has just been stored
+			return nil, writer.ErrBusy // an earlier try of this write has just been stored
 		}
-		changes[i], _, err = s.decide(ctx, call, update{input: always(machine.EventRead{Reader: reader})})
+		changes[i], _, err = s.Writer.Decide(ctx, call, writer.Update{Input: writer.Always(machine.EventRead{Reader: reader})})
 		if err != nil {
 			return nil, err
 		}
-		joined.Calls = append(joined.Calls, s.prepareWrite(changes[i]))
+		joined.Calls = append(joined.Calls, s.Writer.PrepareWrite(changes[i]))
 		events[i] = store.QueuedEvent{ID: id, Spec: call.Spec, CreatedMS: call.CreatedAt.UnixMilli()}
 	}
 	messages, err := s.messagesOf(ctx, events)
@@ -154,7 +155,7 @@ func (s *Service) joinedBy(ctx context.Context, reader *store.Task, record *aeth
 	joined.Stored = func() {
 		for i, w := range joined.Calls {
 			if w.Done {
-				s.afterWrite(changes[i], w)
+				s.Writer.AfterWrite(changes[i], w)
 			}
 		}
 	}

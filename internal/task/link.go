@@ -119,7 +119,7 @@ func (s *Service) keepApart(c *Caller, parent, t *store.Task) {
 // ownedParent reads the parent of a new call in a workspace, and checks that the caller owns its turn. If the
 // parent exists, it is also returned with an error.
 func (s *Service) ownedParent(ctx context.Context, c *Caller, p *aetherv1.CallParent, workspace string) (*store.Task, *wireerr.Error) {
-	parent, err := s.read(ctx, p.GetTaskId())
+	parent, err := s.Writer.Read(ctx, p.GetTaskId())
 	switch {
 	case errors.Is(err, store.ErrText):
 		return nil, machine.NoTask()

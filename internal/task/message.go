@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -47,7 +48,7 @@ func (s *Service) sendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToC
 	if rejected != nil {
 		return rejected
 	}
-	change, _, err := s.decide(ctx, t, update{input: always(machine.Message{By: sender})})
+	change, _, err := s.Writer.Decide(ctx, t, writer.Update{Input: writer.Always(machine.Message{By: sender})})
 	if err != nil {
 		return err
 	}

@@ -89,7 +89,7 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 	}
 	change := func(in machine.Input) {
 		t.Helper()
-		if _, err := s.Change(ctx, created.ID, in); err != nil {
+		if _, err := s.Writer.Change(ctx, created.ID, in); err != nil {
 			t.Fatal(err)
 		}
 	}

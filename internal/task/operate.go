@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -68,7 +69,7 @@ func (s *Service) operateWith(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
 		// prepareWait writes, so a retry must not reach it.
-		if t, err := s.read(ctx, op.GetTaskId()); err == nil && in.AppliedTo(&t) {
+		if t, err := s.Writer.Read(ctx, op.GetTaskId()); err == nil && in.AppliedTo(&t) {
 			return &t, nil
 		}
 		if err := s.prepareWait(ctx, c, in); err != nil {
@@ -79,23 +80,23 @@ func (s *Service) operateWith(ctx context.Context, c *Caller, op *aetherv1.TaskO
 		return s.reply(ctx, in)
 	}
 	if record == nil { // otherwise the journal has found its predecessor
-		if err := s.checkRecords(ctx, op); err != nil {
+		if err := s.Writer.CheckRecords(ctx, op); err != nil {
 			return nil, s.errors.Rejection(err)
 		}
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
-		if err := s.checkDetached(ctx, op.GetTaskId()); err != nil {
+		if err := s.Writer.CheckDetached(ctx, op.GetTaskId()); err != nil {
 			return nil, s.errors.Rejection(err)
 		}
 	}
-	return s.request(ctx, op.GetTaskId(), update{
-		record:  record,
-		written: s.writtenBeforeEnd(op),
-		cached:  s.cachedTask(op),
-		input: func(t *store.Task) (machine.Input, error) {
+	return s.request(ctx, op.GetTaskId(), writer.Update{
+		Record:  record,
+		Written: s.Writer.WrittenBeforeEnd(op),
+		Cached:  s.cachedTask(op),
+		Input: func(t *store.Task) (machine.Input, error) {
 			return in, cmp.Or(s.readQuestions(ctx, t, in), s.readWroteState(ctx, t, in))
 		},
-		events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
+		Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
 	})
 }
 
@@ -109,7 +110,7 @@ func (s *Service) readWroteState(ctx context.Context, t *store.Task, in *machine
 	return err
 }
 
-// cachedTask is [Service.cachedCall] for the first claim or the completion of another task. The cache may
+// cachedTask is [writer.Service.CachedCall] for the first claim or the completion of another task. The cache may
 // lack a confirmed notice, which these two changes replace with a new one. An operation without an id reads
 // first: a stalled store could commit its write late, and its retry would then be rejected.
 func (s *Service) cachedTask(op *aetherv1.TaskOperation) *store.Task {
@@ -122,9 +123,9 @@ func (s *Service) cachedTask(op *aetherv1.TaskOperation) *store.Task {
 }
 
 // request makes the change that a client or an operator asks for.
-func (s *Service) request(ctx context.Context, id string, u update) (*store.Task, *wireerr.Error) {
-	u.cached = cmp.Or(u.cached, s.cachedCall(id))
-	t, err := s.update(ctx, id, u)
+func (s *Service) request(ctx context.Context, id string, u writer.Update) (*store.Task, *wireerr.Error) {
+	u.Cached = cmp.Or(u.Cached, s.Writer.CachedCall(id))
+	t, err := s.Writer.Update(ctx, id, u)
 	switch {
 	case errors.Is(err, machine.ErrFinal):
 		return s.createSuccessor(ctx, id)

@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -15,7 +16,7 @@ func (s *Service) Stored(ctx context.Context, id string) (*store.Task, *wireerr.
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.read(ctx, id)
+	t, err := s.Writer.Read(ctx, id)
 	return &t, s.errors.Rejection(err)
 }
 
@@ -37,7 +38,7 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.request(ctx, id, update{input: always(command)})
+	t, err := s.request(ctx, id, writer.Update{Input: writer.Always(command)})
 	if err != nil {
 		return nil, err
 	}

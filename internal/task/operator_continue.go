@@ -7,6 +7,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -16,9 +17,9 @@ func (s *Service) Continue(ctx context.Context, id string, missing []string, ver
 	if _, rejected := s.anyCall(ctx, id); rejected != nil {
 		return rejected
 	}
-	u := update{input: always(machine.Forgive{Version: int32(min(version, math.MaxInt32))}), record: &store.JournalRecord{}}
+	u := writer.Update{Input: writer.Always(machine.Forgive{Version: int32(min(version, math.MaxInt32))}), Record: &store.JournalRecord{}}
 	// A worker changes the call's revision before it changes the report or the journal, so the write then fails.
-	u.events = func(t *store.Task) ([]store.TaskEvent, error) {
+	u.Events = func(t *store.Task) ([]store.TaskEvent, error) {
 		stored, err := s.o.Store.LastHold(ctx, id)
 		if err != nil {
 			return nil, err
@@ -30,9 +31,9 @@ func (s *Service) Continue(ctx context.Context, id string, missing []string, ver
 		if last.UntilRetry {
 			return nil, wireerr.New(wireerr.InvalidArgument, "a step has failed, so only `gateway calls retry` continues the call")
 		}
-		*u.record, err = s.journals.Forgiving(ctx, t, missing, version)
+		*u.Record, err = s.journals.Forgiving(ctx, t, missing, version)
 		return nil, err
 	}
-	_, err := s.update(ctx, id, u)
+	_, err := s.Writer.Update(ctx, id, u)
 	return s.errors.Rejection(err)
 }

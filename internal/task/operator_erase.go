@@ -13,13 +13,13 @@ import (
 func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, err error) {
 	open := f
 	open.Active = true
-	err = s.EachPage(ctx, open, func(tasks []store.Task) error {
+	err = s.Writer.EachPage(ctx, open, func(tasks []store.Task) error {
 		return s.cancelForErasure(ctx, tasks, "the user was erased", eraseCleanups)
 	})
 	if err != nil {
 		return 0, err
 	}
-	err = s.EachPage(ctx, f, func(tasks []store.Task) error {
+	err = s.Writer.EachPage(ctx, f, func(tasks []store.Task) error {
 		ids := make([]string, len(tasks))
 		for i := range tasks {
 			ids[i] = tasks[i].ID
@@ -41,10 +41,10 @@ func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, 
 
 // EraseReplicaOutput deletes the stored standard error of all replicas, because any of them may quote any user.
 func (s *Service) EraseReplicaOutput(ctx context.Context) error {
-	return s.EachPage(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskStart}, Type: machine.TypeReplica}, func(replicas []store.Task) error {
+	return s.Writer.EachPage(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskStart}, Type: machine.TypeReplica}, func(replicas []store.Task) error {
 		for i := range replicas {
 			if t := &replicas[i]; t.Reason != machine.PublicReason(t) {
-				if _, err := s.Change(ctx, t.ID, machine.ForgetOutput{}); err != nil && !machine.LostRace(err) {
+				if _, err := s.Writer.Change(ctx, t.ID, machine.ForgetOutput{}); err != nil && !machine.LostRace(err) {
 					return err
 				}
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -28,7 +29,7 @@ func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.Write
 	}
 	changedState, err := s.journals.Write(ctx, ownedTurn{s, c, r}, r)
 	if err == nil && !r.GetMore() && r.GetEnd() == nil {
-		s.noteRecord(r.GetTaskId(), int64(r.GetTurn()), int64(r.GetSeq()), changedState)
+		s.Writer.NoteRecord(r.GetTaskId(), int64(r.GetTurn()), int64(r.GetSeq()), changedState)
 	}
 	return s.errors.Rejection(err)
 }
@@ -48,7 +49,7 @@ func (s *Service) RepairOutput(ctx context.Context, c *Caller, r *aetherv1.Repai
 type ownedTurn struct {
 	s       *Service
 	caller  *Caller
-	request turnRequest
+	request writer.TurnRequest
 }
 
 func (h ownedTurn) Call(ctx context.Context, current bool) (*store.Task, error) {
@@ -56,11 +57,11 @@ func (h ownedTurn) Call(ctx context.Context, current bool) (*store.Task, error) 
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	cached := s.cachedCall(id)
+	cached := s.Writer.CachedCall(id)
 	if !current && cached != nil && s.machine.MayReplay(s.actor(h.caller), cached, turn) == nil {
 		return cached, nil
 	}
-	t, err := s.readRepaired(ctx, id)
+	t, err := s.Writer.ReadRepaired(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -70,20 +71,20 @@ func (h ownedTurn) Call(ctx context.Context, current bool) (*store.Task, error) 
 func (h ownedTurn) Progress(ctx context.Context, write *store.JournalWrite) (*store.TaskWrite, func(), error) {
 	s, call := h.s, write.Call
 	in := machine.Record{By: s.actor(h.caller), Turn: h.request.GetTurn(), Step: len(write.Steps) > 0, Ordered: true, Version: journal.FirstVersion(&write.Record)}
-	c, _, err := s.decide(ctx, call, update{input: always(in)})
+	c, _, err := s.Writer.Decide(ctx, call, writer.Update{Input: writer.Always(in)})
 	switch {
 	case err != nil:
 		return nil, nil, err
 	case c.Rejection != nil:
-		if _, err := s.Change(ctx, call.ID, machine.Lapse{}); err != nil {
+		if _, err := s.Writer.Change(ctx, call.ID, machine.Lapse{}); err != nil {
 			return nil, nil, err
 		}
 		return nil, nil, wireerr.New(wireerr.TurnEnded, "the call has ended: %s", c.Task.Reason)
 	case c.Task.Replay == call.Replay:
 		return nil, nil, nil
 	}
-	w := s.prepareWrite(c)
-	return w, func() { s.afterWrite(c, w) }, nil
+	w := s.Writer.PrepareWrite(c)
+	return w, func() { s.Writer.AfterWrite(c, w) }, nil
 }
 
 func (h ownedTurn) GoesOn(ctx context.Context, onlyTries bool) error {
@@ -93,7 +94,7 @@ func (h ownedTurn) GoesOn(ctx context.Context, onlyTries bool) error {
 	return h.s.endHold(ctx, h.caller, h.request)
 }
 
-func (h ownedTurn) UsedState() bool { return h.s.usedState(h.request) }
+func (h ownedTurn) UsedState() bool { return h.s.Writer.UsedState(h.request) }
 
 func (h ownedTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallStep) (store.CallStep, error) {
 	result := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: p.GetMediaType(), Data: p.GetData(), Files: p.GetFiles()}
@@ -111,7 +112,7 @@ func (h ownedTurn) Attach(ctx context.Context, call *store.Task, output []*aethe
 
 func (h ownedTurn) AddEvents(ctx context.Context, build func(*taskevent.Journal) ([]store.TaskEvent, error)) error {
 	rejected := h.s.record(ctx, h.caller, h.request, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
-		j, err := h.s.journal(ctx, t.ID)
+		j, err := h.s.Writer.ReadJournal(ctx, t.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -148,11 +149,11 @@ func (h ownedTurn) EndedBy(call *store.Task, op *aetherv1.TaskOperation) bool {
 }
 
 func (h ownedTurn) CheckWritten(ctx context.Context, call *store.Task, events int64) error {
-	return h.s.continueAfterHole(ctx, call.ID, h.s.checkWritten(ctx, call, events))
+	return h.s.Writer.ContinueAfterHole(ctx, call.ID, h.s.Writer.CheckWritten(ctx, call, events))
 }
 
 func (h ownedTurn) Lost(ctx context.Context) error {
-	return h.s.continueAfterLoss(ctx, h.request.GetTaskId(), loss{turn: int64(h.request.GetTurn())})
+	return h.s.Writer.ContinueAfterLoss(ctx, h.request.GetTaskId(), writer.Loss{Turn: int64(h.request.GetTurn())})
 }
 
 // endedTurn implements journal.Turn for a late write, which never changes its call.

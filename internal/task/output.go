@@ -43,12 +43,12 @@ func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendT
 	})
 	switch {
 	case resumable && err == nil:
-		s.noteOutput(r.GetTaskId(), int64(w.Turn), int64(w.Offset)+int64(len(w.Events)), last)
+		s.Writer.NoteOutput(r.GetTaskId(), int64(w.Turn), int64(w.Offset)+int64(len(w.Events)), last)
 	case resumable:
-		err = s.continueAfterHole(ctx, r.GetTaskId(), err)
+		err = s.Writer.ContinueAfterHole(ctx, r.GetTaskId(), err)
 	}
 	if err == nil && w.Offset == 0 && len(w.Events) > 0 {
-		s.stats.NoteFirstOutput(s.cachedCall(r.GetTaskId()), s.o.Now())
+		s.stats.NoteFirstOutput(s.Writer.CachedCall(r.GetTaskId()), s.o.Now())
 	}
 	return uint64(last), s.errors.Rejection(err)
 }
@@ -75,7 +75,7 @@ func (s *Service) attachOutput(ctx context.Context, c *Caller, r *aetherv1.Appen
 	if !hasFiles(r.GetEvents()) {
 		return nil
 	}
-	t, err := s.read(ctx, r.GetTaskId())
+	t, err := s.Writer.Read(ctx, r.GetTaskId())
 	if err == nil {
 		err = s.machine.MayWrite(s.actor(c), &t, r.GetTurn())
 	}

@@ -1,6 +1,9 @@
 package task
 
-import "github.com/aether-gateway/gateway/internal/task/notify"
+import (
+	"github.com/aether-gateway/gateway/internal/task/notify"
+	"github.com/aether-gateway/gateway/internal/task/writer"
+)
 
 // newParts builds the parts in their order. Each gets only parts that come before it.
 func (s *Service) newParts() {
@@ -9,5 +12,11 @@ func (s *Service) newParts() {
 		Errors: s.errors,
 		Events: s.events,
 		Store:  o.Store, Presence: o.Presence, Now: o.Now, Notify: o.Router.Notify, MaxPayload: o.Router.MaxPayload, Emit: o.Emit,
+	})
+	s.Writer = writer.New(s.ctx, writer.Options{
+		Notices: s.Notices,
+		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Controls: s.controls, Stats: &s.stats,
+		Store: o.Store, Logger: o.Logger, Now: o.Now,
+		Permit: s.permitChange, RunEffects: s.runEffects,
 	})
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -23,14 +24,14 @@ func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task
 		in.Request.OperationId = uuid.NewString()
 	}
 	id, retry, interjects := in.Request.GetTaskId(), true, false
-	u := update{
-		input: func(t *store.Task) (machine.Input, error) {
+	u := writer.Update{
+		Input: func(t *store.Task) (machine.Input, error) {
 			if err := s.readQuestions(ctx, t, in); err != nil {
 				return nil, err
 			}
 			return in, s.readStanding(ctx, t, in)
 		},
-		events: func(t *store.Task) ([]store.TaskEvent, error) {
+		Events: func(t *store.Task) ([]store.TaskEvent, error) {
 			if machine.AskedFor(t) != nil {
 				return nil, errAskedBelow
 			}
@@ -38,11 +39,11 @@ func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task
 			return s.eventsOf(ctx, in, t)
 		},
 	}
-	t, err := s.update(ctx, id, u)
+	t, err := s.Writer.Update(ctx, id, u)
 	if errors.Is(err, errAskedBelow) {
 		retry = false
 		if err = s.passDown(ctx, &t, in); err == nil {
-			t, err = s.update(ctx, id, u) // it succeeds without a change if this reply has won
+			t, err = s.Writer.Update(ctx, id, u) // it succeeds without a change if this reply has won
 		}
 	}
 	if errors.Is(err, errAskedBelow) {
@@ -94,7 +95,7 @@ func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.
 		err = s.continueShowing(ctx, t, in)
 	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Person() == "" && s.machine.Roles(in.By, t) == 0 && !machine.AsksRootCaller(t):
 	case r.GetQuestion() != 0:
-		e, err = s.openQuestion(ctx, t.ID)
+		e, err = s.Writer.OpenQuestion(ctx, t.ID)
 		in.Questions.Open = uint64(e.Seq)
 		if err == nil && r.GetQuestion() != in.Questions.Open {
 			e, err = s.events.At(ctx, t.ID, int64(min(r.GetQuestion(), 1<<60)))

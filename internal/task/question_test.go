@@ -11,6 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -98,16 +99,16 @@ func (d *dialog) row() store.Task {
 // expire passes the call's deadline: a backoff, a grace window or that of a wait.
 func (d *dialog) expire() {
 	d.t.Helper()
-	row := d.row()
-	c, err := d.s.machine.Step(&row, machine.Deadline{Rev: row.Rev}, time.Now().Add(time.Hour))
-	if err != nil {
-		d.t.Fatal(err)
+	row, s := d.row(), d.s
+	inAnHour := writer.New(d.t.Context(), writer.Options{
+		Notices: s.Notices, Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Controls: s.controls, Stats: &s.stats,
+		Store: s.o.Store, Permit: s.permitChange, RunEffects: s.runEffects, Now: func() time.Time { return time.Now().Add(time.Hour) },
+	})
+	defer inAnHour.Close()
+	changed, err := inAnHour.Update(d.t.Context(), d.id, writer.Update{Input: writer.Always(machine.Deadline{Rev: row.Rev})})
+	if err != nil || changed.Rev != row.Rev+1 {
+		d.t.Fatal(changed, err)
 	}
-	w, err := d.s.write(context.Background(), c, nil, update{})
-	if err != nil || !w.Done {
-		d.t.Fatal(w, err)
-	}
-	d.s.runEffects(c, w)
 }
 
 // question returns the id of the open question, which must have that text.

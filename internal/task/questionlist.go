@@ -64,7 +64,7 @@ func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.List
 // questionFor returns a call's open question if an actor may answer it, and otherwise nil. An approver gets
 // a question once: at the root if that is their own call, and else at the call that has asked.
 func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Task) (*aetherv1.OpenQuestion, error) {
-	event, err := s.openQuestion(ctx, t.ID)
+	event, err := s.Writer.OpenQuestion(ctx, t.ID)
 	if err != nil || event.Seq == 0 {
 		return nil, taskwire.IgnoreNotFound(err)
 	}
@@ -90,7 +90,7 @@ func (s *Service) listedAbove(ctx context.Context, t *store.Task) (bool, error) 
 	if child := machine.AskedFor(t); child != nil {
 		asker = child.Asker
 	}
-	ancestors, err := s.readAll(ctx, machine.SpecOf(t).Ancestors)
+	ancestors, err := s.Writer.ReadAll(ctx, machine.SpecOf(t).Ancestors)
 	for _, above := range ancestors {
 		child := machine.AskedFor(above)
 		if child != nil && child.Asker == asker && (above.Link == "" || machine.AsksRootCaller(above)) {

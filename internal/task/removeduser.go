@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
 const (
@@ -68,10 +69,10 @@ func (s *Service) cancelPageOf(ctx context.Context, who workspace.Removal, r rem
 		return r, err
 	}
 	if len(calls) == taskwire.MaxPage {
-		r.after = pageAfter(calls)
+		r.after = writer.PageAfter(calls)
 	} else {
 		r.after, r.done = store.TaskPage{}, r.passAt.Sub(who.Seen) >= removalSettles
 	}
-	_, err = s.cancelAll(ctx, calls, nil, "the user was removed from the workspace")
+	_, err = s.Writer.CancelAll(ctx, calls, nil, "the user was removed from the workspace")
 	return r, err
 }

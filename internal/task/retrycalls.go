@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -61,7 +62,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 		return nil, "", s.errors.FilterError(err)
 	}
 	if len(calls) == retryPage {
-		next = pagetoken.Encode(pageAfter(calls), key)
+		next = pagetoken.Encode(writer.PageAfter(calls), key)
 	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool {
 		independent := t.Link == "" || t.Link == store.LinkDetached || t.Held()
@@ -114,7 +115,7 @@ func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetr
 	if listed.Link == store.LinkDetached && !machine.IsCleanup(listed) && !listed.Held() {
 		return notRetried("it is a detached child, and its parent may have acted on the failure; see `tasks retry`")
 	}
-	u := update{input: func(t *store.Task) (machine.Input, error) {
+	u := writer.Update{Input: func(t *store.Task) (machine.Input, error) {
 		if t.Attempt != listed.Attempt {
 			return nil, notRetried("another request has retried it")
 		}
@@ -124,10 +125,10 @@ func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetr
 		return machine.Command{Event: machine.Retry, Reason: r.Reason}, s.checkSafeRetry(ctx, t, r.NonResumable)
 	}}
 	if r.DryRun {
-		_, _, err := s.decide(ctx, listed, u)
+		_, _, err := s.Writer.Decide(ctx, listed, u)
 		return err
 	}
-	_, err := s.update(ctx, listed.ID, u)
+	_, err := s.Writer.Update(ctx, listed.ID, u)
 	return err
 }
 
@@ -177,7 +178,7 @@ func (s *Service) checkSafeChildren(ctx context.Context, parent *store.Task, non
 		if len(children) < retryPage {
 			return nil
 		}
-		after = pageAfter(children)
+		after = writer.PageAfter(children)
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
-	"github.com/aether-gateway/gateway/internal/base/batch"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -28,6 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -154,6 +154,7 @@ func setDefault[T any](field *T, value T, unset bool) {
 // Service manages tasks on one gateway. It is safe for concurrent use, and must be closed.
 type Service struct {
 	Notices *notify.Service
+	Writer  *writer.Service
 
 	o      Options
 	stats  taskstats.Stats
@@ -165,9 +166,6 @@ type Service struct {
 	final   store.FinalSchema
 
 	events      *taskevent.Service
-	creates     batch.Queue[*store.TaskWrite]
-	updates     batch.Queue[*store.TaskWrite]
-	finishes    batch.Queue[*store.TaskWrite] // the updates with output
 	ended       ended
 	dispatcher  *dispatch.Dispatcher
 	controls    *control.Controls
@@ -193,7 +191,6 @@ type Service struct {
 	parentChore         func(id string)
 	waitChore           func(id string)
 
-	witnesses   witnesses
 	growing     growingTrees
 	alarm       alarm
 	sweptParent string // where sweepParents continues; only it uses this
@@ -210,7 +207,7 @@ func New(o Options) *Service {
 		Grace: s.o.Grace, StartDeadline: s.o.StartDeadline, Retention: s.o.Retention,
 		Rules: o.Rules, Decide: o.Router.Decide, Creator: o.Creator, Random: rand.Float64, HideErrors: o.HideErrors,
 	}
-	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: o.Shares.Chores(), Timeout: storeTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
+	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: o.Shares.Chores(), Timeout: writer.StoreTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
 	s.findAwaitedLater = chore.DefineSingle(s.chores, s.findAwaited)
 	s.followEndLater = chore.Define(s.chores, s.followEnd)
 	s.reviewChildrenLater = chore.Define(s.chores, s.reviewChildren)
@@ -227,8 +224,8 @@ func New(o Options) *Service {
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
 		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,
 		OnOutput:  s.stats.Agents.CountTokens,
-		Supersede: func(ctx context.Context, id string, seq int64) error { return s.supersede(ctx, id, seq) },
-		OnMissing: func(ctx context.Context, id string) error { return s.noteMissing(ctx, id) },
+		Supersede: func(ctx context.Context, id string, seq int64) error { return s.Writer.Supersede(ctx, id, seq) },
+		OnMissing: func(ctx context.Context, id string) error { return s.Writer.NoteMissing(ctx, id) },
 		ExplainQueues: func(ctx context.Context, calls []*store.Task) map[string]taskevent.QueueReason {
 			return s.explainQueues(ctx, calls)
 		},
@@ -246,7 +243,6 @@ func New(o Options) *Service {
 			return s.joinedBy(ctx, reader, record)
 		},
 	})
-	s.initWriter()
 	s.initCascade()
 	s.initWait()
 	s.initCreate()
@@ -268,8 +264,8 @@ func (s *Service) Close() {
 	s.stopAlarm()
 	s.events.Close()
 	s.journals.Close()
-	s.awaitWrites()
-	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
+	s.Writer.Close()
+	ctx, cancel := context.WithTimeout(context.Background(), writer.StoreTimeout)
 	defer cancel()
 	s.writeHeartbeats(ctx)
 	s.Notices.WriteNotified(ctx)

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -37,7 +38,7 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 		if !step.Failed {
 			return nil, nil
 		}
-		j, err := s.journal(ctx, t.ID)
+		j, err := s.Writer.ReadJournal(ctx, t.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -88,7 +89,7 @@ func (s *Service) voidText(ctx context.Context, c *Caller, r *aetherv1.VoidOutpu
 		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", max(s.maxSteps(), store.MaxCallSteps))
 	}
 	return s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
-		j, err := s.journal(ctx, t.ID)
+		j, err := s.Writer.ReadJournal(ctx, t.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -102,11 +103,11 @@ func (s *Service) voidText(ctx context.Context, c *Caller, r *aetherv1.VoidOutpu
 
 // voidOutput withdraws output of a call whose turn the caller owns, and returns the remaining journal. void
 // gets the names of the successful steps.
-func (s *Service) voidOutput(ctx context.Context, c *Caller, r turnRequest, void func(*store.EventDetail, map[string]bool) bool) (j *taskevent.Journal, rejected *wireerr.Error) {
+func (s *Service) voidOutput(ctx context.Context, c *Caller, r writer.TurnRequest, void func(*store.EventDetail, map[string]bool) bool) (j *taskevent.Journal, rejected *wireerr.Error) {
 	rejected = s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
 		steps, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID})
 		if err == nil {
-			j, err = s.journal(ctx, t.ID)
+			j, err = s.Writer.ReadJournal(ctx, t.ID)
 		}
 		if err != nil {
 			return nil, err
@@ -122,7 +123,7 @@ func (s *Service) voidOutput(ctx context.Context, c *Caller, r turnRequest, void
 
 // record applies a [machine.Record] and stores step, which may be nil. prepare completes the input and
 // returns the events. The call's appends wait meanwhile, so that a steady writer cannot starve it.
-func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *store.CallStep, prepare func(*store.Task, *machine.Record) ([]store.TaskEvent, error)) *wireerr.Error {
+func (s *Service) record(ctx context.Context, c *Caller, r writer.TurnRequest, step *store.CallStep, prepare func(*store.Task, *machine.Record) ([]store.TaskEvent, error)) *wireerr.Error {
 	id := r.GetTaskId()
 	if id == "" || len(id) > taskwire.MaxID {
 		return machine.NoTask()
@@ -136,8 +137,8 @@ func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *st
 	defer unlock()
 	save, _ := r.(*aetherv1.SaveStep) // only a step has an offset
 	var events []store.TaskEvent
-	_, rejected := s.request(ctx, id, update{
-		input: func(t *store.Task) (machine.Input, error) {
+	_, rejected := s.request(ctx, id, writer.Update{
+		Input: func(t *store.Task) (machine.Input, error) {
 			in := machine.Record{MaxSteps: s.maxSteps(), By: s.actor(c), Turn: r.GetTurn()}
 			if err = s.machine.MayWrite(in.By, t, in.Turn); err == nil {
 				events, err = prepare(t, &in)
@@ -145,10 +146,10 @@ func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *st
 			in.Repeated = taskevent.Size(events)
 			return in, err
 		},
-		events:  func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
-		step:    step,
-		written: s.writtenBefore(r, save.GetOffset()),
-		current: step == nil, // a rejection would repeat the read of all events
+		Events:  func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
+		Step:    step,
+		Written: s.Writer.WrittenBefore(r, save.GetOffset()),
+		Current: step == nil, // a rejection would repeat the read of all events
 	})
 	return rejected
 }

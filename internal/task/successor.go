@@ -12,7 +12,7 @@ import (
 // createSuccessor creates a new call with the request of an ended one. A call has at most one
 // successor, so a repeated retry returns the same one.
 func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
-	t, err := s.read(ctx, id)
+	t, err := s.Writer.Read(ctx, id)
 	if err == nil {
 		t.Payload, err = s.o.Store.TaskPayload(ctx, id)
 	}

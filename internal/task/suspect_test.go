@@ -14,7 +14,7 @@ import (
 func (d *dispatching) crash(w *callServer, running ...claimed) *callServer {
 	w.End(false)
 	for _, c := range running {
-		if _, err := d.a.Tasks.Change(d.t.Context(), c.GetTaskId(), machine.WorkerExited{Identity: w.Identity, Session: w.Worker.Session}); err != nil {
+		if _, err := d.a.Tasks.Writer.Change(d.t.Context(), c.GetTaskId(), machine.WorkerExited{Identity: w.Identity, Session: w.Worker.Session}); err != nil {
 			d.t.Fatal(err)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
 // repairEvery is the interval of the jobs that make up for lost notices and dead gateways.
@@ -25,7 +26,7 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "settle the charges of removed budgets", Every: time.Minute, Elected: true, Run: s.settleCharges},
 	}
 	for i := range jobs {
-		jobs[i].Timeout = storeTimeout
+		jobs[i].Timeout = writer.StoreTimeout
 	}
 	jobs = append(jobs, s.dispatcher.Jobs()...)
 	jobs = append(jobs, s.index.Jobs()...)

@@ -83,7 +83,7 @@ func TestCleanCloseCompletesOnlyTheAttemptOfItsToken(t *testing.T) {
 			machine.Command{Event: machine.NextAttempt},
 			machine.AssignWorker{To: machine.Holder{Identity: echo, Session: worker.Session, Gateway: "a"}},
 		} {
-			if _, err := l.a.Tasks.Change(t.Context(), launch.GetTaskId(), in); err != nil {
+			if _, err := l.a.Tasks.Writer.Change(t.Context(), launch.GetTaskId(), in); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
 // The gateway that stores the end of a call cancels its children. The lookup of the call's dependents
@@ -19,13 +20,13 @@ const parentsPage = 5000
 // cancelChildren cancels the descendants of ended calls, level by level. It stops at detached ones.
 func (s *Service) cancelChildren(ctx context.Context, parents ...string) error {
 	for len(parents) > 0 {
-		n := min(len(parents), sweepPage)
-		children, err := s.o.Store.Tasks(ctx, store.TaskFilter{ChildrenOf: parents[:n], Attached: true}, store.TaskPage{}, sweepPage)
+		n := min(len(parents), writer.SweepPage)
+		children, err := s.o.Store.Tasks(ctx, store.TaskFilter{ChildrenOf: parents[:n], Attached: true}, store.TaskPage{}, writer.SweepPage)
 		if err != nil {
 			return err
 		}
-		more := len(children) == sweepPage
-		ended, err := s.endAll(ctx, slices.DeleteFunc(children, func(t store.Task) bool { return !t.Parent.Ended }), machine.Lapse{})
+		more := len(children) == writer.SweepPage
+		ended, err := s.Writer.EndAll(ctx, slices.DeleteFunc(children, func(t store.Task) bool { return !t.Parent.Ended }), machine.Lapse{})
 		if err != nil {
 			return err
 		}
@@ -59,7 +60,7 @@ func (s *Service) checkParent(ctx context.Context, id string) error {
 	if exists {
 		return s.cancelChildren(ctx, id)
 	}
-	return s.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{id}}, func(children []store.Task) error {
+	return s.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{id}}, func(children []store.Task) error {
 		var ids []string
 		for i := range children {
 			if children[i].Spared == "" {

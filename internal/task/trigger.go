@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -54,7 +55,7 @@ func (s *Service) CreateTriggered(ctx context.Context, t *Triggered) (string, *w
 		return "", wireerr.New(wireerr.Unavailable, "the trigger has stopped")
 	}
 	defer permits.Release()
-	ctx, cancel := context.WithTimeout(ctx, 2*storeTimeout)
+	ctx, cancel := context.WithTimeout(ctx, 2*writer.StoreTimeout)
 	defer cancel()
 	caller := &Caller{Identity: t.Caller.Address.String(), Principal: t.Caller, Implementation: t.Caller.Address.Implementation(), Trigger: &t.Trigger, Hops: t.Hops}
 	created, rejected := s.CreateFor(permits.Context(ctx), caller, t.request())

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -101,7 +102,7 @@ func (s *Service) checkDependencies(ctx context.Context, c *Caller, in *machine.
 	case slices.Contains(on, ""):
 		return wireerr.New(wireerr.InvalidArgument, "wait_spec: depends_on has an empty id")
 	}
-	found, err := s.readAll(ctx, on)
+	found, err := s.Writer.ReadAll(ctx, on)
 	if err != nil && !errors.Is(err, store.ErrText) {
 		return s.errors.StoreError(err)
 	}
@@ -138,7 +139,7 @@ func (s *Service) checkCycle(ctx context.Context, id string, level map[string]*s
 			return wireerr.New(wireerr.InvalidArgument, "too many tasks wait for each other")
 		}
 		var err error
-		level, err = s.readAll(ctx, next)
+		level, err = s.Writer.ReadAll(ctx, next)
 		if err != nil {
 			return s.errors.StoreError(err)
 		}
@@ -186,8 +187,8 @@ func (s *Service) checkWait(ctx context.Context, id string) {
 // resumable call also resumes when a dependency asks a question, or a callback has a body.
 func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
 	var events []store.TaskEvent
-	return s.update(ctx, id, update{
-		input: func(t *store.Task) (in machine.Input, err error) {
+	return s.Writer.Update(ctx, id, writer.Update{
+		Input: func(t *store.Task) (in machine.Input, err error) {
 			events = nil
 			if child := machine.AskedFor(t); child != nil {
 				in, events, err = s.childQuestionEnd(ctx, t, child)
@@ -209,13 +210,13 @@ func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
 			}
 			return read, err
 		},
-		events: func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
+		Events: func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
 	})
 }
 
 // readDependencies reads the tasks for which t waits. One that no longer exists has ended and expired.
 func (s *Service) readDependencies(ctx context.Context, t *store.Task, on []string) (read machine.DependenciesRead, err error) {
-	for page := range slices.Chunk(on, readPage) {
+	for page := range slices.Chunk(on, writer.ReadPage) {
 		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: page, Active: true}, store.TaskPage{}, len(page))
 		if err != nil {
 			return read, err

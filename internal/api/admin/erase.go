@@ -141,7 +141,7 @@ func (s *Service) countFiles(ctx context.Context, p person) (int64, error) {
 	ids := map[string]bool{}
 	add := func(f store.File) { ids[f.ID] = true }
 	for _, f := range p.tasks() {
-		err := s.o.Tasks.EachPage(ctx, f, func(tasks []store.Task) (err error) {
+		err := s.o.Tasks.Writer.EachPage(ctx, f, func(tasks []store.Task) (err error) {
 			for i := 0; i < len(tasks) && err == nil; i++ {
 				err = s.eachFile(ctx, store.FileQuery{TaskID: tasks[i].ID, Steps: true}, add)
 			}

@@ -104,7 +104,7 @@ func (x *export) line(r any) {
 func (x *export) writeCalls(ctx context.Context) error {
 	for _, f := range x.person.tasks() {
 		f.Roots = !x.internal
-		err := x.o.Tasks.EachPage(ctx, f, func(tasks []store.Task) error {
+		err := x.o.Tasks.Writer.EachPage(ctx, f, func(tasks []store.Task) error {
 			for i := range tasks {
 				if err := x.writeCall(ctx, &tasks[i]); err != nil && !errors.Is(err, store.ErrNotFound) { // it may just have expired
 					return err

@@ -1,4 +1,4 @@
-package task
+package writer
 
 import (
 	"context"
@@ -15,9 +15,9 @@ import (
 // cancelsAtOnce is the number of concurrent cancellations, which share their statements.
 const cancelsAtOnce = 128
 
-// cancelAll cancels those of the calls that are still open, and in one of the states if any are given.
+// CancelAll cancels those of the calls that are still open, and in one of the states if any are given.
 // It also counts a call that its parent's cancellation has reached first.
-func (s *Service) cancelAll(ctx context.Context, calls []store.Task, states []store.TaskState, reason string) (int, error) {
+func (s *Service) CancelAll(ctx context.Context, calls []store.Task, states []store.TaskState, reason string) (int, error) {
 	input := func(t *store.Task) (machine.Input, error) {
 		if t.State.Over() || len(states) > 0 && !slices.Contains(states, t.State) {
 			return nil, machine.ErrUnchanged
@@ -29,7 +29,7 @@ func (s *Service) cancelAll(ctx context.Context, calls []store.Task, states []st
 	group.SetLimit(cancelsAtOnce)
 	for i := range calls {
 		group.Go(func() error {
-			t, err := s.update(ctx, calls[i].ID, update{input: input, cached: &calls[i]})
+			t, err := s.Update(ctx, calls[i].ID, Update{Input: input, Cached: &calls[i]})
 			if t.State == store.TaskCancelled {
 				cancelled.Add(1)
 			} else if !machine.LostRace(err) {
@@ -45,9 +45,9 @@ func (s *Service) cancelAll(ctx context.Context, calls []store.Task, states []st
 // maxConcurrentEnds bounds the calls that one job ends at once. Their writes share statements.
 const maxConcurrentEnds = 32
 
-// endAll applies an input to calls that were just read, and returns those that have ended. The queued
+// EndAll applies an input to calls that were just read, and returns those that have ended. The queued
 // ones come first, so that none is assigned to a slot that another one frees.
-func (s *Service) endAll(ctx context.Context, calls []store.Task, in machine.Input) (ended []string, err error) {
+func (s *Service) EndAll(ctx context.Context, calls []store.Task, in machine.Input) (ended []string, err error) {
 	ended = make([]string, len(calls))
 	for _, queued := range []bool{true, false} {
 		var group errgroup.Group
@@ -57,7 +57,7 @@ func (s *Service) endAll(ctx context.Context, calls []store.Task, in machine.Inp
 				continue
 			}
 			group.Go(func() error {
-				t, err := s.update(ctx, calls[i].ID, update{input: always(in), cached: &calls[i]})
+				t, err := s.Update(ctx, calls[i].ID, Update{Input: Always(in), Cached: &calls[i]})
 				if t.State.Over() {
 					ended[i] = t.ID
 				}

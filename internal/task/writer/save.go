@@ -1,4 +1,4 @@
-package task
+package writer
 
 import (
 	"context"
@@ -15,27 +15,27 @@ import (
 const gatherSaves = 16
 
 // write stores a change, unless the task has a later revision.
-func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent, u update) (*store.TaskWrite, error) {
+func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent, u Update) (*store.TaskWrite, error) {
 	if c.RestartsCall() {
-		if w, err := s.restart(ctx, c, events, u.record); w != nil || err != nil {
+		if w, err := s.restart(ctx, c, events, u.Record); w != nil || err != nil {
 			return w, err
 		}
 	}
-	c.Task.NotifiedRev = s.Notices.NotifiedRev(c)
-	w := &store.TaskWrite{Task: c.Task, Output: events, Step: u.step, Record: u.record, Written: u.written, Failure: c.Failure}
-	if s.controls.Governs(c.Before, &c.Task) {
-		return w, s.controls.SaveAssignment(ctx, c.Before, w)
+	c.Task.NotifiedRev = s.o.Notices.NotifiedRev(c)
+	w := &store.TaskWrite{Task: c.Task, Output: events, Step: u.Step, Record: u.Record, Written: u.Written, Failure: c.Failure}
+	if s.o.Controls.Governs(c.Before, &c.Task) {
+		return w, s.o.Controls.SaveAssignment(ctx, c.Before, w)
 	}
-	err := s.commit(ctx, w)
+	err := s.Commit(ctx, w)
 	if errors.Is(err, store.ErrActive) && c.Relaunches() && c.CancelRelaunch() == nil {
-		return s.write(ctx, c, nil, update{})
+		return s.write(ctx, c, nil, Update{})
 	}
 	return w, err
 }
 
-// commit stores a write. Calls share a transaction. Other tasks do not: their requests run one at a
+// Commit stores a write. Calls share a transaction. Other tasks do not: their requests run one at a
 // time in a session, and they compete with the bulk updates of heartbeats and notifications for row locks.
-func (s *Service) commit(ctx context.Context, w *store.TaskWrite) error {
+func (s *Service) Commit(ctx context.Context, w *store.TaskWrite) error {
 	if w.Task.IsCall() && w.Task.Launch == "" && w.Restart == nil && !w.Joins() {
 		err := s.saveTogether(ctx, w)
 		exists := err == nil && w.Create && !w.Done
@@ -75,7 +75,7 @@ func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
 }
 
 func (s *Service) flushSaves(group []*store.TaskWrite) {
-	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
+	ctx, cancel := context.WithTimeout(s.ctx, StoreTimeout)
 	defer cancel()
 	if err := s.o.Store.SaveTasks(ctx, group); err != nil {
 		for _, w := range group {
@@ -84,19 +84,12 @@ func (s *Service) flushSaves(group []*store.TaskWrite) {
 	}
 }
 
-func (s *Service) initWriter() {
-	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
-	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
-	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
-	s.witnesses.init()
-}
-
-// awaitWrites waits until the group commits in flight have ended.
-func (s *Service) awaitWrites() {
+// Close waits until the group commits in flight have ended.
+func (s *Service) Close() {
 	s.creates.Wait()
 	s.updates.Wait()
 	s.finishes.Wait()
 }
 
-// storeTimeout bounds the store operations of background work.
-const storeTimeout = 5 * time.Second
+// StoreTimeout bounds the store operations of background work.
+const StoreTimeout = 5 * time.Second

@@ -1,4 +1,4 @@
-package task
+package writer
 
 import (
 	"context"
@@ -29,7 +29,7 @@ func (s *Service) keptOutput(ctx context.Context, c *machine.Change, last []stor
 	if err != nil {
 		return nil, err
 	}
-	j, err := s.journal(ctx, t.ID)
+	j, err := s.ReadJournal(ctx, t.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ func (s *Service) restart(ctx context.Context, c *machine.Change, events []store
 		return nil, nil
 	}
 	if err == nil {
-		err = s.events.Reserve(ctx, &c.Task, turns.Output)
+		err = s.o.Events.Reserve(ctx, &c.Task, turns.Output)
 	}
 	if full, ok := errors.AsType[*wireerr.Error](err); ok && !c.Before.State.Over() {
 		return nil, c.FailRestart(full) // no client waits for this error, so the call reports it
@@ -63,9 +63,9 @@ func (s *Service) restart(ctx context.Context, c *machine.Change, events []store
 	if turns.Question != nil {
 		c.AskAgain(turns.Question)
 	}
-	c.Task.NotifiedRev = s.Notices.NotifiedRev(c)
+	c.Task.NotifiedRev = s.o.Notices.NotifiedRev(c)
 	w := &store.TaskWrite{Task: c.Task, Output: events, Record: record, Restart: r, Failure: c.Failure}
-	err = s.commit(ctx, w)
+	err = s.Commit(ctx, w)
 	if errors.Is(err, store.ErrJournalGrew) {
 		return w, nil // it is not done, as after a new revision
 	}
@@ -80,5 +80,5 @@ func (s *Service) keptTurns(ctx context.Context, c *machine.Change, events []sto
 		return &taskevent.Turns{Output: output}, err
 	}
 	defer permit.Yield(ctx)() // Turns bounds its own reads
-	return s.events.Turns(ctx, c.Before.ID)
+	return s.o.Events.Turns(ctx, c.Before.ID)
 }

@@ -1,4 +1,4 @@
-package task
+package writer
 
 import (
 	"context"
@@ -9,23 +9,23 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
-// cachedCall returns the last revision that this gateway saw of a call that is assigned to one of
+// CachedCall returns the last revision that this gateway saw of a call that is assigned to one of
 // its workers, or nil. It omits a child, whose revision does not cover the state of its parent.
-func (s *Service) cachedCall(id string) *store.Task {
-	if t := s.dispatcher.Assigned(id); t != nil && t.IsCall() && !t.IsChild() {
+func (s *Service) CachedCall(id string) *store.Task {
+	if t := s.o.Dispatcher.Assigned(id); t != nil && t.IsCall() && !t.IsChild() {
 		return t
 	}
 	return nil
 }
 
-// pageAfter returns the position after the last of some tasks.
-func pageAfter(tasks []store.Task) store.TaskPage {
+// PageAfter returns the position after the last of some tasks.
+func PageAfter(tasks []store.Task) store.TaskPage {
 	last := &tasks[len(tasks)-1]
 	return store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}
 }
 
-// read returns a task, or [store.ErrNotFound].
-func (s *Service) read(ctx context.Context, id string) (store.Task, error) {
+// Read returns a task, or [store.ErrNotFound].
+func (s *Service) Read(ctx context.Context, id string) (store.Task, error) {
 	t, ok, err := s.o.Store.Task(ctx, id)
 	if err == nil && !ok {
 		err = store.ErrNotFound
@@ -33,9 +33,9 @@ func (s *Service) read(ctx context.Context, id string) (store.Task, error) {
 	return t, err
 }
 
-// openQuestion returns the status event of a task's open question, or else the zero event.
-func (s *Service) openQuestion(ctx context.Context, id string) (store.TaskEvent, error) {
-	last, err := s.events.Last(ctx, id)
+// OpenQuestion returns the status event of a task's open question, or else the zero event.
+func (s *Service) OpenQuestion(ctx context.Context, id string) (store.TaskEvent, error) {
+	last, err := s.o.Events.Last(ctx, id)
 	if err != nil || !taskevent.Asks(&last) {
 		return store.TaskEvent{}, err
 	}
@@ -45,35 +45,35 @@ func (s *Service) openQuestion(ctx context.Context, id string) (store.TaskEvent,
 // EachPage passes the tasks that match a filter to visit, newest first, until that fails.
 func (s *Service) EachPage(ctx context.Context, f store.TaskFilter, visit func([]store.Task) error) error {
 	for after := (store.TaskPage{}); ; {
-		tasks, err := s.o.Store.Tasks(ctx, f, after, sweepPage)
+		tasks, err := s.o.Store.Tasks(ctx, f, after, SweepPage)
 		if err != nil || len(tasks) == 0 {
 			return err
 		}
-		if err := visit(tasks); err != nil || len(tasks) < sweepPage {
+		if err := visit(tasks); err != nil || len(tasks) < SweepPage {
 			return err
 		}
-		after = pageAfter(tasks)
+		after = PageAfter(tasks)
 	}
 }
 
-func (s *Service) journal(ctx context.Context, id string) (*taskevent.Journal, error) {
+func (s *Service) ReadJournal(ctx context.Context, id string) (*taskevent.Journal, error) {
 	defer permit.Yield(ctx)() // Journal bounds its own reads
-	return s.events.Journal(ctx, id)
+	return s.o.Events.Journal(ctx, id)
 }
 
-// sweepPage is the number of tasks that one query of a sweep reads.
-const sweepPage = 200
+// SweepPage is the number of tasks that one query of a sweep reads.
+const SweepPage = 200
 
-// readPage is the number of ids in one query.
-const readPage = 500
+// ReadPage is the number of ids in one query.
+const ReadPage = 500
 
-// readAll returns those of some tasks that exist, by id.
-func (s *Service) readAll(ctx context.Context, ids []string) (map[string]*store.Task, error) {
+// ReadAll returns those of some tasks that exist, by id.
+func (s *Service) ReadAll(ctx context.Context, ids []string) (map[string]*store.Task, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
 	found := make(map[string]*store.Task, len(ids))
-	for page := range slices.Chunk(ids, readPage) {
+	for page := range slices.Chunk(ids, ReadPage) {
 		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: page}, store.TaskPage{}, len(page))
 		if err != nil {
 			return nil, err
@@ -86,7 +86,7 @@ func (s *Service) readAll(ctx context.Context, ids []string) (map[string]*store.
 		if found[id] != nil {
 			continue
 		}
-		if err := s.noteMissing(ctx, id); err != nil {
+		if err := s.NoteMissing(ctx, id); err != nil {
 			return nil, err
 		}
 	}

@@ -1,4 +1,4 @@
-package task
+package writer
 
 import (
 	"context"
@@ -23,76 +23,76 @@ import (
 //
 // A reader finds a loss by itself; see [taskevent.Service.Superseding].
 
-// loss describes the lost writes of a call.
-type loss struct {
-	// turn is the latest turn that relies on them, or 0 if only a reader does.
-	turn int64
+// Loss describes the lost writes of a call.
+type Loss struct {
+	// Turn is the latest turn that relies on them, or 0 if only a reader does.
+	Turn int64
 	// seq is the last event that a reader may have, or 0.
 	seq int64
 }
 
-// continueAfterLoss queues a resumable call again, and returns the error for the worker of the lost turn.
-func (s *Service) continueAfterLoss(ctx context.Context, id string, lost loss) error {
+// ContinueAfterLoss queues a resumable call again, and returns the error for the worker of the lost turn.
+func (s *Service) ContinueAfterLoss(ctx context.Context, id string, lost Loss) error {
 	if err := s.repairLoss(ctx, id, lost); err != nil {
 		return err
 	}
-	return wireerr.New(wireerr.TurnEnded, "the database has lost writes of turn %d; the call continues in another turn", lost.turn)
+	return wireerr.New(wireerr.TurnEnded, "the database has lost writes of turn %d; the call continues in another turn", lost.Turn)
 }
 
-// continueAfterHole is continueAfterLoss for a [*taskevent.HoleError]. It returns any other error unchanged.
-func (s *Service) continueAfterHole(ctx context.Context, id string, err error) error {
+// ContinueAfterHole is ContinueAfterLoss for a [*taskevent.HoleError]. It returns any other error unchanged.
+func (s *Service) ContinueAfterHole(ctx context.Context, id string, err error) error {
 	if hole, ok := errors.AsType[*taskevent.HoleError](err); ok {
-		return s.continueAfterLoss(ctx, id, loss{hole.Turn, hole.Seq})
+		return s.ContinueAfterLoss(ctx, id, Loss{hole.Turn, hole.Seq})
 	}
 	return err
 }
 
 // repairLoss ends a turn that relies on lost writes, and gives readers a reset if events are lost.
-func (s *Service) repairLoss(ctx context.Context, id string, lost loss) error {
-	if known := s.witnesses.of(id); known.turn == lost.turn {
+func (s *Service) repairLoss(ctx context.Context, id string, lost Loss) error {
+	if known := s.witnesses.of(id); known.turn == lost.Turn {
 		lost.seq = max(lost.seq, known.seq)
 	}
-	if assigned := s.dispatcher.Assigned(id); assigned != nil && assigned.Turn <= lost.turn {
+	if assigned := s.o.Dispatcher.Assigned(id); assigned != nil && assigned.Turn <= lost.Turn {
 		// The slot would take the lower revisions that follow for outdated ones.
-		s.dispatcher.Observe(&store.Task{ID: id, Rev: assigned.Rev, State: store.TaskQueued})
+		s.o.Dispatcher.Observe(&store.Task{ID: id, Rev: assigned.Rev, State: store.TaskQueued})
 	}
 	var events []store.TaskEvent
-	_, err := s.update(ctx, id, update{
-		input: func(t *store.Task) (machine.Input, error) {
-			in := machine.LostCommits{Turn: lost.turn}
-			last, err := s.events.Last(ctx, id)
+	_, err := s.Update(ctx, id, Update{
+		Input: func(t *store.Task) (machine.Input, error) {
+			in := machine.LostCommits{Turn: lost.Turn}
+			last, err := s.o.Events.Last(ctx, id)
 			events = nil
 			if err == nil && last.Seq < lost.seq {
 				events, err = s.superseding(ctx, t, lost.seq, &in)
 			}
 			if err != nil && taskwire.IsRejection(err) {
-				return machine.LostCommits{Turn: lost.turn}, nil // only its readers fail
+				return machine.LostCommits{Turn: lost.Turn}, nil // only its readers fail
 			}
 			return in, err
 		},
-		events:  func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
+		Events:  func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
 		repairs: true,
 	})
 	if err != nil {
 		return err
 	}
-	s.witnesses.forget(callTurn{id, lost.turn})
-	s.events.Invalidate(id)
-	s.o.Logger.Warn("the database has lost writes of a call; it continues from the stored ones", "task", id, "turn", lost.turn)
+	s.witnesses.forget(callTurn{id, lost.Turn})
+	s.o.Events.Invalidate(id)
+	s.o.Logger.Warn("the database has lost writes of a call; it continues from the stored ones", "task", id, "turn", lost.Turn)
 	return nil
 }
 
-// supersede is [taskevent.Options.Supersede]. It leaves the turn alone, which may have begun after the loss.
-func (s *Service) supersede(ctx context.Context, id string, seq int64) error {
-	unlock, err := s.events.Lock(ctx, id)
+// Supersede is [taskevent.Options.Supersede]. It leaves the turn alone, which may have begun after the loss.
+func (s *Service) Supersede(ctx context.Context, id string, seq int64) error {
+	unlock, err := s.o.Events.Lock(ctx, id)
 	if err != nil {
 		return err
 	}
 	defer unlock()
-	defer s.events.Invalidate(id)
+	defer s.o.Events.Invalidate(id)
 	var events []store.TaskEvent
-	_, err = s.update(ctx, id, update{
-		input: func(t *store.Task) (machine.Input, error) {
+	_, err = s.Update(ctx, id, Update{
+		Input: func(t *store.Task) (machine.Input, error) {
 			if !t.IsCall() {
 				return nil, wireerr.New(wireerr.OutOfRange, "only a call repeats its output")
 			}
@@ -100,7 +100,7 @@ func (s *Service) supersede(ctx context.Context, id string, seq int64) error {
 			events, err = s.superseding(ctx, t, seq, &in)
 			return in, err
 		},
-		events: func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
+		Events: func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
 	})
 	return err
 }
@@ -108,7 +108,7 @@ func (s *Service) supersede(ctx context.Context, id string, seq int64) error {
 // superseding returns the events that supersede lost ones up to a seq, and describes them in an input.
 func (s *Service) superseding(ctx context.Context, t *store.Task, seq int64, in *machine.LostCommits) ([]store.TaskEvent, error) {
 	defer permit.Yield(ctx)() // Superseding bounds its own reads
-	events, repeated, err := s.events.Superseding(ctx, t, seq)
+	events, repeated, err := s.o.Events.Superseding(ctx, t, seq)
 	if err != nil {
 		return nil, err
 	}
@@ -116,48 +116,48 @@ func (s *Service) superseding(ctx context.Context, t *store.Task, seq int64, in 
 	return events, nil
 }
 
-// readRepaired reads a task. It first repairs a loss that this gateway can prove.
-func (s *Service) readRepaired(ctx context.Context, id string) (store.Task, error) {
+// ReadRepaired reads a task. It first repairs a loss that this gateway can prove.
+func (s *Service) ReadRepaired(ctx context.Context, id string) (store.Task, error) {
 	known := s.witnesses.of(id)
-	t, err := s.read(ctx, id)
+	t, err := s.Read(ctx, id)
 	if errors.Is(err, store.ErrNotFound) {
-		if failed := s.noteMissing(ctx, id); failed != nil {
+		if failed := s.NoteMissing(ctx, id); failed != nil {
 			return t, failed
 		}
 	}
 	if err != nil || !known.isAheadOf(&t) {
 		return t, err
 	}
-	if err := s.repairLoss(ctx, id, loss{turn: known.turn}); err != nil {
+	if err := s.repairLoss(ctx, id, Loss{Turn: known.turn}); err != nil {
 		return t, err
 	}
-	return s.read(ctx, id)
+	return s.Read(ctx, id)
 }
 
-// noteMissing takes the id of a task that does not exist. If a turn that still runs has made that call, it
+// NoteMissing takes the id of a task that does not exist. If a turn that still runs has made that call, it
 // ends the turn, so that the handler cannot act on the error. The replay makes the call again.
-func (s *Service) noteMissing(ctx context.Context, id string) error {
+func (s *Service) NoteMissing(ctx context.Context, id string) error {
 	at, ok := s.witnesses.parentOf(id)
 	if !ok {
 		return nil
 	}
-	parent, err := s.readRepaired(ctx, at.id)
+	parent, err := s.ReadRepaired(ctx, at.id)
 	if err == nil && parent.State == store.TaskRunning && parent.Turn == at.turn {
-		err = s.repairLoss(ctx, at.id, loss{turn: at.turn})
+		err = s.repairLoss(ctx, at.id, Loss{Turn: at.turn})
 	}
 	return taskwire.IgnoreNotFound(err)
 }
 
-// checkDetached calls noteMissing for the lost detached children of a call that is about to complete. No
+// CheckDetached calls NoteMissing for the lost detached children of a call that is about to complete. No
 // read and no replay would find that loss.
-func (s *Service) checkDetached(ctx context.Context, id string) error {
-	_, err := s.readAll(ctx, s.witnesses.of(id).detached)
+func (s *Service) CheckDetached(ctx context.Context, id string) error {
+	_, err := s.ReadAll(ctx, s.witnesses.of(id).detached)
 	return err
 }
 
-// writtenBefore returns how many events a turn must have for its worker's next write. offset is that
+// WrittenBefore returns how many events a turn must have for its worker's next write. offset is that
 // number as the worker has given it, or 0.
-func (s *Service) writtenBefore(r turnRequest, offset uint64) int64 {
+func (s *Service) WrittenBefore(r TurnRequest, offset uint64) int64 {
 	written := int64(min(offset, 1<<60))
 	if known := s.witnesses.of(r.GetTaskId()); uint64(known.turn) == r.GetTurn() {
 		return max(written, known.written)
@@ -165,30 +165,30 @@ func (s *Service) writtenBefore(r turnRequest, offset uint64) int64 {
 	return written
 }
 
-// writtenBeforeEnd is writtenBefore for an operation that ends a turn, and otherwise 0.
-func (s *Service) writtenBeforeEnd(op *aetherv1.TaskOperation) int64 {
+// WrittenBeforeEnd is WrittenBefore for an operation that ends a turn, and otherwise 0.
+func (s *Service) WrittenBeforeEnd(op *aetherv1.TaskOperation) int64 {
 	switch kind := op.GetOp(); {
 	case op.GetTurn() == 0:
 	case kind == aetherv1.TaskOperation_OP_TYPE_COMPLETE, kind == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
-		return s.writtenBefore(op, op.GetOffset())
+		return s.WrittenBefore(op, op.GetOffset())
 	case kind == aetherv1.TaskOperation_OP_TYPE_FAIL:
-		return s.writtenBefore(op, 0) // its offset may count output that the gateway has rejected
+		return s.WrittenBefore(op, 0) // its offset may count output that the gateway has rejected
 	}
 	return 0
 }
 
-// checkWritten returns a [*taskevent.HoleError] if the current turn of a task has fewer events.
-func (s *Service) checkWritten(ctx context.Context, t *store.Task, written int64) error {
-	last, err := s.events.Last(ctx, t.ID)
+// CheckWritten returns a [*taskevent.HoleError] if the current turn of a task has fewer events.
+func (s *Service) CheckWritten(ctx context.Context, t *store.Task, written int64) error {
+	last, err := s.o.Events.Last(ctx, t.ID)
 	if err != nil || last.Turn > t.Turn { // the task is outdated, so its write fails
 		return err
 	}
 	return taskevent.CheckWritten(&last, uint64(t.Turn), uint64(written))
 }
 
-// checkRecords ends a turn instead of its last operation if the database has lost records that this gateway
+// CheckRecords ends a turn instead of its last operation if the database has lost records that this gateway
 // has stored for it. A call that completes needs only those that have changed the state.
-func (s *Service) checkRecords(ctx context.Context, op *aetherv1.TaskOperation) error {
+func (s *Service) CheckRecords(ctx context.Context, op *aetherv1.TaskOperation) error {
 	known := s.witnesses.of(op.GetTaskId())
 	waits, completes := op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE
 	needed := waits || completes && known.changedState
@@ -199,11 +199,11 @@ func (s *Service) checkRecords(ctx context.Context, op *aetherv1.TaskOperation) 
 	if err != nil || last.Seq == known.record {
 		return err
 	}
-	return s.continueAfterLoss(ctx, op.GetTaskId(), loss{turn: known.turn})
+	return s.ContinueAfterLoss(ctx, op.GetTaskId(), Loss{Turn: known.turn})
 }
 
-// turnRequest is a request of the worker that owns a turn.
-type turnRequest interface {
+// TurnRequest is a request of the worker that owns a turn.
+type TurnRequest interface {
 	GetTaskId() string
 	GetTurn() uint64
 }

@@ -1,4 +1,4 @@
-package task
+package writer
 
 import (
 	"sync"
@@ -95,8 +95,8 @@ func (ws *witnesses) noteWrite(write *store.TaskWrite) {
 	})
 }
 
-// noteOutput records that a turn has a number of stored events, and that the call's last event is seq.
-func (s *Service) noteOutput(id string, turn, written, seq int64) {
+// NoteOutput records that a turn has a number of stored events, and that the call's last event is seq.
+func (s *Service) NoteOutput(id string, turn, written, seq int64) {
 	s.witnesses.change(id, func(w *witness) {
 		if w.enter(turn) {
 			w.written, w.seq = max(w.written, written), max(w.seq, seq)
@@ -104,8 +104,8 @@ func (s *Service) noteOutput(id string, turn, written, seq int64) {
 	})
 }
 
-// noteRecord records that a turn has written a record of its call's journal.
-func (s *Service) noteRecord(id string, turn, seq int64, changedState bool) {
+// NoteRecord records that a turn has written a record of its call's journal.
+func (s *Service) NoteRecord(id string, turn, seq int64, changedState bool) {
 	s.witnesses.change(id, func(w *witness) {
 		if w.enter(turn) {
 			w.record, w.changedState = max(w.record, seq), w.changedState || changedState
@@ -113,8 +113,8 @@ func (s *Service) noteRecord(id string, turn, seq int64, changedState bool) {
 	})
 }
 
-// noteStateRead records that a turn has read its call's state.
-func (s *Service) noteStateRead(id string, turn int64) {
+// NoteStateRead records that a turn has read its call's state.
+func (s *Service) NoteStateRead(id string, turn int64) {
 	s.witnesses.change(id, func(w *witness) {
 		if w.enter(turn) {
 			w.readState = true
@@ -122,14 +122,14 @@ func (s *Service) noteStateRead(id string, turn int64) {
 	})
 }
 
-// usedState reports whether a turn has read or changed its call's state through this gateway.
-func (s *Service) usedState(r turnRequest) bool {
+// UsedState reports whether a turn has read or changed its call's state through this gateway.
+func (s *Service) UsedState(r TurnRequest) bool {
 	known := s.witnesses.of(r.GetTaskId())
 	return uint64(known.turn) == r.GetTurn() && (known.readState || known.changedState)
 }
 
-// noteChild records a linked call that the current turn of its parent has made or found.
-func (s *Service) noteChild(parent, child *store.Task) {
+// NoteChild records a linked call that the current turn of its parent has made or found.
+func (s *Service) NoteChild(parent, child *store.Task) {
 	if child.Link == "" || parent == nil || !parent.Replay.Required {
 		return
 	}
