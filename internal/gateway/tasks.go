@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -53,7 +54,7 @@ func (g *Gateway) accepting() bool {
 type taskGrants struct{ *grants.Service }
 
 // ForTask implements [task.Grants].
-func (g taskGrants) ForTask(ctx context.Context, c *task.Caller, a *aetherv1.AuthorizationContext, t *store.Task, to address.Address) (store.TaskGrant, *wireerr.Error) {
+func (g taskGrants) ForTask(ctx context.Context, c *access.Caller, a *aetherv1.AuthorizationContext, t *store.Task, to address.Address) (store.TaskGrant, *wireerr.Error) {
 	delegate := t.Target
 	if t.Mode == store.TaskSelf {
 		delegate = c.Identity

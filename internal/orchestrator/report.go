@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -31,7 +31,7 @@ const (
 )
 
 // Report applies a launcher's report, and returns the demand of its address. It can be repeated.
-func (s *Service) Report(ctx context.Context, c *task.Caller, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, *wireerr.Error) {
+func (s *Service) Report(ctx context.Context, c *access.Caller, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, *wireerr.Error) {
 	a, rejected := s.checkReport(c, r)
 	if rejected != nil {
 		return nil, rejected
@@ -43,7 +43,7 @@ func (s *Service) Report(ctx context.Context, c *task.Caller, r *aetherv1.Launch
 	return nil, wireerr.New(wireerr.Unavailable, "the replicas of %s cannot be read or stored now", a).Because(err)
 }
 
-func (s *Service) checkReport(c *task.Caller, r *aetherv1.LauncherReport) (address.Address, *wireerr.Error) {
+func (s *Service) checkReport(c *access.Caller, r *aetherv1.LauncherReport) (address.Address, *wireerr.Error) {
 	a, err := address.Parse(r.GetAddress())
 	switch ids := reportedIDs(r); {
 	case err != nil || !CanLaunch(a):
@@ -73,7 +73,7 @@ func reportedIDs(r *aetherv1.LauncherReport) []string {
 	return ids
 }
 
-func (s *Service) report(ctx context.Context, c *task.Caller, a address.Address, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error) {
+func (s *Service) report(ctx context.Context, c *access.Caller, a address.Address, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error) {
 	own, err := s.applyExits(ctx, c, a, r)
 	if err != nil {
 		return nil, err
@@ -112,7 +112,7 @@ func (s *Service) report(ctx context.Context, c *task.Caller, a address.Address,
 
 // applyExits ends the replicas that have exited, and returns the others of the report. It ignores the ids of
 // other launchers.
-func (s *Service) applyExits(ctx context.Context, c *task.Caller, a address.Address, r *aetherv1.LauncherReport) (own []store.Task, err error) {
+func (s *Service) applyExits(ctx context.Context, c *access.Caller, a address.Address, r *aetherv1.LauncherReport) (own []store.Task, err error) {
 	ids := reportedIDs(r)
 	if len(ids) == 0 {
 		return nil, nil
@@ -150,7 +150,7 @@ func (s *Service) describeReplicas(ctx context.Context, ids []string, own []stor
 }
 
 // reviewLaunches ends the launches of an address that will start no process, and counts the others.
-func (s *Service) reviewLaunches(ctx context.Context, c *task.Caller, a address.Address, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus) (active int64, err error) {
+func (s *Service) reviewLaunches(ctx context.Context, c *access.Caller, a address.Address, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus) (active int64, err error) {
 	launches, err := s.o.Store.Tasks(ctx, store.TaskFilter{Target: a.String(), Launches: true, Active: true}, store.TaskPage{}, maxAllReplicas)
 	for i := 0; i < len(launches) && err == nil; i++ {
 		switch t := &launches[i]; {
@@ -169,7 +169,7 @@ func (s *Service) reviewLaunches(ctx context.Context, c *task.Caller, a address.
 }
 
 // startReplica returns nil if a budget defers the start, or the identity has another launch.
-func (s *Service) startReplica(ctx context.Context, c *task.Caller, a address.Address) (start *aetherv1.LauncherStatus_Start, err error) {
+func (s *Service) startReplica(ctx context.Context, c *access.Caller, a address.Address) (start *aetherv1.LauncherStatus_Start, err error) {
 	if err := s.checkBudgets(ctx, a, c.Identity); errors.Is(err, errBudget) {
 		s.stats.OverBudget.Add(1)
 		return start, nil

@@ -15,13 +15,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // questions returns all questions that wait for a caller, read in pages of one.
-func (s *stage) questions(by *task.Caller) (all []*aetherv1.OpenQuestion) {
+func (s *stage) questions(by *access.Caller) (all []*aetherv1.OpenQuestion) {
 	s.t.Helper()
 	for token := ""; ; {
 		page, err := s.b.Tasks.ListQuestions(context.Background(), by, &aetherv1.ListQuestions{Limit: 1, PageToken: token})

@@ -5,6 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -12,8 +13,8 @@ import (
 
 // Approval returns a call as an approver of one of its questions sees it: the id, the workspace, the
 // target and that question. Question 0 is the open one. For any other caller the call does not exist.
-func (s *Service) Approval(ctx context.Context, c *Caller, id string, question uint64) (*Snapshot, *wireerr.Error) {
-	t, rejected := s.anyCall(ctx, id)
+func (s *Service) Approval(ctx context.Context, c *access.Caller, id string, question uint64) (*Snapshot, *wireerr.Error) {
+	t, rejected := s.Access.AnyCall(ctx, id)
 	if rejected != nil {
 		return nil, rejected
 	}
@@ -24,7 +25,7 @@ func (s *Service) Approval(ctx context.Context, c *Caller, id string, question u
 	if err != nil {
 		return nil, s.errors.Rejection(err)
 	}
-	if !taskevent.Asks(&e) || !s.machine.Approves(s.actor(c), t, machine.QuestionOf(e.Detail.Wait)) {
+	if !taskevent.Asks(&e) || !s.machine.Approves(s.Access.Actor(c), t, machine.QuestionOf(e.Detail.Wait)) {
 		return nil, machine.NoTask()
 	}
 	x := &Snapshot{
@@ -38,13 +39,13 @@ func (s *Service) Approval(ctx context.Context, c *Caller, id string, question u
 // FindInput returns the seq of the first input that the caller has given to a call and that matches,
 // or 0. Unlike the operation ids of a task, it covers the call's whole life. For a message, the seq is that of
 // the event before it.
-func (s *Service) FindInput(ctx context.Context, c *Caller, id string, matches func(*aetherv1.StoredEvent) bool) (uint64, *wireerr.Error) {
-	t, rejected := s.anyCall(ctx, id)
+func (s *Service) FindInput(ctx context.Context, c *access.Caller, id string, matches func(*aetherv1.StoredEvent) bool) (uint64, *wireerr.Error) {
+	t, rejected := s.Access.AnyCall(ctx, id)
 	if rejected != nil {
 		return 0, rejected
 	}
 	last, _, err := s.o.Store.LastTaskEvent(ctx, id, store.EventInput)
-	a, hasRole := s.actor(c), s.roles(c, t) != 0
+	a, hasRole := s.Access.Actor(c), s.Access.Roles(c, t) != 0
 	for after, page := int64(0), (store.TaskEventPage{More: true}); err == nil && page.More && after < last.Seq; {
 		page, err = s.events.Read(ctx, id, after)
 		for i := range page.Events {

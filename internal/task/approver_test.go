@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -53,14 +54,14 @@ func TestEndUserApprovesOnlyThroughTheNamedService(t *testing.T) {
 		ban.Store(false)
 		id, here := r.ask("pay?", q), person("alice").Principal.Workspace
 
-		through := func(service, workspace, endUser string) *task.Caller {
+		through := func(service, workspace, endUser string) *access.Caller {
 			p, err := policy.PrincipalOf("sv::"+service+"::1", workspace)
 			if err != nil {
 				t.Fatal(err)
 			}
-			return &task.Caller{Identity: p.Name(), Principal: *p, Implementation: service, Apps: true, Replica: true, EndUser: endUser}
+			return &access.Caller{Identity: p.Name(), Principal: *p, Implementation: service, Apps: true, Replica: true, EndUser: endUser}
 		}
-		wantNothing := func(by *task.Caller) {
+		wantNothing := func(by *access.Caller) {
 			t.Helper()
 			s.operate(s.b, by, replyOp(r.id, id, "yes"), wireerr.NotFound)
 			if len(s.questions(by)) > 0 {

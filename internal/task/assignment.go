@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -62,7 +63,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts
-		a.MaxSteps, a.WakesForMessages = uint32(s.maxSteps()), s.allowsLongCalls()
+		a.MaxSteps, a.WakesForMessages = uint32(s.Access.MaxSteps()), s.Access.AllowsLongCalls()
 	}
 	if t.Replay.Journal {
 		a.KeySeed, a.Version = cmp.Or(spec.KeySeed, t.ID), t.Replay.Version
@@ -84,12 +85,12 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	return a, err
 }
 
-// ServeCalls sets how many calls a worker takes at once. It does not block, except as [Service.checkWhenBusy] does.
-func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
+// ServeCalls sets how many calls a worker takes at once. It does not block, except as [access.Service.CheckWhenBusy] does.
+func (s *Service) ServeCalls(c *access.Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 	if kind := c.Principal.Kind; c.Worker == nil || kind != acl.Agent && kind != acl.UniqueTask && kind != acl.Task {
 		return wireerr.New(wireerr.InvalidPrincipal, "only agents and tasks can serve calls")
 	}
-	if err := s.checkWhenBusy(s.ctx, r.GetWhenBusy()); err != nil {
+	if err := s.Access.CheckWhenBusy(s.ctx, r.GetWhenBusy()); err != nil {
 		return err
 	}
 	return c.Worker.ServeCalls(r)

@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -17,7 +18,7 @@ import (
 )
 
 // draftCall makes a drafted task a call, if the request asks for that.
-func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, to address.Address) *wireerr.Error {
+func (s *Service) draftCall(c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task, to address.Address) *wireerr.Error {
 	if r.GetCall() == nil {
 		return nil
 	}
@@ -33,15 +34,15 @@ func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 	if err := conversation.Draft(r.GetCall(), t); err != nil {
 		return err
 	}
-	s.actor(c).Own(t, nil)
+	s.Access.Actor(c).Own(t, nil)
 	return taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: r.GetCall().GetMediaType(), Data: r.GetPayload()}, s.o.Router.MaxPayload())
 }
 
 // DraftCall checks the request for a call without a parent, and resolves its files. It stores nothing.
-func (s *Service) DraftCall(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, *wireerr.Error) {
+func (s *Service) DraftCall(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest) (*store.Task, *wireerr.Error) {
 	t, _, err := s.draft(c, r)
 	if err == nil {
-		err = s.checkWhenBusy(ctx, r.GetCall().GetWhenBusy())
+		err = s.Access.CheckWhenBusy(ctx, r.GetCall().GetWhenBusy())
 	}
 	if err == nil {
 		err = s.draftFiles(ctx, c, r.GetCall(), t)
@@ -80,12 +81,12 @@ func precedenceOf(t *store.Task) int32 {
 }
 
 // draftFiles resolves the files of a request into its drafted call.
-func (s *Service) draftFiles(ctx context.Context, c *Caller, r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
+func (s *Service) draftFiles(ctx context.Context, c *access.Caller, r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
 	if len(r.GetFiles()) == 0 {
 		return nil
 	}
 	request := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: r.GetMediaType(), Data: t.Payload, Files: r.GetFiles()}
-	if err := s.resolveFiles(ctx, s.actor(c), t.Workspace, request); err != nil {
+	if err := s.Access.ResolveFiles(ctx, s.Access.Actor(c), t.Workspace, request); err != nil {
 		return err
 	}
 	spec := machine.SpecOf(t)

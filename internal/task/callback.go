@@ -15,7 +15,7 @@ import (
 // callbackAddress signs the URL of a call's callback. It checks no permission.
 func (s *Service) callbackAddress(ctx context.Context, t *store.Task, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
 	if r.GetRepeats() { // release 0.4.0 answers such a URL with 404
-		if err := s.checkFinal(ctx, "a callback with repeats"); err != nil {
+		if err := s.Access.CheckFinal(ctx, "a callback with repeats"); err != nil {
 			return nil, s.errors.Rejection(err)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/writer"
@@ -25,9 +26,9 @@ var errAskedBelow = errors.New("task: a descendant has asked the question")
 
 // copyQuestion makes an operation ask the question of a child. If that is closed, the operation only
 // returns the call to its queue.
-func (s *Service) copyQuestion(ctx context.Context, c *Caller, in *machine.Operation, child *store.Task) *wireerr.Error {
+func (s *Service) copyQuestion(ctx context.Context, c *access.Caller, in *machine.Operation, child *store.Task) *wireerr.Error {
 	w := in.Wait
-	if !child.IsCall() || s.roles(c, child)&machine.Creator == 0 {
+	if !child.IsCall() || s.Access.Roles(c, child)&machine.Creator == 0 {
 		return wireerr.New(wireerr.PermissionDenied, "a call can only pass up the question of a call that it has made")
 	}
 	question, err := s.Writer.OpenQuestion(ctx, child.ID)

@@ -5,6 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -12,13 +13,13 @@ import (
 )
 
 // Conversation returns a page of a conversation, newest call first.
-func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error) {
+func (s *Service) Conversation(ctx context.Context, c *access.Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error) {
 	if (q.GetContextId() == "") == (q.GetTaskId() == "") {
 		return nil, wireerr.New(wireerr.InvalidArgument, "set either context_id or task_id")
 	}
-	reader := conversation.Reader{Actor: s.actor(c), Files: c.Files}
+	reader := conversation.Reader{Actor: s.Access.Actor(c), Files: c.Files}
 	if q.GetTaskId() != "" {
-		call, rejected := s.visible(ctx, c, q.GetTaskId())
+		call, rejected := s.Access.Visible(ctx, c, q.GetTaskId())
 		if rejected != nil {
 			return nil, rejected
 		}
@@ -34,12 +35,12 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 }
 
 // ListConversations returns a page of the caller's conversations, last used first.
-func (s *Service) ListConversations(ctx context.Context, c *Caller, r *aetherv1.ListConversations) (*aetherv1.ConversationList, *wireerr.Error) {
+func (s *Service) ListConversations(ctx context.Context, c *access.Caller, r *aetherv1.ListConversations) (*aetherv1.ConversationList, *wireerr.Error) {
 	return s.SearchConversations(ctx, c, r, "")
 }
 
 // SearchConversations is [Service.ListConversations] for those with a call that has all words of a query.
-func (s *Service) SearchConversations(ctx context.Context, c *Caller, r *aetherv1.ListConversations, query string) (*aetherv1.ConversationList, *wireerr.Error) {
+func (s *Service) SearchConversations(ctx context.Context, c *access.Caller, r *aetherv1.ListConversations, query string) (*aetherv1.ConversationList, *wireerr.Error) {
 	terms, rejected := s.index.Query(query)
 	if rejected != nil {
 		return nil, rejected
@@ -48,17 +49,17 @@ func (s *Service) SearchConversations(ctx context.Context, c *Caller, r *aetherv
 	if rejected != nil {
 		return nil, rejected
 	}
-	page, err := s.conversations.List(ctx, s.actor(c), own, r, terms)
+	page, err := s.conversations.List(ctx, s.Access.Actor(c), own, r, terms)
 	return page, s.errors.Rejection(err)
 }
 
 // ChangeConversation renames or deletes one of the caller's conversations.
-func (s *Service) ChangeConversation(ctx context.Context, c *Caller, r *aetherv1.ConversationOperation) *wireerr.Error {
+func (s *Service) ChangeConversation(ctx context.Context, c *access.Caller, r *aetherv1.ConversationOperation) *wireerr.Error {
 	key, rejected := s.ownConversation(ctx, c, r.GetWorkspace(), r.GetContextId())
 	if rejected != nil {
 		return rejected
 	}
-	err := s.conversations.Change(ctx, s.actor(c), key, r)
+	err := s.conversations.Change(ctx, s.Access.Actor(c), key, r)
 	if err == nil && s.index != nil && r.GetOp() == aetherv1.ConversationOperation_OP_TYPE_RENAME {
 		s.indexTitle(ctx, key)
 	}
@@ -76,13 +77,13 @@ func (s *Service) indexTitle(ctx context.Context, key store.ConversationKey) {
 }
 
 // ownConversation returns the key of one of the caller's conversations.
-func (s *Service) ownConversation(ctx context.Context, c *Caller, workspace, contextID string) (store.ConversationKey, *wireerr.Error) {
+func (s *Service) ownConversation(ctx context.Context, c *access.Caller, workspace, contextID string) (store.ConversationKey, *wireerr.Error) {
 	if len(contextID) > machine.MaxText {
 		return store.ConversationKey{}, wireerr.New(wireerr.InvalidArgument, "context_id has %d bytes; the limit is %d", len(contextID), machine.MaxText)
 	}
-	workspace, err := s.workspace(c, workspace, address.Address{})
+	workspace, err := s.Access.Workspace(c, workspace, address.Address{})
 	if err == nil {
-		c, err = s.continuing(ctx, c, workspace, "", contextID)
+		c, err = s.Access.Continuing(ctx, c, workspace, "", contextID)
 	}
-	return store.ConversationKey{Workspace: workspace, Owner: s.actor(c).ConversationOwner(), ContextID: contextID}, err
+	return store.ConversationKey{Workspace: workspace, Owner: s.Access.Actor(c).ConversationOwner(), ContextID: contextID}, err
 }

@@ -12,6 +12,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
@@ -22,7 +23,7 @@ import (
 const statePage = 256
 
 // CallState reads or writes the state of a call whose turn the caller owns.
-func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, *wireerr.Error) {
+func (s *Service) CallState(ctx context.Context, c *access.Caller, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, *wireerr.Error) {
 	if err := s.checkStateOperation(r); err != nil {
 		return nil, err
 	}
@@ -30,7 +31,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 		if !t.IsCall() {
 			return machine.NoTask()
 		}
-		return s.machine.MayWrite(s.actor(c), t, r.GetTurn())
+		return s.machine.MayWrite(s.Access.Actor(c), t, r.GetTurn())
 	}
 	t, err := s.Writer.Read(ctx, r.GetTaskId())
 	if err == nil {
@@ -44,7 +45,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 	case aetherv1.CallStateOperation_OP_TYPE_PUT, aetherv1.CallStateOperation_OP_TYPE_DELETE:
 		w := store.StateWrite{StateEntry: store.StateEntry{Key: r.GetKey(), Value: r.GetValue()}, Delete: op == aetherv1.CallStateOperation_OP_TYPE_DELETE}
 		if r.GetFile() != nil {
-			w.Value, err = s.uploadedValue(ctx, c, r.GetFile())
+			w.Value, err = s.Access.UploadedValue(ctx, c, r.GetFile())
 			if err != nil {
 				return nil, s.errors.Rejection(err)
 			}
@@ -98,7 +99,7 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 
 // requireReader takes a call from a released SDK if its thread has kept state. The adapters of that SDK
 // would not find their messages in it. They read the state before they do anything else.
-func (s *Service) requireReader(ctx context.Context, c *Caller, t *store.Task) error {
+func (s *Service) requireReader(ctx context.Context, c *access.Caller, t *store.Task) error {
 	if !t.Replay.Required || t.Replay.NeedsJournal() || !t.InConversation() || c.Worker.ReadsKeptState() {
 		return nil
 	}
@@ -106,7 +107,7 @@ func (s *Service) requireReader(ctx context.Context, c *Caller, t *store.Task) e
 	if err != nil || !kept {
 		return err
 	}
-	if _, err := s.Writer.Change(ctx, t.ID, machine.UnreadableState{By: s.actor(c), Turn: uint64(t.Turn)}); err != nil {
+	if _, err := s.Writer.Change(ctx, t.ID, machine.UnreadableState{By: s.Access.Actor(c), Turn: uint64(t.Turn)}); err != nil {
 		return err
 	}
 	return wireerr.New(wireerr.TurnEnded, machine.UnreadableStateReason)

@@ -23,6 +23,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -132,7 +133,7 @@ func (m *meter) workload(t *testing.T) int {
 	started.Store(true)
 	m.statements = 0
 	a, _ := address.Parse(costCreator)
-	c := &Caller{Identity: costCreator, Session: "s", Principal: acl.Principal{Kind: acl.UniqueTask, Address: a, Workspace: "w"}}
+	c := &access.Caller{Identity: costCreator, Session: "s", Principal: acl.Principal{Kind: acl.UniqueTask, Address: a, Workspace: "w"}}
 	for _, mode := range []aetherv1.TaskAssignmentMode{aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED} {
 		if _, err := s.CreateFor(ctx, c, &aetherv1.CreateTaskRequest{AssignmentMode: mode, TargetImplementation: "worker", TargetAgentId: costTarget}); err != nil {
 			t.Fatal(err)

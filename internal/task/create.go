@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -26,13 +27,13 @@ const (
 )
 
 // CreateFor creates a task for a caller.
-func (s *Service) CreateFor(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
+func (s *Service) CreateFor(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	return s.CreateWithHistory(ctx, c, r, nil)
 }
 
 // CreateWithHistory is [Service.CreateFor] for a call whose caller supplies the earlier messages, oldest first.
 // A call with a context id disregards them.
-func (s *Service) CreateWithHistory(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
+func (s *Service) CreateWithHistory(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
 	if err := s.createFor(ctx, c, r, history, response); err != nil {
 		s.errors.RecordRejection(c.Identity, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
@@ -42,12 +43,12 @@ func (s *Service) CreateWithHistory(ctx context.Context, c *Caller, r *aetherv1.
 	return response, nil
 }
 
-func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange, response *aetherv1.CreateTaskResponse) *wireerr.Error {
-	c, err := s.continuing(ctx, c, r.GetWorkspace(), r.GetIdempotencyKey(), r.GetContextId())
+func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange, response *aetherv1.CreateTaskResponse) *wireerr.Error {
+	c, err := s.Access.Continuing(ctx, c, r.GetWorkspace(), r.GetIdempotencyKey(), r.GetContextId())
 	if err != nil {
 		return err
 	}
-	if err := s.checkWhenBusy(ctx, r.GetCall().GetWhenBusy()); err != nil {
+	if err := s.Access.CheckWhenBusy(ctx, r.GetCall().GetWhenBusy()); err != nil {
 		return err
 	}
 	t, to, err := s.draft(c, r)
@@ -137,7 +138,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 
 // startOrQueue is [Service.Create] for a client's task. If a worker has room, the task is stored as
 // assigned to it. Otherwise the caller must dispatch it.
-func (s *Service) startOrQueue(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, assigned bool, err error) {
+func (s *Service) startOrQueue(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, assigned bool, err error) {
 	var started *dispatch.Started
 	if r.GetTargetIdentity() == "" && !machine.IsCleanup(t) { // with an identity, the creator starts the worker itself
 		started, err = s.dispatcher.Start(ctx, c.Session, t)
@@ -163,7 +164,7 @@ func describe(t *store.Task, response *aetherv1.CreateTaskResponse) {
 
 // recordStart records a new task in the audit. Calls are as frequent as messages, and a record for
 // each would use up the audit's rate for tasks. A caller's calls to an address thus share one a second.
-func (s *Service) recordStart(c *Caller, t *store.Task, to address.Address) {
+func (s *Service) recordStart(c *access.Caller, t *store.Task, to address.Address) {
 	e := audit.Event{Kind: audit.Task, Actor: c.Identity, Outcome: audit.OK}
 	if t.IsCall() {
 		e.Action, e.Target, e.Detail = "call", to.String(), t.ID
@@ -194,14 +195,14 @@ func statusOf(t *store.Task) string {
 
 // setFirstState sets the initial state of a new task. A creator's own task is assigned at once. A task
 // for an offline, launchable identity becomes its launch.
-func (s *Service) setFirstState(c *Caller, t *store.Task) error {
+func (s *Service) setFirstState(c *access.Caller, t *store.Task) error {
 	switch err := s.initialise(t); {
 	case err != nil:
 		return err
 	case machine.IsCleanup(t):
 		return s.Writer.ChangeUnstored(t, machine.AwaitParent{})
 	case t.Mode == store.TaskSelf:
-		return s.Writer.ChangeUnstored(t, machine.AssignWorker{To: s.actor(c).Holder})
+		return s.Writer.ChangeUnstored(t, machine.AssignWorker{To: s.Access.Actor(c).Holder})
 	case s.dispatcher.BeginsAsLaunch(t):
 		return s.Writer.ChangeUnstored(t, machine.BecomeLaunch{})
 	}
@@ -210,9 +211,9 @@ func (s *Service) setFirstState(c *Caller, t *store.Task) error {
 
 // issueToken issues the token for a task whose creator starts the worker itself. The creator
 // is assigned the task, as an orchestrator would be.
-func (s *Service) issueToken(ctx context.Context, c *Caller, t *store.Task, response *aetherv1.CreateTaskResponse) {
+func (s *Service) issueToken(ctx context.Context, c *access.Caller, t *store.Task, response *aetherv1.CreateTaskResponse) {
 	token, hash := s.o.NewToken()
-	stored, err := s.Writer.Change(ctx, t.ID, machine.IssueToken{Creator: s.actor(c).Holder, TokenHash: hash})
+	stored, err := s.Writer.Change(ctx, t.ID, machine.IssueToken{Creator: s.Access.Actor(c).Holder, TokenHash: hash})
 	if err != nil {
 		s.errors.LogFailure("storing a task's token failed", err)
 		return // the task stays queued, and the response has no token

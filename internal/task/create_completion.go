@@ -6,6 +6,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -13,7 +14,7 @@ import (
 )
 
 // completionOf checks the request for a completion event. It returns nil if none is wanted.
-func (s *Service) completionOf(c *Caller, e *aetherv1.TaskCompletionEvent, workspace string) (*machine.CompletionEvent, *wireerr.Error) {
+func (s *Service) completionOf(c *access.Caller, e *aetherv1.TaskCompletionEvent, workspace string) (*machine.CompletionEvent, *wireerr.Error) {
 	switch {
 	case !e.GetEnabled():
 		return nil, nil

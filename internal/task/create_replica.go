@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -11,7 +12,7 @@ import (
 
 // StartReplica stores the launch of a replica that the caller starts itself. The caller must be allowed to.
 // The token is empty if the identity has another launch.
-func (s *Service) StartReplica(ctx context.Context, c *Caller, a address.Address) (t store.Task, token string, err error) {
+func (s *Service) StartReplica(ctx context.Context, c *access.Caller, a address.Address) (t store.Task, token string, err error) {
 	t = store.Task{
 		Type: machine.TypeReplica, Mode: store.TaskStart, Workspace: a.Workspace(), Implementation: a.Implementation(),
 		Creator: c.Identity, Target: a.String(), Launch: a.String(), Spec: new(machine.Spec).Encode(),
@@ -23,7 +24,7 @@ func (s *Service) StartReplica(ctx context.Context, c *Caller, a address.Address
 		return t, "", wireerr.New(wireerr.InvalidArgument, "the address of a worker of %s would be too long", a)
 	}
 	token, hash := s.o.NewToken()
-	if err := s.Writer.ChangeUnstored(&t, machine.StartReplica{Launcher: s.actor(c).Holder, TokenHash: hash}); err != nil {
+	if err := s.Writer.ChangeUnstored(&t, machine.StartReplica{Launcher: s.Access.Actor(c).Holder, TokenHash: hash}); err != nil {
 		return t, "", err
 	}
 	t, created, err := s.Create(ctx, t)

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -183,7 +184,7 @@ func (g *grants) AssignTask(_ context.Context, _, identity string) error { retur
 
 func (g *grants) EndTask(context.Context, string) error { return g.record("ended") }
 
-func (g *grants) ForTask(context.Context, *task.Caller, *aetherv1.AuthorizationContext, *store.Task, address.Address) (store.TaskGrant, *wireerr.Error) {
+func (g *grants) ForTask(context.Context, *access.Caller, *aetherv1.AuthorizationContext, *store.Task, address.Address) (store.TaskGrant, *wireerr.Error) {
 	return store.TaskGrant{GrantID: "g"}, nil
 }
 

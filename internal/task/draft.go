@@ -6,6 +6,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
@@ -15,7 +16,7 @@ import (
 
 // draft validates a request and builds its task. It also returns the worker's address, which is
 // zero if the creator runs the task.
-func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, address.Address, *wireerr.Error) {
+func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store.Task, address.Address, *wireerr.Error) {
 	bad := func(format string, args ...any) (*store.Task, address.Address, *wireerr.Error) {
 		return nil, address.Address{}, wireerr.New(wireerr.InvalidArgument, format, args...)
 	}
@@ -100,7 +101,7 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 
 // resolveTarget sets a task's mode, target and workspace, and checks that the caller may send
 // to the target.
-func (s *Service) resolveTarget(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (to address.Address, err *wireerr.Error) {
+func (s *Service) resolveTarget(c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (to address.Address, err *wireerr.Error) {
 	var bad error
 	switch r.GetAssignmentMode() {
 	case aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN:
@@ -119,7 +120,7 @@ func (s *Service) resolveTarget(c *Caller, r *aetherv1.CreateTaskRequest, t *sto
 	case aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL:
 		t.Mode, t.Implementation = store.TaskPool, r.GetTargetImplementation()
 	}
-	t.Workspace, err = s.workspace(c, r.GetWorkspace(), to)
+	t.Workspace, err = s.Access.Workspace(c, r.GetWorkspace(), to)
 	if err != nil {
 		return to, err
 	}
@@ -154,7 +155,7 @@ func tokenIdentity(r *aetherv1.CreateTaskRequest) string {
 
 // targetTokenIdentity denies a token for an identity that the caller does not manage. Otherwise it makes
 // that identity the task's target.
-func (s *Service) targetTokenIdentity(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
+func (s *Service) targetTokenIdentity(c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
 	if r.GetTargetIdentity() == "" {
 		return nil
 	}

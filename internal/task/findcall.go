@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -20,13 +21,13 @@ type CallQuery struct {
 }
 
 // FindCall returns the outline of the caller's newest call that matches, or nil.
-func (s *Service) FindCall(ctx context.Context, c *Caller, workspace string, q CallQuery) (*Snapshot, *wireerr.Error) {
-	c, rejected := s.continuing(ctx, c, workspace, q.Key, q.ContextID)
+func (s *Service) FindCall(ctx context.Context, c *access.Caller, workspace string, q CallQuery) (*Snapshot, *wireerr.Error) {
+	c, rejected := s.Access.Continuing(ctx, c, workspace, q.Key, q.ContextID)
 	if rejected != nil {
 		return nil, rejected
 	}
-	t, found, err := s.newestCall(ctx, s.actor(c), workspace, q)
-	if err != nil || !found || !t.IsCall() || s.roles(c, &t) == 0 {
+	t, found, err := s.newestCall(ctx, s.Access.Actor(c), workspace, q)
+	if err != nil || !found || !t.IsCall() || s.Access.Roles(c, &t) == 0 {
 		return nil, s.errors.Rejection(err)
 	}
 	return s.outline(&t), nil
@@ -50,8 +51,8 @@ func (s *Service) newestCall(ctx context.Context, a machine.Actor, workspace str
 
 // UnknownTarget reports whether an agent or a pool is not registered and has never connected. It reports
 // false if the gateway cannot tell.
-func (s *Service) UnknownTarget(ctx context.Context, c *Caller, to address.Address) bool {
-	t := &store.Task{Owner: s.actor(c).Owner(), Workspace: to.Workspace(), Implementation: to.Implementation(), Mode: store.TaskPool, State: store.TaskQueued}
+func (s *Service) UnknownTarget(ctx context.Context, c *access.Caller, to address.Address) bool {
+	t := &store.Task{Owner: s.Access.Actor(c).Owner(), Workspace: to.Workspace(), Implementation: to.Implementation(), Mode: store.TaskPool, State: store.TaskQueued}
 	if to.Prefix() != address.PrefixTaskBroadcast {
 		t.Mode, t.Target = store.TaskTargeted, to.String()
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
@@ -20,7 +21,7 @@ const agent = "ag::w::worker::1"
 
 // session is a session of the agent.
 type session struct {
-	Caller
+	access.Caller
 	s   *Service
 	got chan *aetherv1.TaskAssignment
 }
@@ -28,7 +29,7 @@ type session struct {
 // join begins a session, and waits until it has been given its tasks.
 func join(s *Service, id, instance string) *session {
 	x := &session{s: s, got: make(chan *aetherv1.TaskAssignment, 16)}
-	x.Caller = Caller{Identity: agent, Session: id, Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
+	x.Caller = access.Caller{Identity: agent, Session: id, Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
 	x.Worker = &dispatch.Worker{Identity: agent, Session: id, Instance: instance, Principal: x.Principal, Deliver: func(m *aetherv1.DownstreamMessage) bool {
 		x.got <- m.GetTaskAssignment()
 		return true
@@ -210,7 +211,7 @@ func TestTasksWithoutAKeyAreDistinctDuringALaunch(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
 	s.dispatcher.SetLauncher(idleLauncher{s.dispatcher.Launcher()})
-	c := &Caller{Identity: "ag::w::boss::1", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
+	c := &access.Caller{Identity: "ag::w::boss::1", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
 	ids := map[string]bool{}
 	for range 3 {
 		response, err := s.CreateFor(context.Background(), c, &aetherv1.CreateTaskRequest{

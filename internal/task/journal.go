@@ -11,6 +11,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
@@ -23,10 +24,10 @@ const stepsFrom = "step:"
 
 // ReadJournal returns a page of the journal of a resumable call whose turn the caller owns. It first voids
 // the output of the steps that have no result.
-func (s *Service) ReadJournal(ctx context.Context, c *Caller, r *aetherv1.ReadJournal) (*aetherv1.CallJournal, *wireerr.Error) {
-	t, rejected := s.visible(ctx, c, r.GetTaskId())
+func (s *Service) ReadJournal(ctx context.Context, c *access.Caller, r *aetherv1.ReadJournal) (*aetherv1.CallJournal, *wireerr.Error) {
+	t, rejected := s.Access.Visible(ctx, c, r.GetTaskId())
 	if rejected == nil {
-		rejected = s.errors.Rejection(s.machine.MayReplay(s.actor(c), t, r.GetTurn()))
+		rejected = s.errors.Rejection(s.machine.MayReplay(s.Access.Actor(c), t, r.GetTurn()))
 	}
 	if rejected != nil {
 		return nil, rejected

@@ -12,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -55,7 +56,7 @@ func validTraceparent(text string) bool {
 }
 
 // stampRoot sets what a call has without a parent, and what its descendants inherit.
-func (s *Service) stampRoot(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, spec *machine.Spec) {
+func (s *Service) stampRoot(c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task, spec *machine.Spec) {
 	if c.Principal.Kind == acl.User {
 		spec.User = c.Principal.Address.UserID()
 	}
@@ -71,7 +72,7 @@ func (s *Service) stampRoot(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 
 // link links a new call to the parent that its request names, and returns that parent. It returns nil
 // if a plain call gets no link.
-func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t *store.Task) (*store.Task, *wireerr.Error) {
+func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallParent, t *store.Task) (*store.Task, *wireerr.Error) {
 	link := links[p.GetLink()]
 	parent, rejected := s.ownedParent(ctx, c, p, t.Workspace)
 	if rejected != nil {
@@ -95,7 +96,7 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 	}
 	spec.Inherit(t, parent)
 	t.Spec = spec.Encode()
-	s.actor(c).Own(t, parent)
+	s.Access.Actor(c).Own(t, parent)
 	return parent, nil
 }
 
@@ -103,11 +104,11 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 //
 // A handler can still run after the gateway has ended its turn, for example by Stop. Its calls must not
 // escape the user's rules and budget then.
-func (s *Service) keepApart(c *Caller, parent, t *store.Task) {
+func (s *Service) keepApart(c *access.Caller, parent, t *store.Task) {
 	if parent == nil {
 		return
 	}
-	worker := s.actor(c)
+	worker := s.Access.Actor(c)
 	worker.KeepApart(t, parent)
 	if parent.IsCall() && parent.State != store.TaskCompleted && machine.Claimable(worker, parent) {
 		spec := machine.SpecOf(t)
@@ -118,7 +119,7 @@ func (s *Service) keepApart(c *Caller, parent, t *store.Task) {
 
 // ownedParent reads the parent of a new call in a workspace, and checks that the caller owns its turn. If the
 // parent exists, it is also returned with an error.
-func (s *Service) ownedParent(ctx context.Context, c *Caller, p *aetherv1.CallParent, workspace string) (*store.Task, *wireerr.Error) {
+func (s *Service) ownedParent(ctx context.Context, c *access.Caller, p *aetherv1.CallParent, workspace string) (*store.Task, *wireerr.Error) {
 	parent, err := s.Writer.Read(ctx, p.GetTaskId())
 	switch {
 	case errors.Is(err, store.ErrText):
@@ -126,7 +127,7 @@ func (s *Service) ownedParent(ctx context.Context, c *Caller, p *aetherv1.CallPa
 	case err != nil:
 		return nil, s.errors.Rejection(err)
 	}
-	err = s.machine.MayCall(s.actor(c), &parent, p.GetTurn(), s.o.Now())
+	err = s.machine.MayCall(s.Access.Actor(c), &parent, p.GetTurn(), s.o.Now())
 	if err == nil && parent.Workspace != workspace { // a link would take the user and the erasure out of the workspace
 		err = wireerr.New(wireerr.InvalidArgument, "a child must be in the workspace of its parent")
 	}

@@ -9,6 +9,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -24,7 +25,7 @@ const declarationDelay = 500 * time.Millisecond
 
 // SendToCall adds a message to one of the caller's calls. The cause of the error for an ended call is
 // [store.ErrCallEnded].
-func (s *Service) SendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToCall) *wireerr.Error {
+func (s *Service) SendToCall(ctx context.Context, c *access.Caller, r *aetherv1.SendToCall) *wireerr.Error {
 	err := s.sendToCall(ctx, c, r)
 	if errors.Is(err, store.ErrCallEnded) {
 		return wireerr.New(wireerr.InvalidArgument, "the call has ended, and takes no more messages").Because(err)
@@ -36,15 +37,15 @@ func (s *Service) SendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToC
 	return rejected
 }
 
-func (s *Service) sendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToCall) error {
-	sent, sender := r.GetMessage(), s.actor(c)
+func (s *Service) sendToCall(ctx context.Context, c *access.Caller, r *aetherv1.SendToCall) error {
+	sent, sender := r.GetMessage(), s.Access.Actor(c)
 	if sent.GetKind() != aetherv1.StoredEvent_KIND_INPUT || len(r.GetKey()) > machine.MaxText {
 		return wireerr.New(wireerr.InvalidArgument, "a message is an INPUT event, with a key of at most %d bytes", machine.MaxText)
 	}
 	if invalid := taskevent.CheckContent(sent, s.o.Router.MaxPayload()); invalid != nil {
 		return invalid
 	}
-	t, rejected := s.anyCall(ctx, r.GetTaskId())
+	t, rejected := s.Access.AnyCall(ctx, r.GetTaskId())
 	if rejected != nil {
 		return rejected
 	}
@@ -58,7 +59,7 @@ func (s *Service) sendToCall(ctx context.Context, c *Caller, r *aetherv1.SendToC
 	if err := s.checkReadsMessages(ctx, t); err != nil {
 		return err
 	}
-	if err := s.attachFiles(ctx, sender, t, store.FileOfCall, sent); err != nil {
+	if err := s.Access.AttachFiles(ctx, sender, t, store.FileOfCall, sent); err != nil {
 		return err
 	}
 	err = s.inputs.Add(ctx, t, store.MessageList, cmp.Or(r.GetKey(), rand.Text()), &aetherv1.StoredEvent{

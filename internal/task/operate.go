@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
@@ -15,7 +16,7 @@ import (
 )
 
 // Operate applies a caller's operation to a task. The response contains any error.
-func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse {
+func (s *Service) Operate(ctx context.Context, c *access.Caller, op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse {
 	response := &aetherv1.TaskOperationResponse{RequestId: op.GetRequestId()}
 	t, err := s.operate(ctx, c, op)
 	if err != nil {
@@ -25,18 +26,18 @@ func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	}
 	response.Success = true
 	// An approver may reply without a role, and sees nothing of the call.
-	if !op.GetOmitTask() && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || s.roles(c, t) != 0) {
+	if !op.GetOmitTask() && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || s.Access.Roles(c, t) != 0) {
 		response.Task, response.Message = s.infoAfterChange(t), "the task is "+machine.StateText(t.State)
 	}
 	return response
 }
 
-func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*store.Task, *wireerr.Error) {
+func (s *Service) operate(ctx context.Context, c *access.Caller, op *aetherv1.TaskOperation) (*store.Task, *wireerr.Error) {
 	return s.operateWith(ctx, c, op, nil)
 }
 
 // operateWith stores a record of the journal, which may be nil, together with the operation.
-func (s *Service) operateWith(ctx context.Context, c *Caller, op *aetherv1.TaskOperation, record *store.JournalRecord) (*store.Task, *wireerr.Error) {
+func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv1.TaskOperation, record *store.JournalRecord) (*store.Task, *wireerr.Error) {
 	switch {
 	case !taskwire.KnownEnum(aetherv1.TaskOperation_OpType_name, int32(op.GetOp())):
 		return nil, wireerr.New(wireerr.InvalidArgument, "op %d of a task is unknown", op.GetOp())
@@ -58,7 +59,7 @@ func (s *Service) operateWith(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	if err := s.checkEvents(op); err != nil {
 		return nil, err
 	}
-	in := &machine.Operation{By: s.actor(c), Request: op, Version: journal.FirstVersion(record)}
+	in := &machine.Operation{By: s.Access.Actor(c), Request: op, Version: journal.FirstVersion(record)}
 	claimed := c.Worker.JoinFirstWrite(ctx, in)
 	if claimed != nil {
 		return claimed, nil
@@ -136,7 +137,7 @@ func (s *Service) request(ctx context.Context, id string, u writer.Update) (*sto
 }
 
 // Apply is [Service.Operate] with a typed error.
-func (s *Service) Apply(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *wireerr.Error {
+func (s *Service) Apply(ctx context.Context, c *access.Caller, op *aetherv1.TaskOperation) *wireerr.Error {
 	_, err := s.operate(ctx, c, op)
 	if err != nil {
 		s.errors.RecordRejection(c.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), err)

@@ -14,7 +14,7 @@ import (
 // Continue lets a held call go on without the operations that its handler has not repeated, for an operator.
 // missing and version must be those of the last report, so that the operator forgives nothing unseen.
 func (s *Service) Continue(ctx context.Context, id string, missing []string, version uint32) *wireerr.Error {
-	if _, rejected := s.anyCall(ctx, id); rejected != nil {
+	if _, rejected := s.Access.AnyCall(ctx, id); rejected != nil {
 		return rejected
 	}
 	u := writer.Update{Input: writer.Always(machine.Forgive{Version: int32(min(version, math.MaxInt32))}), Record: &store.JournalRecord{}}

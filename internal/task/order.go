@@ -6,6 +6,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -16,13 +17,13 @@ import (
 )
 
 // OpenJournal returns a page of the ordered journal of a call whose turn the caller owns.
-func (s *Service) OpenJournal(ctx context.Context, c *Caller, r *aetherv1.OpenJournal) (*aetherv1.JournalPage, *wireerr.Error) {
+func (s *Service) OpenJournal(ctx context.Context, c *access.Caller, r *aetherv1.OpenJournal) (*aetherv1.JournalPage, *wireerr.Error) {
 	page, err := s.journals.Open(ctx, ownedTurn{s, c, r}, r)
 	return page, s.errors.Rejection(err)
 }
 
 // WriteJournal appends a record to the ordered journal of a call whose turn the caller owns.
-func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.WriteJournal) *wireerr.Error {
+func (s *Service) WriteJournal(ctx context.Context, c *access.Caller, r *aetherv1.WriteJournal) *wireerr.Error {
 	if r.GetLate() {
 		_, err := s.journals.Write(ctx, endedTurn{ownedTurn{s, c, r}}, r)
 		return s.errors.Rejection(err)
@@ -35,20 +36,20 @@ func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.Write
 }
 
 // ReadSteps returns stored steps of a call whose turn the caller owns.
-func (s *Service) ReadSteps(ctx context.Context, c *Caller, r *aetherv1.ReadSteps) (*aetherv1.CallJournal, *wireerr.Error) {
+func (s *Service) ReadSteps(ctx context.Context, c *access.Caller, r *aetherv1.ReadSteps) (*aetherv1.CallJournal, *wireerr.Error) {
 	page, err := s.journals.Steps(ctx, ownedTurn{s, c, r}, r)
 	return page, s.errors.Rejection(err)
 }
 
 // RepairOutput voids or restores output of a call whose turn the caller owns.
-func (s *Service) RepairOutput(ctx context.Context, c *Caller, r *aetherv1.RepairOutput) *wireerr.Error {
+func (s *Service) RepairOutput(ctx context.Context, c *access.Caller, r *aetherv1.RepairOutput) *wireerr.Error {
 	return s.errors.Rejection(s.journals.Repair(ctx, ownedTurn{s, c, r}, r))
 }
 
 // ownedTurn implements journal.Turn for one request.
 type ownedTurn struct {
 	s       *Service
-	caller  *Caller
+	caller  *access.Caller
 	request writer.TurnRequest
 }
 
@@ -58,19 +59,19 @@ func (h ownedTurn) Call(ctx context.Context, current bool) (*store.Task, error) 
 		return nil, machine.NoTask()
 	}
 	cached := s.Writer.CachedCall(id)
-	if !current && cached != nil && s.machine.MayReplay(s.actor(h.caller), cached, turn) == nil {
+	if !current && cached != nil && s.machine.MayReplay(s.Access.Actor(h.caller), cached, turn) == nil {
 		return cached, nil
 	}
 	t, err := s.Writer.ReadRepaired(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	return &t, s.machine.MayReplay(s.actor(h.caller), &t, turn)
+	return &t, s.machine.MayReplay(s.Access.Actor(h.caller), &t, turn)
 }
 
 func (h ownedTurn) Progress(ctx context.Context, write *store.JournalWrite) (*store.TaskWrite, func(), error) {
 	s, call := h.s, write.Call
-	in := machine.Record{By: s.actor(h.caller), Turn: h.request.GetTurn(), Step: len(write.Steps) > 0, Ordered: true, Version: journal.FirstVersion(&write.Record)}
+	in := machine.Record{By: s.Access.Actor(h.caller), Turn: h.request.GetTurn(), Step: len(write.Steps) > 0, Ordered: true, Version: journal.FirstVersion(&write.Record)}
 	c, _, err := s.Writer.Decide(ctx, call, writer.Update{Input: writer.Always(in)})
 	switch {
 	case err != nil:
@@ -98,7 +99,7 @@ func (h ownedTurn) UsedState() bool { return h.s.Writer.UsedState(h.request) }
 
 func (h ownedTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallStep) (store.CallStep, error) {
 	result := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: p.GetMediaType(), Data: p.GetData(), Files: p.GetFiles()}
-	err := h.s.attachFiles(ctx, h.s.actor(h.caller), call, store.FileOfStep, result)
+	err := h.s.Access.AttachFiles(ctx, h.s.Access.Actor(h.caller), call, store.FileOfStep, result)
 	return store.CallStep{
 		Name: p.GetName(), Failed: p.GetFailed(), Attempt: call.Attempt, SavedMS: h.s.o.Now().UnixMilli(),
 		DurationMS: max(min(p.GetDurationMs(), h.s.o.Now().Sub(call.CreatedAt).Milliseconds()), 0), Tries: int32(min(p.GetTries(), math.MaxInt32)),
@@ -107,7 +108,7 @@ func (h ownedTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallS
 }
 
 func (h ownedTurn) Attach(ctx context.Context, call *store.Task, output []*aetherv1.StoredEvent) error {
-	return h.s.attachFiles(ctx, h.s.actor(h.caller), call, store.FileOfCall, output...)
+	return h.s.Access.AttachFiles(ctx, h.s.Access.Actor(h.caller), call, store.FileOfCall, output...)
 }
 
 func (h ownedTurn) AddEvents(ctx context.Context, build func(*taskevent.Journal) ([]store.TaskEvent, error)) error {
@@ -145,7 +146,7 @@ func (h ownedTurn) End(ctx context.Context, op *aetherv1.TaskOperation, record *
 }
 
 func (h ownedTurn) EndedBy(call *store.Task, op *aetherv1.TaskOperation) bool {
-	return (&machine.Operation{By: h.s.actor(h.caller), Request: op}).AppliedTo(call)
+	return (&machine.Operation{By: h.s.Access.Actor(h.caller), Request: op}).AppliedTo(call)
 }
 
 func (h ownedTurn) CheckWritten(ctx context.Context, call *store.Task, events int64) error {
@@ -164,7 +165,7 @@ func (e endedTurn) Call(ctx context.Context, _ bool) (*store.Task, error) {
 	if call == nil {
 		return nil, err
 	}
-	return call, e.s.machine.MayStoreLate(e.s.actor(e.caller), call, e.request.GetTurn(), e.s.o.Now())
+	return call, e.s.machine.MayStoreLate(e.s.Access.Actor(e.caller), call, e.request.GetTurn(), e.s.o.Now())
 }
 
 func (endedTurn) Progress(context.Context, *store.JournalWrite) (*store.TaskWrite, func(), error) {

@@ -5,6 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
@@ -12,12 +13,12 @@ import (
 )
 
 // Append stores output of a task whose turn the caller owns, and returns its last seq.
-func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error) {
+func (s *Service) Append(ctx context.Context, c *access.Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error) {
 	return s.appendWith(ctx, c, r, nil)
 }
 
 // appendWith is [Service.Append] with a [taskevent.Write.Commit].
-func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents, commit taskevent.CommitFunc) (uint64, *wireerr.Error) {
+func (s *Service) appendWith(ctx context.Context, c *access.Caller, r *aetherv1.AppendTaskEvents, commit taskevent.CommitFunc) (uint64, *wireerr.Error) {
 	switch {
 	case r.GetTaskId() == "" || len(r.GetTaskId()) > taskwire.MaxID:
 		return 0, machine.NoTask()
@@ -39,7 +40,7 @@ func (s *Service) appendWith(ctx context.Context, c *Caller, r *aetherv1.AppendT
 	resumable := false
 	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error {
 		resumable = t.Replay.Required
-		return s.machine.MayWrite(s.actor(c), t, r.GetTurn())
+		return s.machine.MayWrite(s.Access.Actor(c), t, r.GetTurn())
 	})
 	switch {
 	case resumable && err == nil:
@@ -70,17 +71,17 @@ func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, "%s takes no events", taskwire.OpName(op.GetOp()))
 }
 
-// attachOutput is [Service.attachFiles] for an append.
-func (s *Service) attachOutput(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents) error {
-	if !hasFiles(r.GetEvents()) {
+// attachOutput is [access.Service.AttachFiles] for an append.
+func (s *Service) attachOutput(ctx context.Context, c *access.Caller, r *aetherv1.AppendTaskEvents) error {
+	if !access.HasFiles(r.GetEvents()) {
 		return nil
 	}
 	t, err := s.Writer.Read(ctx, r.GetTaskId())
 	if err == nil {
-		err = s.machine.MayWrite(s.actor(c), &t, r.GetTurn())
+		err = s.machine.MayWrite(s.Access.Actor(c), &t, r.GetTurn())
 	}
 	if err != nil {
 		return err
 	}
-	return s.attachFiles(ctx, s.actor(c), &t, store.FileOfCall, r.GetEvents()...)
+	return s.Access.AttachFiles(ctx, s.Access.Actor(c), &t, store.FileOfCall, r.GetEvents()...)
 }

@@ -12,10 +12,11 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-var boss = &Caller{Identity: "ag::w::boss::1", Session: "boss", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
+var boss = &access.Caller{Identity: "ag::w::boss::1", Session: "boss", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
 
 // queueCall stores a call of the boss for the agent.
 func queueCall(t *testing.T, s *Service, attempts int32) string {
@@ -72,7 +73,7 @@ func textEvents(texts ...string) []*aetherv1.StoredEvent {
 	return eventsOfKind(aetherv1.StoredEvent_KIND_TEXT, texts...)
 }
 
-func write(s *Service, c *Caller, id string, turn, offset uint64, events []*aetherv1.StoredEvent) *wireerr.Error {
+func write(s *Service, c *access.Caller, id string, turn, offset uint64, events []*aetherv1.StoredEvent) *wireerr.Error {
 	_, err := s.Append(context.Background(), c, &aetherv1.AppendTaskEvents{TaskId: id, Turn: turn, Offset: offset, Events: events})
 	return err
 }
@@ -133,7 +134,7 @@ func TestResentOutputIsStoredOnce(t *testing.T) {
 func TestOnlyTheHolderOfTheTurnWrites(t *testing.T) {
 	t.Parallel()
 	x, id := runningCall(t)
-	s, stranger := x.s, &Caller{Identity: "ag::w::other::1", Session: "other", Principal: boss.Principal}
+	s, stranger := x.s, &access.Caller{Identity: "ag::w::other::1", Session: "other", Principal: boss.Principal}
 	wantError(t, "the holder", write(s, &x.Caller, id, 1, 0, textEvents("a")), "")
 	wantError(t, "the caller", write(s, boss, id, 1, 1, textEvents("x")), wireerr.TurnEnded)
 	wantError(t, "a stranger", write(s, stranger, id, 1, 1, textEvents("x")), wireerr.NotFound)
@@ -177,10 +178,10 @@ func TestStrangersReadNoEvents(t *testing.T) {
 	x, id := runningCall(t)
 	s, ctx := x.s, context.Background()
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: id, Reason: "broken"}), "")
-	stranger := &Caller{Identity: "ag::w::other::1", Principal: boss.Principal}
+	stranger := &access.Caller{Identity: "ag::w::other::1", Principal: boss.Principal}
 	_, err := s.SubscribeEvents(ctx, stranger, &aetherv1.SubscribeTaskEvents{SubscriptionId: "s", TaskId: id}, &sink{})
 	wantError(t, "a stranger's subscription", err, wireerr.NotFound)
-	for who, c := range map[string]*Caller{"a stranger": stranger, "a former worker": &x.Caller} {
+	for who, c := range map[string]*access.Caller{"a stranger": stranger, "a former worker": &x.Caller} {
 		_, err = s.Conversation(ctx, c, &aetherv1.ConversationQuery{TaskId: id})
 		wantError(t, "the conversation for "+who, err, wireerr.NotFound)
 	}

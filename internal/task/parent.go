@@ -6,6 +6,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -13,7 +14,7 @@ import (
 // currentTask returns the parent for a caller's new tasks other than calls: the task of its token, or else the
 // only task that is assigned to a task principal. Other principals get none, because they also
 // do work outside their tasks.
-func (s *Service) currentTask(ctx context.Context, c *Caller) (string, error) {
+func (s *Service) currentTask(ctx context.Context, c *access.Caller) (string, error) {
 	if c.Worker != nil && c.Worker.Token.Task != "" {
 		return c.Worker.Token.Task, nil
 	}
@@ -29,7 +30,7 @@ func (s *Service) currentTask(ctx context.Context, c *Caller) (string, error) {
 
 // setParent sets the task's parent and root. It returns the parent if the link is checked, which only
 // that of a call can be.
-func (s *Service) setParent(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (linked *store.Task, err *wireerr.Error) {
+func (s *Service) setParent(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (linked *store.Task, err *wireerr.Error) {
 	if p := r.GetCall().GetParent(); p != nil {
 		linked, err = s.link(ctx, c, p, t)
 	} else if !t.IsCall() {
@@ -42,7 +43,7 @@ func (s *Service) setParent(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 }
 
 // guessParent gives a task the caller's [Service.currentTask] as its parent.
-func (s *Service) guessParent(ctx context.Context, c *Caller, t *store.Task) *wireerr.Error {
+func (s *Service) guessParent(ctx context.Context, c *access.Caller, t *store.Task) *wireerr.Error {
 	within, err := s.currentTask(ctx, c)
 	if err != nil || within == "" {
 		return s.errors.Rejection(err)
@@ -56,11 +57,11 @@ func (s *Service) guessParent(ctx context.Context, c *Caller, t *store.Task) *wi
 
 // joinRoot groups a task under the root of the task that its request names. That carries no user and no
 // cancellation.
-func (s *Service) joinRoot(ctx context.Context, c *Caller, id string, t *store.Task) *wireerr.Error {
+func (s *Service) joinRoot(ctx context.Context, c *access.Caller, id string, t *store.Task) *wireerr.Error {
 	if id == "" || id == t.RootID {
 		return nil
 	}
-	root, err := s.visible(ctx, c, id)
+	root, err := s.Access.Visible(ctx, c, id)
 	if err != nil {
 		return err
 	}

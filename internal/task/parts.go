@@ -1,6 +1,7 @@
 package task
 
 import (
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
@@ -18,5 +19,10 @@ func (s *Service) newParts() {
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Controls: s.controls, Stats: &s.stats,
 		Store: o.Store, Logger: o.Logger, Now: o.Now,
 		Permit: s.permitChange, RunEffects: s.runEffects,
+	})
+	s.Access = access.New(access.Options{
+		Errors: s.errors, Writer: s.Writer,
+		Machine: &s.machine, Conversations: s.conversations,
+		Store: o.Store, Presence: o.Presence, Files: o.Files, Exists: o.Exists, RequireFinal: o.RequireFinal, MaxSteps: o.MaxSteps,
 	})
 }

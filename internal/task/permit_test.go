@@ -9,6 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -39,14 +40,14 @@ func TestEveryOperationChecksItsPermission(t *testing.T) {
 	s.machine.Rules = managers{}
 	router.denies.Store(true)
 	user, _ := address.Parse("us::manager::1")
-	stranger := &Caller{Identity: "ag::w::stranger::1", Principal: boss.Principal}
-	admin := &Caller{Identity: user.String(), Principal: acl.Principal{Kind: acl.User, Address: user, Workspace: "w"}}
+	stranger := &access.Caller{Identity: "ag::w::stranger::1", Principal: boss.Principal}
+	admin := &access.Caller{Identity: user.String(), Principal: acl.Principal{Kind: acl.User, Address: user, Workspace: "w"}}
 	sends := []string{"retry", "resume", "fail", "wait_for", "reject"}
 	values := aetherv1.TaskOperation_OpType(0).Descriptor().Values()
 	for i := range values.Len() {
 		op, denials := aetherv1.TaskOperation_OpType(values.Get(i).Number()), 0
 		for _, state := range machine.States() {
-			for _, c := range []*Caller{stranger, boss, admin} {
+			for _, c := range []*access.Caller{stranger, boss, admin} {
 				before, after, err := attempt(t, s, c, op, state)
 				stopped := after.State.Over() || !after.PausedAt.IsZero()
 				switch {
@@ -66,7 +67,7 @@ func TestEveryOperationChecksItsPermission(t *testing.T) {
 }
 
 // attempt applies an operation to a new call in a state.
-func attempt(t *testing.T, s *Service, c *Caller, op aetherv1.TaskOperation_OpType, state store.TaskState) (before, after store.Task, rejected *wireerr.Error) {
+func attempt(t *testing.T, s *Service, c *access.Caller, op aetherv1.TaskOperation_OpType, state store.TaskState) (before, after store.Task, rejected *wireerr.Error) {
 	t.Helper()
 	ctx := context.Background()
 	before = store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: 2, Creator: boss.Identity, Owner: boss.Identity, State: state, Turn: 1}

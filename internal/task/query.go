@@ -10,6 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
@@ -26,13 +27,13 @@ const (
 )
 
 // Query reads one task, or lists the tasks in which the caller has a role.
-func (s *Service) Query(ctx context.Context, c *Caller, q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse {
+func (s *Service) Query(ctx context.Context, c *access.Caller, q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse {
 	response := &aetherv1.TaskQueryResponse{RequestId: q.GetRequestId()}
 	var err *wireerr.Error
 	switch q.GetOp() {
 	case aetherv1.TaskQuery_OP_TYPE_GET:
 		var t *store.Task
-		if t, err = s.readable(ctx, c, q.GetTaskId()); err == nil {
+		if t, err = s.Access.Readable(ctx, c, q.GetTaskId()); err == nil {
 			response.Task = s.Explain(ctx, t)
 		}
 	case aetherv1.TaskQuery_OP_TYPE_LIST:
@@ -47,12 +48,12 @@ func (s *Service) Query(ctx context.Context, c *Caller, q *aetherv1.TaskQuery) *
 	return response
 }
 
-func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, response *aetherv1.TaskQueryResponse) *wireerr.Error {
+func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFilter, response *aetherv1.TaskQueryResponse) *wireerr.Error {
 	f, err := filterOf(p)
 	if err != nil {
 		return err
 	}
-	s.actor(c).Restrict(&f)
+	s.Access.Actor(c).Restrict(&f)
 	switch kind := c.Principal.Kind; {
 	case kind.WorkspaceScoped():
 		if c.Principal.Workspace == "" || len(f.Workspaces) > 0 && f.Workspaces[0] != c.Principal.Workspace {

@@ -5,6 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -12,11 +13,11 @@ import (
 
 // SubscribeEvents streams the stored events of a task that the caller may see,
 // until [Service.UnsubscribeEvents] or [Service.Forget].
-func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error) {
+func (s *Service) SubscribeEvents(ctx context.Context, c *access.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error) {
 	if response := s.SubscribeNew(c, r, sink); response != nil {
 		return response, nil
 	}
-	t, rejected := s.visible(ctx, c, r.GetTaskId())
+	t, rejected := s.Access.Visible(ctx, c, r.GetTaskId())
 	if rejected != nil {
 		return nil, rejected
 	}
@@ -24,7 +25,7 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 	if err != nil {
 		return nil, s.errors.Rejection(err)
 	}
-	if err := s.events.Subscribe(c.Session, waitingParent(c, r, t), r, last, sink, s.readableBy(c)); err != nil {
+	if err := s.events.Subscribe(c.Session, waitingParent(c, r, t), r, last, sink, s.Access.ReadableBy(c)); err != nil {
 		return nil, err
 	}
 	if r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_STORED {
@@ -35,22 +36,22 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 
 // SubscribeNew is [Service.SubscribeEvents] for a call that the caller's session has just created.
 // It does not block. It returns nil if the subscription needs the store.
-func (s *Service) SubscribeNew(c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse {
-	if t, last := s.events.SubscribeExpected(c.Session, r, sink, s.readableBy(c)); t != nil {
+func (s *Service) SubscribeNew(c *access.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse {
+	if t, last := s.events.SubscribeExpected(c.Session, r, sink, s.Access.ReadableBy(c)); t != nil {
 		return s.subscribed(c, r, t, last)
 	}
 	return nil
 }
 
 // waitingParent returns the call whose handler waits while a subscription lasts, or "".
-func waitingParent(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task) string {
+func waitingParent(c *access.Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task) string {
 	if c.Worker == nil || r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED {
 		return ""
 	}
 	return taskwire.LinkedParent(t)
 }
 
-func (s *Service) subscribed(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
+func (s *Service) subscribed(c *access.Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
 	if waitingParent(c, r, t) != "" {
 		s.events.Await(c.Session, r.GetSubscriptionId(), t.ParentID)
 		c.Worker.BeginWait(t)

@@ -10,6 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -18,11 +19,11 @@ import (
 )
 
 // ListQuestions returns a page of the open questions that the caller may answer.
-func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error) {
+func (s *Service) ListQuestions(ctx context.Context, c *access.Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error) {
 	if len(r.GetPageToken()) > taskwire.MaxID || len(r.GetWorkspace()) > machine.MaxText {
 		return nil, wireerr.New(wireerr.InvalidArgument, "page_token or workspace is too long")
 	}
-	a, limit := s.actor(c), int(min(cmp.Or(r.GetLimit(), conversation.DefaultPage), conversation.MaxPage))
+	a, limit := s.Access.Actor(c), int(min(cmp.Or(r.GetLimit(), conversation.DefaultPage), conversation.MaxPage))
 	var filters []store.TaskFilter
 	for _, owner := range a.Owners() {
 		filters = append(filters, store.TaskFilter{Owner: owner}, store.TaskFilter{Awaits: rootCallerKey(owner)})

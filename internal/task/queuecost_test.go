@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -62,7 +63,7 @@ func (c *callCosts) createAndAssign() float64 {
 		}
 		s.dispatcher.Join(w)
 		s.chores.Wait()
-		if err := s.ServeCalls(&Caller{Principal: w.Principal, Worker: w}, &aetherv1.ServeCalls{Concurrency: 1}); err != nil {
+		if err := s.ServeCalls(&access.Caller{Principal: w.Principal, Worker: w}, &aetherv1.ServeCalls{Concurrency: 1}); err != nil {
 			c.t.Fatal(err)
 		}
 		s.chores.Wait()

@@ -4,14 +4,15 @@ import (
 	"math"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
 // NewOutline is [Service.Outline] from memory, for a call that the caller has just created. Its state may be
 // an earlier one. The result is nil if the call must be read.
-func (s *Service) NewOutline(c *Caller, id string) *Snapshot {
-	if t := s.events.Expected(c.Session, id); t != nil && s.roles(c, t) != 0 {
+func (s *Service) NewOutline(c *access.Caller, id string) *Snapshot {
+	if t := s.events.Expected(c.Session, id); t != nil && s.Access.Roles(c, t) != 0 {
 		return s.outline(t)
 	}
 	return nil
@@ -20,11 +21,11 @@ func (s *Service) NewOutline(c *Caller, id string) *Snapshot {
 // KeepAnswer collects the events of a call that the caller has just created with a payload. It precedes the
 // subscription. completed ends that, and returns the filled snapshot if the call has completed and all its
 // events are in memory. Otherwise it returns nil.
-func (s *Service) KeepAnswer(c *Caller, id string, payload []byte) (completed func() *Snapshot) {
+func (s *Service) KeepAnswer(c *access.Caller, id string, payload []byte) (completed func() *Snapshot) {
 	take := s.events.Keep(c.Session, id)
 	return func() *Snapshot {
 		known, events := take()
-		if known == nil || s.roles(c, known) == 0 {
+		if known == nil || s.Access.Roles(c, known) == 0 {
 			return nil
 		}
 		t, last := *known, events[len(events)-1]

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 )
@@ -24,7 +25,7 @@ func queueCallsOf(t *testing.T, n *tasktest.Node, user, ws, pool string, count i
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := n.Tasks.CreateFor(t.Context(), &task.Caller{Identity: identity, Principal: *p}, &aetherv1.CreateTaskRequest{
+		if _, err := n.Tasks.CreateFor(t.Context(), &access.Caller{Identity: identity, Principal: *p}, &aetherv1.CreateTaskRequest{
 			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: pool, Call: &aetherv1.CallRequest{},
 		}); err != nil {
 			t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -35,9 +35,9 @@ func onStage(t *testing.T, test func(*stage)) {
 	})
 }
 
-func person(id string) *task.Caller {
+func person(id string) *access.Caller {
 	a, _ := address.User(id, "1")
-	return &task.Caller{Identity: a.String(), Session: id, Principal: acl.Principal{Kind: acl.User, Address: a, Workspace: "w"}, Apps: true}
+	return &access.Caller{Identity: a.String(), Session: id, Principal: acl.Principal{Kind: acl.User, Address: a, Workspace: "w"}, Apps: true}
 }
 
 // replica connects a new process that serves the pool of an implementation.
@@ -54,7 +54,7 @@ func (s *stage) serving(n *tasktest.Node, implementation string, how *aetherv1.S
 	return x
 }
 
-func (s *stage) call(by *task.Caller, implementation string, parent *aetherv1.CallParent) string {
+func (s *stage) call(by *access.Caller, implementation string, parent *aetherv1.CallParent) string {
 	s.t.Helper()
 	r, err := s.a.Tasks.CreateFor(context.Background(), by, &aetherv1.CreateTaskRequest{
 		AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: implementation,
@@ -71,7 +71,7 @@ func (s *stage) wantCode(err *wireerr.Error, want wireerr.Code) {
 	}
 }
 
-func (s *stage) operate(n *tasktest.Node, by *task.Caller, op *aetherv1.TaskOperation, want wireerr.Code) *aetherv1.TaskOperationResponse {
+func (s *stage) operate(n *tasktest.Node, by *access.Caller, op *aetherv1.TaskOperation, want wireerr.Code) *aetherv1.TaskOperationResponse {
 	s.t.Helper()
 	r := n.Tasks.Operate(context.Background(), by, op)
 	if r.GetSuccess() != (want == "") || !strings.HasPrefix(r.GetError(), string(want)) {

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/calltrace"
 	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/control"
@@ -46,7 +47,7 @@ type Router interface {
 // Grants manages the authority of tasks that run on behalf of another principal.
 type Grants interface {
 	// ForTask checks the grant that a request names, and derives the task's grant from it.
-	ForTask(ctx context.Context, c *Caller, a *aetherv1.AuthorizationContext, t *store.Task, to address.Address) (store.TaskGrant, *wireerr.Error)
+	ForTask(ctx context.Context, c *access.Caller, a *aetherv1.AuthorizationContext, t *store.Task, to address.Address) (store.TaskGrant, *wireerr.Error)
 	// CheckTask checks that the grant of a task is still valid, and that its subject may
 	// send to an address, which may be zero.
 	CheckTask(ctx context.Context, grantID, workspace string, to address.Address) *wireerr.Error
@@ -155,6 +156,7 @@ func setDefault[T any](field *T, value T, unset bool) {
 type Service struct {
 	Notices *notify.Service
 	Writer  *writer.Service
+	Access  *access.Service
 
 	o      Options
 	stats  taskstats.Stats
@@ -163,7 +165,6 @@ type Service struct {
 
 	machine machine.Machine
 	errors  *taskwire.Errors
-	final   store.FinalSchema
 
 	events      *taskevent.Service
 	ended       ended
@@ -238,7 +239,7 @@ func New(o Options) *Service {
 	}
 	s.journals = journal.New(s.ctx, journal.Options{
 		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, Logger: s.o.Logger, OnStep: s.traces.Step,
-		MaxSteps: func() int { return s.maxSteps() },
+		MaxSteps: func() int { return s.Access.MaxSteps() },
 		Joined: func(ctx context.Context, reader *store.Task, record *aetherv1.JournalRecord) (*store.Joined, error) {
 			return s.joinedBy(ctx, reader, record)
 		},

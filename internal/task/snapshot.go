@@ -11,6 +11,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -70,8 +71,8 @@ func (s *Snapshot) Text() string {
 }
 
 // Outline returns the snapshot of a call without its request and events.
-func (s *Service) Outline(ctx context.Context, c *Caller, id string) (*Snapshot, *wireerr.Error) {
-	t, err := s.visible(ctx, c, id)
+func (s *Service) Outline(ctx context.Context, c *access.Caller, id string) (*Snapshot, *wireerr.Error) {
+	t, err := s.Access.Visible(ctx, c, id)
 	if err != nil {
 		return nil, err
 	}
@@ -129,16 +130,16 @@ type CallPage struct {
 }
 
 // Calls lists the calls that a caller has made.
-func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage, *wireerr.Error) {
-	c, rejected := s.continuing(ctx, c, q.Target.Workspace(), "", q.ContextID)
+func (s *Service) Calls(ctx context.Context, c *access.Caller, q CallFilter) (*CallPage, *wireerr.Error) {
+	c, rejected := s.Access.Continuing(ctx, c, q.Target.Workspace(), "", q.ContextID)
 	if rejected != nil {
 		return nil, rejected
 	}
 	f := store.TaskFilter{
-		Owner: s.actor(c).Owner(), Workspaces: []string{q.Target.Workspace()}, ContextID: q.ContextID, Phase: q.Phase, ChangedAfter: q.ChangedAfter, ByChange: true,
+		Owner: s.Access.Actor(c).Owner(), Workspaces: []string{q.Target.Workspace()}, ContextID: q.ContextID, Phase: q.Phase, ChangedAfter: q.ChangedAfter, ByChange: true,
 	}
 	if q.ContextID != "" {
-		f.ConversationOwner = s.actor(c).ConversationOwner() // selects the index of conversations
+		f.ConversationOwner = s.Access.Actor(c).ConversationOwner() // selects the index of conversations
 	}
 	if q.Target.Prefix() == address.PrefixTaskBroadcast {
 		f.Modes, f.Implementation = []store.TaskMode{store.TaskPool}, q.Target.Implementation()
@@ -153,7 +154,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	if rejected != nil {
 		return nil, rejected
 	}
-	owners := s.actor(c).Owners()
+	owners := s.Access.Actor(c).Owners()
 	if q.ContextID != "" {
 		owners = []string{f.Owner}
 	}
@@ -162,7 +163,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 		return nil, s.errors.FilterError(err)
 	}
 	page, size := &CallPage{}, 0
-	if len(tasks) > 0 && s.roles(c, &tasks[0]) == 0 {
+	if len(tasks) > 0 && s.Access.Roles(c, &tasks[0]) == 0 {
 		return page, nil // a rule hides the target's tasks
 	}
 	page.Total = total

@@ -7,6 +7,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -16,7 +17,7 @@ import (
 )
 
 // SaveStep stores the result of a step of a call whose turn the caller owns.
-func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep) *wireerr.Error {
+func (s *Service) SaveStep(ctx context.Context, c *access.Caller, r *aetherv1.SaveStep) *wireerr.Error {
 	p := r.GetStep()
 	if err := journal.CheckStep(p, s.o.Router.MaxPayload()); err != nil {
 		return err
@@ -67,7 +68,7 @@ func replays(step *store.CallStep, t *store.Task) bool {
 
 // VoidOutput withdraws the output of a step without a result, that which was relayed from a child, or
 // the main text of any steps.
-func (s *Service) VoidOutput(ctx context.Context, c *Caller, r *aetherv1.VoidOutput) *wireerr.Error {
+func (s *Service) VoidOutput(ctx context.Context, c *access.Caller, r *aetherv1.VoidOutput) *wireerr.Error {
 	if len(r.GetTextOfSteps()) > 0 {
 		return s.voidText(ctx, c, r)
 	}
@@ -83,10 +84,10 @@ func (s *Service) VoidOutput(ctx context.Context, c *Caller, r *aetherv1.VoidOut
 	return err
 }
 
-func (s *Service) voidText(ctx context.Context, c *Caller, r *aetherv1.VoidOutput) *wireerr.Error {
+func (s *Service) voidText(ctx context.Context, c *access.Caller, r *aetherv1.VoidOutput) *wireerr.Error {
 	steps := r.GetTextOfSteps()
-	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > max(s.maxSteps(), store.MaxCallSteps) || slices.Contains(steps, "") {
-		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", max(s.maxSteps(), store.MaxCallSteps))
+	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > max(s.Access.MaxSteps(), store.MaxCallSteps) || slices.Contains(steps, "") {
+		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", max(s.Access.MaxSteps(), store.MaxCallSteps))
 	}
 	return s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
 		j, err := s.Writer.ReadJournal(ctx, t.ID)
@@ -103,7 +104,7 @@ func (s *Service) voidText(ctx context.Context, c *Caller, r *aetherv1.VoidOutpu
 
 // voidOutput withdraws output of a call whose turn the caller owns, and returns the remaining journal. void
 // gets the names of the successful steps.
-func (s *Service) voidOutput(ctx context.Context, c *Caller, r writer.TurnRequest, void func(*store.EventDetail, map[string]bool) bool) (j *taskevent.Journal, rejected *wireerr.Error) {
+func (s *Service) voidOutput(ctx context.Context, c *access.Caller, r writer.TurnRequest, void func(*store.EventDetail, map[string]bool) bool) (j *taskevent.Journal, rejected *wireerr.Error) {
 	rejected = s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
 		steps, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID})
 		if err == nil {
@@ -123,7 +124,7 @@ func (s *Service) voidOutput(ctx context.Context, c *Caller, r writer.TurnReques
 
 // record applies a [machine.Record] and stores step, which may be nil. prepare completes the input and
 // returns the events. The call's appends wait meanwhile, so that a steady writer cannot starve it.
-func (s *Service) record(ctx context.Context, c *Caller, r writer.TurnRequest, step *store.CallStep, prepare func(*store.Task, *machine.Record) ([]store.TaskEvent, error)) *wireerr.Error {
+func (s *Service) record(ctx context.Context, c *access.Caller, r writer.TurnRequest, step *store.CallStep, prepare func(*store.Task, *machine.Record) ([]store.TaskEvent, error)) *wireerr.Error {
 	id := r.GetTaskId()
 	if id == "" || len(id) > taskwire.MaxID {
 		return machine.NoTask()
@@ -139,7 +140,7 @@ func (s *Service) record(ctx context.Context, c *Caller, r writer.TurnRequest, s
 	var events []store.TaskEvent
 	_, rejected := s.request(ctx, id, writer.Update{
 		Input: func(t *store.Task) (machine.Input, error) {
-			in := machine.Record{MaxSteps: s.maxSteps(), By: s.actor(c), Turn: r.GetTurn()}
+			in := machine.Record{MaxSteps: s.Access.MaxSteps(), By: s.Access.Actor(c), Turn: r.GetTurn()}
 			if err = s.machine.MayWrite(in.By, t, in.Turn); err == nil {
 				events, err = prepare(t, &in)
 			}

@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -27,7 +28,7 @@ func (s *Service) handleFollow(_ context.Context, gateway []byte) []byte {
 // Subscribe starts or ends a subscription to a task's status. If the task last changed after
 // the requested start time, the subscriber gets that change at once; earlier changes are not
 // replayed. send must not block.
-func (s *Service) Subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSubscriptionOperation, send func(*aetherv1.TaskEvent)) *aetherv1.TaskSubscriptionOperationResponse {
+func (s *Service) Subscribe(ctx context.Context, c *access.Caller, op *aetherv1.TaskSubscriptionOperation, send func(*aetherv1.TaskEvent)) *aetherv1.TaskSubscriptionOperationResponse {
 	response := &aetherv1.TaskSubscriptionOperationResponse{
 		ClientRequestId: op.GetClientRequestId(), TaskId: op.GetTaskId(), SubscriptionId: op.GetSubscriptionId(),
 	}
@@ -47,7 +48,7 @@ func (s *Service) Subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSub
 	return response
 }
 
-func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSubscriptionOperation, send func(*aetherv1.TaskEvent)) (string, *wireerr.Error) {
+func (s *Service) subscribe(ctx context.Context, c *access.Caller, op *aetherv1.TaskSubscriptionOperation, send func(*aetherv1.TaskEvent)) (string, *wireerr.Error) {
 	if op.GetStartTimestampUnixMs() < 0 {
 		return "", wireerr.New(wireerr.InvalidArgument, "start_timestamp_unix_ms is negative")
 	}
@@ -56,7 +57,7 @@ func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSub
 		defer cancel()
 		s.o.Peers.CallAll(ctx, kindFollow, []byte(s.o.Presence.Self().ID))
 	})
-	t, err := s.visible(ctx, c, op.GetTaskId())
+	t, err := s.Access.Visible(ctx, c, op.GetTaskId())
 	if err != nil {
 		return "", err
 	}
@@ -71,15 +72,15 @@ func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSub
 		}
 		tasks = append(tasks, s.withoutHidden(c, below)...)
 	}
-	return s.events.Follow(c.Session, op, tasks, s.readableBy(c), send)
+	return s.events.Follow(c.Session, op, tasks, s.Access.ReadableBy(c), send)
 }
 
 // withoutHidden removes the linked calls that the caller may not read, and their descendants.
-func (s *Service) withoutHidden(c *Caller, tasks []store.Task) []store.Task {
+func (s *Service) withoutHidden(c *access.Caller, tasks []store.Task) []store.Task {
 	parents, hidden := make(map[string]string, len(tasks)), map[string]bool{}
 	for i := range tasks {
 		t := &tasks[i]
-		parents[t.ID], hidden[t.ID] = t.ParentID, t.Link != "" && s.roles(c, t) == 0
+		parents[t.ID], hidden[t.ID] = t.ParentID, t.Link != "" && s.Access.Roles(c, t) == 0
 	}
 	return slices.DeleteFunc(tasks, func(t store.Task) bool {
 		id := t.ID

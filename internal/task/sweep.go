@@ -16,7 +16,7 @@ const repairEvery = 3 * time.Second
 func (s *Service) jobs() []maintenance.Job {
 	jobs := []maintenance.Job{
 		{Name: "store task heartbeats", Every: time.Second, Run: s.flush},
-		{Name: "check whether the schema is final", Every: time.Second, AtStart: true, Run: s.watchFinal},
+		{Name: "check whether the schema is final", Every: time.Second, AtStart: true, Run: s.Access.WatchFinal},
 		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.sweepDeadlines},
 		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.sweepParents},
 		{Name: "repeat the notices to creators", Every: repairEvery, Elected: true, Run: s.Notices.RenotifyAll},

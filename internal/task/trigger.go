@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -41,7 +42,7 @@ func (s *Service) CheckTriggers(ctx context.Context) *wireerr.Error {
 	case <-s.controls.Known(): // a call must not pass a pause or a budget that is not loaded yet
 	case <-ctx.Done():
 	}
-	return s.requireEvents(ctx, "a trigger")
+	return s.Access.RequireEvents(ctx, "a trigger")
 }
 
 // CreateTriggered stores a trigger's call, and returns its id. If the idempotency key is known, it returns the
@@ -57,7 +58,7 @@ func (s *Service) CreateTriggered(ctx context.Context, t *Triggered) (string, *w
 	defer permits.Release()
 	ctx, cancel := context.WithTimeout(ctx, 2*writer.StoreTimeout)
 	defer cancel()
-	caller := &Caller{Identity: t.Caller.Address.String(), Principal: t.Caller, Implementation: t.Caller.Address.Implementation(), Trigger: &t.Trigger, Hops: t.Hops}
+	caller := &access.Caller{Identity: t.Caller.Address.String(), Principal: t.Caller, Implementation: t.Caller.Address.Implementation(), Trigger: &t.Trigger, Hops: t.Hops}
 	created, rejected := s.CreateFor(permits.Context(ctx), caller, t.request())
 	return created.GetTaskId(), rejected
 }

@@ -4,12 +4,13 @@ import (
 	"context"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // OpenCallback returns the URL of a callback of a call whose turn the caller owns.
-func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
+func (s *Service) OpenCallback(ctx context.Context, c *access.Caller, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
 	if invalid := machine.CheckCallbackName(r.GetName()); invalid != nil {
 		return nil, invalid
 	}
@@ -21,7 +22,7 @@ func (s *Service) OpenCallback(ctx context.Context, c *Caller, r *aetherv1.OpenC
 }
 
 // ReadInput returns the next body of a callback, or the next messages, of a call whose turn the caller owns.
-func (s *Service) ReadInput(ctx context.Context, c *Caller, r *aetherv1.ReadInput) (*aetherv1.InputPage, *wireerr.Error) {
+func (s *Service) ReadInput(ctx context.Context, c *access.Caller, r *aetherv1.ReadInput) (*aetherv1.InputPage, *wireerr.Error) {
 	t, err := ownedTurn{s, c, r}.current(ctx)
 	if err != nil {
 		return nil, s.errors.Rejection(err)

@@ -9,6 +9,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -22,7 +23,7 @@ const maxCycleSearch = 1000
 
 // pauseAsWait returns the WAIT_FOR that a worker means by a PAUSE with a reason to wait. It returns
 // any other operation unchanged.
-func (s *Service) pauseAsWait(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*aetherv1.TaskOperation, *wireerr.Error) {
+func (s *Service) pauseAsWait(ctx context.Context, c *access.Caller, op *aetherv1.TaskOperation) (*aetherv1.TaskOperation, *wireerr.Error) {
 	if op.GetOp() != aetherv1.TaskOperation_OP_TYPE_PAUSE || op.GetWaitSpec().GetReason() == aetherv1.WaitReason_WAIT_REASON_UNSPECIFIED {
 		return op, nil
 	}
@@ -33,14 +34,14 @@ func (s *Service) pauseAsWait(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	wait := proto.CloneOf(op)
 	wait.Op = aetherv1.TaskOperation_OP_TYPE_WAIT_FOR
 	// A wait can release the worker, which may then retry it.
-	if ok && (s.roles(c, &t)&machine.Assignee != 0 || (&machine.Operation{By: s.actor(c), Request: wait}).AppliedTo(&t)) {
+	if ok && (s.Access.Roles(c, &t)&machine.Assignee != 0 || (&machine.Operation{By: s.Access.Actor(c), Request: wait}).AppliedTo(&t)) {
 		return wait, nil
 	}
 	return op, nil
 }
 
 // prepareWait validates a WAIT_FOR, sets its Wait, and stores the task's dependencies and approvers.
-func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operation) (err *wireerr.Error) {
+func (s *Service) prepareWait(ctx context.Context, c *access.Caller, in *machine.Operation) (err *wireerr.Error) {
 	op := in.Request
 	if in.Wait, err = machine.WaitOf(op.GetWaitSpec(), s.o.MaxTreeCalls, s.o.Now()); err != nil {
 		return err
@@ -49,11 +50,11 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 	if err := taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: q.GetMediaType(), Data: q.GetData()}, machine.MaxQuestionData); err != nil {
 		return wireerr.New(err.Code, "the data of the question: %s", err.Message)
 	}
-	t, err := s.visible(ctx, c, op.GetTaskId())
+	t, err := s.Access.Visible(ctx, c, op.GetTaskId())
 	if err != nil {
 		return err
 	}
-	if denied := s.roles(c, t).Permits(op.GetOp()); denied != nil {
+	if denied := s.Access.Roles(c, t).Permits(op.GetOp()); denied != nil {
 		return denied
 	}
 	if op.GetWaitSpec().GetHold() != nil {
@@ -63,12 +64,12 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 		return err
 	}
 	if _, forMessages := w.Callbacks[""]; forMessages {
-		if err := s.checkFinal(ctx, "a wait for messages"); err != nil {
+		if err := s.Access.CheckFinal(ctx, "a wait for messages"); err != nil {
 			return s.errors.Rejection(err)
 		}
 	}
 	if slices.ContainsFunc(q.GetApprovers(), machine.IsEndUser) { // release 0.4.0 would not accept the reply
-		if err := s.checkFinal(ctx, "an end user as an approver"); err != nil {
+		if err := s.Access.CheckFinal(ctx, "an end user as an approver"); err != nil {
 			return s.errors.Rejection(err)
 		}
 	}
@@ -94,7 +95,7 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 }
 
 // checkDependencies rejects a wait for a task that the caller may not see, and one that would never end.
-func (s *Service) checkDependencies(ctx context.Context, c *Caller, in *machine.Operation) *wireerr.Error {
+func (s *Service) checkDependencies(ctx context.Context, c *access.Caller, in *machine.Operation) *wireerr.Error {
 	id, on := in.Request.GetTaskId(), in.Wait.DependsOn
 	switch {
 	case slices.Contains(on, id):
@@ -106,7 +107,7 @@ func (s *Service) checkDependencies(ctx context.Context, c *Caller, in *machine.
 	if err != nil && !errors.Is(err, store.ErrText) {
 		return s.errors.StoreError(err)
 	}
-	if slices.ContainsFunc(on, func(other string) bool { return found[other] == nil || s.roles(c, found[other]) == 0 }) {
+	if slices.ContainsFunc(on, func(other string) bool { return found[other] == nil || s.Access.Roles(c, found[other]) == 0 }) {
 		return machine.NoTask()
 	}
 	if child := in.Wait.Child; child != nil {
@@ -232,7 +233,7 @@ func (s *Service) readDependencies(ctx context.Context, t *store.Task, on []stri
 }
 
 // prepareHold completes the operation with which a worker holds a call.
-func (s *Service) prepareHold(ctx context.Context, c *Caller, t *store.Task, in *machine.Operation) (err error) {
+func (s *Service) prepareHold(ctx context.Context, c *access.Caller, t *store.Task, in *machine.Operation) (err error) {
 	version, err := s.journals.Version(ctx, t)
 	if err != nil {
 		return err

@@ -39,7 +39,7 @@ func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.
 	default:
 		w.By, w.Operation, w.Interjected = cmp.Or(in.Approver, in.By.Author()), in.Digest(), in.Interjected
 	}
-	if err := s.attachFiles(ctx, in.By, t, store.FileOfCall, w.Events...); err != nil {
+	if err := s.Access.AttachFiles(ctx, in.By, t, store.FileOfCall, w.Events...); err != nil {
 		return nil, err
 	}
 	return s.events.Prepare(ctx, t, w)

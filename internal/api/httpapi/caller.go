@@ -18,7 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/router"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -37,7 +37,7 @@ type Caller struct {
 
 	s          *Services
 	credential *auth.Credential
-	task       *task.Caller
+	task       *access.Caller
 	workspace  string
 	baseURL    string // of the links in its responses
 	linksOnly  bool   // see Route
@@ -85,9 +85,9 @@ func (s *Services) admit(r *http.Request, workspace string) (*Caller, error) {
 	return c, nil
 }
 
-func (c *Caller) asTaskCaller() *task.Caller {
+func (c *Caller) asTaskCaller() *access.Caller {
 	isReplica := c.credential.CoversReplicas()
-	return &task.Caller{
+	return &access.Caller{
 		Identity: c.Identity, Session: uuid.NewString(), Principal: c.Principal, Implementation: c.credential.Impl,
 		HTTPService: c.Principal.Kind == acl.Service, Apps: isReplica, Replica: isReplica, EndUser: c.Principal.EndUser, Files: true,
 	}

@@ -142,7 +142,7 @@ func (c *Caller) Find(ctx context.Context, q task.CallQuery) (*Call, error) {
 }
 
 // Owns reports whether a call is the caller's own. An access rule can let it read others.
-func (c *Caller) Owns(call *Call) bool { return c.s.Tasks.Owns(c.task, &call.Task) }
+func (c *Caller) Owns(call *Call) bool { return c.s.Tasks.Access.Owns(c.task, &call.Task) }
 
 // Now returns the gateway's time.
 func (c *Caller) Now() time.Time { return c.s.Now() }

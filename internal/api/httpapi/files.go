@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -37,11 +37,11 @@ func (s *Services) hasFiles() bool { return s.Files != nil && s.Files.MaxSize() 
 func (c *Caller) Fits(data []byte) bool { return len(data) <= c.s.Router.MaxPayload() }
 
 // MayAttach reports whether the gateway has a file store, and a call may have n attachments.
-func (c *Caller) MayAttach(n int) bool { return c.s.hasFiles() && n <= task.MaxAttachments }
+func (c *Caller) MayAttach(n int) bool { return c.s.hasFiles() && n <= access.MaxAttachments }
 
 func checkCount(files int) error {
-	if files > task.MaxAttachments {
-		return wireerr.New(wireerr.InvalidArgument, "a request can have at most %d files", task.MaxAttachments)
+	if files > access.MaxAttachments {
+		return wireerr.New(wireerr.InvalidArgument, "a request can have at most %d files", access.MaxAttachments)
 	}
 	return nil
 }
@@ -81,7 +81,7 @@ func (c *Caller) withFiles(ctx context.Context, e *aetherv1.StoredEvent, files [
 func (c *Caller) fileRequest(ctx context.Context, op aetherv1.FileRequest_OpType, ref *aetherv1.FileRef) (*aetherv1.FileResponse, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	response, err := c.s.Tasks.File(ctx, c.task, &aetherv1.FileRequest{Op: op, File: ref, Workspace: c.workspace})
+	response, err := c.s.Tasks.Access.File(ctx, c.task, &aetherv1.FileRequest{Op: op, File: ref, Workspace: c.workspace})
 	return response, asError(err)
 }
 

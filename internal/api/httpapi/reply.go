@@ -41,7 +41,7 @@ func (c *Caller) ReadOrApproval(ctx context.Context, id string) (*Call, error) {
 // IsAsked reports whether a question of the caller's own call is for the caller, and not only for other approvers.
 func (c *Caller) IsAsked(question *aetherv1.StoredEvent) bool {
 	approvers := question.GetQuestion().GetApprovers()
-	return len(approvers) == 0 || slices.Contains(approvers, c.s.Tasks.Person(c.task))
+	return len(approvers) == 0 || slices.Contains(approvers, c.s.Tasks.Access.Person(c.task))
 }
 
 // IsNotFound reports whether an error, which may be nil, is ERR_NOT_FOUND.

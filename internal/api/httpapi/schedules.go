@@ -7,13 +7,13 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/schedule"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Readmit implements [schedule.Options.Admit], with the checks of a request.
-func (s *Services) Readmit(x *schedule.Schedule) (*task.Caller, *wireerr.Error) {
+func (s *Services) Readmit(x *schedule.Schedule) (*access.Caller, *wireerr.Error) {
 	credential, err := auth.FromRecord(x.Credential)
 	if err != nil {
 		return nil, wireerr.From(err)

@@ -11,7 +11,7 @@ import (
 	"regexp"
 
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -32,7 +32,7 @@ type joinedBody struct {
 // after one id too many.
 func splitAtUploads(body []byte) (texts [][]byte, ids []string) {
 	done := 0
-	for at := 0; len(ids) <= task.MaxAttachments; {
+	for at := 0; len(ids) <= access.MaxAttachments; {
 		m := uploadURI.FindSubmatchIndex(body[at:])
 		if m == nil {
 			break

@@ -7,7 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -77,7 +77,7 @@ func (s *frameHandler) callOp(r callRequest) {
 	}
 }
 
-func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callRequest) (*aetherv1.DownstreamMessage, *wireerr.Error) {
+func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request callRequest) (*aetherv1.DownstreamMessage, *wireerr.Error) {
 	tasks, answer := s.m.o.Tasks, &aetherv1.DownstreamMessage{}
 	var err *wireerr.Error
 	switch r := request.(type) {
@@ -117,7 +117,7 @@ func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callR
 		answer.Payload = p
 	case *aetherv1.FileRequest:
 		p := &aetherv1.DownstreamMessage_File{}
-		p.File, err = tasks.File(ctx, c, r)
+		p.File, err = tasks.Access.File(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.ConversationOperation:
 		return callDone(r), tasks.ChangeConversation(ctx, c, r)

@@ -7,7 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -16,7 +16,7 @@ const extensionLauncher = "urn:aether:launcher"
 
 // Launchers serves the reports of launchers. It is safe for concurrent use.
 type Launchers interface {
-	Report(ctx context.Context, c *task.Caller, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, *wireerr.Error)
+	Report(ctx context.Context, c *access.Caller, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, *wireerr.Error)
 }
 
 // launcherReport queues a launcher's report, so that reports apply in their order.

@@ -4,7 +4,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -23,7 +23,7 @@ func (s *frameHandler) showOutput(r *aetherv1.LiveOutput) {
 }
 
 // subscribeCreated begins the subscription that came with a new call, and reports whether it did.
-func (s *frameHandler) subscribeCreated(c *task.Caller, id string, r *aetherv1.CallSubscription) bool {
+func (s *frameHandler) subscribeCreated(c *access.Caller, id string, r *aetherv1.CallSubscription) bool {
 	response := s.m.o.Tasks.SubscribeNew(c, &aetherv1.SubscribeTaskEvents{
 		SubscriptionId: r.GetSubscriptionId(), TaskId: id, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
 		MaxBytes: r.GetMaxBytes(), Live: r.GetLive(), ExplainQueue: r.GetExplainQueue(), OmitTask: true,

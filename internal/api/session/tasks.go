@@ -10,7 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/router"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -85,10 +85,10 @@ func (s *Session) deliverTask(m *aetherv1.DownstreamMessage) bool {
 
 // taskCaller returns a snapshot of the session for a request to the task service. The caller holds
 // handling.
-func (s *Session) taskCaller(request proto.Message) *task.Caller {
+func (s *Session) taskCaller(request proto.Message) *access.Caller {
 	principal := s.principal
 	principal.EndUser = endUserOf(request)
-	return &task.Caller{
+	return &access.Caller{
 		Identity: s.identity, Session: s.id, Principal: principal, Implementation: s.claimedID.Implementation, Worker: s.worker,
 		Apps: s.negotiated(extensionApps), Replica: s.kind == acl.Service && s.claimedID.Replica, EndUser: principal.EndUser,
 		Files: s.negotiated(extensionFiles),
@@ -154,7 +154,7 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 	}
 }
 
-func (s *frameHandler) doTask(ctx context.Context, c *task.Caller, m proto.Message) *aetherv1.DownstreamMessage {
+func (s *frameHandler) doTask(ctx context.Context, c *access.Caller, m proto.Message) *aetherv1.DownstreamMessage {
 	tasks := s.m.o.Tasks
 	switch r := m.(type) {
 	case *aetherv1.CreateTaskRequest:

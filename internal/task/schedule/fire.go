@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -121,7 +122,7 @@ func (s *Service) visit(ctx context.Context, seen *Schedule, now time.Time) erro
 }
 
 // Run makes the call of a caller's schedule now. Requests with the same key, and concurrent ones without, make one call.
-func (s *Service) Run(ctx context.Context, c *task.Caller, workspace, name, key string) (*Schedule, error) {
+func (s *Service) Run(ctx context.Context, c *access.Caller, workspace, name, key string) (*Schedule, error) {
 	return s.change(ctx, s.Own(c, workspace, name), func(x *Schedule) error {
 		if x.ID == "" {
 			return wireerr.New(wireerr.NotFound, "there is no such schedule")
@@ -137,7 +138,7 @@ func (s *Service) Run(ctx context.Context, c *task.Caller, workspace, name, key 
 }
 
 // fire returns a schedule's call for an occasion. It makes that call unless an earlier try has.
-func (s *Service) fire(ctx context.Context, x *Schedule, caller *task.Caller, occasion string) (callID string, rejected *wireerr.Error) {
+func (s *Service) fire(ctx context.Context, x *Schedule, caller *access.Caller, occasion string) (callID string, rejected *wireerr.Error) {
 	key := fmt.Sprintf("schedule:%s:%s", x.ID, occasion)
 	earlier, rejected := s.o.Tasks.FindCall(ctx, caller, x.Workspace, task.CallQuery{Key: key})
 	if rejected != nil {

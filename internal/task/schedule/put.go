@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -29,7 +29,7 @@ type Definition struct {
 }
 
 // Put creates or replaces a caller's schedule. The caller must be allowed to make its call now.
-func (s *Service) Put(ctx context.Context, c *task.Caller, d Definition) (*Schedule, error) {
+func (s *Service) Put(ctx context.Context, c *access.Caller, d Definition) (*Schedule, error) {
 	d.Call.Metadata[NameKey] = d.Name
 	drafted, rejected := s.o.Tasks.DraftCall(ctx, c, d.Call)
 	if rejected != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -34,7 +35,7 @@ type Options struct {
 	Tasks *task.Service
 	Files *file.Service
 	// Admit returns the caller of a schedule, or the reason why it may no longer act. It does not block.
-	Admit func(*Schedule) (*task.Caller, *wireerr.Error)
+	Admit func(*Schedule) (*access.Caller, *wireerr.Error)
 	// Ready reports whether the gateway has loaded its rules and members.
 	Ready func() bool
 	// Refusals counts each rejected try to fire.
@@ -73,12 +74,12 @@ func (s *Service) List(ctx context.Context, f store.ScheduleFilter, limit int) (
 }
 
 // Own returns the filter for a caller's schedule with a name. An empty name selects all of its schedules.
-func (s *Service) Own(c *task.Caller, workspace, name string) store.ScheduleFilter {
-	return store.ScheduleFilter{Workspace: workspace, Owner: s.o.Tasks.OwnerOf(c), Name: name}
+func (s *Service) Own(c *access.Caller, workspace, name string) store.ScheduleFilter {
+	return store.ScheduleFilter{Workspace: workspace, Owner: s.o.Tasks.Access.OwnerOf(c), Name: name}
 }
 
 // Delete removes a caller's schedule, if it exists. Its calls continue.
-func (s *Service) Delete(ctx context.Context, c *task.Caller, workspace, name string) error {
+func (s *Service) Delete(ctx context.Context, c *access.Caller, workspace, name string) error {
 	deleted, err := s.o.Store.DeleteSchedules(ctx, s.Own(c, workspace, name))
 	if deleted > 0 {
 		s.o.Audit.Record(audit.Event{Kind: audit.Task, Actor: c.Identity, Action: "delete schedule", Target: name, Outcome: audit.OK})

@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -24,7 +24,7 @@ const patience = 2 * time.Minute
 
 // Session is a client's session on a node.
 type Session struct {
-	task.Caller
+	access.Caller
 	Node *Node
 	// Assignments receives the session's assignments, and Revoked the reason if its token is revoked.
 	Assignments chan *aetherv1.TaskAssignment

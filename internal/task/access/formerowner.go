@@ -1,4 +1,4 @@
-package task
+package access
 
 import (
 	"context"
@@ -7,22 +7,22 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// continuing returns the caller as its [machine.Actor.FormerOwner] if that has an idempotency key or a
+// Continuing returns the caller as its [machine.Actor.FormerOwner] if that has an idempotency key or a
 // conversation. Otherwise, and with an error, it returns the caller itself. key and contextID may be empty.
-func (s *Service) continuing(ctx context.Context, c *Caller, workspace, key, contextID string) (*Caller, *wireerr.Error) {
+func (s *Service) Continuing(ctx context.Context, c *Caller, workspace, key, contextID string) (*Caller, *wireerr.Error) {
 	if !c.HTTPService {
 		return c, nil
 	}
-	owner, found := s.actor(c).FormerOwner(), false
+	owner, found := s.Actor(c).FormerOwner(), false
 	var err error
 	if owner != "" && key != "" {
 		_, found, err = s.o.Store.ExistingTask(ctx, &store.Task{Owner: owner, Workspace: workspace, IdempotencyKey: key})
 	}
 	if owner != "" && contextID != "" && !found && err == nil {
-		found, err = s.conversations.Exists(ctx, store.ConversationKey{Workspace: workspace, Owner: owner, ContextID: contextID})
+		found, err = s.o.Conversations.Exists(ctx, store.ConversationKey{Workspace: workspace, Owner: owner, ContextID: contextID})
 	}
 	if !found || err != nil {
-		return c, s.errors.Rejection(err)
+		return c, s.o.Errors.Rejection(err)
 	}
 	former := *c
 	former.asFormer = true

@@ -1,4 +1,4 @@
-package task
+package access
 
 import (
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -30,8 +30,8 @@ type Caller struct {
 	Hops    uint32
 }
 
-// actor returns a caller as the state machine knows it.
-func (s *Service) actor(c *Caller) machine.Actor {
+// Actor returns a caller as the state machine knows it.
+func (s *Service) Actor(c *Caller) machine.Actor {
 	a := machine.Actor{Principal: &c.Principal, Implementation: c.Implementation, Apps: c.Apps, Replica: c.Replica, EndUser: c.EndUser}
 	a.Identity, a.Session, a.Gateway = c.Identity, c.Session, s.o.Presence.Self().ID
 	a.HTTPService, a.AsFormer = c.HTTPService, c.asFormer
@@ -41,15 +41,17 @@ func (s *Service) actor(c *Caller) machine.Actor {
 	return a
 }
 
-// roles returns the caller's roles in a task. A task is invisible to a caller without a role.
-func (s *Service) roles(c *Caller, t *store.Task) machine.Role { return s.machine.Roles(s.actor(c), t) }
+// Roles returns the caller's roles in a task. A task is invisible to a caller without a role.
+func (s *Service) Roles(c *Caller, t *store.Task) machine.Role {
+	return s.o.Machine.Roles(s.Actor(c), t)
+}
 
 // Person returns the name by which a question can have the caller as an approver, or "".
-func (s *Service) Person(c *Caller) string { return s.actor(c).Person() }
+func (s *Service) Person(c *Caller) string { return s.Actor(c).Person() }
 
-// workspace resolves and checks a task's workspace: the named one, or else the caller's, the
+// Workspace resolves and checks a task's workspace: the named one, or else the caller's, the
 // target's, or the only one of the credential.
-func (s *Service) workspace(c *Caller, named string, to address.Address) (string, *wireerr.Error) {
+func (s *Service) Workspace(c *Caller, named string, to address.Address) (string, *wireerr.Error) {
 	p := &c.Principal
 	ws := named
 	if ws == "" {
@@ -77,7 +79,7 @@ func (s *Service) workspace(c *Caller, named string, to address.Address) (string
 }
 
 // OwnerOf returns the owner of the calls that a caller makes.
-func (s *Service) OwnerOf(c *Caller) string { return s.actor(c).Owner() }
+func (s *Service) OwnerOf(c *Caller) string { return s.Actor(c).Owner() }
 
 // Owns reports whether a call belongs to the caller.
-func (s *Service) Owns(c *Caller, t *store.Task) bool { return s.actor(c).IsOwner(t.Owner) }
+func (s *Service) Owns(c *Caller, t *store.Task) bool { return s.Actor(c).IsOwner(t.Owner) }

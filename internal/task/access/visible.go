@@ -1,4 +1,4 @@
-package task
+package access
 
 import (
 	"context"
@@ -10,21 +10,21 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// anyCall reads a call without a permission check.
-func (s *Service) anyCall(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
+// AnyCall reads a call without a permission check.
+func (s *Service) AnyCall(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
 	if len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.Writer.Read(ctx, id)
+	t, err := s.o.Writer.Read(ctx, id)
 	if errors.Is(err, store.ErrText) || err == nil && !t.IsCall() {
 		return nil, machine.NoTask()
 	}
-	return &t, s.errors.Rejection(err)
+	return &t, s.o.Errors.Rejection(err)
 }
 
-// visible reads a task in which the caller has a role.
-func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
-	return s.readIf(ctx, id, func(t *store.Task) bool { return s.roles(c, t) != 0 })
+// Visible reads a task in which the caller has a role.
+func (s *Service) Visible(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
+	return s.readIf(ctx, id, func(t *store.Task) bool { return s.Roles(c, t) != 0 })
 }
 
 // readIf reads a task once, and hides it unless that revision is permitted.
@@ -35,27 +35,27 @@ func (s *Service) readIf(ctx context.Context, id string, permitted func(*store.T
 	if len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.Writer.ReadRepaired(ctx, id)
+	t, err := s.o.Writer.ReadRepaired(ctx, id)
 	switch {
 	case errors.Is(err, store.ErrText), errors.Is(err, store.ErrNotFound):
 		return nil, machine.NoTask()
 	case err != nil:
-		return nil, s.errors.StoreError(err)
+		return nil, s.o.Errors.StoreError(err)
 	case !permitted(&t):
 		return nil, machine.NoTask()
 	}
 	return &t, nil
 }
 
-func (s *Service) readableBy(c *Caller) func(*store.Task) bool {
-	return func(t *store.Task) bool { return s.roles(c, t) != 0 }
+func (s *Service) ReadableBy(c *Caller) func(*store.Task) bool {
+	return func(t *store.Task) bool { return s.Roles(c, t) != 0 }
 }
 
-// readable is like visible, but also shows a call without a worker to the workers that may run
+// Readable is like visible, but also shows a call without a worker to the workers that may run
 // its next turn. They learn in this way that a call has ended while it waited for input.
-func (s *Service) readable(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
+func (s *Service) Readable(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
 	return s.readIf(ctx, id, func(t *store.Task) bool {
 		betweenTurns := t.IsCall() && t.Turn > 0 && t.AssignedTo == ""
-		return s.roles(c, t) != 0 || betweenTurns && machine.Claimable(s.actor(c), t)
+		return s.Roles(c, t) != 0 || betweenTurns && machine.Claimable(s.Actor(c), t)
 	})
 }

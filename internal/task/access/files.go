@@ -1,4 +1,4 @@
-package task
+package access
 
 import (
 	"cmp"
@@ -37,15 +37,15 @@ func (s *Service) File(ctx context.Context, c *Caller, r *aetherv1.FileRequest) 
 	case op == aetherv1.FileRequest_OP_TYPE_UPLOAD:
 		response, err = s.announceFile(ctx, c, r)
 	case op == aetherv1.FileRequest_OP_TYPE_DOWNLOAD:
-		response, err = s.linkFile(ctx, s.actor(c), ref)
+		response, err = s.linkFile(ctx, s.Actor(c), ref)
 	case op == aetherv1.FileRequest_OP_TYPE_DISCARD:
 		defer permit.Yield(ctx)() // the file store may be slow
-		err = s.o.Files.Discard(ctx, ref.GetId(), uploader(s.actor(c)))
+		err = s.o.Files.Discard(ctx, ref.GetId(), uploader(s.Actor(c)))
 	default:
 		err = wireerr.New(wireerr.InvalidArgument, "op %d of a file is unknown", op)
 	}
 	if err != nil {
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
 	response.RequestId = r.GetRequestId()
 	return response, nil
@@ -70,24 +70,24 @@ func (s *Service) announceFile(ctx context.Context, c *Caller, r *aetherv1.FileR
 	}
 	named, ref := r.GetWorkspace(), r.GetFile()
 	if ref.GetTaskId() != "" {
-		t, err := s.visible(ctx, c, ref.GetTaskId())
+		t, err := s.Visible(ctx, c, ref.GetTaskId())
 		if err != nil {
 			return nil, err
 		}
-		if named = cmp.Or(named, t.Workspace); !s.runs(s.actor(c), t) || !t.IsCall() {
+		if named = cmp.Or(named, t.Workspace); !s.runs(s.Actor(c), t) || !t.IsCall() {
 			ref.TaskId = ""
 		}
 	}
-	workspace, err := s.workspace(c, named, address.Address{})
+	workspace, err := s.Workspace(c, named, address.Address{})
 	if err != nil {
 		return nil, err
 	}
-	return s.o.Files.Announce(ctx, workspace, uploader(s.actor(c)), ref)
+	return s.o.Files.Announce(ctx, workspace, uploader(s.Actor(c)), ref)
 }
 
 // runs reports whether the caller owns the current turn of a task.
 func (s *Service) runs(a machine.Actor, t *store.Task) bool {
-	return s.machine.MayWrite(a, t, uint64(t.Turn)) == nil
+	return s.o.Machine.MayWrite(a, t, uint64(t.Turn)) == nil
 }
 
 func (s *Service) linkFile(ctx context.Context, a machine.Actor, ref *aetherv1.FileRef) (*aetherv1.FileResponse, error) {
@@ -117,7 +117,7 @@ func (s *Service) readableFile(ctx context.Context, a machine.Actor, ref *aether
 	if err != nil || !found {
 		return nil, err
 	}
-	has := s.machine.Roles(a, &t)
+	has := s.o.Machine.Roles(a, &t)
 	if has == 0 {
 		return nil, nil
 	}
@@ -138,11 +138,11 @@ func (s *Service) earlierFile(ctx context.Context, a machine.Actor, t *store.Tas
 	own := all
 	own.Owner = a.Owner()
 	// Most conversations have no hidden call, and need no query for each call.
-	denied, err := s.anyBefore(ctx, own, t, func(call *store.Task) (bool, error) { return s.conversations.Hidden(a, call), nil })
+	denied, err := s.anyBefore(ctx, own, t, func(call *store.Task) (bool, error) { return s.o.Conversations.Hidden(a, call), nil })
 	if denied {
 		var shown bool
 		shown, err = s.anyBefore(ctx, all, t, func(call *store.Task) (bool, error) {
-			if s.conversations.Hidden(a, call) {
+			if s.o.Conversations.Hidden(a, call) {
 				return false, nil
 			}
 			linked, err := s.o.Files.Find(ctx, store.FileQuery{ID: id, TaskID: call.ID})
@@ -172,9 +172,9 @@ func (s *Service) anyBefore(ctx context.Context, f store.TaskFilter, t *store.Ta
 	}
 }
 
-// resolveFiles resolves the files of content for a call of a workspace. It makes the content a placeholder
+// ResolveFiles resolves the files of content for a call of a workspace. It makes the content a placeholder
 // if a file stands for it.
-func (s *Service) resolveFiles(ctx context.Context, a machine.Actor, workspace string, e *aetherv1.StoredEvent) *wireerr.Error {
+func (s *Service) ResolveFiles(ctx context.Context, a machine.Actor, workspace string, e *aetherv1.StoredEvent) *wireerr.Error {
 	refs, isInput := e.GetFiles(), e.GetKind() == aetherv1.StoredEvent_KIND_INPUT
 	switch {
 	case len(refs) == 0:
@@ -191,7 +191,7 @@ func (s *Service) resolveFiles(ctx context.Context, a machine.Actor, workspace s
 	for i, ref := range refs {
 		switch f, err := s.readableFile(ctx, a, ref); {
 		case err != nil:
-			return s.errors.Rejection(err)
+			return s.o.Errors.Rejection(err)
 		case f == nil:
 			return file.NotAttachable(ref.GetId())
 		case f.Workspace != workspace:
@@ -207,13 +207,13 @@ func (s *Service) resolveFiles(ctx context.Context, a machine.Actor, workspace s
 	return nil
 }
 
-func hasFiles(events []*aetherv1.StoredEvent) bool {
+func HasFiles(events []*aetherv1.StoredEvent) bool {
 	return slices.ContainsFunc(events, func(e *aetherv1.StoredEvent) bool { return len(e.GetFiles()) > 0 })
 }
 
-// attachFiles resolves the files of events that the caller may add to a task, and attaches them.
-func (s *Service) attachFiles(ctx context.Context, a machine.Actor, t *store.Task, role store.FileRole, events ...*aetherv1.StoredEvent) error {
-	if !hasFiles(events) {
+// AttachFiles resolves the files of events that the caller may add to a task, and attaches them.
+func (s *Service) AttachFiles(ctx context.Context, a machine.Actor, t *store.Task, role store.FileRole, events ...*aetherv1.StoredEvent) error {
+	if !HasFiles(events) {
 		return nil
 	}
 	if !t.IsCall() {
@@ -221,7 +221,7 @@ func (s *Service) attachFiles(ctx context.Context, a machine.Actor, t *store.Tas
 	}
 	var refs []*aetherv1.FileRef
 	for _, e := range events {
-		if err := s.resolveFiles(ctx, a, t.Workspace, e); err != nil {
+		if err := s.ResolveFiles(ctx, a, t.Workspace, e); err != nil {
 			return err
 		}
 		refs = append(refs, e.GetFiles()...)
@@ -229,12 +229,12 @@ func (s *Service) attachFiles(ctx context.Context, a machine.Actor, t *store.Tas
 	return s.o.Files.Attach(ctx, t.ID, role, file.Encode(refs))
 }
 
-// uploadedValue reads a value that has travelled as a file.
-func (s *Service) uploadedValue(ctx context.Context, c *Caller, ref *aetherv1.FileRef) ([]byte, error) {
+// UploadedValue reads a value that has travelled as a file.
+func (s *Service) UploadedValue(ctx context.Context, c *Caller, ref *aetherv1.FileRef) ([]byte, error) {
 	if s.o.Files == nil {
 		return nil, errNoFiles()
 	}
-	f, err := s.readableFile(ctx, s.actor(c), ref)
+	f, err := s.readableFile(ctx, s.Actor(c), ref)
 	switch {
 	case err != nil:
 		return nil, err

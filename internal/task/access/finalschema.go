@@ -1,0 +1,61 @@
+package access
+
+import (
+	"context"
+	"errors"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/writer"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// A gateway of release 0.4.0 rejects every record of a call with more than [store.MaxCallSteps] steps, and wakes no
+// call for a message. So both wait until the schema is finalised at this version.
+const longCallsSchema = 42
+
+// CheckFinal reads whether the schema is finalised, until it is. A worker learns the result from its assignment.
+func (s *Service) CheckFinal(ctx context.Context, feature string) error {
+	if s.o.RequireFinal == nil {
+		return nil
+	}
+	return s.final.Require(ctx, s.o.RequireFinal, longCallsSchema, feature)
+}
+
+// WatchFinal is CheckFinal as a periodic job.
+func (s *Service) WatchFinal(ctx context.Context) error {
+	err := s.CheckFinal(ctx, "tasks.max_steps")
+	if _, notYet := errors.AsType[*store.NotFinalError](err); notYet {
+		return nil
+	}
+	return err
+}
+
+// AllowsLongCalls reports whether calls may wait for messages, and have more steps than release 0.4.0 accepts.
+func (s *Service) AllowsLongCalls() bool { return s.final.Has(longCallsSchema) }
+
+// MaxSteps returns the most steps that a call may have now.
+func (s *Service) MaxSteps() int {
+	if s.AllowsLongCalls() {
+		return s.o.MaxSteps
+	}
+	return min(s.o.MaxSteps, store.MaxCallSteps)
+}
+
+// RequireEvents rejects a feature until the schema is finalised. From then on it does not block.
+func (s *Service) RequireEvents(ctx context.Context, feature string) *wireerr.Error {
+	if s.final.Has(store.EventsAndPermissionsSchema) || s.o.RequireFinal == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, writer.StoreTimeout)
+	defer cancel()
+	return s.o.Errors.Rejection(s.final.Require(ctx, s.o.RequireFinal, store.EventsAndPermissionsSchema, feature))
+}
+
+// CheckWhenBusy applies RequireEvents to an exclusive call or handler.
+func (s *Service) CheckWhenBusy(ctx context.Context, w aetherv1.WhenBusy) *wireerr.Error {
+	if w != aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE {
+		return nil
+	}
+	return s.RequireEvents(ctx, `when_busy "exclusive"`)
+}
