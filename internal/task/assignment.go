@@ -69,7 +69,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 		a.KeySeed, a.Version = cmp.Or(spec.KeySeed, t.ID), t.Replay.Version
 	}
 	if spec.AfterEnd {
-		status, err := s.parentStatus(ctx, t)
+		status, err := s.Cascades.ParentStatus(ctx, t)
 		if err != nil {
 			return nil, err
 		}

@@ -5,6 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
@@ -32,5 +33,5 @@ func (x conversationTasks) RunEffects(c *machine.Change, w *store.TaskWrite) {
 func (x conversationTasks) CheckWait(id string) { x.s.checkWaitLater(id) }
 
 func (x conversationTasks) EraseTrees(ctx context.Context, ids []string) error {
-	return x.s.eraseTrees(ctx, ids, spareCleanups)
+	return x.s.Cascades.EraseTrees(ctx, ids, cascade.SpareCleanups)
 }

@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -140,7 +141,7 @@ func (m *meter) workload(t *testing.T) int {
 		}
 		s.chores.Wait()
 	}
-	if err := errors.Join(s.Notices.RenotifyAll(ctx), s.sweepDeadlines(ctx), s.sweepParents(ctx), s.cancelChildren(ctx, "parent"), s.eraseChildren(ctx, []string{"parent"}, eraseCleanups)); err != nil {
+	if err := errors.Join(s.Notices.RenotifyAll(ctx), s.Cascades.SweepDeadlines(ctx), s.Cascades.SweepParents(ctx), s.Cascades.CancelChildren(ctx, "parent"), s.Cascades.EraseTrees(ctx, []string{"parent"}, cascade.EraseCleanups)); err != nil {
 		t.Fatal(err)
 	}
 	runJobs(t, s, deadlinesJob, dispatchJob, reconcileJob)

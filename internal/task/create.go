@@ -79,7 +79,7 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 		}
 		defer done()
 	}
-	if err := s.permitNewCall(ctx, t); err != nil {
+	if err := s.Cascades.PermitNewCall(ctx, t); err != nil {
 		return err
 	}
 	if err := s.checkOpenLimit(ctx, t); err != nil {

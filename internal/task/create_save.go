@@ -51,9 +51,9 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 		s.open.add(t.Workspace)
 		s.dispatcher.Observe(&w.Task)
 		s.events.Publish(nil, w)
-		s.watchDeadline(w.Task.DeadlineAt)
+		s.Cascades.WatchDeadline(w.Task.DeadlineAt)
 		if w.Task.IsChild() {
-			s.checkParentLater(w.Task.ParentID)
+			s.Cascades.CheckParentLater(w.Task.ParentID)
 		}
 		if w.Task.Mode == store.TaskStart {
 			s.dispatcher.Dispatch(&w.Task)

@@ -5,6 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/writer"
@@ -46,5 +47,5 @@ func (x dispatchedTasks) Version(ctx context.Context, t *store.Task) (int32, err
 }
 
 func (x dispatchedTasks) EraseTree(ctx context.Context, id string) error {
-	return x.s.eraseTrees(ctx, []string{id}, eraseCleanups)
+	return x.s.Cascades.EraseTrees(ctx, []string{id}, cascade.EraseCleanups)
 }

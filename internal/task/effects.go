@@ -15,10 +15,10 @@ import (
 func (s *Service) permitChange(ctx context.Context, c *machine.Change) error {
 	t := c.Before
 	if t.IsCall() && t.State.Over() && !c.Task.State.Over() {
-		if err := s.checkNoCleanup(ctx, t); err != nil {
+		if err := s.Cascades.CheckNoCleanup(ctx, t); err != nil {
 			return err
 		}
-		if denied := s.permitCall(ctx, t); denied != nil {
+		if denied := s.Cascades.PermitCall(ctx, t); denied != nil {
 			return denied
 		}
 	}
@@ -46,7 +46,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	}
 	s.events.Publish(before, w)
 	if before.State.Over() {
-		s.watchDeadline(after.DeadlineAt) // a retry restarts the time
+		s.Cascades.WatchDeadline(after.DeadlineAt) // a retry restarts the time
 	}
 	if effects.Has(machine.CheckDependencies) {
 		s.checkWaitLater(after.ID)
@@ -73,7 +73,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 // recordEnd records a task's end in the audit log.
 func (s *Service) recordEnd(before, after *store.Task) {
 	if machine.IsCleanup(after) {
-		s.reportCleanup(after)
+		s.Cascades.ReportCleanup(after)
 	}
 	if after.IsCall() && after.State == store.TaskCompleted {
 		return // see recordStart

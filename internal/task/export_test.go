@@ -4,14 +4,15 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 )
 
-// EraseTrees is [Service.eraseTrees].
+// EraseTrees is [cascade.Service.EraseTrees].
 func (s *Service) EraseTrees(ctx context.Context, ids ...string) error {
-	return s.eraseTrees(ctx, ids, eraseCleanups)
+	return s.Cascades.EraseTrees(ctx, ids, cascade.EraseCleanups)
 }
 
-// CancelForErasure is the first half of [Service.eraseTrees].
+// CancelForErasure is the first half of [cascade.Service.EraseTrees].
 func (s *Service) CancelForErasure(ctx context.Context, calls ...store.Task) error {
-	return s.cancelForErasure(ctx, calls, "it was deleted", eraseCleanups)
+	return s.Cascades.CancelForErasure(ctx, calls, "it was deleted", cascade.EraseCleanups)
 }

@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
@@ -14,7 +15,7 @@ func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, 
 	open := f
 	open.Active = true
 	err = s.Writer.EachPage(ctx, open, func(tasks []store.Task) error {
-		return s.cancelForErasure(ctx, tasks, "the user was erased", eraseCleanups)
+		return s.Cascades.CancelForErasure(ctx, tasks, "the user was erased", cascade.EraseCleanups)
 	})
 	if err != nil {
 		return 0, err
@@ -31,7 +32,7 @@ func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, 
 			}
 		}
 		erased += int64(len(ids))
-		return s.eraseTrees(ctx, ids, eraseCleanups)
+		return s.Cascades.EraseTrees(ctx, ids, cascade.EraseCleanups)
 	})
 	if err == nil {
 		_, err = s.o.Store.PurgeTaskEvents(ctx, math.MaxInt64)

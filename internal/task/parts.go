@@ -2,6 +2,7 @@ package task
 
 import (
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
@@ -24,5 +25,10 @@ func (s *Service) newParts() {
 		Errors: s.errors, Writer: s.Writer,
 		Machine: &s.machine, Conversations: s.conversations,
 		Store: o.Store, Presence: o.Presence, Files: o.Files, Exists: o.Exists, RequireFinal: o.RequireFinal, MaxSteps: o.MaxSteps,
+	})
+	s.Cascades = cascade.New(cascade.Options{
+		Errors: s.errors, Writer: s.Writer,
+		Machine: &s.machine, Controls: s.controls, Chores: s.chores, Stats: &s.stats,
+		Store: o.Store, Audit: o.Audit, Logger: o.Logger, Now: o.Now, Removed: o.Removed,
 	})
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/calltrace"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
@@ -154,9 +155,10 @@ func setDefault[T any](field *T, value T, unset bool) {
 
 // Service manages tasks on one gateway. It is safe for concurrent use, and must be closed.
 type Service struct {
-	Notices *notify.Service
-	Writer  *writer.Service
-	Access  *access.Service
+	Notices  *notify.Service
+	Writer   *writer.Service
+	Access   *access.Service
+	Cascades *cascade.Service
 
 	o      Options
 	stats  taskstats.Stats
@@ -188,15 +190,9 @@ type Service struct {
 	followEndLater      func(id string)
 	reviewChildrenLater func(id string)
 	syncGrantLater      func(id string)
-	sweepDeadlinesLater func()
-	parentChore         func(id string)
 	waitChore           func(id string)
 
-	growing     growingTrees
-	alarm       alarm
-	sweptParent string // where sweepParents continues; only it uses this
-
-	removals map[workspace.Removal]removal // only cancelCallsOfRemoved uses it
+	growing growingTrees
 }
 
 // New returns a service that runs until it is closed.
@@ -244,7 +240,6 @@ func New(o Options) *Service {
 			return s.joinedBy(ctx, reader, record)
 		},
 	})
-	s.initCascade()
 	s.initWait()
 	s.initCreate()
 	s.initQuery()
@@ -262,7 +257,7 @@ func (s *Service) Close() {
 	s.cancel()
 	s.dispatcher.Close()
 	s.chores.Close()
-	s.stopAlarm()
+	s.Cascades.Close()
 	s.events.Close()
 	s.journals.Close()
 	s.Writer.Close()

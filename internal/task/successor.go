@@ -25,7 +25,7 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	if err := s.checkOpenLimit(ctx, &t); err != nil {
 		return nil, err
 	}
-	if err := s.permitCall(ctx, &t); err != nil {
+	if err := s.Cascades.PermitCall(ctx, &t); err != nil {
 		return nil, err
 	}
 	next := store.Task{
@@ -49,7 +49,7 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	if err != nil {
 		return nil, s.errors.StoreError(err)
 	}
-	s.openBudget(&next)
+	s.Cascades.OpenBudget(&next)
 	next, created, err := s.Create(ctx, next)
 	if err != nil {
 		return nil, s.errors.StoreError(err)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
@@ -17,13 +18,13 @@ func (s *Service) jobs() []maintenance.Job {
 	jobs := []maintenance.Job{
 		{Name: "store task heartbeats", Every: time.Second, Run: s.flush},
 		{Name: "check whether the schema is final", Every: time.Second, AtStart: true, Run: s.Access.WatchFinal},
-		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.sweepDeadlines},
-		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.sweepParents},
+		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.Cascades.SweepDeadlines},
+		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.Cascades.SweepParents},
 		{Name: "repeat the notices to creators", Every: repairEvery, Elected: true, Run: s.Notices.RenotifyAll},
 		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.conversations.Sweep},
-		{Name: "cancel the calls of removed users", Every: time.Second, Elected: true, Run: s.cancelCallsOfRemoved},
-		{Name: "enforce budgets", Every: budgetsEvery, Elected: true, Run: s.sweepBudgets},
-		{Name: "settle the charges of removed budgets", Every: time.Minute, Elected: true, Run: s.settleCharges},
+		{Name: "cancel the calls of removed users", Every: time.Second, Elected: true, Run: s.Cascades.CancelCallsOfRemoved},
+		{Name: "enforce budgets", Every: cascade.BudgetsEvery, Elected: true, Run: s.Cascades.SweepBudgets},
+		{Name: "settle the charges of removed budgets", Every: time.Minute, Elected: true, Run: s.Cascades.SettleCharges},
 	}
 	for i := range jobs {
 		jobs[i].Timeout = writer.StoreTimeout

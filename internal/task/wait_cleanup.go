@@ -10,7 +10,7 @@ import (
 // afterParent returns the input for a clean-up whose parent has ended. A step that Stop could not interrupt
 // may still have the effect that the clean-up must undo, so the clean-up waits for it.
 func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine.Input, error) {
-	parent, found, err := s.parentOfCleanup(ctx, cleanup)
+	parent, found, err := s.Cascades.ParentOfCleanup(ctx, cleanup)
 	if !found {
 		return machine.DependenciesRead{}, err
 	}
@@ -18,7 +18,7 @@ func (s *Service) afterParent(ctx context.Context, cleanup *store.Task) (machine
 	if machine.MayLinger(&parent, s.o.Now()) && (age < machine.LingerNotice || s.dispatcher.Lingers(ctx, parent.AssignedTo)) {
 		return machine.ParentLingers{}, nil
 	}
-	replaced, err := s.isReplaced(ctx, cleanup)
+	replaced, err := s.Cascades.IsReplaced(ctx, cleanup)
 	if replaced {
 		return machine.Command{Event: machine.Cancel, Reason: "new code of its parent has ordered another clean-up in its place"}, nil
 	}

@@ -1,4 +1,4 @@
-package task
+package cascade
 
 import (
 	"context"
@@ -17,14 +17,14 @@ import (
 // over their limit, and only then settles them, so another gateway finishes what a dead one has begun.
 
 const (
-	budgetsEvery = 500 * time.Millisecond
+	BudgetsEvery = 500 * time.Millisecond
 	// chargesPage is the number of charges that one transaction settles.
 	chargesPage = 500
 )
 
-// openBudget makes a new call without a link the root of a budget, if its agent has one.
-func (s *Service) openBudget(t *store.Task) {
-	if t.Link != "" || len(s.controls.Budgets(t.Queue())) == 0 {
+// OpenBudget makes a new call without a link the root of a budget, if its agent has one.
+func (s *Service) OpenBudget(t *store.Task) {
+	if t.Link != "" || len(s.o.Controls.Budgets(t.Queue())) == 0 {
 		return
 	}
 	spec := machine.SpecOf(t)
@@ -32,8 +32,8 @@ func (s *Service) openBudget(t *store.Task) {
 	t.Spec = spec.Encode()
 }
 
-// checkBudgets rejects a call whose root is over its budget, and a root whose caller has no tokens left today.
-func (s *Service) checkBudgets(ctx context.Context, t *store.Task) error {
+// rejectOrStopOverBudget rejects a call whose root is over its budget, and a root whose caller has no tokens left today.
+func (s *Service) rejectOrStopOverBudget(ctx context.Context, t *store.Task) error {
 	budget := machine.BudgetOf(t)
 	if budget == nil || budget.Cleanup {
 		return nil
@@ -45,7 +45,7 @@ func (s *Service) checkBudgets(ctx context.Context, t *store.Task) error {
 			return err
 		}
 	}
-	limit := s.controls.TokensPerCall(budget.Queue(t.Workspace))
+	limit := s.o.Controls.TokensPerCall(budget.Queue(t.Workspace))
 	if limit == 0 {
 		return nil
 	}
@@ -70,7 +70,7 @@ func overBudget(spent, limit int64) *wireerr.Error {
 
 func (s *Service) checkDailyBudget(ctx context.Context, root *store.Task) error {
 	today := store.DayOf(s.o.Now().UnixMilli())
-	for _, control := range s.controls.Budgets(root.Queue()) {
+	for _, control := range s.o.Controls.Budgets(root.Queue()) {
 		if control.TokensPerCallerDay == 0 {
 			continue
 		}
@@ -93,17 +93,17 @@ func (s *Service) checkDailyBudget(ctx context.Context, root *store.Task) error 
 	return nil
 }
 
-// sweepBudgets is settleCharges without a statement in a deployment that has no budget.
-func (s *Service) sweepBudgets(ctx context.Context) error {
-	if !s.controls.AnyBudget() {
+// SweepBudgets is SettleCharges without a statement in a deployment that has no budget.
+func (s *Service) SweepBudgets(ctx context.Context) error {
+	if !s.o.Controls.AnyBudget() {
 		return nil
 	}
-	return s.settleCharges(ctx)
+	return s.SettleCharges(ctx)
 }
 
-// settleCharges checks and settles the pending charges.
-func (s *Service) settleCharges(ctx context.Context) error {
-	if err := s.controls.Await(ctx); err != nil {
+// SettleCharges checks and settles the pending charges.
+func (s *Service) SettleCharges(ctx context.Context) error {
+	if err := s.o.Controls.Await(ctx); err != nil {
 		return err
 	}
 	for {
@@ -133,7 +133,7 @@ func (s *Service) stopExceeded(ctx context.Context, charges []store.Charge) erro
 		return err
 	}
 	for root, charge := range byRoot {
-		limit := s.controls.TokensPerCall(charge.Queue(charge.Workspace))
+		limit := s.o.Controls.TokensPerCall(charge.Queue(charge.Workspace))
 		if limit > 0 && spent[root] > limit {
 			err = errors.Join(err, s.stopRoot(ctx, root, charge.RootID, overBudget(spent[root], limit)))
 		}
@@ -144,12 +144,12 @@ func (s *Service) stopExceeded(ctx context.Context, charges []store.Charge) erro
 // stopRoot fails a root call unless it has ended, and cancels the calls that are made for it. group is their
 // [store.Task.RootID]. It works from the top down, so that no handler acts on the cancellation of its child.
 func (s *Service) stopRoot(ctx context.Context, root, group string, cause *wireerr.Error) error {
-	_, err := s.Writer.Change(ctx, root, machine.Command{Event: machine.Fail, Reason: cause.Error()})
+	_, err := s.o.Writer.Change(ctx, root, machine.Command{Event: machine.Fail, Reason: cause.Error()})
 	if err != nil && !machine.LostRace(err) {
 		return err
 	}
 	var levels [machine.MaxAncestors + 1][]store.Task
-	err = s.Writer.EachPage(ctx, store.TaskFilter{RootIDs: []string{group}, Active: true}, func(calls []store.Task) error {
+	err = s.o.Writer.EachPage(ctx, store.TaskFilter{RootIDs: []string{group}, Active: true}, func(calls []store.Task) error {
 		for _, call := range calls {
 			spec := machine.SpecOf(&call)
 			if spec.Budget != nil && spec.Budget.Root == root && !spec.Budget.Cleanup {
@@ -160,7 +160,7 @@ func (s *Service) stopRoot(ctx context.Context, root, group string, cause *wiree
 		return nil
 	})
 	for depth := 0; depth < len(levels) && err == nil; depth++ {
-		_, err = s.Writer.EndAll(ctx, levels[depth], machine.Command{Event: machine.Cancel, Reason: cause.Error()})
+		_, err = s.o.Writer.EndAll(ctx, levels[depth], machine.Command{Event: machine.Cancel, Reason: cause.Error()})
 	}
 	return err
 }

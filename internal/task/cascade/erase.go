@@ -1,4 +1,4 @@
-package task
+package cascade
 
 import (
 	"context"
@@ -8,13 +8,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
-// eraseTrees cancels and deletes calls with all their children, also the detached ones. It deletes the
+// EraseTrees cancels and deletes calls with all their children, also the detached ones. It deletes the
 // leaves first, so that a repetition after a failure finds the rest.
-func (s *Service) eraseTrees(ctx context.Context, ids []string, cleanups cleanupPolicy) error {
+func (s *Service) EraseTrees(ctx context.Context, ids []string, cleanups CleanupPolicy) error {
 	for part := range slices.Chunk(ids, writer.SweepPage) {
 		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: part, Active: true}, store.TaskPage{}, len(part))
 		if err == nil {
-			err = s.cancelForErasure(ctx, open, "it was deleted", cleanups)
+			err = s.CancelForErasure(ctx, open, "it was deleted", cleanups)
 		}
 		if err == nil {
 			err = s.eraseChildren(ctx, part, cleanups)
@@ -29,8 +29,8 @@ func (s *Service) eraseTrees(ctx context.Context, ids []string, cleanups cleanup
 	return nil
 }
 
-func (s *Service) eraseChildren(ctx context.Context, parents []string, cleanups cleanupPolicy) error {
-	return s.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: parents}, func(children []store.Task) error {
+func (s *Service) eraseChildren(ctx context.Context, parents []string, cleanups CleanupPolicy) error {
+	return s.o.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: parents}, func(children []store.Task) error {
 		var ids []string
 		for i := range children {
 			spared, err := s.spare(ctx, &children[i], cleanups)
@@ -41,6 +41,6 @@ func (s *Service) eraseChildren(ctx context.Context, parents []string, cleanups 
 				ids = append(ids, children[i].ID)
 			}
 		}
-		return s.eraseTrees(ctx, ids, cleanups)
+		return s.EraseTrees(ctx, ids, cleanups)
 	})
 }

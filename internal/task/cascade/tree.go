@@ -1,24 +1,23 @@
-package task
+package cascade
 
 import (
 	"context"
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
 // The gateway that stores the end of a call cancels its children. The lookup of the call's dependents
 // (ended.go) also finds whether it has any. A child that is stored after that lookup checks its parent
-// itself, and [Service.sweepParents] repairs what a dead gateway leaves of either.
+// itself, and [Service.SweepParents] repairs what a dead gateway leaves of either.
 
 // parentsPage is the number of open children whose parents one sweep checks.
 const parentsPage = 5000
 
-// cancelChildren cancels the descendants of ended calls, level by level. It stops at detached ones.
-func (s *Service) cancelChildren(ctx context.Context, parents ...string) error {
+// CancelChildren cancels the descendants of ended calls, level by level. It stops at detached ones.
+func (s *Service) CancelChildren(ctx context.Context, parents ...string) error {
 	for len(parents) > 0 {
 		n := min(len(parents), writer.SweepPage)
 		children, err := s.o.Store.Tasks(ctx, store.TaskFilter{ChildrenOf: parents[:n], Attached: true}, store.TaskPage{}, writer.SweepPage)
@@ -26,7 +25,7 @@ func (s *Service) cancelChildren(ctx context.Context, parents ...string) error {
 			return err
 		}
 		more := len(children) == writer.SweepPage
-		ended, err := s.Writer.EndAll(ctx, slices.DeleteFunc(children, func(t store.Task) bool { return !t.Parent.Ended }), machine.Lapse{})
+		ended, err := s.o.Writer.EndAll(ctx, slices.DeleteFunc(children, func(t store.Task) bool { return !t.Parent.Ended }), machine.Lapse{})
 		if err != nil {
 			return err
 		}
@@ -38,17 +37,8 @@ func (s *Service) cancelChildren(ctx context.Context, parents ...string) error {
 	return nil
 }
 
-func (s *Service) initCascade() {
-	s.parentChore = chore.Define(s.chores, func(ctx context.Context, id string) {
-		s.errors.LogFailure("checking the parent of a call failed", s.checkParent(ctx, id))
-	})
-	s.sweepDeadlinesLater = chore.DefineSingle(s.chores, func(ctx context.Context) {
-		s.errors.LogFailure("failing overdue calls failed", s.sweepDeadlines(ctx))
-	})
-}
-
-// checkParentLater checks in the background that the parent of a new child is still open. It does not block.
-func (s *Service) checkParentLater(id string) { s.parentChore(id) }
+// CheckParentLater checks in the background that the parent of a new child is still open. It does not block.
+func (s *Service) CheckParentLater(id string) { s.parentChore(id) }
 
 // checkParent ends the new children of a call that has ended while they were being stored. Children that
 // are stored together share one check.
@@ -58,25 +48,25 @@ func (s *Service) checkParent(ctx context.Context, id string) error {
 		return err
 	}
 	if exists {
-		return s.cancelChildren(ctx, id)
+		return s.CancelChildren(ctx, id)
 	}
-	return s.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{id}}, func(children []store.Task) error {
+	return s.o.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{id}}, func(children []store.Task) error {
 		var ids []string
 		for i := range children {
 			if children[i].Spared == "" {
 				ids = append(ids, children[i].ID)
 			}
 		}
-		return s.eraseTrees(ctx, ids, eraseCleanups)
+		return s.EraseTrees(ctx, ids, EraseCleanups)
 	})
 }
 
-// sweepParents cancels the open children of ended calls. Each run continues where the last one stopped.
-func (s *Service) sweepParents(ctx context.Context) error {
+// SweepParents cancels the open children of ended calls. Each run continues where the last one stopped.
+func (s *Service) SweepParents(ctx context.Context) error {
 	parents, next, err := s.o.Store.EndedParents(ctx, s.sweptParent, parentsPage)
 	if err != nil {
 		return err
 	}
 	s.sweptParent = next
-	return s.cancelChildren(ctx, parents...)
+	return s.CancelChildren(ctx, parents...)
 }

@@ -1,4 +1,4 @@
-package task
+package cascade
 
 import (
 	"cmp"
@@ -31,8 +31,8 @@ type removal struct {
 	done bool
 }
 
-// cancelCallsOfRemoved cancels the open calls of the users that an operator has removed from a workspace.
-func (s *Service) cancelCallsOfRemoved(ctx context.Context) error {
+// CancelCallsOfRemoved cancels the open calls of the users that an operator has removed from a workspace.
+func (s *Service) CancelCallsOfRemoved(ctx context.Context) error {
 	current := map[workspace.Removal]removal{}
 	var pending []workspace.Removal
 	for _, who := range s.o.Removed() {
@@ -73,6 +73,6 @@ func (s *Service) cancelPageOf(ctx context.Context, who workspace.Removal, r rem
 	} else {
 		r.after, r.done = store.TaskPage{}, r.passAt.Sub(who.Seen) >= removalSettles
 	}
-	_, err = s.Writer.CancelAll(ctx, calls, nil, "the user was removed from the workspace")
+	_, err = s.o.Writer.CancelAll(ctx, calls, nil, "the user was removed from the workspace")
 	return r, err
 }

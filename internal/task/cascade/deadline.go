@@ -1,4 +1,4 @@
-package task
+package cascade
 
 import (
 	"context"
@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
-// deadlineLookahead is how far [Service.sweepDeadlines] looks for the next deadline. It exceeds the
+// deadlineLookahead is how far [Service.SweepDeadlines] looks for the next deadline. It exceeds the
 // interval of that job, so that every deadline gets an alarm.
 const deadlineLookahead = 2 * time.Second
 
@@ -23,8 +23,8 @@ type alarm struct {
 	timer *time.Timer
 }
 
-// watchDeadline sweeps the deadlines at a time, unless that is zero or an earlier sweep is due.
-func (s *Service) watchDeadline(at time.Time) {
+// WatchDeadline sweeps the deadlines at a time, unless that is zero or an earlier sweep is due.
+func (s *Service) WatchDeadline(at time.Time) {
 	if at.IsZero() {
 		return
 	}
@@ -52,18 +52,18 @@ func (a *alarm) stop() {
 	a.at, a.timer = time.Time{}, nil
 }
 
-// sweepDeadlines fails a page of the calls whose deadline has passed, and schedules the next sweep.
-func (s *Service) sweepDeadlines(ctx context.Context) error {
+// SweepDeadlines fails a page of the calls whose deadline has passed, and schedules the next sweep.
+func (s *Service) SweepDeadlines(ctx context.Context) error {
 	calls, err := s.o.Store.ExpiringCalls(ctx, s.o.Now().Add(deadlineLookahead), writer.SweepPage)
 	if err != nil {
 		return err
 	}
 	now := s.o.Now()
 	if next := slices.IndexFunc(calls, func(t store.Task) bool { return t.DeadlineAt.After(now) }); next >= 0 {
-		s.watchDeadline(calls[next].DeadlineAt)
+		s.WatchDeadline(calls[next].DeadlineAt)
 		calls = calls[:next]
 	}
-	if _, err := s.Writer.EndAll(ctx, calls, machine.Lapse{}); err != nil {
+	if _, err := s.o.Writer.EndAll(ctx, calls, machine.Lapse{}); err != nil {
 		return err
 	}
 	if len(calls) == writer.SweepPage {
@@ -72,5 +72,5 @@ func (s *Service) sweepDeadlines(ctx context.Context) error {
 	return nil
 }
 
-// stopAlarm stops the timer for the next deadline.
-func (s *Service) stopAlarm() { s.alarm.stop() }
+// Close stops the timer for the next deadline.
+func (s *Service) Close() { s.alarm.stop() }

@@ -1,4 +1,4 @@
-package task
+package cascade
 
 import (
 	"context"
@@ -15,8 +15,8 @@ import (
 
 // A clean-up is a child with CallParent.after_end. It is stored as a call that waits for its parent.
 
-// parentOfCleanup reads a parent. Of a deleted one, it returns what its spared clean-up has kept.
-func (s *Service) parentOfCleanup(ctx context.Context, cleanup *store.Task) (parent store.Task, found bool, err error) {
+// ParentOfCleanup reads a parent. Of a deleted one, it returns what its spared clean-up has kept.
+func (s *Service) ParentOfCleanup(ctx context.Context, cleanup *store.Task) (parent store.Task, found bool, err error) {
 	parent, found, err = s.o.Store.Task(ctx, cleanup.ParentID)
 	if found || err != nil {
 		return parent, found, err
@@ -26,14 +26,14 @@ func (s *Service) parentOfCleanup(ctx context.Context, cleanup *store.Task) (par
 	return parent, found, err
 }
 
-// isReplaced reports whether a deploy has reworded the request of a clean-up, so that its parent has two.
-func (s *Service) isReplaced(ctx context.Context, cleanup *store.Task) (bool, error) {
+// IsReplaced reports whether a deploy has reworded the request of a clean-up, so that its parent has two.
+func (s *Service) IsReplaced(ctx context.Context, cleanup *store.Task) (bool, error) {
 	diverged, err := s.o.Store.DivergedRecords(ctx, cleanup.ParentID, 1)
 	if len(diverged) == 0 {
 		return false, err
 	}
 	addresses := map[string]string{}
-	err = s.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{cleanup.ParentID}}, func(children []store.Task) error {
+	err = s.o.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{cleanup.ParentID}}, func(children []store.Task) error {
 		for i := range children {
 			if child := &children[i]; machine.IsCleanup(child) {
 				addresses[child.ID] = child.Implementation + " " + child.Target
@@ -47,19 +47,19 @@ func (s *Service) isReplaced(ctx context.Context, cleanup *store.Task) (bool, er
 	return journal.IsReplaced(ctx, s.o.Store, cleanup.ParentID, cleanup.ID, addresses)
 }
 
-// parentStatus returns how the parent of a clean-up has ended. It is unspecified if that has expired.
-func (s *Service) parentStatus(ctx context.Context, cleanup *store.Task) (aetherv1.TaskStatus, error) {
-	parent, found, err := s.parentOfCleanup(ctx, cleanup)
+// ParentStatus returns how the parent of a clean-up has ended. It is unspecified if that has expired.
+func (s *Service) ParentStatus(ctx context.Context, cleanup *store.Task) (aetherv1.TaskStatus, error) {
+	parent, found, err := s.ParentOfCleanup(ctx, cleanup)
 	if !found {
 		return aetherv1.TaskStatus_TASK_STATUS_UNSPECIFIED, err
 	}
 	return taskwire.Status(parent.State), err
 }
 
-// checkNoCleanup rejects the retry of an ended call whose clean-up has started, or may start at any moment.
+// CheckNoCleanup rejects the retry of an ended call whose clean-up has started, or may start at any moment.
 // The replay would rely on what the clean-up has undone.
-func (s *Service) checkNoCleanup(ctx context.Context, call *store.Task) error {
-	return s.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{call.ID}}, func(children []store.Task) error {
+func (s *Service) CheckNoCleanup(ctx context.Context, call *store.Task) error {
+	return s.o.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: []string{call.ID}}, func(children []store.Task) error {
 		for i := range children {
 			child := &children[i]
 			neverRuns := child.State.Over() && child.Turn == 0
@@ -71,9 +71,9 @@ func (s *Service) checkNoCleanup(ctx context.Context, call *store.Task) error {
 	})
 }
 
-// reportCleanup notifies the operators of a failed clean-up, because no caller waits for its result. The report has
+// ReportCleanup notifies the operators of a failed clean-up, because no caller waits for its result. The report has
 // no content of the call, so it outlives an erasure.
-func (s *Service) reportCleanup(ended *store.Task) {
+func (s *Service) ReportCleanup(ended *store.Task) {
 	e := audit.Event{
 		Kind: audit.Cleanup, Actor: machine.QueueAddress(ended), Action: "clean up", Target: ended.ID,
 		Outcome: audit.OK, Detail: "after the call " + ended.ParentID,
@@ -82,45 +82,45 @@ func (s *Service) reportCleanup(ended *store.Task) {
 	case ended.State == store.TaskFailed || ended.State == store.TaskRejected:
 		e.Outcome = audit.Failed
 		s.o.Audit.Record(e)
-		s.stats.FailedCleanups.Add(1)
+		s.o.Stats.FailedCleanups.Add(1)
 		s.o.Logger.Warn("a clean-up failed", "task", ended.ID, "agent", e.Actor, "parent", ended.ParentID, "parent_deleted", ended.Spared != "")
 	case ended.State == store.TaskCompleted && ended.Attempt > 1:
 		s.o.Audit.Record(e)
 	}
 }
 
-// cleanupPolicy says what the erasure of a call does with its open clean-ups.
-type cleanupPolicy uint8
+// CleanupPolicy says what the erasure of a call does with its open clean-ups.
+type CleanupPolicy uint8
 
 const (
-	eraseCleanups cleanupPolicy = iota
-	spareCleanups               // see [machine.Spare]
+	EraseCleanups CleanupPolicy = iota
+	SpareCleanups               // see [machine.Spare]
 )
 
 // spare reports whether a child outlives the erasure of its ended parent, and prepares it for that.
-func (s *Service) spare(ctx context.Context, child *store.Task, cleanups cleanupPolicy) (bool, error) {
-	if cleanups == eraseCleanups || !machine.IsCleanup(child) || child.State.Over() {
+func (s *Service) spare(ctx context.Context, child *store.Task, cleanups CleanupPolicy) (bool, error) {
+	if cleanups == EraseCleanups || !machine.IsCleanup(child) || child.State.Over() {
 		return false, nil
 	}
-	replaced, err := s.isReplaced(ctx, child) // that needs the parent's journal
+	replaced, err := s.IsReplaced(ctx, child) // that needs the parent's journal
 	if replaced || err != nil {
 		return false, err
 	}
-	parent, err := s.Writer.Read(ctx, child.ParentID)
+	parent, err := s.o.Writer.Read(ctx, child.ParentID)
 	if err == nil {
-		_, err = s.Writer.Change(ctx, child.ID, machine.Spare{Parent: &parent})
+		_, err = s.o.Writer.Change(ctx, child.ID, machine.Spare{Parent: &parent})
 	}
 	return true, taskwire.IgnoreNotFound(err) // a concurrent deletion has come first
 }
 
-// cancelForErasure cancels calls. With eraseCleanups, it first cancels the clean-ups that wait below them, so that none starts.
-func (s *Service) cancelForErasure(ctx context.Context, calls []store.Task, reason string, policy cleanupPolicy) error {
+// CancelForErasure cancels calls. With EraseCleanups, it first cancels the clean-ups that wait below them, so that none starts.
+func (s *Service) CancelForErasure(ctx context.Context, calls []store.Task, reason string, policy CleanupPolicy) error {
 	if len(calls) == 0 {
 		return nil
 	}
 	cancel, erased := machine.Command{Event: machine.Cancel, Reason: reason}, map[string]bool{}
-	if policy == spareCleanups {
-		_, err := s.Writer.EndAll(ctx, calls, cancel)
+	if policy == SpareCleanups {
+		_, err := s.o.Writer.EndAll(ctx, calls, cancel)
 		return err
 	}
 	waiting := store.TaskFilter{States: []store.TaskState{store.TaskWaitingDependency}}
@@ -128,15 +128,15 @@ func (s *Service) cancelForErasure(ctx context.Context, calls []store.Task, reas
 		erased[calls[i].ID] = true
 		waiting.RootIDs = append(waiting.RootIDs, calls[i].RootID)
 	}
-	err := s.Writer.EachPage(ctx, waiting, func(page []store.Task) error {
+	err := s.o.Writer.EachPage(ctx, waiting, func(page []store.Task) error {
 		cleanups := slices.DeleteFunc(slices.Clone(page), func(t store.Task) bool {
 			return !machine.IsCleanup(&t) || !slices.ContainsFunc(machine.SpecOf(&t).Ancestors, func(id string) bool { return erased[id] })
 		})
-		_, err := s.Writer.EndAll(ctx, cleanups, cancel)
+		_, err := s.o.Writer.EndAll(ctx, cleanups, cancel)
 		return err
 	})
 	if err == nil {
-		_, err = s.Writer.EndAll(ctx, calls, cancel)
+		_, err = s.o.Writer.EndAll(ctx, calls, cancel)
 	}
 	return err
 }
