@@ -60,6 +60,6 @@ func (s *Service) FindInput(ctx context.Context, c *access.Caller, id string, ma
 	if err != nil || !hasRole {
 		return 0, s.errors.Rejection(err)
 	}
-	seq, err := s.findMessage(ctx, t, matches)
+	seq, err := s.Waits.FindMessage(ctx, t, matches)
 	return seq, s.errors.Rejection(err)
 }

@@ -30,7 +30,7 @@ func (x conversationTasks) RunEffects(c *machine.Change, w *store.TaskWrite) {
 	x.s.Writer.AfterWrite(c, w)
 }
 
-func (x conversationTasks) CheckWait(id string) { x.s.checkWaitLater(id) }
+func (x conversationTasks) CheckWait(id string) { x.s.Waits.CheckWaitLater(id) }
 
 func (x conversationTasks) EraseTrees(ctx context.Context, ids []string) error {
 	return x.s.Cascades.EraseTrees(ctx, ids, cascade.SpareCleanups)

@@ -125,7 +125,7 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	switch {
 	case !created || assigned || stored.Blocked():
 	case machine.IsCleanup(&stored):
-		s.watchParent(ctx, &stored)
+		s.Waits.WatchParent(ctx, &stored)
 	case r.GetTargetIdentity() != "":
 		s.issueToken(ctx, c, &stored, response)
 	default:

@@ -49,7 +49,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.Cascades.WatchDeadline(after.DeadlineAt) // a retry restarts the time
 	}
 	if effects.Has(machine.CheckDependencies) {
-		s.checkWaitLater(after.ID)
+		s.Waits.CheckWaitLater(after.ID)
 	}
 	if effects.Has(machine.Ended) || after.State == store.TaskWaitingInput {
 		s.index.Observe(after)

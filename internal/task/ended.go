@@ -83,5 +83,5 @@ func (s *Service) findAwaited(ctx context.Context) {
 // followEnd cancels the children of an ended task, and checks the tasks that wait for it.
 func (s *Service) followEnd(ctx context.Context, id string) {
 	s.errors.LogFailure("cancelling the children of a call failed", s.Cascades.CancelChildren(ctx, id))
-	s.wakeWaiters(ctx, id)
+	s.Waits.WakeWaiters(ctx, id)
 }

@@ -304,7 +304,7 @@ func TestLongCallsAndWaitsForMessagesNeedAFinalSchema(t *testing.T) {
 		synctest.Wait()
 		s.wantState(r.id, store.TaskHibernated)
 		sent := time.Now()
-		s.wantCode(s.b.Tasks.SendToCall(s.t.Context(), person("alice"), &aetherv1.SendToCall{TaskId: r.id, Message: replyOp("", 0, "hello").GetEvents()[0]}), "")
+		s.wantCode(s.b.Tasks.Waits.SendToCall(s.t.Context(), person("alice"), &aetherv1.SendToCall{TaskId: r.id, Message: replyOp("", 0, "hello").GetEvents()[0]}), "")
 		before, after := r.assignment, s.begin(r.x).assignment
 		if before.GetMaxSteps() != 1000 || before.GetWakesForMessages() || after.GetMaxSteps() != 10_000 || !after.GetWakesForMessages() || time.Since(sent) > time.Second {
 			s.t.Errorf("the worker got %v, and after %v: %v", before, time.Since(sent), after)

@@ -123,7 +123,7 @@ func TestParentFreesItsConversationOnceAllDescendantsWaitForCallbacks(t *testing
 		hello := chat.start()
 
 		paid := input.Callback{CallID: deposit, List: input.ListOf("payment")}
-		if err := d.b.Tasks.PostCallback(t.Context(), paid, "", nil); err != nil {
+		if err := d.b.Tasks.Waits.PostCallback(t.Context(), paid, "", nil); err != nil {
 			t.Fatal(err)
 		}
 		bank.wantRun("deposit")

@@ -52,7 +52,7 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 	case (op.GetQuestion() != 0 || op.GetQuestionToken() != "") && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || len(op.GetEvents()) == 0):
 		return nil, wireerr.New(wireerr.InvalidArgument, "only a RESUME with an INPUT event names a question")
 	}
-	op, readErr := s.pauseAsWait(ctx, c, op)
+	op, readErr := s.Waits.PauseAsWait(ctx, c, op)
 	if readErr != nil {
 		return nil, readErr
 	}
@@ -69,16 +69,16 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 		defer done()
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
-		// prepareWait writes, so a retry must not reach it.
+		// PrepareWait writes, so a retry must not reach it.
 		if t, err := s.Writer.Read(ctx, op.GetTaskId()); err == nil && in.AppliedTo(&t) {
 			return &t, nil
 		}
-		if err := s.prepareWait(ctx, c, in); err != nil {
+		if err := s.Waits.PrepareWait(ctx, c, in); err != nil {
 			return nil, err
 		}
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_RESUME && len(op.GetEvents()) > 0 {
-		return s.reply(ctx, in)
+		return s.Waits.Reply(ctx, in)
 	}
 	if record == nil { // otherwise the journal has found its predecessor
 		if err := s.Writer.CheckRecords(ctx, op); err != nil {
@@ -95,9 +95,9 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 		Written: s.Writer.WrittenBeforeEnd(op),
 		Cached:  s.cachedTask(op),
 		Input: func(t *store.Task) (machine.Input, error) {
-			return in, cmp.Or(s.readQuestions(ctx, t, in), s.readWroteState(ctx, t, in))
+			return in, cmp.Or(s.Waits.ReadQuestions(ctx, t, in), s.readWroteState(ctx, t, in))
 		},
-		Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
+		Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.Waits.EventsOf(ctx, in, t) },
 	})
 }
 

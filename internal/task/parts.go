@@ -4,6 +4,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/notify"
+	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
@@ -30,5 +31,12 @@ func (s *Service) newParts() {
 		Errors: s.errors, Writer: s.Writer,
 		Machine: &s.machine, Controls: s.controls, Chores: s.chores, Stats: &s.stats,
 		Store: o.Store, Audit: o.Audit, Logger: o.Logger, Now: o.Now, Removed: o.Removed,
+	})
+	s.Waits = wait.New(wait.Options{
+		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades,
+		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Inputs: s.inputs, Chores: s.chores,
+		Stats: &s.stats,
+		Store: o.Store, Files: o.Files, Audit: o.Audit, Now: o.Now, MaxPayload: o.Router.MaxPayload, Exists: o.Exists,
+		CallbackBase: o.CallbackBase, MaxTreeCalls: o.MaxTreeCalls,
 	})
 }

@@ -87,7 +87,7 @@ func TestCallRuleLetsOpenCallsGoOnButNotBeginAgain(t *testing.T) {
 			f.t.Error("a replay has not found its calls")
 		}
 		followUp := &aetherv1.SendToCall{TaskId: own.id, Message: &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, Data: []byte("more")}}
-		f.want(f.a.Tasks.SendToCall(f.t.Context(), &f.user.Caller, followUp), wireerr.PermissionDenied)
+		f.want(f.a.Tasks.Waits.SendToCall(f.t.Context(), &f.user.Caller, followUp), wireerr.PermissionDenied)
 		f.want(f.reply(f.user, own.id), "")
 		f.want(f.cancel(f.user, own.id), "")
 		f.want(f.retry(f.user, own.id), wireerr.PermissionDenied)

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -26,10 +27,10 @@ func (s *Service) ListQuestions(ctx context.Context, c *access.Caller, r *aether
 	a, limit := s.Access.Actor(c), int(min(cmp.Or(r.GetLimit(), conversation.DefaultPage), conversation.MaxPage))
 	var filters []store.TaskFilter
 	for _, owner := range a.Owners() {
-		filters = append(filters, store.TaskFilter{Owner: owner}, store.TaskFilter{Awaits: rootCallerKey(owner)})
+		filters = append(filters, store.TaskFilter{Owner: owner}, store.TaskFilter{Awaits: wait.RootCallerKey(owner)})
 	}
 	if a.Person() != "" {
-		filters = append(filters, store.TaskFilter{Awaits: approverKey(a.Person())})
+		filters = append(filters, store.TaskFilter{Awaits: wait.ApproverKey(a.Person())})
 	}
 	var calls []store.Task
 	for _, f := range filters {

@@ -29,6 +29,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -159,6 +160,7 @@ type Service struct {
 	Writer   *writer.Service
 	Access   *access.Service
 	Cascades *cascade.Service
+	Waits    *wait.Service
 
 	o      Options
 	stats  taskstats.Stats
@@ -182,7 +184,6 @@ type Service struct {
 	index         *search.Index // nil if search is off
 	journals      *journal.Service
 	inputs        input.Lists
-	callbacks     input.Tokens
 
 	triggering *permit.Pool // all triggers together use the store as much as one session
 
@@ -190,7 +191,6 @@ type Service struct {
 	followEndLater      func(id string)
 	reviewChildrenLater func(id string)
 	syncGrantLater      func(id string)
-	waitChore           func(id string)
 
 	growing growingTrees
 }
@@ -237,10 +237,9 @@ func New(o Options) *Service {
 		Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, Logger: s.o.Logger, OnStep: s.traces.Step,
 		MaxSteps: func() int { return s.Access.MaxSteps() },
 		Joined: func(ctx context.Context, reader *store.Task, record *aetherv1.JournalRecord) (*store.Joined, error) {
-			return s.joinedBy(ctx, reader, record)
+			return s.Waits.JoinedBy(ctx, reader, record)
 		},
 	})
-	s.initWait()
 	s.initCreate()
 	s.initQuery()
 	s.newParts()

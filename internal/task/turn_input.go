@@ -18,7 +18,7 @@ func (s *Service) OpenCallback(ctx context.Context, c *access.Caller, r *aetherv
 	if err != nil {
 		return nil, s.errors.Rejection(err)
 	}
-	return s.callbackAddress(ctx, t, r)
+	return s.Waits.CallbackAddress(ctx, t, r)
 }
 
 // ReadInput returns the next body of a callback, or the next messages, of a call whose turn the caller owns.
@@ -29,7 +29,7 @@ func (s *Service) ReadInput(ctx context.Context, c *access.Caller, r *aetherv1.R
 	}
 	read := s.inputs.Read
 	if r.GetCallback() == "" && machine.Joins(t) {
-		read = s.readEvents
+		read = s.Waits.ReadEvents
 	}
 	page, err := read(ctx, t, r)
 	return page, s.errors.Rejection(err)

@@ -12,8 +12,8 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -52,7 +52,7 @@ func (x *agentRequest) reply(ctx context.Context, r *a2a.SendMessageRequest) (*h
 func (x *agentRequest) deliver(ctx context.Context, call *httpapi.Call, in httpapi.Input) error {
 	if in.Unread && in.Question == 0 && in.QuestionToken == "" && !call.Settled() {
 		err := x.caller.Send(ctx, call.Task.ID, in)
-		if !errors.Is(err, task.ErrNoMessages) {
+		if !errors.Is(err, wait.ErrNoMessages) {
 			return err
 		}
 	}

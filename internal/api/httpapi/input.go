@@ -25,7 +25,7 @@ func (c *Caller) Send(ctx context.Context, id string, in Input) error {
 	err := c.withFiles(ctx, message, in.Files, func() error {
 		ctx, cancel := forStore(ctx)
 		defer cancel()
-		return asError(c.s.Tasks.SendToCall(ctx, c.task, &aetherv1.SendToCall{TaskId: id, Key: in.Key, Message: message}))
+		return asError(c.s.Tasks.Waits.SendToCall(ctx, c.task, &aetherv1.SendToCall{TaskId: id, Key: in.Key, Message: message}))
 	})
 	if errors.Is(err, store.ErrCallEnded) {
 		return wireerr.New(wireerr.TurnEnded, "%s", wireerr.From(err).Message)
@@ -59,7 +59,7 @@ func (f *Frontend) postCallback(w http.ResponseWriter, r *http.Request) error {
 	s, mediaType := f.services.Load(), r.Header.Get("Content-Type")
 	verifying, cancel := forStore(r.Context())
 	defer cancel()
-	callback, rejected := s.Tasks.VerifyCallback(verifying, strings.TrimPrefix(r.URL.Path, input.Path))
+	callback, rejected := s.Tasks.Waits.VerifyCallback(verifying, strings.TrimPrefix(r.URL.Path, input.Path))
 	if rejected != nil {
 		return rejected
 	}
@@ -80,5 +80,5 @@ func (f *Frontend) postCallback(w http.ResponseWriter, r *http.Request) error {
 	case <-storing.Done():
 		return wireerr.New(wireerr.Unavailable, "too many callbacks wait for the store; retry").After(time.Second)
 	}
-	return asError(s.Tasks.PostCallback(storing, callback, mediaType, body))
+	return asError(s.Tasks.Waits.PostCallback(storing, callback, mediaType, body))
 }

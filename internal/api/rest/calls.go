@@ -10,8 +10,8 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -154,7 +154,7 @@ func (r *request) sendMessage() error {
 	err = r.caller.Send(r.Context(), r.text(callParam), in)
 	err = httpapi.InField(err, messageKeyParam.name, wireerr.KeyReused)
 	switch {
-	case errors.Is(err, task.ErrNoMessages):
+	case errors.Is(err, wait.ErrNoMessages):
 		return httpapi.InField(err, callParam.name, wireerr.InvalidArgument)
 	case err != nil:
 		return httpapi.InField(err, contentField(in), wireerr.InvalidArgument)

@@ -142,7 +142,7 @@ func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request cal
 		p.InputPage, err = tasks.ReadInput(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.SendToCall:
-		return callDone(r), tasks.SendToCall(ctx, c, r)
+		return callDone(r), tasks.Waits.SendToCall(ctx, c, r)
 	case *aetherv1.SaveStep:
 		return callDone(r), tasks.SaveStep(ctx, c, r)
 	case *aetherv1.VoidOutput:

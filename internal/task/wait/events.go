@@ -1,4 +1,4 @@
-package task
+package wait
 
 import (
 	"cmp"
@@ -13,9 +13,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
-// eventsOf returns the rows that an operation adds to a task, which it takes as it
+// EventsOf returns the rows that an operation adds to a task, which it takes as it
 // was before the transition.
-func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.Task) ([]store.TaskEvent, error) {
+func (s *Service) EventsOf(ctx context.Context, in *machine.Operation, t *store.Task) ([]store.TaskEvent, error) {
 	op := in.Request
 	w := taskevent.Write{Events: op.GetEvents(), Selection: in.Selection, Standing: in.Questions.Standing != ""}
 	switch kind := op.GetOp(); {
@@ -34,13 +34,13 @@ func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.
 	case kind != aetherv1.TaskOperation_OP_TYPE_RESUME:
 		w.Turn, w.Offset = op.GetTurn(), op.GetOffset()
 		if w.Offset == 0 {
-			s.stats.NoteFirstOutput(t, s.o.Now())
+			s.o.Stats.NoteFirstOutput(t, s.o.Now())
 		}
 	default:
 		w.By, w.Operation, w.Interjected = cmp.Or(in.Approver, in.By.Author()), in.Digest(), in.Interjected
 	}
-	if err := s.Access.AttachFiles(ctx, in.By, t, store.FileOfCall, w.Events...); err != nil {
+	if err := s.o.Access.AttachFiles(ctx, in.By, t, store.FileOfCall, w.Events...); err != nil {
 		return nil, err
 	}
-	return s.events.Prepare(ctx, t, w)
+	return s.o.Events.Prepare(ctx, t, w)
 }

@@ -1,4 +1,4 @@
-package task
+package wait
 
 import (
 	"context"
@@ -12,24 +12,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// callbackAddress signs the URL of a call's callback. It checks no permission.
-func (s *Service) callbackAddress(ctx context.Context, t *store.Task, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
+// CallbackAddress signs the URL of a call's callback. It checks no permission.
+func (s *Service) CallbackAddress(ctx context.Context, t *store.Task, r *aetherv1.OpenCallback) (*aetherv1.CallbackAddress, *wireerr.Error) {
 	if r.GetRepeats() { // release 0.4.0 answers such a URL with 404
-		if err := s.Access.CheckFinal(ctx, "a callback with repeats"); err != nil {
-			return nil, s.errors.Rejection(err)
+		if err := s.o.Access.CheckFinal(ctx, "a callback with repeats"); err != nil {
+			return nil, s.o.Errors.Rejection(err)
 		}
 	}
 	if s.o.CallbackBase == "" {
 		return nil, wireerr.New(wireerr.NotImplemented, "a callback needs the URL at which other systems reach the gateway; an operator sets it with the key http.public_url")
 	}
 	token, err := s.callbacks.Sign(ctx, input.Callback{CallID: t.ID, List: input.ListOf(r.GetName()), Repeats: r.GetRepeats()})
-	return &aetherv1.CallbackAddress{RequestId: r.GetRequestId(), Url: s.o.CallbackBase + input.Path + token, Repeats: r.GetRepeats()}, s.errors.Rejection(err)
+	return &aetherv1.CallbackAddress{RequestId: r.GetRequestId(), Url: s.o.CallbackBase + input.Path + token, Repeats: r.GetRepeats()}, s.o.Errors.Rejection(err)
 }
 
 // VerifyCallback returns the callback of a token, or ERR_NOT_FOUND.
 func (s *Service) VerifyCallback(ctx context.Context, token string) (input.Callback, *wireerr.Error) {
 	callback, err := s.callbacks.Verify(ctx, token)
-	return callback, s.errors.Rejection(err)
+	return callback, s.o.Errors.Rejection(err)
 }
 
 // PostCallback stores a body for a verified callback, and wakes the call if it waits for that. It is
@@ -41,11 +41,11 @@ func (s *Service) PostCallback(ctx context.Context, to input.Callback, mediaType
 	if errors.Is(err, store.ErrCallEnded) || errors.Is(err, store.ErrNotFound) {
 		return wireerr.New(wireerr.TurnEnded, "the call of this callback has ended")
 	}
-	return s.errors.Rejection(err)
+	return s.o.Errors.Rejection(err)
 }
 
 func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aetherv1.StoredEvent) error {
-	t, err := s.Writer.Read(ctx, to.CallID)
+	t, err := s.o.Writer.Read(ctx, to.CallID)
 	if err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aet
 	if to.Repeats {
 		key = rand.Text()
 	}
-	if err := s.inputs.Add(ctx, &t, to.List, key, body); err != nil {
+	if err := s.o.Inputs.Add(ctx, &t, to.List, key, body); err != nil {
 		if full := wireerr.From(err); full.Code == wireerr.CallLimit {
 			s.o.Audit.Record(audit.Event{Kind: audit.Refusal, Action: "post callback", Target: t.ID, Outcome: audit.Refused, Reason: string(full.Code), Detail: full.Message})
 		}

@@ -1,4 +1,4 @@
-package task
+package wait
 
 import (
 	"context"
@@ -22,8 +22,8 @@ import (
 // hasRoom reports whether a call with that many messages may read a further event.
 func hasRoom(count, bytes int64) bool { return count < store.MaxInputs && bytes < store.MaxInputBytes }
 
-// readEvents is [Service.ReadInput] for the messages of a call that joins.
-func (s *Service) readEvents(ctx context.Context, call *store.Task, r *aetherv1.ReadInput) (*aetherv1.InputPage, error) {
+// ReadEvents is [task.Service.ReadInput] for the messages of a call that joins.
+func (s *Service) ReadEvents(ctx context.Context, call *store.Task, r *aetherv1.ReadInput) (*aetherv1.InputPage, error) {
 	if !r.GetJoins() {
 		return nil, wireerr.New(wireerr.NotImplemented, `the events of a trigger with when_busy "join" need an SDK of release 0.6.0 or later`)
 	}
@@ -32,7 +32,7 @@ func (s *Service) readEvents(ctx context.Context, call *store.Task, r *aetherv1.
 	if err != nil {
 		return nil, err
 	}
-	page, err := s.inputs.Read(ctx, call, r)
+	page, err := s.o.Inputs.Read(ctx, call, r)
 	if err != nil || len(page.GetInputs()) > 0 {
 		return page, err
 	}
@@ -75,7 +75,7 @@ func (s *Service) messagesOf(ctx context.Context, events []store.QueuedEvent) (m
 
 // inputArrived reports whether a waiting call has input that its handler has not got.
 func (s *Service) inputArrived(ctx context.Context, call *store.Task) (bool, error) {
-	arrived, err := s.inputs.Arrived(ctx, call.ID, machine.AwaitedCallbacks(call))
+	arrived, err := s.o.Inputs.Arrived(ctx, call.ID, machine.AwaitedCallbacks(call))
 	if arrived || err != nil || !machine.AwaitsEvents(call) {
 		return arrived, err
 	}
@@ -118,13 +118,13 @@ func (s *Service) newlyRead(ctx context.Context, callID string, record *aetherv1
 	return ids, nil
 }
 
-// joinedBy returns [store.JournalRecord.Joined] for a record of a call.
-func (s *Service) joinedBy(ctx context.Context, reader *store.Task, record *aetherv1.JournalRecord) (*store.Joined, error) {
+// JoinedBy returns [store.JournalRecord.Joined] for a record of a call.
+func (s *Service) JoinedBy(ctx context.Context, reader *store.Task, record *aetherv1.JournalRecord) (*store.Joined, error) {
 	ids, err := s.newlyRead(ctx, reader.ID, record)
 	if len(ids) == 0 {
 		return nil, err
 	}
-	calls, err := s.Writer.ReadAll(ctx, ids)
+	calls, err := s.o.Writer.ReadAll(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
@@ -137,11 +137,11 @@ func (s *Service) joinedBy(ctx context.Context, reader *store.Task, record *aeth
 		if call.Reason == machine.ReadBy(reader) {
 			return nil, writer.ErrBusy // an earlier try of this write has just been stored
 		}
-		changes[i], _, err = s.Writer.Decide(ctx, call, writer.Update{Input: writer.Always(machine.EventRead{Reader: reader})})
+		changes[i], _, err = s.o.Writer.Decide(ctx, call, writer.Update{Input: writer.Always(machine.EventRead{Reader: reader})})
 		if err != nil {
 			return nil, err
 		}
-		joined.Calls = append(joined.Calls, s.Writer.PrepareWrite(changes[i]))
+		joined.Calls = append(joined.Calls, s.o.Writer.PrepareWrite(changes[i]))
 		events[i] = store.QueuedEvent{ID: id, Spec: call.Spec, CreatedMS: call.CreatedAt.UnixMilli()}
 	}
 	messages, err := s.messagesOf(ctx, events)
@@ -155,7 +155,7 @@ func (s *Service) joinedBy(ctx context.Context, reader *store.Task, record *aeth
 	joined.Stored = func() {
 		for i, w := range joined.Calls {
 			if w.Done {
-				s.Writer.AfterWrite(changes[i], w)
+				s.o.Writer.AfterWrite(changes[i], w)
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package task
+package wait
 
 import (
 	"context"
@@ -17,8 +17,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// reply applies a RESUME with an input.
-func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task, *wireerr.Error) {
+// Reply applies a RESUME with an input.
+func (s *Service) Reply(ctx context.Context, in *machine.Operation) (*store.Task, *wireerr.Error) {
 	if in.Request.GetOperationId() == "" { // the id shows whether this reply has reached a descendant
 		in.Request = proto.CloneOf(in.Request)
 		in.Request.OperationId = uuid.NewString()
@@ -26,7 +26,7 @@ func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task
 	id, retry, interjects := in.Request.GetTaskId(), true, false
 	u := writer.Update{
 		Input: func(t *store.Task) (machine.Input, error) {
-			if err := s.readQuestions(ctx, t, in); err != nil {
+			if err := s.ReadQuestions(ctx, t, in); err != nil {
 				return nil, err
 			}
 			return in, s.readStanding(ctx, t, in)
@@ -36,20 +36,20 @@ func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task
 				return nil, errAskedBelow
 			}
 			retry, interjects = false, t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority && in.Questions.Standing == ""
-			return s.eventsOf(ctx, in, t)
+			return s.EventsOf(ctx, in, t)
 		},
 	}
-	t, err := s.Writer.Update(ctx, id, u)
+	t, err := s.o.Writer.Update(ctx, id, u)
 	if errors.Is(err, errAskedBelow) {
 		retry = false
 		if err = s.passDown(ctx, &t, in); err == nil {
-			t, err = s.Writer.Update(ctx, id, u) // it succeeds without a change if this reply has won
+			t, err = s.o.Writer.Update(ctx, id, u) // it succeeds without a change if this reply has won
 		}
 	}
 	if errors.Is(err, errAskedBelow) {
 		return nil, wireerr.New(wireerr.StaleQuestion, "the question is already answered or closed: the call waits at another question")
 	}
-	rejected := s.errors.Rejection(err)
+	rejected := s.o.Errors.Rejection(err)
 	if !retry && !interjects {
 		s.recordReply(in, rejected)
 	}
@@ -85,20 +85,20 @@ func replyDetail(in *machine.Operation) string {
 	return detail
 }
 
-// readQuestions sets [machine.Operation.Questions] as far as a RESUME of the task needs it. For a WAIT_FOR
+// ReadQuestions sets [machine.Operation.Questions] as far as a RESUME of the task needs it. For a WAIT_FOR
 // it looks for an earlier wait at the same question.
-func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.Operation) (err error) {
+func (s *Service) ReadQuestions(ctx context.Context, t *store.Task, in *machine.Operation) (err error) {
 	in.Questions = machine.Questions{}
 	var e store.TaskEvent
 	switch r := in.Request; {
 	case r.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
 		err = s.continueShowing(ctx, t, in)
-	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Person() == "" && s.machine.Roles(in.By, t) == 0 && !machine.AsksRootCaller(t):
+	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Person() == "" && s.o.Machine.Roles(in.By, t) == 0 && !machine.AsksRootCaller(t):
 	case r.GetQuestion() != 0:
-		e, err = s.Writer.OpenQuestion(ctx, t.ID)
+		e, err = s.o.Writer.OpenQuestion(ctx, t.ID)
 		in.Questions.Open = uint64(e.Seq)
 		if err == nil && r.GetQuestion() != in.Questions.Open {
-			e, err = s.events.At(ctx, t.ID, int64(min(r.GetQuestion(), 1<<60)))
+			e, err = s.o.Events.At(ctx, t.ID, int64(min(r.GetQuestion(), 1<<60)))
 			in.Questions.Named = machine.QuestionOf(e.Detail.Wait)
 		}
 	case len(r.GetEvents()) == 0 && t.IsCall() && t.Phase() == store.PhaseAsking:

@@ -1,4 +1,4 @@
-package task
+package wait
 
 import (
 	"cmp"
@@ -28,12 +28,12 @@ var errAskedBelow = errors.New("task: a descendant has asked the question")
 // returns the call to its queue.
 func (s *Service) copyQuestion(ctx context.Context, c *access.Caller, in *machine.Operation, child *store.Task) *wireerr.Error {
 	w := in.Wait
-	if !child.IsCall() || s.Access.Roles(c, child)&machine.Creator == 0 {
+	if !child.IsCall() || s.o.Access.Roles(c, child)&machine.Creator == 0 {
 		return wireerr.New(wireerr.PermissionDenied, "a call can only pass up the question of a call that it has made")
 	}
-	question, err := s.Writer.OpenQuestion(ctx, child.ID)
+	question, err := s.o.Writer.OpenQuestion(ctx, child.ID)
 	if err != nil {
-		return s.errors.Rejection(err)
+		return s.o.Errors.Rejection(err)
 	}
 	if in.Overtaken = uint64(question.Seq) != w.Child.Question || question.Name != string(store.TaskWaitingInput); in.Overtaken {
 		return nil
@@ -60,7 +60,7 @@ func (s *Service) timeQuestion(ctx context.Context, t *store.Task, in *machine.O
 	}
 	goesUp := false
 	if t.Link == store.LinkChild {
-		parent, err := s.Writer.Read(ctx, t.ParentID)
+		parent, err := s.o.Writer.Read(ctx, t.ParentID)
 		if err != nil {
 			return taskwire.IgnoreNotFound(err)
 		}
@@ -70,7 +70,7 @@ func (s *Service) timeQuestion(ctx context.Context, t *store.Task, in *machine.O
 	case goesUp && w.Child == nil && w.Timeout > 0:
 		w.HoldTimeout(s.o.Now())
 	case !goesUp && w.Child != nil:
-		_, err := s.Writer.Change(ctx, w.Child.Asker, machine.QuestionShown{})
+		_, err := s.o.Writer.Change(ctx, w.Child.Asker, machine.QuestionShown{})
 		return taskwire.IgnoreNotFound(err)
 	}
 	return nil
@@ -82,16 +82,16 @@ func (s *Service) passDown(ctx context.Context, top *store.Task, reply *machine.
 	above, err := []string{top.ID}, error(nil)
 	for link := machine.AskedFor(top); link != nil && len(above) < maxPassed; {
 		child, question := link.ID, link
-		_, err = s.Writer.Update(ctx, child, writer.Update{
+		_, err = s.o.Writer.Update(ctx, child, writer.Update{
 			Input: func(t *store.Task) (machine.Input, error) {
-				open, err := s.Writer.OpenQuestion(ctx, t.ID)
+				open, err := s.o.Writer.OpenQuestion(ctx, t.ID)
 				link = machine.AskedFor(t)
 				if !question.Is(&open) {
 					link, open = nil, store.TaskEvent{}
 				}
 				return machine.PassedReply{Reply: reply, Question: question.Question, Open: uint64(open.Seq)}, err
 			},
-			Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, reply, t) },
+			Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.EventsOf(ctx, reply, t) },
 		})
 		if errors.Is(err, store.ErrNotFound) {
 			break
@@ -127,14 +127,14 @@ func (s *Service) wakeAbove(ctx context.Context, t store.Task) {
 // childQuestionEnd returns the input that resumes a call whose child has closed its question, and the
 // child's reply as an event of the call.
 func (s *Service) childQuestionEnd(ctx context.Context, t *store.Task, child *machine.ChildQuestion) (machine.Input, []store.TaskEvent, error) {
-	open, err := s.Writer.OpenQuestion(ctx, child.ID)
+	open, err := s.o.Writer.OpenQuestion(ctx, child.ID)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return machine.ChildQuestionClosed{}, nil, nil
 	case err != nil || child.Is(&open):
 		return nil, nil, cmp.Or(err, machine.ErrUnchanged)
 	}
-	reply, err := s.events.At(ctx, child.ID, int64(child.Question)+1)
+	reply, err := s.o.Events.At(ctx, child.ID, int64(child.Question)+1)
 	if err != nil || reply.Kind != store.EventInput {
 		return machine.ChildQuestionClosed{}, nil, err
 	}
@@ -142,6 +142,6 @@ func (s *Service) childQuestionEnd(ctx context.Context, t *store.Task, child *ma
 	if err := s.o.Files.Attach(ctx, t.ID, store.FileOfCall, reply.Detail.Files); err != nil && !taskwire.IsRejection(err) {
 		return nil, nil, err
 	}
-	events, err := s.events.Copy(ctx, t, reply)
+	events, err := s.o.Events.Copy(ctx, t, reply)
 	return machine.ChildQuestionClosed{Operation: reply.Detail.Operation}, events, err
 }

@@ -1,4 +1,4 @@
-package task
+package wait
 
 import (
 	"context"
@@ -18,7 +18,7 @@ func (s *Service) continueShowing(ctx context.Context, t *store.Task, in *machin
 	if in.Wait == nil || in.Wait.Showing == "" || t.Turn <= 1 {
 		return nil
 	}
-	last, err := s.events.LastShowing(ctx, t.ID)
+	last, err := s.o.Events.LastShowing(ctx, t.ID)
 	if err == nil && last != nil && last.Wait.Showing == in.Wait.Showing {
 		in.Overtaken = last.Closed
 		in.Wait.Continue(last.Wait)
@@ -37,7 +37,7 @@ func (s *Service) readStanding(ctx context.Context, t *store.Task, in *machine.O
 		if err != nil || record.Showing == "" {
 			return err
 		}
-		last, err := s.events.LastShowing(ctx, t.ID)
+		last, err := s.o.Events.LastShowing(ctx, t.ID)
 		if err != nil || last == nil || last.Wait.Showing != record.Showing || !last.TakesReply(t.Attempt, s.o.Now()) {
 			return err
 		}
@@ -48,7 +48,7 @@ func (s *Service) readStanding(ctx context.Context, t *store.Task, in *machine.O
 	if named == 0 || named == in.Questions.Open || open == nil || !open.Ordered || open.Token == "" {
 		return nil
 	}
-	e, err := s.events.At(ctx, t.ID, int64(min(named, 1<<60)))
+	e, err := s.o.Events.At(ctx, t.ID, int64(min(named, 1<<60)))
 	if machine.TokenOf(e.Detail.Wait) == open.Token {
 		in.Questions.Open = named
 	}

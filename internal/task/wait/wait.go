@@ -1,4 +1,4 @@
-package task
+package wait
 
 import (
 	"context"
@@ -10,7 +10,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
-	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/writer"
@@ -21,27 +20,27 @@ import (
 // have more.
 const maxCycleSearch = 1000
 
-// pauseAsWait returns the WAIT_FOR that a worker means by a PAUSE with a reason to wait. It returns
+// PauseAsWait returns the WAIT_FOR that a worker means by a PAUSE with a reason to wait. It returns
 // any other operation unchanged.
-func (s *Service) pauseAsWait(ctx context.Context, c *access.Caller, op *aetherv1.TaskOperation) (*aetherv1.TaskOperation, *wireerr.Error) {
+func (s *Service) PauseAsWait(ctx context.Context, c *access.Caller, op *aetherv1.TaskOperation) (*aetherv1.TaskOperation, *wireerr.Error) {
 	if op.GetOp() != aetherv1.TaskOperation_OP_TYPE_PAUSE || op.GetWaitSpec().GetReason() == aetherv1.WaitReason_WAIT_REASON_UNSPECIFIED {
 		return op, nil
 	}
 	t, ok, err := s.o.Store.Task(ctx, op.GetTaskId())
 	if err != nil {
-		return nil, s.errors.StoreError(err)
+		return nil, s.o.Errors.StoreError(err)
 	}
 	wait := proto.CloneOf(op)
 	wait.Op = aetherv1.TaskOperation_OP_TYPE_WAIT_FOR
 	// A wait can release the worker, which may then retry it.
-	if ok && (s.Access.Roles(c, &t)&machine.Assignee != 0 || (&machine.Operation{By: s.Access.Actor(c), Request: wait}).AppliedTo(&t)) {
+	if ok && (s.o.Access.Roles(c, &t)&machine.Assignee != 0 || (&machine.Operation{By: s.o.Access.Actor(c), Request: wait}).AppliedTo(&t)) {
 		return wait, nil
 	}
 	return op, nil
 }
 
-// prepareWait validates a WAIT_FOR, sets its Wait, and stores the task's dependencies and approvers.
-func (s *Service) prepareWait(ctx context.Context, c *access.Caller, in *machine.Operation) (err *wireerr.Error) {
+// PrepareWait validates a WAIT_FOR, sets its Wait, and stores the task's dependencies and approvers.
+func (s *Service) PrepareWait(ctx context.Context, c *access.Caller, in *machine.Operation) (err *wireerr.Error) {
 	op := in.Request
 	if in.Wait, err = machine.WaitOf(op.GetWaitSpec(), s.o.MaxTreeCalls, s.o.Now()); err != nil {
 		return err
@@ -50,27 +49,27 @@ func (s *Service) prepareWait(ctx context.Context, c *access.Caller, in *machine
 	if err := taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: q.GetMediaType(), Data: q.GetData()}, machine.MaxQuestionData); err != nil {
 		return wireerr.New(err.Code, "the data of the question: %s", err.Message)
 	}
-	t, err := s.Access.Visible(ctx, c, op.GetTaskId())
+	t, err := s.o.Access.Visible(ctx, c, op.GetTaskId())
 	if err != nil {
 		return err
 	}
-	if denied := s.Access.Roles(c, t).Permits(op.GetOp()); denied != nil {
+	if denied := s.o.Access.Roles(c, t).Permits(op.GetOp()); denied != nil {
 		return denied
 	}
 	if op.GetWaitSpec().GetHold() != nil {
-		return s.errors.Rejection(s.prepareHold(ctx, c, t, in))
+		return s.o.Errors.Rejection(s.prepareHold(ctx, c, t, in))
 	}
 	if err := checkEventWait(t, w); err != nil {
 		return err
 	}
 	if _, forMessages := w.Callbacks[""]; forMessages {
-		if err := s.Access.CheckFinal(ctx, "a wait for messages"); err != nil {
-			return s.errors.Rejection(err)
+		if err := s.o.Access.CheckFinal(ctx, "a wait for messages"); err != nil {
+			return s.o.Errors.Rejection(err)
 		}
 	}
 	if slices.ContainsFunc(q.GetApprovers(), machine.IsEndUser) { // release 0.4.0 would not accept the reply
-		if err := s.Access.CheckFinal(ctx, "an end user as an approver"); err != nil {
-			return s.errors.Rejection(err)
+		if err := s.o.Access.CheckFinal(ctx, "an end user as an approver"); err != nil {
+			return s.o.Errors.Rejection(err)
 		}
 	}
 	if err := s.checkDependencies(ctx, c, in); err != nil {
@@ -78,10 +77,10 @@ func (s *Service) prepareWait(ctx context.Context, c *access.Caller, in *machine
 	}
 	on := slices.Clone(w.DependsOn)
 	for _, user := range q.GetApprovers() {
-		on = append(on, approverKey(user))
+		on = append(on, ApproverKey(user))
 	}
 	if w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_INPUT) && machine.AsksRootCaller(t) {
-		on = append(on, rootCallerKey(t.RootCaller))
+		on = append(on, RootCallerKey(t.RootCaller))
 	}
 	// The dependencies are stored before the transition, so that no end of one is missed. A former
 	// worker must not replace those of a later wait.
@@ -89,9 +88,9 @@ func (s *Service) prepareWait(ctx context.Context, c *access.Caller, in *machine
 		return nil // the machine rejects the operation
 	}
 	if err := s.timeQuestion(ctx, t, in); err != nil || len(on) == 0 {
-		return s.errors.Rejection(err)
+		return s.o.Errors.Rejection(err)
 	}
-	return s.errors.Rejection(s.o.Store.WaitTask(ctx, t.ID, on))
+	return s.o.Errors.Rejection(s.o.Store.WaitTask(ctx, t.ID, on))
 }
 
 // checkDependencies rejects a wait for a task that the caller may not see, and one that would never end.
@@ -103,11 +102,11 @@ func (s *Service) checkDependencies(ctx context.Context, c *access.Caller, in *m
 	case slices.Contains(on, ""):
 		return wireerr.New(wireerr.InvalidArgument, "wait_spec: depends_on has an empty id")
 	}
-	found, err := s.Writer.ReadAll(ctx, on)
+	found, err := s.o.Writer.ReadAll(ctx, on)
 	if err != nil && !errors.Is(err, store.ErrText) {
-		return s.errors.StoreError(err)
+		return s.o.Errors.StoreError(err)
 	}
-	if slices.ContainsFunc(on, func(other string) bool { return found[other] == nil || s.Access.Roles(c, found[other]) == 0 }) {
+	if slices.ContainsFunc(on, func(other string) bool { return found[other] == nil || s.o.Access.Roles(c, found[other]) == 0 }) {
 		return machine.NoTask()
 	}
 	if child := in.Wait.Child; child != nil {
@@ -140,9 +139,9 @@ func (s *Service) checkCycle(ctx context.Context, id string, level map[string]*s
 			return wireerr.New(wireerr.InvalidArgument, "too many tasks wait for each other")
 		}
 		var err error
-		level, err = s.Writer.ReadAll(ctx, next)
+		level, err = s.o.Writer.ReadAll(ctx, next)
 		if err != nil {
-			return s.errors.StoreError(err)
+			return s.o.Errors.StoreError(err)
 		}
 	}
 	return nil
@@ -151,13 +150,13 @@ func (s *Service) checkCycle(ctx context.Context, id string, level map[string]*s
 // maxWaiters is the number of dependents that one query reads.
 const maxWaiters = 200
 
-// wakeWaiters checks the dependents of a task that has ended.
-func (s *Service) wakeWaiters(ctx context.Context, id string) {
+// WakeWaiters checks the dependents of a task that has ended.
+func (s *Service) WakeWaiters(ctx context.Context, id string) {
 	after := ""
 	for {
 		waiters, err := s.o.Store.TaskWaiters(ctx, id, after, maxWaiters)
 		if err != nil {
-			s.errors.LogFailure("reading a task's dependents failed", err)
+			s.o.Errors.LogFailure("reading a task's dependents failed", err)
 			return
 		}
 		for _, waiter := range waiters {
@@ -170,25 +169,20 @@ func (s *Service) wakeWaiters(ctx context.Context, id string) {
 	}
 }
 
-func (s *Service) initWait() {
-	s.waitChore = chore.Define(s.chores, s.checkWait)
-	s.callbacks.Store = s.o.Store
-}
-
-// checkWaitLater resumes a task in the background if its wait is over. It does not block.
-func (s *Service) checkWaitLater(id string) { s.waitChore(id) }
+// CheckWaitLater resumes a task in the background if its wait is over. It does not block.
+func (s *Service) CheckWaitLater(id string) { s.waitChore(id) }
 
 // checkWait resumes a task if its wait is over. It only logs a failure, because a periodic check follows.
 func (s *Service) checkWait(ctx context.Context, id string) {
 	_, err := s.endWait(ctx, id)
-	s.errors.LogFailure("resuming a waiting task failed", err)
+	s.o.Errors.LogFailure("resuming a waiting task failed", err)
 }
 
 // endWait resumes a task if its dependencies have ended, or if the question of its child is closed. A
 // resumable call also resumes when a dependency asks a question, or a callback has a body.
 func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
 	var events []store.TaskEvent
-	return s.Writer.Update(ctx, id, writer.Update{
+	return s.o.Writer.Update(ctx, id, writer.Update{
 		Input: func(t *store.Task) (in machine.Input, err error) {
 			events = nil
 			if child := machine.AskedFor(t); child != nil {
@@ -234,18 +228,18 @@ func (s *Service) readDependencies(ctx context.Context, t *store.Task, on []stri
 
 // prepareHold completes the operation with which a worker holds a call.
 func (s *Service) prepareHold(ctx context.Context, c *access.Caller, t *store.Task, in *machine.Operation) (err error) {
-	version, err := s.journals.Version(ctx, t)
+	version, err := s.o.Journals.Version(ctx, t)
 	if err != nil {
 		return err
 	}
 	in.Handler, in.Version = c.Worker.HandlerMark(), max(version, 0)
 	in.Misrouted = version != t.Replay.Version && !c.Worker.Versions().Takes(version)
-	in.OthersHeld, err = s.dispatcher.CountHeld(ctx, t.Pool())
+	in.OthersHeld, err = s.o.Dispatcher.CountHeld(ctx, t.Pool())
 	return err
 }
 
-// approverKey is the dependency under which a call that waits for an approver is stored.
-func approverKey(user string) string { return "us::" + user }
+// ApproverKey is the dependency under which a call that waits for an approver is stored.
+func ApproverKey(user string) string { return "us::" + user }
 
-// rootCallerKey is the same for a call that [machine.AsksRootCaller].
-func rootCallerKey(owner string) string { return "root " + owner }
+// RootCallerKey is the same for a call that [machine.AsksRootCaller].
+func RootCallerKey(owner string) string { return "root " + owner }

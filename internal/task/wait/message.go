@@ -1,4 +1,4 @@
-package task
+package wait
 
 import (
 	"cmp"
@@ -30,26 +30,26 @@ func (s *Service) SendToCall(ctx context.Context, c *access.Caller, r *aetherv1.
 	if errors.Is(err, store.ErrCallEnded) {
 		return wireerr.New(wireerr.InvalidArgument, "the call has ended, and takes no more messages").Because(err)
 	}
-	rejected := s.errors.Rejection(err)
+	rejected := s.o.Errors.Rejection(err)
 	if rejected != nil && !errors.Is(err, ErrNoMessages) {
-		s.errors.RecordRejection(c.Identity, "task message", r.GetTaskId(), rejected)
+		s.o.Errors.RecordRejection(c.Identity, "task message", r.GetTaskId(), rejected)
 	}
 	return rejected
 }
 
 func (s *Service) sendToCall(ctx context.Context, c *access.Caller, r *aetherv1.SendToCall) error {
-	sent, sender := r.GetMessage(), s.Access.Actor(c)
+	sent, sender := r.GetMessage(), s.o.Access.Actor(c)
 	if sent.GetKind() != aetherv1.StoredEvent_KIND_INPUT || len(r.GetKey()) > machine.MaxText {
 		return wireerr.New(wireerr.InvalidArgument, "a message is an INPUT event, with a key of at most %d bytes", machine.MaxText)
 	}
-	if invalid := taskevent.CheckContent(sent, s.o.Router.MaxPayload()); invalid != nil {
+	if invalid := taskevent.CheckContent(sent, s.o.MaxPayload()); invalid != nil {
 		return invalid
 	}
-	t, rejected := s.Access.AnyCall(ctx, r.GetTaskId())
+	t, rejected := s.o.Access.AnyCall(ctx, r.GetTaskId())
 	if rejected != nil {
 		return rejected
 	}
-	change, _, err := s.Writer.Decide(ctx, t, writer.Update{Input: writer.Always(machine.Message{By: sender})})
+	change, _, err := s.o.Writer.Decide(ctx, t, writer.Update{Input: writer.Always(machine.Message{By: sender})})
 	if err != nil {
 		return err
 	}
@@ -59,10 +59,10 @@ func (s *Service) sendToCall(ctx context.Context, c *access.Caller, r *aetherv1.
 	if err := s.checkReadsMessages(ctx, t); err != nil {
 		return err
 	}
-	if err := s.Access.AttachFiles(ctx, sender, t, store.FileOfCall, sent); err != nil {
+	if err := s.o.Access.AttachFiles(ctx, sender, t, store.FileOfCall, sent); err != nil {
 		return err
 	}
-	err = s.inputs.Add(ctx, t, store.MessageList, cmp.Or(r.GetKey(), rand.Text()), &aetherv1.StoredEvent{
+	err = s.o.Inputs.Add(ctx, t, store.MessageList, cmp.Or(r.GetKey(), rand.Text()), &aetherv1.StoredEvent{
 		Kind: sent.GetKind(), Name: sent.GetName(), MediaType: sent.GetMediaType(), Data: sent.GetData(),
 		Files: file.Decode(file.Encode(sent.GetFiles()), t.ID), By: sender.Author(), AtMs: s.o.Now().UnixMilli(),
 	})
@@ -93,12 +93,12 @@ func (s *Service) checkReadsMessages(ctx context.Context, t *store.Task) error {
 	return err
 }
 
-// findMessage returns the [store.CallInput.SentSeq] of a call's first message that matches, or 0.
-func (s *Service) findMessage(ctx context.Context, t *store.Task, matches func(*aetherv1.StoredEvent) bool) (uint64, error) {
+// FindMessage returns the [store.CallInput.SentSeq] of a call's first message that matches, or 0.
+func (s *Service) FindMessage(ctx context.Context, t *store.Task, matches func(*aetherv1.StoredEvent) bool) (uint64, error) {
 	if t.MessageBytes == 0 {
 		return 0, nil
 	}
-	for message, err := range s.inputs.All(ctx, t.ID, store.MessageList) {
+	for message, err := range s.o.Inputs.All(ctx, t.ID, store.MessageList) {
 		if err != nil || matches(message.Event) {
 			return uint64(message.SentSeq), err
 		}
