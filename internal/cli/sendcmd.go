@@ -11,7 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -176,7 +176,7 @@ func (e *launchError) Error() string {
 // launchFailure returns an error if a notice reports the final failure of an identity's launch.
 func launchFailure(n client.Notice, identity string) error {
 	p, ok := n.(client.Progressed)
-	if !ok || p.Progress.Kind != client.TaskProgress || p.Progress.Metadata["task_type"] != task.TypeStart ||
+	if !ok || p.Progress.Kind != client.TaskProgress || p.Progress.Metadata["task_type"] != create.TypeStart ||
 		p.Progress.State != "failed" || p.Progress.Source != identity {
 		return nil
 	}

@@ -299,7 +299,7 @@ func New(o Options) *Gateway {
 	})
 	g.Census = census.New(census.Options{
 		Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Storage: g.Quota.Report, HasTrigger: g.hasTrigger,
-		Limits: census.Limits{StoredBytes: o.ByteQuota, OpenTasks: int64(g.Tasks.MaxOpen())},
+		Limits: census.Limits{StoredBytes: o.ByteQuota, OpenTasks: int64(g.Tasks.Creation.MaxOpen())},
 	})
 	g.Maintenance.Add(g.Census.LogNearLimits(o.Logger))
 	g.Admin = admin.New(admin.Options{
@@ -308,7 +308,7 @@ func New(o Options) *Gateway {
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
 		State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, LogSegments: o.LogSegments, Keep: retentionSource(o),
-		DatabaseCopies: o.DatabaseCopies, Triggers: g.Triggers, FailedTriggerCalls: g.Tasks.FailedTriggerCalls,
+		DatabaseCopies: o.DatabaseCopies, Triggers: g.Triggers, FailedTriggerCalls: g.Tasks.Creation.FailedTriggerCalls,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
 	g.Trust.OnChange(func() {

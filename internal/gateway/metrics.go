@@ -72,7 +72,7 @@ func (g *Gateway) countServices(c *metrics.Counts) {
 		c.FirstToken.Count, c.FirstToken.Sum, c.FirstToken.Buckets = x.FirstToken.Histogram()
 		c.FailedCleanups = x.FailedCleanups.Load()
 		c.AgentCalls = x.Agents.Read()
-		c.OpenTaskLimit = t.MaxOpen()
+		c.OpenTaskLimit = t.Creation.MaxOpen()
 		for _, pool := range t.Controls().PausedPools() {
 			c.PausedAgents = append(c.PausedAgents, metrics.Agent(pool))
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/forward"
 	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -46,7 +47,7 @@ func (g *Gateway) countTriggers(c *metrics.Counts) {
 			Called: t.Stats().Forwarded.Load(), DeadLettered: t.Stats().Rejected.Load(),
 		}
 		if status.Running {
-			failed, err := g.Tasks.FailedTriggerCalls(ctx, t.Name, t.To)
+			failed, err := g.Tasks.Creation.FailedTriggerCalls(ctx, t.Name, t.To)
 			if err == nil {
 				counted.FailedCalls = &failed
 			}
@@ -66,11 +67,13 @@ var triggerWhenBusy = map[topology.WhenBusy]aetherv1.WhenBusy{
 	topology.BusyJoin:      aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE,
 }
 
-func (c triggerCalls) Check(ctx context.Context) *wireerr.Error { return c.tasks.CheckTriggers(ctx) }
+func (c triggerCalls) Check(ctx context.Context) *wireerr.Error {
+	return c.tasks.Creation.CheckTriggers(ctx)
+}
 
 func (c triggerCalls) Call(ctx context.Context, t *topology.Trigger, e forward.Event) (string, *wireerr.Error) {
 	traceparent, _ := e.Meta("traceparent")
-	return c.tasks.CreateTriggered(ctx, &task.Triggered{
+	return c.tasks.Creation.CreateTriggered(ctx, &create.Triggered{
 		Trigger: machine.Trigger{Name: t.Name, Source: string(e.Source), Subject: string(e.Subject), Joins: t.WhenBusy == topology.BusyJoin},
 		Caller:  t.Sender(), To: t.To, WhenBusy: triggerWhenBusy[t.WhenBusy],
 		IdempotencyKey: e.IdempotencyKey, ContextID: e.ContextID, Payload: e.Payload, Hops: e.Hops, Traceparent: string(traceparent),

@@ -10,7 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -30,12 +30,12 @@ func (s *Service) createLaunch(ctx context.Context, a address.Address, sender st
 	}
 	now := s.o.Now()
 	t := store.Task{
-		ID: id.String(), Type: task.TypeStart, Workspace: a.Workspace(), Creator: sender, Target: a.String(), Implementation: a.Implementation(),
+		ID: id.String(), Type: create.TypeStart, Workspace: a.Workspace(), Creator: sender, Target: a.String(), Implementation: a.Implementation(),
 		Mode: store.TaskStart, RootID: id.String(), MaxAttempts: s.o.MaxAttempts, Spec: spec.Encode(), CreatedAt: now,
 		State: store.TaskQueued, Attempt: 1, Launch: a.String(), ChangedAt: now,
 	}
 	t.AssignedTo = machine.LaunchedIdentity(&t)
-	_, created, err = s.o.Tasks.Create(ctx, t)
+	_, created, err = s.o.Tasks.Creation.Create(ctx, t)
 	if created {
 		s.stats.Started.Add(1)
 	}

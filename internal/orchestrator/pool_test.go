@@ -9,7 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
@@ -133,7 +133,7 @@ func TestSeparateLaunchHasOverridesAndACooldown(t *testing.T) {
 		}
 		queued.Attempt++
 		launch()
-		if a := orc.Next(); a.GetLaunchParams()["model"] != "large" || a.GetTaskType() != task.TypeStart {
+		if a := orc.Next(); a.GetLaunchParams()["model"] != "large" || a.GetTaskType() != create.TypeStart {
 			t.Errorf("launch of type %q with model %q", a.GetTaskType(), a.GetLaunchParams()["model"])
 		}
 	})

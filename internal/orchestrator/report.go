@@ -176,7 +176,7 @@ func (s *Service) startReplica(ctx context.Context, c *access.Caller, a address.
 	} else if err != nil {
 		return nil, err
 	}
-	t, token, err := s.o.Tasks.StartReplica(ctx, c, a)
+	t, token, err := s.o.Tasks.Creation.StartReplica(ctx, c, a)
 	if token != "" {
 		s.stats.Started.Add(1)
 		start = &aetherv1.LauncherStatus_Start{Id: t.ID, Identity: t.Launch, Token: token, Url: s.o.PublicURL()}

@@ -139,7 +139,7 @@ func (x *spreadCall) begin(t *testing.T, key string) {
 }
 
 func (x *spreadCall) create(t *testing.T, key string) string {
-	created, err := x.caller.Node.Tasks.CreateFor(t.Context(), &x.caller.Caller, &aetherv1.CreateTaskRequest{
+	created, err := x.caller.Node.Tasks.Creation.CreateFor(t.Context(), &x.caller.Caller, &aetherv1.CreateTaskRequest{
 		AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: x.worker.Identity,
 		Call: &aetherv1.CallRequest{}, Payload: []byte("hi"), IdempotencyKey: key,
 	})

@@ -26,7 +26,7 @@ func (x *session) askAhead(t *testing.T, text, key string) (assigned string, cre
 	t.Helper()
 	response := make(chan string, 1)
 	go func() {
-		r, _ := x.s.CreateFor(context.Background(), boss, &aetherv1.CreateTaskRequest{
+		r, _ := x.s.Creation.CreateFor(context.Background(), boss, &aetherv1.CreateTaskRequest{
 			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: agent,
 			Call: &aetherv1.CallRequest{}, Payload: []byte(text), IdempotencyKey: key,
 		})

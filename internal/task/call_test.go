@@ -12,7 +12,7 @@ import (
 // ask creates a call from boss to agent.
 func ask(t *testing.T, s *Service, text, key string) string {
 	t.Helper()
-	r, err := s.CreateFor(context.Background(), boss, &aetherv1.CreateTaskRequest{
+	r, err := s.Creation.CreateFor(context.Background(), boss, &aetherv1.CreateTaskRequest{
 		AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: agent,
 		Call: &aetherv1.CallRequest{}, Payload: []byte(text), IdempotencyKey: key,
 	})

@@ -108,7 +108,7 @@ func TestBulkCommandsLetACleanupDoItsWork(t *testing.T) {
 // sparedCleanup deletes a conversation whose call waits at a question, and returns that call's clean-up.
 func (s *stage) sparedCleanup(worker *tasktest.Session, user string) string {
 	s.t.Helper()
-	_, err := s.a.Tasks.CreateFor(s.t.Context(), person(user), &aetherv1.CreateTaskRequest{
+	_, err := s.a.Tasks.Creation.CreateFor(s.t.Context(), person(user), &aetherv1.CreateTaskRequest{
 		AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "bot", ContextId: "chat", Call: &aetherv1.CallRequest{},
 	})
 	s.wantCode(err, "")

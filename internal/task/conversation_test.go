@@ -101,7 +101,7 @@ func (c *chat) create(n *tasktest.Node, by *tasktest.Session, text string, optio
 	for _, option := range options {
 		option(r)
 	}
-	response, err := n.Tasks.CreateFor(c.t.Context(), &by.Caller, r)
+	response, err := n.Tasks.Creation.CreateFor(c.t.Context(), &by.Caller, r)
 	return response.GetTaskId(), err
 }
 

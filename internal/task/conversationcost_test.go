@@ -36,7 +36,7 @@ func (c *callCosts) useConversation() float64 {
 		{AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "worker"},
 	} {
 		r.Call, r.ContextId = &aetherv1.CallRequest{WhenBusy: aetherv1.WhenBusy_WHEN_BUSY_QUEUE}, "trip"
-		if _, err := s.CreateFor(ctx, boss, r); err != nil {
+		if _, err := s.Creation.CreateFor(ctx, boss, r); err != nil {
 			c.t.Fatal(err)
 		}
 		s.chores.Wait()

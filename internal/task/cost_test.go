@@ -136,7 +136,7 @@ func (m *meter) workload(t *testing.T) int {
 	a, _ := address.Parse(costCreator)
 	c := &access.Caller{Identity: costCreator, Session: "s", Principal: acl.Principal{Kind: acl.UniqueTask, Address: a, Workspace: "w"}}
 	for _, mode := range []aetherv1.TaskAssignmentMode{aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED} {
-		if _, err := s.CreateFor(ctx, c, &aetherv1.CreateTaskRequest{AssignmentMode: mode, TargetImplementation: "worker", TargetAgentId: costTarget}); err != nil {
+		if _, err := s.Creation.CreateFor(ctx, c, &aetherv1.CreateTaskRequest{AssignmentMode: mode, TargetImplementation: "worker", TargetAgentId: costTarget}); err != nil {
 			t.Fatal(err)
 		}
 		s.chores.Wait()

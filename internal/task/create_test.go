@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -40,9 +41,9 @@ func withBoss(t *testing.T, configure func(*task.Options), test func(*testing.T,
 	})
 }
 
-func create(t *testing.T, s *tasktest.Session, r *request) string {
+func createTask(t *testing.T, s *tasktest.Session, r *request) string {
 	t.Helper()
-	response, err := s.Node.Tasks.CreateFor(t.Context(), &s.Caller, r)
+	response, err := s.Node.Tasks.Creation.CreateFor(t.Context(), &s.Caller, r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,7 +79,7 @@ func TestInvalidRequestsNameTheirCause(t *testing.T) {
 			"metadata":               {Metadata: map[string]string{"k": strings.Repeat(long, 64)}},
 			"auth_token is reserved": {LaunchParamOverrides: map[string]string{"auth_token": "x"}},
 			"launches no worker":     {LaunchParamOverrides: map[string]string{"model": "x"}},
-			"start is reserved":      {TaskType: task.TypeStart},
+			"start is reserved":      {TaskType: create.TypeStart},
 			"retry_policy":           {RetryPolicy: &aetherv1.RetryPolicy{MaxAttempts: 101}},
 			"target_agent_id must":   {AssignmentMode: targeted, TargetAgentId: "echo"},
 			"cannot receive tasks":   {AssignmentMode: targeted, TargetAgentId: "ga::w"},
@@ -92,7 +93,7 @@ func TestInvalidRequestsNameTheirCause(t *testing.T) {
 			"no such task":           {RootTaskId: "unknown"},
 			"not supported":          {CompletionEvent: &aetherv1.TaskCompletionEvent{Enabled: true}},
 		} {
-			if _, err := boss.Node.Tasks.CreateFor(t.Context(), &boss.Caller, r); err == nil || !strings.Contains(err.Message, cause) {
+			if _, err := boss.Node.Tasks.Creation.CreateFor(t.Context(), &boss.Caller, r); err == nil || !strings.Contains(err.Message, cause) {
 				t.Errorf("want an error about %q, got %v", cause, err)
 			}
 		}
@@ -123,7 +124,7 @@ func (bossManages) Effect(p *acl.Principal, action acl.Action, _ address.Address
 func TestTaskTokenOutlivesItsCreatorsSession(t *testing.T) {
 	withBoss(t, func(o *task.Options) { o.Rules = bossManages{} }, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		n := boss.Node
-		issued, denied := n.Tasks.CreateFor(t.Context(), &boss.Caller, &request{TargetIdentity: "w::echo::1"})
+		issued, denied := n.Tasks.Creation.CreateFor(t.Context(), &boss.Caller, &request{TargetIdentity: "w::echo::1"})
 		if denied != nil {
 			t.Fatal(denied)
 		}
@@ -136,7 +137,7 @@ func TestTaskTokenOutlivesItsCreatorsSession(t *testing.T) {
 		if err := worker.Begin(issued.GetTaskToken()); err != nil || worker.Next().GetTaskId() != issued.GetTaskId() {
 			t.Fatal("the worker did not get its task: ", err)
 		}
-		if child := stored(t, c, create(t, worker, &request{})); child.ParentID != issued.GetTaskId() || child.RootID != issued.GetTaskId() {
+		if child := stored(t, c, createTask(t, worker, &request{})); child.ParentID != issued.GetTaskId() || child.RootID != issued.GetTaskId() {
 			t.Errorf("the child has the parent %q and the root %q", child.ParentID, child.RootID)
 		}
 		worker.End(true)
@@ -151,7 +152,7 @@ func TestCompletionEventIsSentOnlyForItsStatuses(t *testing.T) {
 	}
 	withBoss(t, emit, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
 		r := &request{CompletionEvent: &aetherv1.TaskCompletionEvent{Enabled: true, OnStatuses: []aetherv1.TaskStatus{aetherv1.TaskStatus_TASK_STATUS_COMPLETED}}}
-		cancelled, completed := create(t, boss, r), create(t, boss, r)
+		cancelled, completed := createTask(t, boss, r), createTask(t, boss, r)
 		_ = operate(t, boss, aetherv1.TaskOperation_OP_TYPE_CANCEL, cancelled)
 		_ = operate(t, boss, aetherv1.TaskOperation_OP_TYPE_COMPLETE, completed)
 		var got struct {
@@ -199,7 +200,7 @@ func TestGrantFollowsItsTaskAndGuardsAResume(t *testing.T) {
 	g := &grants{}
 	withBoss(t, func(o *task.Options) { o.Grants = g }, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
 		boss.Node.Connect(echo)
-		id := create(t, boss, &request{AssignmentMode: targeted, TargetAgentId: echo, Authorization: &aetherv1.AuthorizationContext{}})
+		id := createTask(t, boss, &request{AssignmentMode: targeted, TargetAgentId: echo, Authorization: &aetherv1.AuthorizationContext{}})
 		_ = operate(t, boss, aetherv1.TaskOperation_OP_TYPE_PAUSE, id)
 		g.revoked = true
 		if err := operate(t, boss, aetherv1.TaskOperation_OP_TYPE_RESUME, id); err == nil || err.Code != wireerr.GrantInvalid {
@@ -213,7 +214,7 @@ func TestGrantFollowsItsTaskAndGuardsAResume(t *testing.T) {
 
 func TestRetryOfAnA2ACallCreatesOneSuccessor(t *testing.T) {
 	withBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
-		id := create(t, boss, &request{TaskType: machine.TypeA2A, AssignmentMode: targeted, TargetAgentId: echo, Call: &aetherv1.CallRequest{}})
+		id := createTask(t, boss, &request{TaskType: machine.TypeA2A, AssignmentMode: targeted, TargetAgentId: echo, Call: &aetherv1.CallRequest{}})
 		_ = operate(t, boss, aetherv1.TaskOperation_OP_TYPE_CANCEL, id)
 		for range 2 {
 			if err := operate(t, boss, aetherv1.TaskOperation_OP_TYPE_RETRY, id); err != nil {

@@ -23,7 +23,7 @@ func (x dispatchedTasks) Read(ctx context.Context, id string) (store.Task, error
 }
 
 func (x dispatchedTasks) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
-	return x.s.Create(ctx, t)
+	return x.s.Creation.Create(ctx, t)
 }
 
 func (x dispatchedTasks) Change(ctx context.Context, id string, in machine.Input) (store.Task, error) {

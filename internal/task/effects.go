@@ -57,7 +57,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	if effects.Has(machine.Ended) {
 		s.recordEnd(before, after)
 		s.Notices.EmitCompletion(after)
-		s.countEnded(after)
+		s.Creation.CountEnded(after)
 		s.noteEnded(after)
 	}
 	if effects.Has(machine.WakeDependents) {

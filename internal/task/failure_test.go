@@ -82,7 +82,7 @@ func TestEachAttemptKeepsABoundedTracebackUntilErasure(t *testing.T) {
 	withDispatching(t, hideErrors, func(t *testing.T, d *dispatching) {
 		w, call := d.server(d.a, echo, resumableSlots(1)), callTo(echo, "")
 		call.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: 2}
-		id := create(t, d.caller(d.b, "ann").Session, call)
+		id := createTask(t, d.caller(d.b, "ann").Session, call)
 		w.start().failWith(providerError)
 		time.Sleep(sweeps)
 		huge := "first\x00" + strings.Repeat("é", diagnostic.MaxReason) + "last line"
@@ -108,7 +108,7 @@ func TestBulkRetrySkipsWhatItWouldHarm(t *testing.T) {
 		fail := func(name string, w *callServer, conversation, taskType string) {
 			call := callTo(w.Identity, name)
 			call.ContextId, call.TaskType = conversation, taskType
-			names[create(t, ann.Session, call)] = name
+			names[createTask(t, ann.Session, call)] = name
 			w.start().failWith("cause of " + name)
 			time.Sleep(time.Second)
 		}

@@ -70,7 +70,7 @@ func (*forest) callTo(to, text string) *request {
 }
 
 func (f *forest) try(s *tasktest.Session, r *request) (string, *wireerr.Error) {
-	response, err := s.Node.Tasks.CreateFor(f.t.Context(), &s.Caller, r)
+	response, err := s.Node.Tasks.Creation.CreateFor(f.t.Context(), &s.Caller, r)
 	return response.GetTaskId(), err
 }
 

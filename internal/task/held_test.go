@@ -315,7 +315,7 @@ func TestLongCallsAndWaitsForMessagesNeedAFinalSchema(t *testing.T) {
 func TestOnlyADeadlineLimitsTheWaitForARetry(t *testing.T) {
 	onStage(t, func(s *stage) {
 		worker, janitor := s.strictWorker(s.a), s.replica(s.b, "janitor", true)
-		_, err := s.a.Tasks.CreateFor(s.t.Context(), person("alice"), &aetherv1.CreateTaskRequest{
+		_, err := s.a.Tasks.Creation.CreateFor(s.t.Context(), person("alice"), &aetherv1.CreateTaskRequest{
 			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "bot", Call: &aetherv1.CallRequest{DeadlineMs: 30_000},
 		})
 		s.wantCode(err, "")

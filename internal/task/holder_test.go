@@ -53,7 +53,7 @@ func (x *session) do(op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse
 // queueFor stores a task for the agent.
 func queueFor(t *testing.T, s *Service, attempts int32, spec machine.Spec) string {
 	t.Helper()
-	created, _, err := s.Create(context.Background(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Spec: spec.Encode()})
+	created, _, err := s.Creation.Create(context.Background(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Spec: spec.Encode()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -214,7 +214,7 @@ func TestTasksWithoutAKeyAreDistinctDuringALaunch(t *testing.T) {
 	c := &access.Caller{Identity: "ag::w::boss::1", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
 	ids := map[string]bool{}
 	for range 3 {
-		response, err := s.CreateFor(context.Background(), c, &aetherv1.CreateTaskRequest{
+		response, err := s.Creation.CreateFor(context.Background(), c, &aetherv1.CreateTaskRequest{
 			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: agent,
 		})
 		if err != nil {

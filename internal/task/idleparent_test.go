@@ -104,7 +104,7 @@ func TestParentFreesItsConversationOnceAllDescendantsWaitForCallbacks(t *testing
 		for _, text := range []string{"buy", "hello"} {
 			r := callTo(echo, text)
 			r.ContextId = "chat"
-			create(t, alice.Session, r)
+			createTask(t, alice.Session, r)
 		}
 		root := chat.start()
 		deposit := root.waitFor(bank.Identity, "deposit")

@@ -12,7 +12,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
@@ -73,8 +73,8 @@ func withLaunches(t *testing.T, test func(*testing.T, *launches)) {
 // queue creates a launch with three attempts on gateway a.
 func (l *launches) queue(identity string) string {
 	l.t.Helper()
-	created, _, err := l.a.Tasks.Create(context.Background(), store.Task{
-		Type: task.TypeStart, Mode: store.TaskStart, Workspace: "w", Implementation: strings.Split(identity, "::")[2], Creator: "us::u::1",
+	created, _, err := l.a.Tasks.Creation.Create(context.Background(), store.Task{
+		Type: create.TypeStart, Mode: store.TaskStart, Workspace: "w", Implementation: strings.Split(identity, "::")[2], Creator: "us::u::1",
 		Target: identity, Launch: identity, MaxAttempts: 3,
 	})
 	if err != nil {
@@ -225,7 +225,7 @@ func TestIdleOrchestratorsExhaustTheAttempts(t *testing.T) {
 	withLaunches(t, func(t *testing.T, l *launches) {
 		first, one := l.assigned()
 		second, began := l.a.Orchestrator("2"), time.Now()
-		waiting, _, err := l.a.Tasks.Create(t.Context(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: echo, Implementation: "echo", Owner: "us::u::"})
+		waiting, _, err := l.a.Tasks.Creation.Create(t.Context(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: echo, Implementation: "echo", Owner: "us::u::"})
 		if err != nil {
 			t.Fatal(err)
 		}

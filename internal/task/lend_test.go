@@ -22,7 +22,7 @@ func (c claimed) link(link aetherv1.CallParent_Link, to, text string) string {
 	c.by.t.Helper()
 	r := callTo(to, text)
 	r.Call.Parent = &aetherv1.CallParent{TaskId: c.GetTaskId(), Turn: c.GetTurn(), Link: link}
-	return create(c.by.t, c.by.Session, r)
+	return createTask(c.by.t, c.by.Session, r)
 }
 
 func (c claimed) child(to, text string) string {
@@ -322,7 +322,7 @@ func TestPriorityOfAChildOrdersOnlyTheCallsOfItsUser(t *testing.T) {
 		root, urgent := a.start(), callTo(agentB, "child")
 		urgent.Priority = aetherv1.TaskPriority_TASK_PRIORITY_PREEMPT
 		urgent.Call.Parent = &aetherv1.CallParent{TaskId: root.GetTaskId(), Turn: root.GetTurn(), Link: aetherv1.CallParent_LINK_CHILD}
-		create(t, a.Session, urgent)
+		createTask(t, a.Session, urgent)
 		d.server(d.b, agentB, oneAtATime()).wantRun("bob", "child")
 	})
 }
@@ -335,7 +335,7 @@ func TestParentThatWaitsBehindAnUnreadSiblingIsNoDeadlock(t *testing.T) {
 		inConversation := func(text string) string {
 			r := callTo(agentA, text)
 			r.ContextId, r.Call.Parent = "chat", &aetherv1.CallParent{TaskId: root.GetTaskId(), Turn: root.GetTurn(), Link: aetherv1.CallParent_LINK_CHILD}
-			return create(a.t, a.Session, r)
+			return createTask(a.t, a.Session, r)
 		}
 		inConversation("first")
 		a.await(inConversation("second"))

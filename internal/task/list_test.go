@@ -23,8 +23,8 @@ func list(t *testing.T, s *tasktest.Session, f *aetherv1.TaskFilter) (ids []stri
 
 func TestListHasOnlyTheCallersTasksPageByPage(t *testing.T) {
 	withBoss(t, nil, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
-		first, second, third := create(t, boss, &request{}), create(t, boss, &request{}), create(t, boss, &request{})
-		other := create(t, boss.Node.Connect(echo), &request{})
+		first, second, third := createTask(t, boss, &request{}), createTask(t, boss, &request{}), createTask(t, boss, &request{})
+		other := createTask(t, boss.Node.Connect(echo), &request{})
 		_ = operate(t, boss, aetherv1.TaskOperation_OP_TYPE_COMPLETE, second)
 
 		page, r := list(t, boss, &aetherv1.TaskFilter{Limit: 2})
@@ -59,7 +59,7 @@ func TestListHasOnlyTheCallersTasksPageByPage(t *testing.T) {
 func TestSnapshotsShowACallersCallsToOneTarget(t *testing.T) {
 	withBoss(t, nil, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
 		call := func(to, text string) string {
-			return create(t, boss, &request{AssignmentMode: targeted, TargetAgentId: to, Payload: []byte(text), Call: &aetherv1.CallRequest{}})
+			return createTask(t, boss, &request{AssignmentMode: targeted, TargetAgentId: to, Payload: []byte(text), Call: &aetherv1.CallRequest{}})
 		}
 		tasks, older, newer := boss.Node.Tasks, call(echo, "older"), call(echo, "newer")
 		call("ag::w::echo::2", "to another")
@@ -76,7 +76,7 @@ func TestSnapshotsShowACallersCallsToOneTarget(t *testing.T) {
 		if x, err := tasks.Outline(t.Context(), &boss.Caller, newer); err != nil || x.Settled() || !x.Offline || x.Launchable {
 			t.Errorf("the queued call is %+v, %v", x, err)
 		}
-		if _, err := tasks.Outline(t.Context(), &boss.Caller, create(t, boss, &request{})); err == nil {
+		if _, err := tasks.Outline(t.Context(), &boss.Caller, createTask(t, boss, &request{})); err == nil {
 			t.Error("a task that is no call has an outline")
 		}
 	})
@@ -86,7 +86,7 @@ func TestSnapshotsShowACallersCallsToOneTarget(t *testing.T) {
 func TestProgressBeginsATaskAndReachesItsSubscribers(t *testing.T) {
 	withBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		remote := c.Start("b", 0).Connect(echo).Node.Tasks
-		id := create(t, boss, &request{AssignmentMode: targeted, TargetAgentId: echo})
+		id := createTask(t, boss, &request{AssignmentMode: targeted, TargetAgentId: echo})
 		summaries := make(chan string, 8)
 		boss.Node.Tasks.Subscribe(t.Context(), &boss.Caller, &aetherv1.TaskSubscriptionOperation{Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: id}, func(e *aetherv1.TaskEvent) {
 			if p := e.GetProgress(); p != nil {

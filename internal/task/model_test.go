@@ -235,7 +235,7 @@ func (m *model) create(s *modelSession) {
 		TargetImplementation: pick(m, "echo", "plain"), SeparateLaunch: pick(m, true, false),
 		RetryPolicy: &aetherv1.RetryPolicy{MaxAttempts: pick[int32](m, 1, 3)},
 	}
-	if response, err := s.Node.Tasks.CreateFor(context.Background(), &s.Caller, r); err == nil {
+	if response, err := s.Node.Tasks.Creation.CreateFor(context.Background(), &s.Caller, r); err == nil {
 		m.ids = append(m.ids, response.GetTaskId())
 	}
 }

@@ -83,7 +83,7 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 	t.Parallel()
 	s, router := newService(t)
 	ctx := context.Background()
-	created, _, err := s.Create(ctx, store.Task{Type: "t", Workspace: "w", Creator: "ag::w::i::boss", Mode: store.TaskPool, Implementation: "pool"})
+	created, _, err := s.Creation.Create(ctx, store.Task{Type: "t", Workspace: "w", Creator: "ag::w::i::boss", Mode: store.TaskPool, Implementation: "pool"})
 	if err != nil {
 		t.Fatal(err)
 	}

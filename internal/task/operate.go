@@ -129,7 +129,7 @@ func (s *Service) request(ctx context.Context, id string, u writer.Update) (*sto
 	t, err := s.Writer.Update(ctx, id, u)
 	switch {
 	case errors.Is(err, machine.ErrFinal):
-		return s.createSuccessor(ctx, id)
+		return s.Creation.CreateSuccessor(ctx, id)
 	case err != nil:
 		return nil, s.errors.Rejection(err)
 	}

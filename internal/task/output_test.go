@@ -21,7 +21,7 @@ var boss = &access.Caller{Identity: "ag::w::boss::1", Session: "boss", Principal
 // queueCall stores a call of the boss for the agent.
 func queueCall(t *testing.T, s *Service, attempts int32) string {
 	t.Helper()
-	created, _, err := s.Create(context.Background(), store.Task{
+	created, _, err := s.Creation.Create(context.Background(), store.Task{
 		Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Creator: boss.Identity, Owner: boss.Identity, ContextID: "chat",
 	})
 	if err != nil {

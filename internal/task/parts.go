@@ -3,6 +3,7 @@ package task
 import (
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/cascade"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/task/writer"
@@ -38,5 +39,13 @@ func (s *Service) newParts() {
 		Stats: &s.stats,
 		Store: o.Store, Files: o.Files, Audit: o.Audit, Now: o.Now, MaxPayload: o.Router.MaxPayload, Exists: o.Exists,
 		CallbackBase: o.CallbackBase, MaxTreeCalls: o.MaxTreeCalls,
+	})
+	s.Creation = create.New(create.Options{
+		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits,
+		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Conversations: s.conversations, Controls: s.controls, Index: s.index,
+		Traces: s.traces, Stats: &s.stats,
+		Store: o.Store, Files: o.Files, Grants: o.Grants, Rules: o.Rules, Shares: o.Shares, Audit: o.Audit,
+		Now: o.Now, Decide: o.Router.Decide, MaxPayload: o.Router.MaxPayload, Emit: o.Emit, NewToken: o.NewToken, MaxOpen: o.MaxOpen,
+		MaxDepth: o.MaxDepth, MaxTreeCalls: o.MaxTreeCalls,
 	})
 }

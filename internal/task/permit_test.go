@@ -74,7 +74,7 @@ func attempt(t *testing.T, s *Service, c *access.Caller, op aetherv1.TaskOperati
 	if state == store.TaskAssigned || state == store.TaskRunning {
 		before.AssignedTo = agent
 	}
-	before, _, err := s.Create(ctx, before)
+	before, _, err := s.Creation.Create(ctx, before)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +111,7 @@ func TestSuccessorIsCheckedAsASend(t *testing.T) {
 	t.Parallel()
 	s, router := newService(t)
 	s.machine.Creator = func(string, string) (*acl.Principal, *wireerr.Error) { return &boss.Principal, nil }
-	ended, _, err := s.Create(t.Context(), store.Task{
+	ended, _, err := s.Creation.Create(t.Context(), store.Task{
 		Type: machine.TypeA2A, Workspace: "w", Mode: store.TaskTargeted, Target: agent, Creator: boss.Identity, Owner: boss.Identity, State: store.TaskFailed,
 	})
 	if err != nil {

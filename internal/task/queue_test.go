@@ -76,7 +76,7 @@ func callTo(to, text string) *request {
 }
 
 func (r requester) try(call *request) (string, *wireerr.Error) {
-	response, err := r.Node.Tasks.CreateFor(r.t.Context(), &r.Caller, call)
+	response, err := r.Node.Tasks.Creation.CreateFor(r.t.Context(), &r.Caller, call)
 	return response.GetTaskId(), err
 }
 
@@ -84,7 +84,7 @@ func (r requester) try(call *request) (string, *wireerr.Error) {
 func (r requester) call(to string, texts ...string) (id string) {
 	r.t.Helper()
 	for _, text := range texts {
-		id = create(r.t, r.Session, callTo(to, text))
+		id = createTask(r.t, r.Session, callTo(to, text))
 	}
 	return id
 }
@@ -93,7 +93,7 @@ func (r requester) callWith(priority aetherv1.TaskPriority, to, text string) {
 	r.t.Helper()
 	call := callTo(to, text)
 	call.Priority = priority
-	create(r.t, r.Session, call)
+	createTask(r.t, r.Session, call)
 }
 
 // callServer is a worker that serves calls. released receives its ReleaseCall frames.

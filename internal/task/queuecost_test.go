@@ -53,7 +53,7 @@ func (c *callCosts) createAndAssign() float64 {
 		{AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "worker"},
 	} {
 		r.Call = &aetherv1.CallRequest{}
-		if _, err := s.CreateFor(ctx, boss, r); err != nil {
+		if _, err := s.Creation.CreateFor(ctx, boss, r); err != nil {
 			c.t.Fatal(err)
 		}
 		s.chores.Wait()

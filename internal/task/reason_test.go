@@ -7,7 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
@@ -65,8 +65,8 @@ func TestReasonOfACallIncludesThatOfItsLaunch(t *testing.T) {
 		ann := d.caller(d.b, "ann")
 		id := ann.call(to, "")
 		ann.wantReason(id, "its launch has not begun")
-		launch := store.Task{Type: task.TypeStart, Mode: store.TaskStart, Workspace: "w", Implementation: "echo", Target: to, Launch: to}
-		if _, _, err := d.a.Tasks.Create(t.Context(), launch); err != nil {
+		launch := store.Task{Type: create.TypeStart, Mode: store.TaskStart, Workspace: "w", Implementation: "echo", Target: to, Launch: to}
+		if _, _, err := d.a.Tasks.Creation.Create(t.Context(), launch); err != nil {
 			t.Fatal(err)
 		}
 		ann.wantReason(id, to+" is launching")
@@ -79,9 +79,9 @@ func TestReasonNamesABusyConversation(t *testing.T) {
 	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
 		w, ann, r := d.server(d.a, echo, &aetherv1.ServeCalls{Concurrency: 2}), d.caller(d.b, "ann"), callTo(to, "")
 		r.ContextId, r.Call.WhenBusy = "chat", aetherv1.WhenBusy_WHEN_BUSY_QUEUE
-		create(t, ann.Session, r)
+		createTask(t, ann.Session, r)
 		w.start()
-		ann.wantReason(create(t, ann.Session, r), "its conversation is busy")
+		ann.wantReason(createTask(t, ann.Session, r), "its conversation is busy")
 	})
 }
 
@@ -89,7 +89,7 @@ func TestRetryDoesNotCallAnIdleConversationBusy(t *testing.T) {
 	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
 		ann, r := d.caller(d.b, "ann"), callTo(to, "")
 		r.ContextId, r.Call.WhenBusy = "chat", aetherv1.WhenBusy_WHEN_BUSY_QUEUE
-		id := create(t, ann.Session, r)
+		id := createTask(t, ann.Session, r)
 		for _, event := range []machine.Event{machine.Cancel, machine.Retry} {
 			info, err := d.a.Tasks.Command(t.Context(), id, machine.Command{Event: event})
 			if err != nil || strings.Contains(info.GetQueueReason(), "busy") {

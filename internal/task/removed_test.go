@@ -41,12 +41,14 @@ func TestRemovedTaskIsNotTakenForAnEmptyOne(t *testing.T) {
 		if a, err := x.s.assignmentOf(ctx, &row); err == nil {
 			t.Errorf("the worker would get %v", a)
 		}
-		if next, err := x.s.createSuccessor(ctx, id); err == nil || err.Code != machine.NoTask().Code {
+		if next, err := x.s.Creation.CreateSuccessor(ctx, id); err == nil || err.Code != machine.NoTask().Code {
 			t.Errorf("the successor is %+v, error %v", next, err)
 		}
-		repeated := row
-		repeated.Payload = []byte("text")
-		if err := x.s.sameCall(ctx, &row, &repeated); err == nil || err.Code != wireerr.Unavailable {
+		repeated := &aetherv1.CreateTaskRequest{
+			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: agent,
+			Call: &aetherv1.CallRequest{}, Payload: []byte("text"), IdempotencyKey: "key",
+		}
+		if _, err := x.s.Creation.CreateFor(ctx, boss, repeated); err == nil || err.Code != wireerr.Unavailable {
 			t.Errorf("a repeated call got %v, want an error that allows a retry", err)
 		}
 		if page, err := x.s.Conversation(ctx, boss, &aetherv1.ConversationQuery{TaskId: id}); err != nil || len(page.GetEntries()) > 0 {

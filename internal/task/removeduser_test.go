@@ -25,7 +25,7 @@ func queueCallsOf(t *testing.T, n *tasktest.Node, user, ws, pool string, count i
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := n.Tasks.CreateFor(t.Context(), &access.Caller{Identity: identity, Principal: *p}, &aetherv1.CreateTaskRequest{
+		if _, err := n.Tasks.Creation.CreateFor(t.Context(), &access.Caller{Identity: identity, Principal: *p}, &aetherv1.CreateTaskRequest{
 			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: pool, Call: &aetherv1.CallRequest{},
 		}); err != nil {
 			t.Fatal(err)

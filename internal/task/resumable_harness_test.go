@@ -56,7 +56,7 @@ func (s *stage) serving(n *tasktest.Node, implementation string, how *aetherv1.S
 
 func (s *stage) call(by *access.Caller, implementation string, parent *aetherv1.CallParent) string {
 	s.t.Helper()
-	r, err := s.a.Tasks.CreateFor(context.Background(), by, &aetherv1.CreateTaskRequest{
+	r, err := s.a.Tasks.Creation.CreateFor(context.Background(), by, &aetherv1.CreateTaskRequest{
 		AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: implementation,
 		Call: &aetherv1.CallRequest{Parent: parent}, Payload: []byte("request"),
 	})

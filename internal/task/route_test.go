@@ -88,7 +88,7 @@ func (p *spreadPool) call(changes ...func(*aetherv1.CreateTaskRequest)) string {
 	for _, change := range changes {
 		change(r)
 	}
-	created, err := p.caller.Node.Tasks.CreateFor(p.t.Context(), &p.caller.Caller, r)
+	created, err := p.caller.Node.Tasks.Creation.CreateFor(p.t.Context(), &p.caller.Caller, r)
 	if err != nil {
 		p.t.Error(err)
 	}
@@ -148,7 +148,7 @@ func TestTaskAndItsProgressSpareGatewaysWithoutAFollower(t *testing.T) {
 		c.Notices.Store(0)
 		r := &aetherv1.CreateTaskRequest{}
 		toAgent(worker.Identity)(r)
-		created, _ := boss.Node.Tasks.CreateFor(t.Context(), &boss.Caller, r)
+		created, _ := boss.Node.Tasks.Creation.CreateFor(t.Context(), &boss.Caller, r)
 		report := func() {
 			worker.Node.Tasks.Notices.Reported(&aetherv1.ProgressReport{TaskId: created.GetTaskId()}, "w")
 			time.Sleep(2 * time.Second)

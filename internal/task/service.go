@@ -10,7 +10,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
-	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
@@ -19,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/chore"
 	"github.com/aether-gateway/gateway/internal/task/control"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/input"
@@ -48,15 +48,12 @@ type Router interface {
 
 // Grants manages the authority of tasks that run on behalf of another principal.
 type Grants interface {
-	// ForTask checks the grant that a request names, and derives the task's grant from it.
-	ForTask(ctx context.Context, c *access.Caller, a *aetherv1.AuthorizationContext, t *store.Task, to address.Address) (store.TaskGrant, *wireerr.Error)
+	create.Grants
 	// CheckTask checks that the grant of a task is still valid, and that its subject may
 	// send to an address, which may be zero.
 	CheckTask(ctx context.Context, grantID, workspace string, to address.Address) *wireerr.Error
-	// AssignTask transfers a task's grant to its new worker. EndTask revokes the grant. Both
-	// must be idempotent.
+	// AssignTask transfers a task's grant to its new worker. It must be idempotent.
 	AssignTask(ctx context.Context, task, identity string) error
-	EndTask(ctx context.Context, task string) error
 }
 
 // Options configure a [Service]. Store, Router, Peers and Presence are required.
@@ -116,7 +113,7 @@ type Options struct {
 	// Keep says how long ended tasks are kept; default Retention, and up to 90 days in a conversation.
 	Keep store.RetentionSource
 	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000. Callers with few
-	// calls may exceed it; see [Service.checkOpenLimit].
+	// calls may exceed it; see [create.Service.checkOpenLimit].
 	MaxOpen int
 	// MaxDepth limits the levels of a tree below its root; default 16. MaxTreeCalls limits its calls,
 	// with the root; default 1,000.
@@ -161,6 +158,7 @@ type Service struct {
 	Access   *access.Service
 	Cascades *cascade.Service
 	Waits    *wait.Service
+	Creation *create.Service
 
 	o      Options
 	stats  taskstats.Stats
@@ -170,29 +168,23 @@ type Service struct {
 	machine machine.Machine
 	errors  *taskwire.Errors
 
-	events      *taskevent.Service
-	ended       ended
-	dispatcher  *dispatch.Dispatcher
-	controls    *control.Controls
-	traces      *calltrace.Recorder
-	chores      *chore.Queue
-	heartbeats  heartbeats
-	open        openTasks
-	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
+	events     *taskevent.Service
+	ended      ended
+	dispatcher *dispatch.Dispatcher
+	controls   *control.Controls
+	traces     *calltrace.Recorder
+	chores     *chore.Queue
+	heartbeats heartbeats
 
 	conversations *conversation.Service
 	index         *search.Index // nil if search is off
 	journals      *journal.Service
 	inputs        input.Lists
 
-	triggering *permit.Pool // all triggers together use the store as much as one session
-
 	findAwaitedLater    func()
 	followEndLater      func(id string)
 	reviewChildrenLater func(id string)
 	syncGrantLater      func(id string)
-
-	growing growingTrees
 }
 
 // New returns a service that runs until it is closed.
@@ -215,7 +207,7 @@ func New(o Options) *Service {
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.errors.LogFailure, Now: s.o.Now,
-		ClaimWait: s.o.ClaimWait, MaxAssigned: openCeiling(s.o.MaxOpen), Controls: s.controls,
+		ClaimWait: s.o.ClaimWait, MaxAssigned: create.OpenCeiling(s.o.MaxOpen), Controls: s.controls,
 	})
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
@@ -240,7 +232,6 @@ func New(o Options) *Service {
 			return s.Waits.JoinedBy(ctx, reader, record)
 		},
 	})
-	s.initCreate()
 	s.initQuery()
 	s.newParts()
 	s.dispatcher.Open(s.events)

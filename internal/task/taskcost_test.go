@@ -33,7 +33,7 @@ func TestTaskOfALocalWorkerCostsThreeWritesAndNoRead(t *testing.T) {
 		s := &stage{Cluster: c, t: t, a: c.Start("a", 0)}
 		worker := s.a.Connect("ag::w::worker::1")
 		synctest.Wait()
-		created, err := s.a.Tasks.CreateFor(t.Context(), person("alice"), &aetherv1.CreateTaskRequest{
+		created, err := s.a.Tasks.Creation.CreateFor(t.Context(), person("alice"), &aetherv1.CreateTaskRequest{
 			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: worker.Identity, Payload: []byte("job"),
 		})
 		s.wantCode(err, "")

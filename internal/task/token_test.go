@@ -15,7 +15,7 @@ import (
 func (l *launches) launchWork() *aetherv1.TaskAssignment {
 	l.t.Helper()
 	o, boss := l.b.Orchestrator("1"), l.a.Connect("ag::w::boss::1")
-	create(l.t, boss, &request{AssignmentMode: targeted, TargetAgentId: echo, Payload: []byte("work")})
+	createTask(l.t, boss, &request{AssignmentMode: targeted, TargetAgentId: echo, Payload: []byte("work")})
 	return o.Next()
 }
 

@@ -84,7 +84,7 @@ func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
 func (c *Caller) Create(ctx context.Context, r Request) (id string, err error) {
 	err = c.withRequest(ctx, r, func(ctx context.Context, create *aetherv1.CreateTaskRequest) error {
 		maps.Copy(create.Metadata, c.Trace)
-		created, rejected := c.s.Tasks.CreateWithHistory(ctx, c.task, create, r.History)
+		created, rejected := c.s.Tasks.Creation.CreateWithHistory(ctx, c.task, create, r.History)
 		id = created.GetTaskId()
 		if len(r.History) == 0 { // otherwise the stored payload is longer
 			c.noteStarted(id, create)

@@ -158,7 +158,7 @@ func (s *frameHandler) doTask(ctx context.Context, c *access.Caller, m proto.Mes
 	tasks := s.m.o.Tasks
 	switch r := m.(type) {
 	case *aetherv1.CreateTaskRequest:
-		answer, err := tasks.CreateFor(ctx, c, r)
+		answer, err := tasks.Creation.CreateFor(ctx, c, r)
 		if subscribe := r.GetCall().GetSubscribe(); err == nil && subscribe != nil {
 			answer.Subscribed = s.subscribeCreated(c, answer.GetTaskId(), subscribe)
 		}

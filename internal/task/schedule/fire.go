@@ -160,7 +160,7 @@ func (s *Service) fire(ctx context.Context, x *Schedule, caller *access.Caller, 
 	}
 	request.IdempotencyKey = key
 	defer s.o.Tasks.Forget(caller.Session)
-	created, rejected := s.o.Tasks.CreateFor(ctx, caller, request)
+	created, rejected := s.o.Tasks.Creation.CreateFor(ctx, caller, request)
 	return created.GetTaskId(), rejected
 }
 

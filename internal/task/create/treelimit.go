@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"context"
@@ -38,7 +38,7 @@ func (s *Service) awaitRoom(ctx context.Context, id string, tree *growingTree) *
 		finished, nextFinish := tree.progress()
 		children, err := s.o.Store.CountChildren(ctx, id, s.o.MaxTreeCalls)
 		if err != nil {
-			return s.errors.StoreError(err)
+			return s.o.Errors.StoreError(err)
 		}
 		room := s.o.MaxTreeCalls - 1 - children // the root counts too
 		if room <= 0 {
@@ -55,7 +55,7 @@ func (s *Service) awaitRoom(ctx context.Context, id string, tree *growingTree) *
 		}
 		resume()
 		if ctx.Err() != nil {
-			return s.errors.StoreError(ctx.Err())
+			return s.o.Errors.StoreError(ctx.Err())
 		}
 	}
 }

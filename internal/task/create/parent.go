@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"context"
@@ -46,13 +46,13 @@ func (s *Service) setParent(ctx context.Context, c *access.Caller, r *aetherv1.C
 func (s *Service) guessParent(ctx context.Context, c *access.Caller, t *store.Task) *wireerr.Error {
 	within, err := s.currentTask(ctx, c)
 	if err != nil || within == "" {
-		return s.errors.Rejection(err)
+		return s.o.Errors.Rejection(err)
 	}
 	parent, ok, err := s.o.Store.Task(ctx, within)
 	if ok && parent.Workspace == t.Workspace {
 		t.ParentID, t.RootID = parent.ID, parent.RootID
 	}
-	return s.errors.Rejection(err)
+	return s.o.Errors.Rejection(err)
 }
 
 // joinRoot groups a task under the root of the task that its request names. That carries no user and no
@@ -61,7 +61,7 @@ func (s *Service) joinRoot(ctx context.Context, c *access.Caller, id string, t *
 	if id == "" || id == t.RootID {
 		return nil
 	}
-	root, err := s.Access.Visible(ctx, c, id)
+	root, err := s.o.Access.Visible(ctx, c, id)
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"bytes"
@@ -34,21 +34,21 @@ func (s *Service) draftCall(c *access.Caller, r *aetherv1.CreateTaskRequest, t *
 	if err := conversation.Draft(r.GetCall(), t); err != nil {
 		return err
 	}
-	s.Access.Actor(c).Own(t, nil)
-	return taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: r.GetCall().GetMediaType(), Data: r.GetPayload()}, s.o.Router.MaxPayload())
+	s.o.Access.Actor(c).Own(t, nil)
+	return taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: r.GetCall().GetMediaType(), Data: r.GetPayload()}, s.o.MaxPayload())
 }
 
 // DraftCall checks the request for a call without a parent, and resolves its files. It stores nothing.
 func (s *Service) DraftCall(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest) (*store.Task, *wireerr.Error) {
 	t, _, err := s.draft(c, r)
 	if err == nil {
-		err = s.Access.CheckWhenBusy(ctx, r.GetCall().GetWhenBusy())
+		err = s.o.Access.CheckWhenBusy(ctx, r.GetCall().GetWhenBusy())
 	}
 	if err == nil {
 		err = s.draftFiles(ctx, c, r.GetCall(), t)
 	}
 	if err != nil {
-		s.errors.RecordRejection(c.Identity, "draft call", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+		s.o.Errors.RecordRejection(c.Identity, "draft call", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
 	}
 	return t, err
 }
@@ -60,7 +60,7 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	}
 	payload, err := s.o.Store.TaskPayload(ctx, first.ID)
 	if err != nil {
-		return s.errors.StoreError(err)
+		return s.o.Errors.StoreError(err)
 	}
 	if !first.IsCall() || first.Target != t.Target || first.Implementation != t.Implementation || first.ContextID != t.ContextID ||
 		t.ContextID != "" && first.ConversationOwner != t.ConversationOwner && first.RootCaller != t.RootCaller ||
@@ -86,7 +86,7 @@ func (s *Service) draftFiles(ctx context.Context, c *access.Caller, r *aetherv1.
 		return nil
 	}
 	request := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: r.GetMediaType(), Data: t.Payload, Files: r.GetFiles()}
-	if err := s.Access.ResolveFiles(ctx, s.Access.Actor(c), t.Workspace, request); err != nil {
+	if err := s.o.Access.ResolveFiles(ctx, s.o.Access.Actor(c), t.Workspace, request); err != nil {
 		return err
 	}
 	spec := machine.SpecOf(t)

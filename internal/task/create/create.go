@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"cmp"
@@ -36,7 +36,7 @@ func (s *Service) CreateFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 func (s *Service) CreateWithHistory(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
 	if err := s.createFor(ctx, c, r, history, response); err != nil {
-		s.errors.RecordRejection(c.Identity, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+		s.o.Errors.RecordRejection(c.Identity, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
 		return &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId(), ErrorCode: string(err.Code), ErrorMessage: err.Message}, err
 	}
 	response.Success = true
@@ -44,11 +44,11 @@ func (s *Service) CreateWithHistory(ctx context.Context, c *access.Caller, r *ae
 }
 
 func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange, response *aetherv1.CreateTaskResponse) *wireerr.Error {
-	c, err := s.Access.Continuing(ctx, c, r.GetWorkspace(), r.GetIdempotencyKey(), r.GetContextId())
+	c, err := s.o.Access.Continuing(ctx, c, r.GetWorkspace(), r.GetIdempotencyKey(), r.GetContextId())
 	if err != nil {
 		return err
 	}
-	if err := s.Access.CheckWhenBusy(ctx, r.GetCall().GetWhenBusy()); err != nil {
+	if err := s.o.Access.CheckWhenBusy(ctx, r.GetCall().GetWhenBusy()); err != nil {
 		return err
 	}
 	t, to, err := s.draft(c, r)
@@ -62,14 +62,14 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	if err := s.draftFiles(ctx, c, r.GetCall(), t); err != nil {
 		return err
 	}
-	conversation.Supply(t, history, s.o.Router.MaxPayload())
+	conversation.Supply(t, history, s.o.MaxPayload())
 	if t.IsChild() {
 		earlier, err := s.earlierChild(ctx, r, parent, t)
 		if err != nil {
 			return err
 		}
 		if earlier != nil {
-			s.Writer.NoteChild(parent, earlier)
+			s.o.Writer.NoteChild(parent, earlier)
 			describe(earlier, response)
 			return nil
 		}
@@ -79,7 +79,7 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 		}
 		defer done()
 	}
-	if err := s.Cascades.PermitNewCall(ctx, t); err != nil {
+	if err := s.o.Cascades.PermitNewCall(ctx, t); err != nil {
 		return err
 	}
 	if err := s.checkOpenLimit(ctx, t); err != nil {
@@ -95,10 +95,10 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 		}
 	}
 	if err := s.setFirstState(c, t); err != nil {
-		return s.errors.StoreError(err)
+		return s.o.Errors.StoreError(err)
 	}
 	if t.IsCall() {
-		s.events.Expect(c.Session, t.ID)
+		s.o.Events.Expect(c.Session, t.ID)
 	}
 	firstID := t.ID
 	stored, created, assigned, storeErr := s.startOrQueue(ctx, c, r, t)
@@ -108,10 +108,10 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 		stored, created, storeErr = s.Create(ctx, *t)
 	}
 	if t.Grant.GrantID != "" && (storeErr != nil || !created) {
-		s.errors.LogFailure("revoking the grant of a task that was not created failed", s.o.Grants.EndTask(ctx, t.ID))
+		s.o.Errors.LogFailure("revoking the grant of a task that was not created failed", s.o.Grants.EndTask(ctx, t.ID))
 	}
 	if storeErr != nil {
-		return s.errors.StoreError(storeErr)
+		return s.o.Errors.StoreError(storeErr)
 	}
 	if !created && t.IsCall() && c.Trigger == nil {
 		if err := s.sameCall(ctx, &stored, t); err != nil {
@@ -120,18 +120,18 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	}
 	if created || stored.ID == firstID { // the response to a delegation may be lost
 		s.recordStart(c, &stored, to)
-		s.index.Observe(&stored)
+		s.o.Index.Observe(&stored)
 	}
 	switch {
 	case !created || assigned || stored.Blocked():
 	case machine.IsCleanup(&stored):
-		s.Waits.WatchParent(ctx, &stored)
+		s.o.Waits.WatchParent(ctx, &stored)
 	case r.GetTargetIdentity() != "":
 		s.issueToken(ctx, c, &stored, response)
 	default:
-		s.dispatcher.DispatchNew(ctx, &stored)
+		s.o.Dispatcher.DispatchNew(ctx, &stored)
 	}
-	s.Writer.NoteChild(parent, &stored)
+	s.o.Writer.NoteChild(parent, &stored)
 	describe(&stored, response)
 	return nil
 }
@@ -141,7 +141,7 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 func (s *Service) startOrQueue(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, assigned bool, err error) {
 	var started *dispatch.Started
 	if r.GetTargetIdentity() == "" && !machine.IsCleanup(t) { // with an identity, the creator starts the worker itself
-		started, err = s.dispatcher.Start(ctx, c.Session, t)
+		started, err = s.o.Dispatcher.Start(ctx, c.Session, t)
 		if err != nil {
 			return store.Task{}, false, false, err
 		}
@@ -152,7 +152,7 @@ func (s *Service) startOrQueue(ctx context.Context, c *access.Caller, r *aetherv
 	}
 	if started.Elsewhere {
 		s.open.add(t.Workspace)
-		s.events.Created(&started.Task)
+		s.o.Events.Created(&started.Task)
 	}
 	return started.Task, started.Created, true, nil
 }
@@ -200,11 +200,11 @@ func (s *Service) setFirstState(c *access.Caller, t *store.Task) error {
 	case err != nil:
 		return err
 	case machine.IsCleanup(t):
-		return s.Writer.ChangeUnstored(t, machine.AwaitParent{})
+		return s.o.Writer.ChangeUnstored(t, machine.AwaitParent{})
 	case t.Mode == store.TaskSelf:
-		return s.Writer.ChangeUnstored(t, machine.AssignWorker{To: s.Access.Actor(c).Holder})
-	case s.dispatcher.BeginsAsLaunch(t):
-		return s.Writer.ChangeUnstored(t, machine.BecomeLaunch{})
+		return s.o.Writer.ChangeUnstored(t, machine.AssignWorker{To: s.o.Access.Actor(c).Holder})
+	case s.o.Dispatcher.BeginsAsLaunch(t):
+		return s.o.Writer.ChangeUnstored(t, machine.BecomeLaunch{})
 	}
 	return nil
 }
@@ -213,9 +213,9 @@ func (s *Service) setFirstState(c *access.Caller, t *store.Task) error {
 // is assigned the task, as an orchestrator would be.
 func (s *Service) issueToken(ctx context.Context, c *access.Caller, t *store.Task, response *aetherv1.CreateTaskResponse) {
 	token, hash := s.o.NewToken()
-	stored, err := s.Writer.Change(ctx, t.ID, machine.IssueToken{Creator: s.Access.Actor(c).Holder, TokenHash: hash})
+	stored, err := s.o.Writer.Change(ctx, t.ID, machine.IssueToken{Creator: s.o.Access.Actor(c).Holder, TokenHash: hash})
 	if err != nil {
-		s.errors.LogFailure("storing a task's token failed", err)
+		s.o.Errors.LogFailure("storing a task's token failed", err)
 		return // the task stays queued, and the response has no token
 	}
 	*t, response.TaskToken = stored, token

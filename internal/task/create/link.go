@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"cmp"
@@ -84,7 +84,7 @@ func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallPa
 	}
 	spec, from := machine.SpecOf(t), machine.SpecOf(parent)
 	spec.User, spec.EndUser = from.User, cmp.Or(spec.EndUser, from.EndUser)
-	spec.Traceparent = cmp.Or(spec.Traceparent, s.traces.Traceparent(parent), from.Traceparent)
+	spec.Traceparent = cmp.Or(spec.Traceparent, s.o.Traces.Traceparent(parent), from.Traceparent)
 	spec.Ancestors = append(from.Ancestors[max(len(from.Ancestors)+1-machine.MaxAncestors, 0):], parent.ID)
 	spec.Hops = from.Hops
 	t.Link, t.ParentID, t.RootID, t.RootCaller = link, parent.ID, parent.RootID, parent.RootCaller
@@ -96,7 +96,7 @@ func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallPa
 	}
 	spec.Inherit(t, parent)
 	t.Spec = spec.Encode()
-	s.Access.Actor(c).Own(t, parent)
+	s.o.Access.Actor(c).Own(t, parent)
 	return parent, nil
 }
 
@@ -108,7 +108,7 @@ func (s *Service) keepApart(c *access.Caller, parent, t *store.Task) {
 	if parent == nil {
 		return
 	}
-	worker := s.Access.Actor(c)
+	worker := s.o.Access.Actor(c)
 	worker.KeepApart(t, parent)
 	if parent.IsCall() && parent.State != store.TaskCompleted && machine.Claimable(worker, parent) {
 		spec := machine.SpecOf(t)
@@ -120,16 +120,16 @@ func (s *Service) keepApart(c *access.Caller, parent, t *store.Task) {
 // ownedParent reads the parent of a new call in a workspace, and checks that the caller owns its turn. If the
 // parent exists, it is also returned with an error.
 func (s *Service) ownedParent(ctx context.Context, c *access.Caller, p *aetherv1.CallParent, workspace string) (*store.Task, *wireerr.Error) {
-	parent, err := s.Writer.Read(ctx, p.GetTaskId())
+	parent, err := s.o.Writer.Read(ctx, p.GetTaskId())
 	switch {
 	case errors.Is(err, store.ErrText):
 		return nil, machine.NoTask()
 	case err != nil:
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
-	err = s.machine.MayCall(s.Access.Actor(c), &parent, p.GetTurn(), s.o.Now())
+	err = s.o.Machine.MayCall(s.o.Access.Actor(c), &parent, p.GetTurn(), s.o.Now())
 	if err == nil && parent.Workspace != workspace { // a link would take the user and the erasure out of the workspace
 		err = wireerr.New(wireerr.InvalidArgument, "a child must be in the workspace of its parent")
 	}
-	return &parent, s.errors.Rejection(err)
+	return &parent, s.o.Errors.Rejection(err)
 }

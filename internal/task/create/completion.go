@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"slices"
@@ -37,7 +37,7 @@ func (s *Service) completionOf(c *access.Caller, e *aetherv1.TaskCompletionEvent
 		return nil, wireerr.New(wireerr.InvalidArgument, "completion_event: %v", bad)
 	}
 	// The name selects the workflow that runs. A kind that cannot send events gets only the default names.
-	if d := s.o.Router.Decide(&c.Principal, to); !d.Allowed && (done.Name != "" || d.Reason != acl.ReasonKind) {
+	if d := s.o.Decide(&c.Principal, to); !d.Allowed && (done.Name != "" || d.Reason != acl.ReasonKind) {
 		return nil, wireerr.New(wireerr.PermissionDenied, "completion_event: %s", d.Message(&c.Principal, to))
 	}
 	return done, nil

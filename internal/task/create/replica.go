@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"context"
@@ -24,7 +24,7 @@ func (s *Service) StartReplica(ctx context.Context, c *access.Caller, a address.
 		return t, "", wireerr.New(wireerr.InvalidArgument, "the address of a worker of %s would be too long", a)
 	}
 	token, hash := s.o.NewToken()
-	if err := s.Writer.ChangeUnstored(&t, machine.StartReplica{Launcher: s.Access.Actor(c).Holder, TokenHash: hash}); err != nil {
+	if err := s.o.Writer.ChangeUnstored(&t, machine.StartReplica{Launcher: s.o.Access.Actor(c).Holder, TokenHash: hash}); err != nil {
 		return t, "", err
 	}
 	t, created, err := s.Create(ctx, t)

@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"errors"
@@ -41,8 +41,8 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 		return bad("task_class %d is unknown", r.GetTaskClass())
 	case !taskwire.KnownEnum(aetherv1.TaskPriority_name, int32(r.GetPriority())):
 		return bad("priority %d is unknown", r.GetPriority())
-	case len(r.GetPayload()) > s.o.Router.MaxPayload():
-		return nil, address.Address{}, wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes; the limit is %d", len(r.GetPayload()), s.o.Router.MaxPayload())
+	case len(r.GetPayload()) > s.o.MaxPayload():
+		return nil, address.Address{}, wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes; the limit is %d", len(r.GetPayload()), s.o.MaxPayload())
 	case r.GetSeparateLaunch() && r.GetTargetIdentity() != "":
 		return bad("separate_launch and target_identity are mutually exclusive")
 	}
@@ -62,7 +62,7 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	if err != nil {
 		return nil, address.Address{}, err
 	}
-	id, noID := s.events.NewID()
+	id, noID := s.o.Events.NewID()
 	if noID != nil {
 		return nil, address.Address{}, wireerr.New(wireerr.TaskCreateFailed, "cannot generate an id")
 	}
@@ -120,7 +120,7 @@ func (s *Service) resolveTarget(c *access.Caller, r *aetherv1.CreateTaskRequest,
 	case aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL:
 		t.Mode, t.Implementation = store.TaskPool, r.GetTargetImplementation()
 	}
-	t.Workspace, err = s.Access.Workspace(c, r.GetWorkspace(), to)
+	t.Workspace, err = s.o.Access.Workspace(c, r.GetWorkspace(), to)
 	if err != nil {
 		return to, err
 	}
@@ -130,7 +130,7 @@ func (s *Service) resolveTarget(c *access.Caller, r *aetherv1.CreateTaskRequest,
 		}
 	}
 	if !to.IsZero() {
-		if d := s.o.Router.Decide(&c.Principal, to); !d.Allowed {
+		if d := s.o.Decide(&c.Principal, to); !d.Allowed {
 			return to, wireerr.New(wireerr.PermissionDenied, "%s", d.Message(&c.Principal, to))
 		}
 	} else if c.Principal.Kind == acl.MetricsBridge {
@@ -188,7 +188,7 @@ func (s *Service) checkOverrides(t *store.Task, overrides map[string]string) *wi
 	if t.Mode != store.TaskTargeted {
 		return wireerr.New(wireerr.InvalidArgument, "launch_param_overrides: this task launches no worker")
 	}
-	if err := s.dispatcher.Launcher().CheckOverrides(t.Workspace, t.Implementation, overrides); err != nil {
+	if err := s.o.Dispatcher.Launcher().CheckOverrides(t.Workspace, t.Implementation, overrides); err != nil {
 		if rejected, ok := errors.AsType[*wireerr.Error](err); ok {
 			return rejected
 		}

@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"context"
@@ -19,19 +19,19 @@ import (
 // child t. If there is none, it returns nil, and t has its seed and the key by which a later run finds it.
 func (s *Service) earlierChild(ctx context.Context, r *aetherv1.CreateTaskRequest, parent, t *store.Task) (*store.Task, *wireerr.Error) {
 	if err := s.seedChild(ctx, r, parent, t); err != nil {
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
 	ownKey := t.IdempotencyKey != ""
 	if !ownKey {
 		var err error
 		if t.IdempotencyKey, err = s.childKey(ctx, r.GetCall(), parent, t); err != nil {
-			return nil, s.errors.Rejection(err)
+			return nil, s.o.Errors.Rejection(err)
 		}
 	}
 	for {
 		found, ok, err := s.o.Store.ExistingTask(ctx, &store.Task{Owner: t.Owner, Creator: t.Creator, Workspace: t.Workspace, IdempotencyKey: t.IdempotencyKey})
 		if err != nil || !ok {
-			return nil, s.errors.Rejection(err)
+			return nil, s.o.Errors.Rejection(err)
 		}
 		if ownKey {
 			if err := s.sameCall(ctx, &found, t); err != nil {
@@ -41,9 +41,9 @@ func (s *Service) earlierChild(ctx context.Context, r *aetherv1.CreateTaskReques
 		if !found.IsChild() || found.ParentAttempt >= parent.Attempt {
 			return &found, nil
 		}
-		child, err := s.Writer.Update(ctx, found.ID, writer.Update{Input: writer.Always(machine.CalledAgain{ParentAttempt: parent.Attempt}), Cached: &found})
+		child, err := s.o.Writer.Update(ctx, found.ID, writer.Update{Input: writer.Always(machine.CalledAgain{ParentAttempt: parent.Attempt}), Cached: &found})
 		if !errors.Is(err, machine.ErrFinal) {
-			return &child, s.errors.Rejection(err)
+			return &child, s.o.Errors.Rejection(err)
 		}
 		t.IdempotencyKey = successorKey(found.ID)
 		seedSuccessor(t, &found)
@@ -55,7 +55,7 @@ func (s *Service) earlierChild(ctx context.Context, r *aetherv1.CreateTaskReques
 func (s *Service) childKey(ctx context.Context, r *aetherv1.CallRequest, parent, t *store.Task) (string, error) {
 	var replySeq int64
 	if !parent.Replay.Resumable && parent.Turn > 1 {
-		reply, err := s.events.Reply(ctx, parent.ID)
+		reply, err := s.o.Events.Reply(ctx, parent.ID)
 		if err != nil {
 			return "", err
 		}

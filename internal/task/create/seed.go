@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"cmp"
@@ -21,7 +21,7 @@ func (s *Service) seedChild(ctx context.Context, r *aetherv1.CreateTaskRequest, 
 	}
 	var replies int
 	if !parent.Replay.Resumable && parent.Turn > 1 {
-		replies, err = s.events.CountReplies(ctx, parent.ID)
+		replies, err = s.o.Events.CountReplies(ctx, parent.ID)
 		if err != nil {
 			return err
 		}

@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"context"
@@ -15,11 +15,11 @@ func (s *Service) MaxOpen() int { return s.o.MaxOpen }
 // fewCalls is how many queued or waiting calls a root caller may have in a full workspace.
 func (s *Service) fewCalls() int { return max(s.o.MaxOpen/100, 1) }
 
-// openCeiling bounds the open tasks of a workspace, including the calls of callers with few.
-func openCeiling(maxOpen int) int { return 2 * maxOpen }
+// OpenCeiling bounds the open tasks of a workspace, including the calls of callers with few.
+func OpenCeiling(maxOpen int) int { return 2 * maxOpen }
 
-// countEnded takes a task that has ended out of its workspace's count of open tasks.
-func (s *Service) countEnded(t *store.Task) { s.open.drop(t.Workspace) }
+// CountEnded takes a task that has ended out of its workspace's count of open tasks.
+func (s *Service) CountEnded(t *store.Task) { s.open.drop(t.Workspace) }
 
 // checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks. Up to the ceiling, it
 // admits the call of a root caller with few, so that one caller cannot lock out the others.
@@ -28,14 +28,14 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 	if !known {
 		var err error
 		if n, err = s.o.Store.OpenTasks(ctx, t.Workspace); err != nil {
-			return s.errors.StoreError(err)
+			return s.o.Errors.StoreError(err)
 		}
 		s.open.set(t.Workspace, n, s.o.Now())
 	}
 	switch {
 	case n < s.o.MaxOpen:
 		return nil
-	case !t.IsCall() || n >= openCeiling(s.o.MaxOpen):
+	case !t.IsCall() || n >= OpenCeiling(s.o.MaxOpen):
 		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", s.o.MaxOpen)
 	}
 	// Only a count that rejects is cached, so a caller that keeps trying costs no reads.
@@ -43,7 +43,7 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 	if _, full := s.fullCallers.known(key, s.o.Now()); !full {
 		own, err := s.o.Store.IdleCalls(ctx, t.Workspace, t.RootCaller, s.fewCalls())
 		if err != nil {
-			return s.errors.StoreError(err)
+			return s.o.Errors.StoreError(err)
 		}
 		if own < s.fewCalls() {
 			return nil

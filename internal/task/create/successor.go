@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"context"
@@ -9,10 +9,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// createSuccessor creates a new call with the request of an ended one. A call has at most one
+// CreateSuccessor creates a new call with the request of an ended one. A call has at most one
 // successor, so a repeated retry returns the same one.
-func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
-	t, err := s.Writer.Read(ctx, id)
+func (s *Service) CreateSuccessor(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
+	t, err := s.o.Writer.Read(ctx, id)
 	if err == nil {
 		t.Payload, err = s.o.Store.TaskPayload(ctx, id)
 	}
@@ -20,12 +20,12 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 		return nil, machine.NoTask()
 	}
 	if err != nil {
-		return nil, s.errors.StoreError(err)
+		return nil, s.o.Errors.StoreError(err)
 	}
 	if err := s.checkOpenLimit(ctx, &t); err != nil {
 		return nil, err
 	}
-	if err := s.Cascades.PermitCall(ctx, &t); err != nil {
+	if err := s.o.Cascades.PermitCall(ctx, &t); err != nil {
 		return nil, err
 	}
 	next := store.Task{
@@ -47,15 +47,15 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	machine.StartTime(&next, machine.SpecOf(&t).DeadlineMS, s.o.Now())
 	err = s.initialise(&next)
 	if err != nil {
-		return nil, s.errors.StoreError(err)
+		return nil, s.o.Errors.StoreError(err)
 	}
-	s.Cascades.OpenBudget(&next)
+	s.o.Cascades.OpenBudget(&next)
 	next, created, err := s.Create(ctx, next)
 	if err != nil {
-		return nil, s.errors.StoreError(err)
+		return nil, s.o.Errors.StoreError(err)
 	}
 	if created {
-		s.dispatcher.Dispatch(&next)
+		s.o.Dispatcher.Dispatch(&next)
 	}
 	return &next, nil
 }

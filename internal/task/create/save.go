@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"cmp"
@@ -12,7 +12,7 @@ import (
 // initialise gives a new task its id, times and defaults.
 func (s *Service) initialise(t *store.Task) error {
 	if t.ID == "" {
-		id, err := s.events.NewID()
+		id, err := s.o.Events.NewID()
 		if err != nil {
 			return err
 		}
@@ -47,16 +47,16 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 	}
 	w, err := s.saveNew(ctx, t)
 	if err == nil && w.Done {
-		s.stats.CountNew(&w.Task)
+		s.o.Stats.CountNew(&w.Task)
 		s.open.add(t.Workspace)
-		s.dispatcher.Observe(&w.Task)
-		s.events.Publish(nil, w)
-		s.Cascades.WatchDeadline(w.Task.DeadlineAt)
+		s.o.Dispatcher.Observe(&w.Task)
+		s.o.Events.Publish(nil, w)
+		s.o.Cascades.WatchDeadline(w.Task.DeadlineAt)
 		if w.Task.IsChild() {
-			s.Cascades.CheckParentLater(w.Task.ParentID)
+			s.o.Cascades.CheckParentLater(w.Task.ParentID)
 		}
 		if w.Task.Mode == store.TaskStart {
-			s.dispatcher.Dispatch(&w.Task)
+			s.o.Dispatcher.Dispatch(&w.Task)
 		}
 	}
 	return w.Task, w.Done, err
@@ -82,8 +82,8 @@ func (s *Service) saveNew(ctx context.Context, t store.Task) (*store.TaskWrite, 
 // save stores a new task. If the write is not done, it has the existing task.
 func (s *Service) save(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
 	if t.InConversation() {
-		return s.conversations.Create(ctx, t)
+		return s.o.Conversations.Create(ctx, t)
 	}
 	w := &store.TaskWrite{Task: t, Create: true}
-	return w, s.Writer.Commit(ctx, w)
+	return w, s.o.Writer.Commit(ctx, w)
 }

@@ -1,4 +1,4 @@
-package task
+package create
 
 import (
 	"context"
@@ -39,10 +39,10 @@ type Triggered struct {
 // CheckTriggers returns why triggers may not run yet, or nil.
 func (s *Service) CheckTriggers(ctx context.Context) *wireerr.Error {
 	select {
-	case <-s.controls.Known(): // a call must not pass a pause or a budget that is not loaded yet
+	case <-s.o.Controls.Known(): // a call must not pass a pause or a budget that is not loaded yet
 	case <-ctx.Done():
 	}
-	return s.Access.RequireEvents(ctx, "a trigger")
+	return s.o.Access.RequireEvents(ctx, "a trigger")
 }
 
 // CreateTriggered stores a trigger's call, and returns its id. If the idempotency key is known, it returns the
@@ -89,8 +89,4 @@ func (s *Service) FailedTriggerCalls(ctx context.Context, name string, to addres
 		Workspaces: []string{to.Workspace()}, Implementation: to.Implementation(),
 	}, store.TaskPage{}, 1, maxFailedCount)
 	return count, err
-}
-
-func (s *Service) initCreate() {
-	s.triggering = permit.NewPool(s.o.Shares.Session())
 }
