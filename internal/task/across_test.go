@@ -151,7 +151,7 @@ func (x *spreadCall) create(t *testing.T, key string) string {
 
 func (x *spreadCall) subscribe(t *testing.T, n *tasktest.Node, to *traffic, live bool) {
 	t.Helper()
-	if _, err := n.Tasks.SubscribeEvents(t.Context(), &x.caller.Caller, &aetherv1.SubscribeTaskEvents{SubscriptionId: "1", TaskId: x.id, Live: live}, to); err != nil {
+	if _, err := n.Tasks.Queries.SubscribeEvents(t.Context(), &x.caller.Caller, &aetherv1.SubscribeTaskEvents{SubscriptionId: "1", TaskId: x.id, Live: live}, to); err != nil {
 		t.Fatal(err)
 	}
 	to.want(t, map[string]int{"KIND_STATUS": 2})
@@ -195,10 +195,10 @@ func TestThirdGatewayReadsFollowsAndCancelsWithoutAPoll(t *testing.T) {
 		}
 		third.want(t, map[string]int{"KIND_TEXT": 1})
 
-		x.third.Tasks.Forget(x.caller.Session)
+		x.third.Tasks.Queries.Forget(x.caller.Session)
 		time.Sleep(10 * time.Second) // its watch expires
 		follow := &aetherv1.TaskSubscriptionOperation{Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: x.id}
-		x.third.Tasks.Subscribe(t.Context(), &x.caller.Caller, follow, func(*aetherv1.TaskEvent) { third.add("transition") })
+		x.third.Tasks.Queries.Subscribe(t.Context(), &x.caller.Caller, follow, func(*aetherv1.TaskEvent) { third.add("transition") })
 		x.caller.Node.Tasks.Operate(t.Context(), &x.caller.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: x.id})
 		third.want(t, map[string]int{"transition": 1})
 		if len(x.frames) != 1 || (<-x.frames).GetTurnEnded() == nil {

@@ -25,7 +25,7 @@ import (
 func (s *stage) questions(by *access.Caller) (all []*aetherv1.OpenQuestion) {
 	s.t.Helper()
 	for token := ""; ; {
-		page, err := s.b.Tasks.ListQuestions(context.Background(), by, &aetherv1.ListQuestions{Limit: 1, PageToken: token})
+		page, err := s.b.Tasks.Queries.ListQuestions(context.Background(), by, &aetherv1.ListQuestions{Limit: 1, PageToken: token})
 		s.wantCode(err, "")
 		all = append(all, page.GetQuestions()...)
 		if token = page.GetNextPageToken(); token == "" {
@@ -99,7 +99,7 @@ func TestOnlyApproversReplyAndTheySeeNothingElse(t *testing.T) {
 		s.operate(s.b, elsewhere, replyOp(r.id, id, "yes"), wireerr.NotFound)
 		s.operate(s.b, bob, replyOp(r.id, 0, "yes"), wireerr.NotFound)
 		s.operate(s.b, bob, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: r.id}, wireerr.NotFound)
-		if got := s.b.Tasks.Query(context.Background(), bob, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: r.id}); got.GetSuccess() {
+		if got := s.b.Tasks.Queries.Query(context.Background(), bob, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: r.id}); got.GetSuccess() {
 			t.Error("an approver reads the call")
 		}
 		yes := replyOp(r.id, id, "yes")

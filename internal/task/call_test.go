@@ -113,7 +113,7 @@ func TestCreatorsFirstSubscriptionMissesNoEvent(t *testing.T) {
 	x.complete(t, empty)
 	stranger := *boss
 	stranger.Identity = "ag::w::stranger::1"
-	_, denied := s.SubscribeEvents(ctx, &stranger, &aetherv1.SubscribeTaskEvents{TaskId: empty, SubscriptionId: "s"}, &sink{})
+	_, denied := s.Queries.SubscribeEvents(ctx, &stranger, &aetherv1.SubscribeTaskEvents{TaskId: empty, SubscriptionId: "s"}, &sink{})
 	wantError(t, "another principal", denied, wireerr.NotFound)
 	read(empty, "QUEUED", "RUNNING", "COMPLETED")
 	read(empty, "QUEUED", "RUNNING", "COMPLETED")

@@ -159,7 +159,7 @@ func TestChildBelongsToTheHolderOfItsParent(t *testing.T) {
 		child := f.run(bank) // its gateway has cached the child
 		subscribe := func(s *tasktest.Session) (endsSink, *wireerr.Error) {
 			sink := make(endsSink, 1)
-			_, err := s.Node.Tasks.SubscribeEvents(f.t.Context(), &s.Caller, &aetherv1.SubscribeTaskEvents{TaskId: id, SubscriptionId: "s"}, sink)
+			_, err := s.Node.Tasks.Queries.SubscribeEvents(f.t.Context(), &s.Caller, &aetherv1.SubscribeTaskEvents{TaskId: id, SubscriptionId: "s"}, sink)
 			return sink, err
 		}
 		former, err := subscribe(first)

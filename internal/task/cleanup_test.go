@@ -116,7 +116,7 @@ func (s *stage) sparedCleanup(worker *tasktest.Session, user string) string {
 	cleanup := r.cleanup()
 	r.ask("Go?", nil)
 	remove := &aetherv1.ConversationOperation{Op: aetherv1.ConversationOperation_OP_TYPE_DELETE, ContextId: "chat"}
-	s.wantCode(s.a.Tasks.ChangeConversation(s.t.Context(), person(user), remove), "")
+	s.wantCode(s.a.Tasks.Queries.ChangeConversation(s.t.Context(), person(user), remove), "")
 	return cleanup
 }
 

@@ -53,7 +53,7 @@ func TestHistoryReadsPackedCallsTogether(t *testing.T) {
 		}
 		time.Sleep(11 * time.Second)
 		counts.reads.Store(0)
-		page, err := c.b.Tasks.Conversation(t.Context(), &c.user.Caller, &aetherv1.ConversationQuery{TaskId: last})
+		page, err := c.b.Tasks.Queries.Conversation(t.Context(), &c.user.Caller, &aetherv1.ConversationQuery{TaskId: last})
 		if c.want(err, ""); len(page.GetEntries()) != turns || counts.reads.Load() != 1 || counts.packed.Load() != turns {
 			t.Errorf("%d calls in %d reads; %d were packed", len(page.GetEntries()), counts.reads.Load(), counts.packed.Load())
 		}

@@ -210,7 +210,7 @@ func (c *chat) wantEntries(by *tasktest.Session, q *aetherv1.ConversationQuery, 
 	c.t.Helper()
 	var got []string
 	for q.Limit = 2; ; {
-		page, err := by.Node.Tasks.Conversation(c.t.Context(), &by.Caller, q)
+		page, err := by.Node.Tasks.Queries.Conversation(c.t.Context(), &by.Caller, q)
 		c.want(err, "")
 		for _, e := range page.GetEntries() {
 			parts := []string{string(e.GetRequest().GetData()), strings.TrimPrefix(e.GetTask().GetStatus().String(), "TASK_STATUS_")}
@@ -243,7 +243,7 @@ func (c *chat) wantList(want ...string) {
 	c.t.Helper()
 	var got []string
 	for r := (&aetherv1.ListConversations{Limit: 2}); ; {
-		page, err := c.b.Tasks.ListConversations(c.t.Context(), &c.user.Caller, r)
+		page, err := c.b.Tasks.Queries.ListConversations(c.t.Context(), &c.user.Caller, r)
 		c.want(err, "")
 		for _, i := range page.GetConversations() {
 			got = append(got, fmt.Sprintf("%s|%s|%s|%s", i.GetContextId(), i.GetTitle(), i.GetTarget(), i.GetQuestion().GetEvent().GetData()))
@@ -258,7 +258,7 @@ func (c *chat) wantList(want ...string) {
 }
 
 func (c *chat) change(by *tasktest.Session, op aetherv1.ConversationOperation_OpType, context, title string) *wireerr.Error {
-	return c.b.Tasks.ChangeConversation(c.t.Context(), &by.Caller, &aetherv1.ConversationOperation{Op: op, ContextId: context, Title: title})
+	return c.b.Tasks.Queries.ChangeConversation(c.t.Context(), &by.Caller, &aetherv1.ConversationOperation{Op: op, ContextId: context, Title: title})
 }
 
 func TestReplacedCallsLeaveTheConversation(t *testing.T) {
@@ -325,7 +325,7 @@ func TestConversationsAreListedAndRenamed(t *testing.T) {
 		c.want(c.change(c.user, rename, "trip", "a\x00"), wireerr.InvalidArgument)
 		c.want(c.change(c.user, rename, long, "Title"), wireerr.InvalidArgument)
 		c.want(c.change(c.user, 9, "trip", "Title"), wireerr.InvalidArgument)
-		_, err := c.b.Tasks.ListConversations(t.Context(), &c.user.Caller, &aetherv1.ListConversations{PageToken: "?"})
+		_, err := c.b.Tasks.Queries.ListConversations(t.Context(), &c.user.Caller, &aetherv1.ListConversations{PageToken: "?"})
 		c.want(err, wireerr.InvalidArgument)
 		c.user = stranger
 		c.wantList()

@@ -12,7 +12,7 @@ import (
 // conversationTasks is the service as package conversation uses it.
 type conversationTasks struct{ s *Service }
 
-func (x conversationTasks) Info(t *store.Task) *aetherv1.TaskInfo { return x.s.Info(t) }
+func (x conversationTasks) Info(t *store.Task) *aetherv1.TaskInfo { return x.s.Queries.Info(t) }
 
 func (x conversationTasks) OpenQuestion(ctx context.Context, id string) (store.TaskEvent, error) {
 	return x.s.Writer.OpenQuestion(ctx, id)

@@ -23,7 +23,7 @@ func (s *Service) Failures(ctx context.Context, id string) ([]store.CallFailure,
 	for i := range failures {
 		quoting[i].Reason = failures[i].Cause
 	}
-	err = s.revealCauses(ctx, quoting)
+	err = s.Queries.RevealCauses(ctx, quoting)
 	for i := range failures {
 		failures[i].Cause = quoting[i].Reason
 	}

@@ -126,7 +126,7 @@ func (f *forest) reply(s *tasktest.Session, id string) *wireerr.Error {
 
 // reads reports whether a session may get a call.
 func (f *forest) reads(s *tasktest.Session, id string) bool {
-	return s.Node.Tasks.Query(f.t.Context(), &s.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id}).GetSuccess()
+	return s.Node.Tasks.Queries.Query(f.t.Context(), &s.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id}).GetSuccess()
 }
 
 // endSilently ends a call as a gateway does that dies right after the write.

@@ -46,7 +46,7 @@ func (r *run) hold() {
 
 func (s *stage) wantHeld(count int) {
 	s.t.Helper()
-	page, err := s.a.Tasks.Page(s.t.Context(), store.TaskFilter{Calls: true, Held: true}, "", 0, 100)
+	page, err := s.a.Tasks.Queries.Page(s.t.Context(), store.TaskFilter{Calls: true, Held: true}, "", 0, 100)
 	if err != nil || len(page.Rows) != count {
 		s.t.Fatalf("%d calls are held (%v), want %d", len(page.Rows), err, count)
 	}

@@ -34,7 +34,7 @@ func (w *callServer) await(ids ...string) {
 	w.t.Helper()
 	for _, id := range ids {
 		r := &aetherv1.SubscribeTaskEvents{TaskId: id, SubscriptionId: id}
-		if _, err := w.Node.Tasks.SubscribeEvents(w.t.Context(), &w.Caller, r, discardedEvents{}); err != nil {
+		if _, err := w.Node.Tasks.Queries.SubscribeEvents(w.t.Context(), &w.Caller, r, discardedEvents{}); err != nil {
 			w.t.Fatal(err)
 		}
 		synctest.Wait()
@@ -228,7 +228,7 @@ func TestResumableParentIsReleasedFromACycle(t *testing.T) {
 		if r := <-a.released; r.GetTaskId() != onA.GetTaskId() || r.GetTurn() != onA.GetTurn() {
 			t.Fatalf("the request is %v", r)
 		}
-		a.Node.Tasks.UnsubscribeEvents(a.Caller.Session, forB)
+		a.Node.Tasks.Queries.UnsubscribeEvents(a.Caller.Session, forB)
 		onA.do(&aetherv1.TaskOperation{
 			Op:       aetherv1.TaskOperation_OP_TYPE_WAIT_FOR,
 			WaitSpec: &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: []string{forB}, WakeOnAny: true},

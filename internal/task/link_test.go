@@ -27,7 +27,7 @@ func TestLinkCarriesTheUserAndTheTrace(t *testing.T) {
 		for _, link := range []aetherv1.CallParent_Link{linkChild, linkDetached, linkPlain} {
 			id := root.call(link, helper.Identity, link.String())
 			got, row := f.run(helper).GetCall(), f.row(id)
-			if got.GetUser() != "ann" || got.GetTraceparent() != rootTrace || got.GetParentId() != root.id || f.a.Tasks.Info(&row).GetUser() != "ann" {
+			if got.GetUser() != "ann" || got.GetTraceparent() != rootTrace || got.GetParentId() != root.id || f.a.Tasks.Queries.Info(&row).GetUser() != "ann" {
 				f.t.Errorf("%s: the assignment is %v", link, got)
 			}
 			if inherits := got.GetDeadlineAtMs() == root.GetCall().GetDeadlineAtMs(); inherits != (link == linkChild) {
@@ -134,7 +134,7 @@ func TestSubscriptionOmitsTheChildrenThatItMayNotRead(t *testing.T) {
 		for name, s := range map[string]*treeTurn{"user": {s: f.user}, "holder": root} {
 			for _, recursive := range []bool{false, true} {
 				op := &aetherv1.TaskSubscriptionOperation{Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: root.id, Recursive: recursive}
-				f.a.Tasks.Subscribe(f.t.Context(), &s.s.Caller, op, func(e *aetherv1.TaskEvent) {
+				f.a.Tasks.Queries.Subscribe(f.t.Context(), &s.s.Caller, op, func(e *aetherv1.TaskEvent) {
 					mu.Lock()
 					defer mu.Unlock()
 					seen[name] = append(seen[name], e.GetTaskId(), e.GetChildLifecycle().GetChildTaskId())

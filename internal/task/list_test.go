@@ -8,13 +8,13 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 func list(t *testing.T, s *tasktest.Session, f *aetherv1.TaskFilter) (ids []string, r *aetherv1.TaskQueryResponse) {
-	r = s.Node.Tasks.Query(t.Context(), &s.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_LIST, Filter: f})
+	r = s.Node.Tasks.Queries.Query(t.Context(), &s.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_LIST, Filter: f})
 	for _, x := range r.GetTasks() {
 		ids = append(ids, x.GetTaskId())
 	}
@@ -48,7 +48,7 @@ func TestListHasOnlyTheCallersTasksPageByPage(t *testing.T) {
 			}
 		}
 		for id, visible := range map[string]bool{first: true, other: false} {
-			r := boss.Node.Tasks.Query(t.Context(), &boss.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
+			r := boss.Node.Tasks.Queries.Query(t.Context(), &boss.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
 			if info, _ := boss.Node.Tasks.Find(t.Context(), id); r.GetSuccess() != visible || info.GetTaskId() != id {
 				t.Errorf("the creator reads %v, and an operator %v", r, info)
 			}
@@ -66,17 +66,17 @@ func TestSnapshotsShowACallersCallsToOneTarget(t *testing.T) {
 		_ = operate(t, boss, aetherv1.TaskOperation_OP_TYPE_CANCEL, older)
 
 		to, _ := address.Parse(echo)
-		page, err := tasks.Calls(t.Context(), &boss.Caller, task.CallFilter{Target: to, Events: true, Limit: 1})
+		page, err := tasks.Queries.Calls(t.Context(), &boss.Caller, query.CallFilter{Target: to, Events: true, Limit: 1})
 		if err != nil || page.Total != 2 || len(page.Calls) != 1 || page.Next == "" {
 			t.Fatalf("%+v, %v", page, err)
 		}
 		if x := page.Calls[0]; string(x.Request.GetData()) != "older" || !x.Settled() || x.Question() != nil || x.Text() != "" {
 			t.Errorf("the last changed call is %+v", x)
 		}
-		if x, err := tasks.Outline(t.Context(), &boss.Caller, newer); err != nil || x.Settled() || !x.Offline || x.Launchable {
+		if x, err := tasks.Queries.Outline(t.Context(), &boss.Caller, newer); err != nil || x.Settled() || !x.Offline || x.Launchable {
 			t.Errorf("the queued call is %+v, %v", x, err)
 		}
-		if _, err := tasks.Outline(t.Context(), &boss.Caller, createTask(t, boss, &request{})); err == nil {
+		if _, err := tasks.Queries.Outline(t.Context(), &boss.Caller, createTask(t, boss, &request{})); err == nil {
 			t.Error("a task that is no call has an outline")
 		}
 	})
@@ -88,7 +88,7 @@ func TestProgressBeginsATaskAndReachesItsSubscribers(t *testing.T) {
 		remote := c.Start("b", 0).Connect(echo).Node.Tasks
 		id := createTask(t, boss, &request{AssignmentMode: targeted, TargetAgentId: echo})
 		summaries := make(chan string, 8)
-		boss.Node.Tasks.Subscribe(t.Context(), &boss.Caller, &aetherv1.TaskSubscriptionOperation{Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: id}, func(e *aetherv1.TaskEvent) {
+		boss.Node.Tasks.Queries.Subscribe(t.Context(), &boss.Caller, &aetherv1.TaskSubscriptionOperation{Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: id}, func(e *aetherv1.TaskEvent) {
 			if p := e.GetProgress(); p != nil {
 				summaries <- p.GetMessage()
 			}

@@ -27,10 +27,10 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 		return nil, rejected
 	}
 	found := []store.Task{*t}
-	if err := s.revealCauses(ctx, found); err != nil {
+	if err := s.Queries.RevealCauses(ctx, found); err != nil {
 		return nil, s.errors.Rejection(err)
 	}
-	return s.explain(ctx, s.dispatcher.Explainer(true), &found[0]), nil
+	return s.Queries.ExplainWith(ctx, s.dispatcher.Explainer(true), &found[0]), nil
 }
 
 // Command applies an operator's command to any task.
@@ -42,7 +42,7 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 	if err != nil {
 		return nil, err
 	}
-	return s.infoAfterChange(t), nil
+	return s.Queries.InfoAfterChange(t), nil
 }
 
 // Steps returns up to limit steps of any call, for an operator. They are ordered by name, and begin

@@ -90,7 +90,7 @@ func (k *sink) Send(b *aetherv1.TaskEventBatch) { k.batches <- b }
 func subscribe(t *testing.T, s *Service, k *sink, r *aetherv1.SubscribeTaskEvents) *sink {
 	t.Helper()
 	k.batches, r.SubscriptionId = make(chan *aetherv1.TaskEventBatch, 100), fmt.Sprintf("%p", k)
-	if _, err := s.SubscribeEvents(context.Background(), boss, r, k); err != nil {
+	if _, err := s.Queries.SubscribeEvents(context.Background(), boss, r, k); err != nil {
 		t.Fatal(err)
 	}
 	return k
@@ -179,10 +179,10 @@ func TestStrangersReadNoEvents(t *testing.T) {
 	s, ctx := x.s, context.Background()
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: id, Reason: "broken"}), "")
 	stranger := &access.Caller{Identity: "ag::w::other::1", Principal: boss.Principal}
-	_, err := s.SubscribeEvents(ctx, stranger, &aetherv1.SubscribeTaskEvents{SubscriptionId: "s", TaskId: id}, &sink{})
+	_, err := s.Queries.SubscribeEvents(ctx, stranger, &aetherv1.SubscribeTaskEvents{SubscriptionId: "s", TaskId: id}, &sink{})
 	wantError(t, "a stranger's subscription", err, wireerr.NotFound)
 	for who, c := range map[string]*access.Caller{"a stranger": stranger, "a former worker": &x.Caller} {
-		_, err = s.Conversation(ctx, c, &aetherv1.ConversationQuery{TaskId: id})
+		_, err = s.Queries.Conversation(ctx, c, &aetherv1.ConversationQuery{TaskId: id})
 		wantError(t, "the conversation for "+who, err, wireerr.NotFound)
 	}
 }

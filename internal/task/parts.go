@@ -5,6 +5,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/notify"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
@@ -47,5 +48,10 @@ func (s *Service) newParts() {
 		Store: o.Store, Files: o.Files, Grants: o.Grants, Rules: o.Rules, Shares: o.Shares, Audit: o.Audit,
 		Now: o.Now, Decide: o.Router.Decide, MaxPayload: o.Router.MaxPayload, Emit: o.Emit, NewToken: o.NewToken, MaxOpen: o.MaxOpen,
 		MaxDepth: o.MaxDepth, MaxTreeCalls: o.MaxTreeCalls,
+	})
+	s.Queries = query.New(query.Options{
+		Errors: s.errors, Writer: s.Writer, Access: s.Access, Waits: s.Waits,
+		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Conversations: s.conversations, Controls: s.controls, Index: s.index,
+		Store: o.Store, Peers: o.Peers, Presence: o.Presence, Now: o.Now, Grace: o.Grace, MaxDepth: o.MaxDepth,
 	})
 }

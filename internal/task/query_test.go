@@ -34,7 +34,7 @@ func TestWorkerSeesItsCallWhileAReplyReturnsIt(t *testing.T) {
 		s.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id})
 		s.chores.Wait()
 	})
-	response := s.Query(ctx, &x.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
+	response := s.Queries.Query(ctx, &x.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
 	wantState(t, s, id, store.TaskAssigned, 1)
 	if !response.GetSuccess() {
 		t.Errorf("the worker cannot read its call: %s", response.GetError())

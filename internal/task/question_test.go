@@ -133,7 +133,7 @@ func (d *dialog) want(text string, history ...string) {
 			read += string(e.Data)
 		}
 	}
-	r, err := d.s.Conversation(context.Background(), boss, &aetherv1.ConversationQuery{TaskId: d.id})
+	r, err := d.s.Queries.Conversation(context.Background(), boss, &aetherv1.ConversationQuery{TaskId: d.id})
 	if err != nil {
 		d.t.Fatal(err)
 	}

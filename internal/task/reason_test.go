@@ -13,7 +13,7 @@ import (
 
 func (r requester) reason(id string) string {
 	r.t.Helper()
-	response := r.Node.Tasks.Query(r.t.Context(), &r.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
+	response := r.Node.Tasks.Queries.Query(r.t.Context(), &r.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
 	if !response.GetSuccess() {
 		r.t.Fatal(response.GetError())
 	}

@@ -51,7 +51,7 @@ func TestRemovedTaskIsNotTakenForAnEmptyOne(t *testing.T) {
 		if _, err := x.s.Creation.CreateFor(ctx, boss, repeated); err == nil || err.Code != wireerr.Unavailable {
 			t.Errorf("a repeated call got %v, want an error that allows a retry", err)
 		}
-		if page, err := x.s.Conversation(ctx, boss, &aetherv1.ConversationQuery{TaskId: id}); err != nil || len(page.GetEntries()) > 0 {
+		if page, err := x.s.Queries.Conversation(ctx, boss, &aetherv1.ConversationQuery{TaskId: id}); err != nil || len(page.GetEntries()) > 0 {
 			t.Errorf("the conversation is %v, error %v", page, err)
 		}
 	})

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 )
@@ -35,7 +36,7 @@ func queueCallsOf(t *testing.T, n *tasktest.Node, user, ws, pool string, count i
 
 func openCallsOf(t *testing.T, c *tasktest.Cluster, user, ws string) int {
 	t.Helper()
-	n, err := c.Store.CountTasks(t.Context(), store.TaskFilter{Owner: "us::" + user + "::", Workspaces: []string{ws}, Active: true}, task.MaxTotal)
+	n, err := c.Store.CountTasks(t.Context(), store.TaskFilter{Owner: "us::" + user + "::", Workspaces: []string{ws}, Active: true}, query.MaxTotal)
 	if err != nil {
 		t.Fatal(err)
 	}

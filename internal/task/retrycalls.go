@@ -56,7 +56,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 	}
 	calls, err := s.failedOrHeld(ctx, f, after)
 	if err == nil {
-		err = s.revealCauses(ctx, calls)
+		err = s.Queries.RevealCauses(ctx, calls)
 	}
 	if err != nil {
 		return nil, "", s.errors.FilterError(err)

@@ -157,7 +157,7 @@ func TestTaskAndItsProgressSpareGatewaysWithoutAFollower(t *testing.T) {
 			t.Errorf("%d notices, want the request, the response and the transition", c.Notices.Load())
 		}
 		follow := &aetherv1.TaskSubscriptionOperation{Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: created.GetTaskId()}
-		boss.Node.Tasks.Subscribe(t.Context(), &boss.Caller, follow, func(e *aetherv1.TaskEvent) { progress.add(fmt.Sprint(e.GetProgress() != nil)) })
+		boss.Node.Tasks.Queries.Subscribe(t.Context(), &boss.Caller, follow, func(e *aetherv1.TaskEvent) { progress.add(fmt.Sprint(e.GetProgress() != nil)) })
 		report()
 		progress.want(t, map[string]int{"true": 1})
 	})

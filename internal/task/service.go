@@ -25,6 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/notify"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
@@ -159,6 +160,7 @@ type Service struct {
 	Cascades *cascade.Service
 	Waits    *wait.Service
 	Creation *create.Service
+	Queries  *query.Service
 
 	o      Options
 	stats  taskstats.Stats
@@ -216,7 +218,7 @@ func New(o Options) *Service {
 		Supersede: func(ctx context.Context, id string, seq int64) error { return s.Writer.Supersede(ctx, id, seq) },
 		OnMissing: func(ctx context.Context, id string) error { return s.Writer.NoteMissing(ctx, id) },
 		ExplainQueues: func(ctx context.Context, calls []*store.Task) map[string]taskevent.QueueReason {
-			return s.explainQueues(ctx, calls)
+			return s.Queries.ExplainQueues(ctx, calls)
 		},
 	})
 	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
@@ -232,7 +234,6 @@ func New(o Options) *Service {
 			return s.Waits.JoinedBy(ctx, reader, record)
 		},
 	})
-	s.initQuery()
 	s.newParts()
 	s.dispatcher.Open(s.events)
 	if o.Maintenance != nil {

@@ -95,7 +95,7 @@ func TestFailedStepVoidsItsOutputWithinTheTurn(t *testing.T) {
 		s.wantCode(r.save(&aetherv1.CallStep{Name: "two", Data: []byte("late")}), "")
 		r.crash().wantJournal("one=A two!oops skip:1")
 
-		page, err := s.a.Tasks.Conversation(context.Background(), person("alice"), &aetherv1.ConversationQuery{TaskId: r.id})
+		page, err := s.a.Tasks.Queries.Conversation(context.Background(), person("alice"), &aetherv1.ConversationQuery{TaskId: r.id})
 		s.wantCode(err, "")
 		if events := page.GetEntries()[0].GetEvents(); len(events) != 1 || string(events[0].GetData()) != "AC" || events[0].GetStep() != "" {
 			t.Errorf("the conversation has %v", events)
@@ -159,7 +159,7 @@ func TestRelayedOutputKeepsItsPlaceBeforeAQuestion(t *testing.T) {
 		r.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE}, "")
 		s.wantShown(r.id, "<abc", 2)
 
-		page, err := s.a.Tasks.Conversation(s.t.Context(), person("alice"), &aetherv1.ConversationQuery{TaskId: r.id})
+		page, err := s.a.Tasks.Queries.Conversation(s.t.Context(), person("alice"), &aetherv1.ConversationQuery{TaskId: r.id})
 		s.wantCode(err, "")
 		got := ""
 		for _, e := range page.GetEntries()[0].GetEvents() {

@@ -121,7 +121,7 @@ func TestCallOfAHungWorkerCountsAsWaiting(t *testing.T) {
 			t.Errorf("the counts are %+v, error %v", counts, err)
 		}
 		want := map[string]string{echo: "its worker has not begun it yet", echoPool: echoPool + " is online, but does not respond"}[to]
-		if got := d.b.Tasks.Explain(t.Context(), new(stored(t, d.Cluster, id))).GetQueueReason(); got != want {
+		if got := d.b.Tasks.Queries.Explain(t.Context(), new(stored(t, d.Cluster, id))).GetQueueReason(); got != want {
 			t.Errorf("the reason is %q, want %q", got, want)
 		}
 	})

@@ -12,7 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -93,7 +93,7 @@ func (h handler) CancelTask(ctx context.Context, r *a2a.CancelTaskRequest) (*a2a
 }
 
 // filters select the calls in each A2A state.
-var filters = map[a2a.TaskState]task.CallFilter{
+var filters = map[a2a.TaskState]query.CallFilter{
 	a2a.TaskStateSubmitted: {Phase: store.PhaseSubmitted}, a2a.TaskStateWorking: {Phase: store.PhaseWorking},
 	a2a.TaskStateInputRequired: {Phase: store.PhaseAsking}, a2a.TaskStateAuthRequired: {State: store.TaskWaitingAuthority},
 	a2a.TaskStateCompleted: {State: store.TaskCompleted}, a2a.TaskStateFailed: {State: store.TaskFailed},

@@ -15,7 +15,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/query"
 )
 
 // ListAudit implements the service.
@@ -23,7 +23,7 @@ func (s *Service) ListAudit(ctx context.Context, r *adminv1.ListAuditRequest) (*
 	if s.o.Records == nil {
 		return nil, status.Error(codes.FailedPrecondition, "this gateway has no audit log")
 	}
-	f := store.AuditFilter{Kind: r.GetKind(), Actor: task.AllWindows(r.GetActor())}
+	f := store.AuditFilter{Kind: r.GetKind(), Actor: query.AllWindows(r.GetActor())}
 	if f.Kind != "" && !slices.Contains(audit.Kinds(), audit.Kind(f.Kind)) {
 		names := make([]string, 0, len(audit.Kinds()))
 		for _, k := range audit.Kinds() {

@@ -14,8 +14,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -118,7 +118,7 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	response := &adminv1.ListCallsResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < task.MaxTotal}
+	response := &adminv1.ListCallsResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < query.MaxTotal}
 	var rows []store.Task
 	for i, info := range page.Tasks {
 		call := callMessage(&page.Rows[i], info)
@@ -146,15 +146,15 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 }
 
 // pageOfCalls reads the calls of a filter that the caller may see, with the numbers of their steps.
-func (s *Service) pageOfCalls(ctx context.Context, f store.TaskFilter, token string, limit int) (page *task.Page, err error) {
+func (s *Service) pageOfCalls(ctx context.Context, f store.TaskFilter, token string, limit int) (page *query.Page, err error) {
 	if f.Workspaces, err = visibleWorkspaces(ctx, f.Workspaces...); err != nil {
 		return nil, err
 	}
 	var rejected *wireerr.Error
 	if isViewer(ctx) {
-		page, rejected = s.o.Tasks.PublicPage(ctx, f, token, limit)
+		page, rejected = s.o.Tasks.Queries.PublicPage(ctx, f, token, limit)
 	} else {
-		page, rejected = s.o.Tasks.Page(ctx, f, token, 0, limit)
+		page, rejected = s.o.Tasks.Queries.Page(ctx, f, token, 0, limit)
 	}
 	if rejected == nil {
 		rejected = s.o.Tasks.CountSteps(ctx, page.Rows)

@@ -7,14 +7,14 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/aether-gateway/gateway/internal/acl/policy"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // checkIdentityFilter rejects a filter that is no identity, address or prefix that ends in "::". A list
 // returns the error only in place of an empty result, so any stored name stays searchable.
 func checkIdentityFilter(who string) error {
-	who = task.AllWindows(who)
+	who = query.AllWindows(who)
 	_, notIdentity := policy.PrincipalOf(who)
 	_, notAddress := address.Parse(who)
 	if who == "" || notIdentity == nil || notAddress == nil || strings.HasSuffix(who, "::") && !strings.Contains(who, "*") {
@@ -25,7 +25,7 @@ func checkIdentityFilter(who string) error {
 
 // revokedIdentity returns the name under which an identity is revoked. That of us::USER::* is us::USER.
 func revokedIdentity(who string) (string, error) {
-	if windows := task.AllWindows(who); windows != who {
+	if windows := query.AllWindows(who); windows != who {
 		return strings.TrimSuffix(windows, "::"), nil
 	}
 	if !strings.Contains(who, "::") || strings.Contains(who, "*") {

@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/grants"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -106,7 +106,7 @@ func (s *Service) RevokeGrant(ctx context.Context, r *adminv1.RevokeGrantRequest
 
 // grantParty returns the id under which grants name a principal. That of us::USER is the user id.
 func grantParty(who string) string {
-	if windows := task.AllWindows(who); windows != who {
+	if windows := query.AllWindows(who); windows != who {
 		return strings.TrimSuffix(strings.TrimPrefix(windows, "us::"), "::")
 	}
 	return who

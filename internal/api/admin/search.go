@@ -10,8 +10,8 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/query"
 )
 
 var callID = regexp.MustCompile(`(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
@@ -39,8 +39,8 @@ func (s *Service) addSearch(ctx context.Context, f *store.TaskFilter, r *adminv1
 }
 
 // newestOfEachChat omits the calls whose conversation has a newer match, on this page or on an earlier one.
-func (s *Service) newestOfEachChat(ctx context.Context, f store.TaskFilter, page *task.Page, isFirst bool) (*task.Page, error) {
-	kept, seen := &task.Page{Next: page.Next}, map[store.ConversationKey]bool{}
+func (s *Service) newestOfEachChat(ctx context.Context, f store.TaskFilter, page *query.Page, isFirst bool) (*query.Page, error) {
+	kept, seen := &query.Page{Next: page.Next}, map[store.ConversationKey]bool{}
 	for i, call := range page.Rows {
 		key := call.Thread().ConversationKey
 		if seen[key] {

@@ -20,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -92,7 +93,7 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	f := store.TaskFilter{Type: r.GetTaskType(), Around: task.AllWindows(r.GetIdentity()), ParentID: r.GetParentTaskId(), ContextID: r.GetContextId(), Implementation: r.GetImplementation()}
+	f := store.TaskFilter{Type: r.GetTaskType(), Around: query.AllWindows(r.GetIdentity()), ParentID: r.GetParentTaskId(), ContextID: r.GetContextId(), Implementation: r.GetImplementation()}
 	if r.GetWorkspace() != "" {
 		f.Workspaces = []string{r.GetWorkspace()}
 	}
@@ -100,14 +101,14 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if f.States, err = statesOf(r.GetStatuses()); err != nil {
 		return nil, err
 	}
-	page, refusal := t.Page(ctx, f, r.GetPageToken(), 0, pageSize(r.GetPageSize()))
+	page, refusal := t.Queries.Page(ctx, f, r.GetPageToken(), 0, pageSize(r.GetPageSize()))
 	if refusal != nil {
 		return nil, taskStatus(refusal)
 	}
 	if err := checkIdentityFilter(r.GetIdentity()); page.Total == 0 && len(page.Tasks) == 0 && err != nil {
 		return nil, err
 	}
-	answer := &adminv1.ListTasksResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < task.MaxTotal}
+	answer := &adminv1.ListTasksResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < query.MaxTotal}
 	for _, i := range page.Tasks {
 		answer.Tasks = append(answer.Tasks, taskMessage(i))
 	}
@@ -155,7 +156,7 @@ func (s *Service) taskInfo(ctx context.Context, id string) (*aetherv1.TaskInfo, 
 		return nil, err
 	}
 	if isViewer(ctx) {
-		return s.o.Tasks.Explain(ctx, t), nil
+		return s.o.Tasks.Queries.Explain(ctx, t), nil
 	}
 	info, rejected := s.o.Tasks.Find(ctx, id)
 	return info, taskStatus(rejected)

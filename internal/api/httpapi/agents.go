@@ -71,5 +71,5 @@ func (c *Caller) Target(field, text string) (address.Address, error) {
 func (c *Caller) UnknownTarget(ctx context.Context, to address.Address) bool {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	return c.MaySend(to) && c.s.Tasks.UnknownTarget(ctx, c.task, to)
+	return c.MaySend(to) && c.s.Tasks.Queries.UnknownTarget(ctx, c.task, to)
 }

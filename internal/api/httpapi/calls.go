@@ -6,8 +6,8 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -19,7 +19,7 @@ func forStore(ctx context.Context) (context.Context, context.CancelFunc) {
 }
 
 // Call is a call with its output so far.
-type Call = task.Snapshot
+type Call = query.Snapshot
 
 // Request is a new call.
 type Request struct {
@@ -126,7 +126,7 @@ func (c *Caller) withRequest(ctx context.Context, r Request, use func(context.Co
 func (c *Caller) Outline(ctx context.Context, id string) (*Call, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	call, err := c.s.Tasks.Outline(ctx, c.task, id)
+	call, err := c.s.Tasks.Queries.Outline(ctx, c.task, id)
 	if err == nil && call.Task.Workspace != c.workspace {
 		return nil, wireerr.New(wireerr.NotFound, "there is no such task")
 	}
@@ -134,10 +134,10 @@ func (c *Caller) Outline(ctx context.Context, id string) (*Call, error) {
 }
 
 // Find returns the outline of the caller's newest call that matches, or nil.
-func (c *Caller) Find(ctx context.Context, q task.CallQuery) (*Call, error) {
+func (c *Caller) Find(ctx context.Context, q query.CallQuery) (*Call, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	call, err := c.s.Tasks.FindCall(ctx, c.task, c.workspace, q)
+	call, err := c.s.Tasks.Queries.FindCall(ctx, c.task, c.workspace, q)
 	return call, asError(err)
 }
 
@@ -161,7 +161,7 @@ func (c *Caller) fill(ctx context.Context, call *Call) (int64, error) {
 	if err := c.charge.hold(reserved); err != nil {
 		return 0, err
 	}
-	if err := c.s.Tasks.Fill(ctx, call); err != nil {
+	if err := c.s.Tasks.Queries.Fill(ctx, call); err != nil {
 		return 0, err
 	}
 	charged := c.charge.costOfCalls(call)
@@ -225,14 +225,14 @@ func (c *Caller) operate(ctx context.Context, op *aetherv1.TaskOperation) error 
 }
 
 // List returns a page of the caller's own calls to a target. It is limited like [Caller.Read].
-func (c *Caller) List(ctx context.Context, f task.CallFilter) (page *task.CallPage, err error) {
+func (c *Caller) List(ctx context.Context, f query.CallFilter) (page *query.CallPage, err error) {
 	var worst int64
 	if f.Events {
 		worst = listReserve
 	}
 	err = c.charge.readUpTo(ctx, worst, func(ctx context.Context) (int64, error) {
 		var rejected *wireerr.Error
-		page, rejected = c.s.Tasks.Calls(ctx, c.task, f)
+		page, rejected = c.s.Tasks.Queries.Calls(ctx, c.task, f)
 		if rejected != nil {
 			return 0, rejected
 		}

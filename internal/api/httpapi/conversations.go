@@ -28,14 +28,14 @@ func readPage[P proto.Message](ctx context.Context, c *Caller, read func(context
 // Questions lists the open questions that the caller may answer.
 func (c *Caller) Questions(ctx context.Context, p Page) (*aetherv1.QuestionList, error) {
 	return readPage(ctx, c, func(ctx context.Context) (*aetherv1.QuestionList, *wireerr.Error) {
-		return c.s.Tasks.ListQuestions(ctx, c.task, &aetherv1.ListQuestions{Workspace: c.workspace, Limit: p.Limit, PageToken: p.Token})
+		return c.s.Tasks.Queries.ListQuestions(ctx, c.task, &aetherv1.ListQuestions{Workspace: c.workspace, Limit: p.Limit, PageToken: p.Token})
 	})
 }
 
 // Conversations lists the caller's conversations, last used first. A query limits it to those with its words.
 func (c *Caller) Conversations(ctx context.Context, query string, p Page) (*aetherv1.ConversationList, error) {
 	return readPage(ctx, c, func(ctx context.Context) (*aetherv1.ConversationList, *wireerr.Error) {
-		return c.s.Tasks.SearchConversations(ctx, c.task, &aetherv1.ListConversations{Workspace: c.workspace, Limit: p.Limit, PageToken: p.Token}, query)
+		return c.s.Tasks.Queries.SearchConversations(ctx, c.task, &aetherv1.ListConversations{Workspace: c.workspace, Limit: p.Limit, PageToken: p.Token}, query)
 	})
 }
 
@@ -43,7 +43,7 @@ func (c *Caller) Conversations(ctx context.Context, query string, p Page) (*aeth
 // URLs of their files, by id.
 func (c *Caller) Conversation(ctx context.Context, contextID string, p Page) (page *aetherv1.ConversationResponse, links map[string]string, err error) {
 	page, err = readPage(ctx, c, func(ctx context.Context) (*aetherv1.ConversationResponse, *wireerr.Error) {
-		return c.s.Tasks.Conversation(ctx, c.task, &aetherv1.ConversationQuery{Workspace: c.workspace, ContextId: contextID, Limit: p.Limit, PageToken: p.Token})
+		return c.s.Tasks.Queries.Conversation(ctx, c.task, &aetherv1.ConversationQuery{Workspace: c.workspace, ContextId: contextID, Limit: p.Limit, PageToken: p.Token})
 	})
 	if err != nil {
 		return nil, nil, err
@@ -79,5 +79,5 @@ func (c *Caller) changeConversation(ctx context.Context, op *aetherv1.Conversati
 	ctx, cancel := forStore(ctx)
 	defer cancel()
 	op.Workspace = c.workspace
-	return asError(c.s.Tasks.ChangeConversation(ctx, c.task, op))
+	return asError(c.s.Tasks.Queries.ChangeConversation(ctx, c.task, op))
 }

@@ -127,7 +127,7 @@ func (c *Caller) followOnce(ctx context.Context, r *aetherv1.SubscribeTaskEvents
 	r.SubscriptionId = uuid.NewString()
 	to := &sink{charge: c.charge, batches: make(chan charged, maxBatches+1)}
 	defer to.close()
-	defer c.s.Tasks.UnsubscribeEvents(c.task.Session, r.GetSubscriptionId())
+	defer c.s.Tasks.Queries.UnsubscribeEvents(c.task.Session, r.GetSubscriptionId())
 	if err := c.subscribe(ctx, proto.CloneOf(r), to); err != nil {
 		return false, err
 	}
@@ -182,7 +182,7 @@ func yieldBatch(b *aetherv1.TaskEventBatch, r *aetherv1.SubscribeTaskEvents, yie
 func (c *Caller) subscribe(ctx context.Context, r *aetherv1.SubscribeTaskEvents, to *sink) error {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	response, err := c.s.Tasks.SubscribeEvents(ctx, c.task, r, to)
+	response, err := c.s.Tasks.Queries.SubscribeEvents(ctx, c.task, r, to)
 	if t := response.GetTask(); err == nil && (!t.GetCall() || t.GetWorkspace() != c.workspace) {
 		return wireerr.New(wireerr.NotFound, "there is no such task")
 	}

@@ -18,7 +18,7 @@ import (
 func (c *Caller) Approval(ctx context.Context, id string, question uint64) (*Call, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	call, err := c.s.Tasks.Approval(ctx, c.task, id, question)
+	call, err := c.s.Tasks.Queries.Approval(ctx, c.task, id, question)
 	switch {
 	case err != nil:
 		return nil, err
@@ -82,7 +82,7 @@ func (c *Caller) Reply(ctx context.Context, id string, in Input) error {
 func (c *Caller) FindInput(ctx context.Context, id string, matches func(*aetherv1.StoredEvent) bool) (uint64, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	seq, err := c.s.Tasks.FindInput(ctx, c.task, id, matches)
+	seq, err := c.s.Tasks.Queries.FindInput(ctx, c.task, id, matches)
 	return seq, asError(err)
 }
 

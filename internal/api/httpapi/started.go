@@ -24,7 +24,7 @@ func (c *Caller) noteStarted(id string, r *aetherv1.CreateTaskRequest) {
 
 // NewOutline is [Caller.Outline] for the call that [Caller.Start] has just made. Its state may be an earlier one.
 func (c *Caller) NewOutline(ctx context.Context, id string) (*Call, error) {
-	if call := c.s.Tasks.NewOutline(c.task, id); call != nil && call.Task.Workspace == c.workspace {
+	if call := c.s.Tasks.Queries.NewOutline(c.task, id); call != nil && call.Task.Workspace == c.workspace {
 		return call, nil
 	}
 	return c.Outline(ctx, id)
@@ -36,7 +36,7 @@ func (c *Caller) keepAnswer(id string) (read func(context.Context, string) (*Cal
 	if s == nil || s.id != id {
 		return c.Read
 	}
-	completed := c.s.Tasks.KeepAnswer(c.task, id, s.payload)
+	completed := c.s.Tasks.Queries.KeepAnswer(c.task, id, s.payload)
 	return func(ctx context.Context, id string) (*Call, error) {
 		call := completed()
 		if call == nil {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -108,7 +108,7 @@ func (c *completion) retriedCall(ctx context.Context, q *request) (*httpapi.Call
 	if q.key != "" || !q.isRetry || !c.caller.IsPerson() {
 		return nil, nil
 	}
-	newest, err := c.caller.Find(ctx, task.CallQuery{ContextID: q.contextID})
+	newest, err := c.caller.Find(ctx, query.CallQuery{ContextID: q.contextID})
 	if newest == nil || newest.Metadata[digestKey] != q.digest || newest.Task.ContextID != q.contextID {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (c *completion) retriedCall(ctx context.Context, q *request) (*httpapi.Call
 func (c *completion) start(ctx context.Context, q *request) (err error) {
 	var repeated *httpapi.Call
 	if q.key != "" {
-		repeated, err = c.caller.Find(ctx, task.CallQuery{Key: q.key})
+		repeated, err = c.caller.Find(ctx, query.CallQuery{Key: q.key})
 		if err != nil {
 			return err
 		}
@@ -151,7 +151,7 @@ func (c *completion) earlierAnswer(ctx context.Context, q *request) (string, err
 	if q.label == "" || q.contextID == "" {
 		return "", nil
 	}
-	earlier, err := c.caller.Find(ctx, task.CallQuery{ContextID: q.contextID, Label: q.label})
+	earlier, err := c.caller.Find(ctx, query.CallQuery{ContextID: q.contextID, Label: q.label})
 	if earlier == nil {
 		return "", err
 	}

@@ -27,7 +27,7 @@ func (s *frameHandler) callOp(r callRequest) {
 	respond := func(answer *aetherv1.DownstreamMessage, err *wireerr.Error) {
 		switch {
 		case s.hasEnded():
-			s.m.o.Tasks.Forget(s.id) // the subscription may have been added after the teardown
+			s.m.o.Tasks.Queries.Forget(s.id) // the subscription may have been added after the teardown
 		case err != nil:
 			s.reject(id, err)
 		default:
@@ -38,7 +38,7 @@ func (s *frameHandler) callOp(r callRequest) {
 	var err *wireerr.Error
 	switch r := r.(type) {
 	case *aetherv1.SubscribeTaskEvents:
-		if response := s.m.o.Tasks.SubscribeNew(c, r, eventSink{s.Session}); response != nil {
+		if response := s.m.o.Tasks.Queries.SubscribeNew(c, r, eventSink{s.Session}); response != nil {
 			respond(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: response}}, nil)
 		} else {
 			err = s.concurrently(size, true, do)
@@ -93,11 +93,11 @@ func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request cal
 		answer.Payload = &aetherv1.DownstreamMessage_AppendTaskEvents{AppendTaskEvents: response}
 	case *aetherv1.SubscribeTaskEvents:
 		p := &aetherv1.DownstreamMessage_SubscribeTaskEvents{}
-		p.SubscribeTaskEvents, err = tasks.SubscribeEvents(ctx, c, r, eventSink{s.Session})
+		p.SubscribeTaskEvents, err = tasks.Queries.SubscribeEvents(ctx, c, r, eventSink{s.Session})
 		answer.Payload = p
 	case *aetherv1.ConversationQuery:
 		p := &aetherv1.DownstreamMessage_Conversation{}
-		p.Conversation, err = tasks.Conversation(ctx, c, r)
+		p.Conversation, err = tasks.Queries.Conversation(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.ReadJournal:
 		p := &aetherv1.DownstreamMessage_Journal{}
@@ -105,11 +105,11 @@ func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request cal
 		answer.Payload = p
 	case *aetherv1.ListQuestions:
 		p := &aetherv1.DownstreamMessage_QuestionList{}
-		p.QuestionList, err = tasks.ListQuestions(ctx, c, r)
+		p.QuestionList, err = tasks.Queries.ListQuestions(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.ListConversations:
 		p := &aetherv1.DownstreamMessage_ConversationList{}
-		p.ConversationList, err = tasks.ListConversations(ctx, c, r)
+		p.ConversationList, err = tasks.Queries.ListConversations(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.CallStateOperation:
 		p := &aetherv1.DownstreamMessage_CallState{}
@@ -120,7 +120,7 @@ func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request cal
 		p.File, err = tasks.Access.File(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.ConversationOperation:
-		return callDone(r), tasks.ChangeConversation(ctx, c, r)
+		return callDone(r), tasks.Queries.ChangeConversation(ctx, c, r)
 	case *aetherv1.OpenJournal:
 		p := &aetherv1.DownstreamMessage_JournalPage{}
 		p.JournalPage, err = tasks.OpenJournal(ctx, c, r)
@@ -201,7 +201,7 @@ func needsCalls(m proto.Message) bool {
 
 func (s *frameHandler) unsubscribeEvents(r *aetherv1.UnsubscribeTaskEvents) {
 	if s.m.o.Tasks != nil {
-		s.m.o.Tasks.UnsubscribeEvents(s.id, r.GetSubscriptionId())
+		s.m.o.Tasks.Queries.UnsubscribeEvents(s.id, r.GetSubscriptionId())
 	}
 }
 

@@ -24,12 +24,12 @@ func (s *frameHandler) showOutput(r *aetherv1.LiveOutput) {
 
 // subscribeCreated begins the subscription that came with a new call, and reports whether it did.
 func (s *frameHandler) subscribeCreated(c *access.Caller, id string, r *aetherv1.CallSubscription) bool {
-	response := s.m.o.Tasks.SubscribeNew(c, &aetherv1.SubscribeTaskEvents{
+	response := s.m.o.Tasks.Queries.SubscribeNew(c, &aetherv1.SubscribeTaskEvents{
 		SubscriptionId: r.GetSubscriptionId(), TaskId: id, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
 		MaxBytes: r.GetMaxBytes(), Live: r.GetLive(), ExplainQueue: r.GetExplainQueue(), OmitTask: true,
 	}, eventSink{s.Session})
 	if s.hasEnded() {
-		s.m.o.Tasks.Forget(s.id) // the subscription may have been added after the teardown
+		s.m.o.Tasks.Queries.Forget(s.id) // the subscription may have been added after the teardown
 	}
 	return response != nil
 }

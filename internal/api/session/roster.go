@@ -9,7 +9,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/query"
 )
 
 // Info describes a live session.
@@ -99,7 +99,7 @@ func (s *Session) hasEnded() bool {
 // Their clients get a signal not to reconnect automatically.
 func (m *Manager) Kick(target, reason string) []Info {
 	var kicked []Info
-	windows := task.AllWindows(target)
+	windows := query.AllWindows(target)
 	for _, s := range m.all() {
 		if (s.id == target || s.identity == target || windows != target && strings.HasPrefix(s.identity, windows)) && s.kick(reason) {
 			kicked = append(kicked, s.info())

@@ -60,7 +60,7 @@ func (s *Session) leaveTasks() {
 		return
 	}
 	s.worker.Leave()
-	s.m.o.Tasks.Forget(s.id)
+	s.m.o.Tasks.Queries.Forget(s.id)
 }
 
 // releaseTasks notifies the task service that the session has ended and its lease is free.
@@ -170,12 +170,12 @@ func (s *frameHandler) doTask(ctx context.Context, c *access.Caller, m proto.Mes
 			s.urgent(router.ErrorFrame("", err))
 		}
 	case *aetherv1.TaskQuery:
-		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskQuery{TaskQuery: tasks.Query(ctx, c, r)}}
+		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskQuery{TaskQuery: tasks.Queries.Query(ctx, c, r)}}
 	case *aetherv1.TaskOperation:
 		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskOp{TaskOp: tasks.Operate(ctx, c, r)}}
 	case *aetherv1.TaskSubscriptionOperation:
 		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskSubscriptionResponse{
-			TaskSubscriptionResponse: tasks.Subscribe(ctx, c, r, s.taskEvent),
+			TaskSubscriptionResponse: tasks.Queries.Subscribe(ctx, c, r, s.taskEvent),
 		}}
 	}
 	return nil

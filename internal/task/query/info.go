@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"context"
@@ -23,7 +23,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		CreatorActorId: t.Creator, ParentTaskId: t.ParentID, TaskClass: aetherv1.TaskClass(t.Class),
 		DisconnectedAt: taskwire.Seconds(t.DisconnectedAt), GraceWindowMs: s.o.Grace.Milliseconds(), ContextId: t.ContextID,
 		PausedAt: taskwire.Seconds(t.PausedAt), Priority: aetherv1.TaskPriority(t.Priority), CorrelationId: t.CorrelationID, RootTaskId: t.RootID,
-		Turn: uint64(t.Turn), Call: t.IsCall(), QueueReason: s.dispatcher.Reason(t), DeadlineAtMs: taskwire.UnixMilli(t.DeadlineAt),
+		Turn: uint64(t.Turn), Call: t.IsCall(), QueueReason: s.o.Dispatcher.Reason(t), DeadlineAtMs: taskwire.UnixMilli(t.DeadlineAt),
 	}
 	info.ConversationScope, info.Held = machine.ConversationScope(t), t.ShowsHold()
 	if t.Mode == store.TaskPool {
@@ -43,11 +43,11 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	return info
 }
 
-// infoAfterChange is [Service.Info] for the response to an operation. A call that returns to the queue is blocked
+// InfoAfterChange is [Service.Info] for the response to an operation. A call that returns to the queue is blocked
 // until the gateway has checked its conversation, so it is not yet known whether that is busy.
-func (s *Service) infoAfterChange(t *store.Task) *aetherv1.TaskInfo {
+func (s *Service) InfoAfterChange(t *store.Task) *aetherv1.TaskInfo {
 	info := s.Info(t)
-	if t.Blocked() && !s.controls.Paused(t.Queue()) {
+	if t.Blocked() && !s.o.Controls.Paused(t.Queue()) {
 		info.QueueReason = "it starts unless another call of its conversation runs"
 	}
 	return info
@@ -55,10 +55,10 @@ func (s *Service) infoAfterChange(t *store.Task) *aetherv1.TaskInfo {
 
 // Explain is [Service.Info] with a queue reason from the store and the other gateways.
 func (s *Service) Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo {
-	return s.explain(ctx, s.dispatcher.Explainer(false), t)
+	return s.ExplainWith(ctx, s.o.Dispatcher.Explainer(false), t)
 }
 
-func (s *Service) explain(ctx context.Context, explainer *dispatch.Explainer, t *store.Task) *aetherv1.TaskInfo {
+func (s *Service) ExplainWith(ctx context.Context, explainer *dispatch.Explainer, t *store.Task) *aetherv1.TaskInfo {
 	info := s.Info(t)
 	info.QueueReason = explainer.Reason(ctx, t)
 	if explainer.Operator {
@@ -67,9 +67,9 @@ func (s *Service) explain(ctx context.Context, explainer *dispatch.Explainer, t 
 	return info
 }
 
-// explainQueues is [taskevent.Options.ExplainQueues].
-func (s *Service) explainQueues(ctx context.Context, calls []*store.Task) map[string]taskevent.QueueReason {
-	explainer, reasons := s.dispatcher.Explainer(false), make(map[string]taskevent.QueueReason, len(calls))
+// ExplainQueues is [taskevent.Options.ExplainQueues].
+func (s *Service) ExplainQueues(ctx context.Context, calls []*store.Task) map[string]taskevent.QueueReason {
+	explainer, reasons := s.o.Dispatcher.Explainer(false), make(map[string]taskevent.QueueReason, len(calls))
 	for _, t := range calls {
 		text := explainer.Reason(ctx, t)
 		reasons[t.ID] = taskevent.QueueReason{Text: text, Unknown: dispatch.TargetUnknown(t, text)}

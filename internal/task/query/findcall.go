@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"context"
@@ -22,13 +22,13 @@ type CallQuery struct {
 
 // FindCall returns the outline of the caller's newest call that matches, or nil.
 func (s *Service) FindCall(ctx context.Context, c *access.Caller, workspace string, q CallQuery) (*Snapshot, *wireerr.Error) {
-	c, rejected := s.Access.Continuing(ctx, c, workspace, q.Key, q.ContextID)
+	c, rejected := s.o.Access.Continuing(ctx, c, workspace, q.Key, q.ContextID)
 	if rejected != nil {
 		return nil, rejected
 	}
-	t, found, err := s.newestCall(ctx, s.Access.Actor(c), workspace, q)
-	if err != nil || !found || !t.IsCall() || s.Access.Roles(c, &t) == 0 {
-		return nil, s.errors.Rejection(err)
+	t, found, err := s.newestCall(ctx, s.o.Access.Actor(c), workspace, q)
+	if err != nil || !found || !t.IsCall() || s.o.Access.Roles(c, &t) == 0 {
+		return nil, s.o.Errors.Rejection(err)
 	}
 	return s.outline(&t), nil
 }
@@ -52,9 +52,9 @@ func (s *Service) newestCall(ctx context.Context, a machine.Actor, workspace str
 // UnknownTarget reports whether an agent or a pool is not registered and has never connected. It reports
 // false if the gateway cannot tell.
 func (s *Service) UnknownTarget(ctx context.Context, c *access.Caller, to address.Address) bool {
-	t := &store.Task{Owner: s.Access.Actor(c).Owner(), Workspace: to.Workspace(), Implementation: to.Implementation(), Mode: store.TaskPool, State: store.TaskQueued}
+	t := &store.Task{Owner: s.o.Access.Actor(c).Owner(), Workspace: to.Workspace(), Implementation: to.Implementation(), Mode: store.TaskPool, State: store.TaskQueued}
 	if to.Prefix() != address.PrefixTaskBroadcast {
 		t.Mode, t.Target = store.TaskTargeted, to.String()
 	}
-	return dispatch.TargetUnknown(t, s.dispatcher.Explainer(false).Reason(ctx, t))
+	return dispatch.TargetUnknown(t, s.o.Dispatcher.Explainer(false).Reason(ctx, t))
 }

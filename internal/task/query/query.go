@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"context"
@@ -33,7 +33,7 @@ func (s *Service) Query(ctx context.Context, c *access.Caller, q *aetherv1.TaskQ
 	switch q.GetOp() {
 	case aetherv1.TaskQuery_OP_TYPE_GET:
 		var t *store.Task
-		if t, err = s.Access.Readable(ctx, c, q.GetTaskId()); err == nil {
+		if t, err = s.o.Access.Readable(ctx, c, q.GetTaskId()); err == nil {
 			response.Task = s.Explain(ctx, t)
 		}
 	case aetherv1.TaskQuery_OP_TYPE_LIST:
@@ -53,7 +53,7 @@ func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFi
 	if err != nil {
 		return err
 	}
-	s.Access.Actor(c).Restrict(&f)
+	s.o.Access.Actor(c).Restrict(&f)
 	switch kind := c.Principal.Kind; {
 	case kind.WorkspaceScoped():
 		if c.Principal.Workspace == "" || len(f.Workspaces) > 0 && f.Workspaces[0] != c.Principal.Workspace {
@@ -70,7 +70,7 @@ func (s *Service) list(ctx context.Context, c *access.Caller, p *aetherv1.TaskFi
 			return nil
 		}
 	}
-	page, err := s.page(ctx, s.dispatcher.Explainer(false), f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
+	page, err := s.page(ctx, s.o.Dispatcher.Explainer(false), f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
 	if err != nil {
 		return err
 	}
@@ -91,12 +91,12 @@ type Page struct {
 
 // Page reads a page of the tasks that match a filter, for an operator. A limit of 0 means [taskwire.DefaultPage].
 func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
-	return s.page(ctx, s.dispatcher.Explainer(true), f, token, offset, limit)
+	return s.page(ctx, s.o.Dispatcher.Explainer(true), f, token, offset, limit)
 }
 
 // PublicPage is [Service.Page] with the reasons that the callers see.
 func (s *Service) PublicPage(ctx context.Context, f store.TaskFilter, token string, limit int) (*Page, *wireerr.Error) {
-	return s.page(ctx, s.dispatcher.Explainer(false), f, token, 0, limit)
+	return s.page(ctx, s.o.Dispatcher.Explainer(false), f, token, 0, limit)
 }
 
 func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
@@ -117,18 +117,18 @@ func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f sto
 	}
 	all, total, failed := s.o.Store.SearchTasks(ctx, f, after, offset+limit+1, MaxTotal)
 	if failed != nil {
-		return nil, s.errors.FilterError(failed)
+		return nil, s.o.Errors.FilterError(failed)
 	}
 	all = all[min(offset, len(all)):]
 	if explainer.Operator {
-		if err := s.revealCauses(ctx, all); err != nil {
-			return nil, s.errors.StoreError(err)
+		if err := s.RevealCauses(ctx, all); err != nil {
+			return nil, s.o.Errors.StoreError(err)
 		}
 	}
 	page := &Page{Total: int32(total)}
 	size := 0
 	for i := range all {
-		info := s.explain(ctx, explainer, &all[i])
+		info := s.ExplainWith(ctx, explainer, &all[i])
 		if size += proto.Size(info); i == limit || i > 0 && size > taskwire.MaxPageBytes {
 			last := &all[i-1]
 			page.Next = pagetoken.Encode(store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}, key)

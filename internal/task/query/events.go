@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"context"
@@ -17,19 +17,19 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *access.Caller, r *aeth
 	if response := s.SubscribeNew(c, r, sink); response != nil {
 		return response, nil
 	}
-	t, rejected := s.Access.Visible(ctx, c, r.GetTaskId())
+	t, rejected := s.o.Access.Visible(ctx, c, r.GetTaskId())
 	if rejected != nil {
 		return nil, rejected
 	}
-	last, err := s.events.Last(ctx, t.ID)
+	last, err := s.o.Events.Last(ctx, t.ID)
 	if err != nil {
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
-	if err := s.events.Subscribe(c.Session, waitingParent(c, r, t), r, last, sink, s.Access.ReadableBy(c)); err != nil {
+	if err := s.o.Events.Subscribe(c.Session, waitingParent(c, r, t), r, last, sink, s.o.Access.ReadableBy(c)); err != nil {
 		return nil, err
 	}
 	if r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_STORED {
-		s.events.Join(t.ID, t.HolderGateway)
+		s.o.Events.Join(t.ID, t.HolderGateway)
 	}
 	return s.subscribed(c, r, t, last.Seq), nil
 }
@@ -37,7 +37,7 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *access.Caller, r *aeth
 // SubscribeNew is [Service.SubscribeEvents] for a call that the caller's session has just created.
 // It does not block. It returns nil if the subscription needs the store.
 func (s *Service) SubscribeNew(c *access.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse {
-	if t, last := s.events.SubscribeExpected(c.Session, r, sink, s.Access.ReadableBy(c)); t != nil {
+	if t, last := s.o.Events.SubscribeExpected(c.Session, r, sink, s.o.Access.ReadableBy(c)); t != nil {
 		return s.subscribed(c, r, t, last)
 	}
 	return nil
@@ -53,7 +53,7 @@ func waitingParent(c *access.Caller, r *aetherv1.SubscribeTaskEvents, t *store.T
 
 func (s *Service) subscribed(c *access.Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
 	if waitingParent(c, r, t) != "" {
-		s.events.Await(c.Session, r.GetSubscriptionId(), t.ParentID)
+		s.o.Events.Await(c.Session, r.GetSubscriptionId(), t.ParentID)
 		c.Worker.BeginWait(t)
 	}
 	response := &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), LastSeq: uint64(last)}
@@ -64,4 +64,4 @@ func (s *Service) subscribed(c *access.Caller, r *aetherv1.SubscribeTaskEvents, 
 }
 
 // UnsubscribeEvents ends a subscription of [Service.SubscribeEvents].
-func (s *Service) UnsubscribeEvents(session, id string) { s.events.Unsubscribe(session, id) }
+func (s *Service) UnsubscribeEvents(session, id string) { s.o.Events.Unsubscribe(session, id) }

@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"context"
@@ -21,7 +21,7 @@ const (
 )
 
 func (s *Service) handleFollow(_ context.Context, gateway []byte) []byte {
-	s.events.AddFollowing(string(gateway))
+	s.o.Events.AddFollowing(string(gateway))
 	return nil
 }
 
@@ -37,7 +37,7 @@ func (s *Service) Subscribe(ctx context.Context, c *access.Caller, op *aetherv1.
 	case aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE:
 		response.SubscriptionId, err = s.subscribe(ctx, c, op, send)
 	case aetherv1.TaskSubscriptionOperation_OP_TYPE_UNSUBSCRIBE:
-		err = s.events.Unfollow(c.Session, op)
+		err = s.o.Events.Unfollow(c.Session, op)
 	default:
 		err = wireerr.New(wireerr.InvalidArgument, "op %d of a subscription is unknown", op.GetOp())
 	}
@@ -52,12 +52,12 @@ func (s *Service) subscribe(ctx context.Context, c *access.Caller, op *aetherv1.
 	if op.GetStartTimestampUnixMs() < 0 {
 		return "", wireerr.New(wireerr.InvalidArgument, "start_timestamp_unix_ms is negative")
 	}
-	s.events.PrepareFollow(func() {
+	s.o.Events.PrepareFollow(func() {
 		ctx, cancel := context.WithTimeout(ctx, followTimeout)
 		defer cancel()
 		s.o.Peers.CallAll(ctx, kindFollow, []byte(s.o.Presence.Self().ID))
 	})
-	t, err := s.Access.Visible(ctx, c, op.GetTaskId())
+	t, err := s.o.Access.Visible(ctx, c, op.GetTaskId())
 	if err != nil {
 		return "", err
 	}
@@ -68,11 +68,11 @@ func (s *Service) subscribe(ctx context.Context, c *access.Caller, op *aetherv1.
 	if op.GetRecursive() {
 		below, err := s.o.Store.Tasks(ctx, store.TaskFilter{ParentID: t.ID, Descendants: true}, store.TaskPage{}, taskevent.MaxFollowed)
 		if err != nil {
-			return "", s.errors.StoreError(err)
+			return "", s.o.Errors.StoreError(err)
 		}
 		tasks = append(tasks, s.withoutHidden(c, below)...)
 	}
-	return s.events.Follow(c.Session, op, tasks, s.Access.ReadableBy(c), send)
+	return s.o.Events.Follow(c.Session, op, tasks, s.o.Access.ReadableBy(c), send)
 }
 
 // withoutHidden removes the linked calls that the caller may not read, and their descendants.
@@ -80,7 +80,7 @@ func (s *Service) withoutHidden(c *access.Caller, tasks []store.Task) []store.Ta
 	parents, hidden := make(map[string]string, len(tasks)), map[string]bool{}
 	for i := range tasks {
 		t := &tasks[i]
-		parents[t.ID], hidden[t.ID] = t.ParentID, t.Link != "" && s.Access.Roles(c, t) == 0
+		parents[t.ID], hidden[t.ID] = t.ParentID, t.Link != "" && s.o.Access.Roles(c, t) == 0
 	}
 	return slices.DeleteFunc(tasks, func(t store.Task) bool {
 		id := t.ID
@@ -92,8 +92,4 @@ func (s *Service) withoutHidden(c *access.Caller, tasks []store.Task) []store.Ta
 }
 
 // Forget ends the subscriptions of a session.
-func (s *Service) Forget(session string) { s.events.Forget(session) }
-
-func (s *Service) initQuery() {
-	s.o.Peers.Handle(kindFollow, s.handleFollow)
-}
+func (s *Service) Forget(session string) { s.o.Events.Forget(session) }

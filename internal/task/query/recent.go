@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"math"
@@ -12,7 +12,7 @@ import (
 // NewOutline is [Service.Outline] from memory, for a call that the caller has just created. Its state may be
 // an earlier one. The result is nil if the call must be read.
 func (s *Service) NewOutline(c *access.Caller, id string) *Snapshot {
-	if t := s.events.Expected(c.Session, id); t != nil && s.Access.Roles(c, t) != 0 {
+	if t := s.o.Events.Expected(c.Session, id); t != nil && s.o.Access.Roles(c, t) != 0 {
 		return s.outline(t)
 	}
 	return nil
@@ -22,10 +22,10 @@ func (s *Service) NewOutline(c *access.Caller, id string) *Snapshot {
 // subscription. completed ends that, and returns the filled snapshot if the call has completed and all its
 // events are in memory. Otherwise it returns nil.
 func (s *Service) KeepAnswer(c *access.Caller, id string, payload []byte) (completed func() *Snapshot) {
-	take := s.events.Keep(c.Session, id)
+	take := s.o.Events.Keep(c.Session, id)
 	return func() *Snapshot {
 		known, events := take()
-		if known == nil || s.Access.Roles(c, known) == 0 {
+		if known == nil || s.o.Access.Roles(c, known) == 0 {
 			return nil
 		}
 		t, last := *known, events[len(events)-1]

@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"context"
@@ -14,18 +14,18 @@ import (
 // Approval returns a call as an approver of one of its questions sees it: the id, the workspace, the
 // target and that question. Question 0 is the open one. For any other caller the call does not exist.
 func (s *Service) Approval(ctx context.Context, c *access.Caller, id string, question uint64) (*Snapshot, *wireerr.Error) {
-	t, rejected := s.Access.AnyCall(ctx, id)
+	t, rejected := s.o.Access.AnyCall(ctx, id)
 	if rejected != nil {
 		return nil, rejected
 	}
-	e, err := s.Writer.OpenQuestion(ctx, id)
+	e, err := s.o.Writer.OpenQuestion(ctx, id)
 	if err == nil && question != 0 && question != uint64(e.Seq) {
-		e, err = s.events.At(ctx, id, int64(min(question, 1<<60)))
+		e, err = s.o.Events.At(ctx, id, int64(min(question, 1<<60)))
 	}
 	if err != nil {
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
-	if !taskevent.Asks(&e) || !s.machine.Approves(s.Access.Actor(c), t, machine.QuestionOf(e.Detail.Wait)) {
+	if !taskevent.Asks(&e) || !s.o.Machine.Approves(s.o.Access.Actor(c), t, machine.QuestionOf(e.Detail.Wait)) {
 		return nil, machine.NoTask()
 	}
 	x := &Snapshot{
@@ -40,14 +40,14 @@ func (s *Service) Approval(ctx context.Context, c *access.Caller, id string, que
 // or 0. Unlike the operation ids of a task, it covers the call's whole life. For a message, the seq is that of
 // the event before it.
 func (s *Service) FindInput(ctx context.Context, c *access.Caller, id string, matches func(*aetherv1.StoredEvent) bool) (uint64, *wireerr.Error) {
-	t, rejected := s.Access.AnyCall(ctx, id)
+	t, rejected := s.o.Access.AnyCall(ctx, id)
 	if rejected != nil {
 		return 0, rejected
 	}
 	last, _, err := s.o.Store.LastTaskEvent(ctx, id, store.EventInput)
-	a, hasRole := s.Access.Actor(c), s.Access.Roles(c, t) != 0
+	a, hasRole := s.o.Access.Actor(c), s.o.Access.Roles(c, t) != 0
 	for after, page := int64(0), (store.TaskEventPage{More: true}); err == nil && page.More && after < last.Seq; {
-		page, err = s.events.Read(ctx, id, after)
+		page, err = s.o.Events.Read(ctx, id, after)
 		for i := range page.Events {
 			e := &page.Events[i]
 			by := e.Detail.By
@@ -58,8 +58,8 @@ func (s *Service) FindInput(ctx context.Context, c *access.Caller, id string, ma
 		}
 	}
 	if err != nil || !hasRole {
-		return 0, s.errors.Rejection(err)
+		return 0, s.o.Errors.Rejection(err)
 	}
-	seq, err := s.Waits.FindMessage(ctx, t, matches)
-	return seq, s.errors.Rejection(err)
+	seq, err := s.o.Waits.FindMessage(ctx, t, matches)
+	return seq, s.o.Errors.Rejection(err)
 }

@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"cmp"
@@ -72,7 +72,7 @@ func (s *Snapshot) Text() string {
 
 // Outline returns the snapshot of a call without its request and events.
 func (s *Service) Outline(ctx context.Context, c *access.Caller, id string) (*Snapshot, *wireerr.Error) {
-	t, err := s.Access.Visible(ctx, c, id)
+	t, err := s.o.Access.Visible(ctx, c, id)
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +81,7 @@ func (s *Service) Outline(ctx context.Context, c *access.Caller, id string) (*Sn
 	}
 	x := s.outline(t)
 	if taskevent.LongQueued(t, s.o.Now()) {
-		x.QueueReason = s.dispatcher.Explainer(false).Reason(ctx, t)
+		x.QueueReason = s.o.Dispatcher.Explainer(false).Reason(ctx, t)
 	}
 	return x, nil
 }
@@ -92,16 +92,16 @@ func (s *Service) outline(t *store.Task) *Snapshot {
 	if t.State == store.TaskQueued && t.Mode == store.TaskTargeted {
 		online, certain := s.o.Presence.Held(t.Target)
 		x.Offline = certain && !online
-		x.Launchable = s.dispatcher.CanLaunchFor(t)
+		x.Launchable = s.o.Dispatcher.CanLaunchFor(t)
 	}
 	return x
 }
 
 // Fill adds the request and the events to an outline. They may be newer than its state.
 func (s *Service) Fill(ctx context.Context, x *Snapshot) *wireerr.Error {
-	entry, err := s.conversations.Entry(ctx, &x.Task)
+	entry, err := s.o.Conversations.Entry(ctx, &x.Task)
 	if err != nil {
-		return s.errors.StoreError(err)
+		return s.o.Errors.StoreError(err)
 	}
 	x.Request, x.Events, x.LastSeq = entry.GetRequest(), entry.GetEvents(), entry.GetLastSeq()
 	return nil
@@ -131,15 +131,15 @@ type CallPage struct {
 
 // Calls lists the calls that a caller has made.
 func (s *Service) Calls(ctx context.Context, c *access.Caller, q CallFilter) (*CallPage, *wireerr.Error) {
-	c, rejected := s.Access.Continuing(ctx, c, q.Target.Workspace(), "", q.ContextID)
+	c, rejected := s.o.Access.Continuing(ctx, c, q.Target.Workspace(), "", q.ContextID)
 	if rejected != nil {
 		return nil, rejected
 	}
 	f := store.TaskFilter{
-		Owner: s.Access.Actor(c).Owner(), Workspaces: []string{q.Target.Workspace()}, ContextID: q.ContextID, Phase: q.Phase, ChangedAfter: q.ChangedAfter, ByChange: true,
+		Owner: s.o.Access.Actor(c).Owner(), Workspaces: []string{q.Target.Workspace()}, ContextID: q.ContextID, Phase: q.Phase, ChangedAfter: q.ChangedAfter, ByChange: true,
 	}
 	if q.ContextID != "" {
-		f.ConversationOwner = s.Access.Actor(c).ConversationOwner() // selects the index of conversations
+		f.ConversationOwner = s.o.Access.Actor(c).ConversationOwner() // selects the index of conversations
 	}
 	if q.Target.Prefix() == address.PrefixTaskBroadcast {
 		f.Modes, f.Implementation = []store.TaskMode{store.TaskPool}, q.Target.Implementation()
@@ -154,16 +154,16 @@ func (s *Service) Calls(ctx context.Context, c *access.Caller, q CallFilter) (*C
 	if rejected != nil {
 		return nil, rejected
 	}
-	owners := s.Access.Actor(c).Owners()
+	owners := s.o.Access.Actor(c).Owners()
 	if q.ContextID != "" {
 		owners = []string{f.Owner}
 	}
 	tasks, total, err := s.callsOfOwners(ctx, owners, f, after, limit+1)
 	if err != nil {
-		return nil, s.errors.FilterError(err)
+		return nil, s.o.Errors.FilterError(err)
 	}
 	page, size := &CallPage{}, 0
-	if len(tasks) > 0 && s.Access.Roles(c, &tasks[0]) == 0 {
+	if len(tasks) > 0 && s.o.Access.Roles(c, &tasks[0]) == 0 {
 		return page, nil // a rule hides the target's tasks
 	}
 	page.Total = total

@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"context"
@@ -15,9 +15,9 @@ import (
 // hiddenReason matches a [machine.HiddenReason], with its id as the group.
 var hiddenReason = regexp.MustCompile(machine.HiddenReason(`([0-9a-f-]{36})`))
 
-// revealCauses replaces the hidden reasons of some calls with their causes, for an operator. A cause may in turn
+// RevealCauses replaces the hidden reasons of some calls with their causes, for an operator. A cause may in turn
 // quote the hidden reason of a child. The calls must not be written afterwards.
-func (s *Service) revealCauses(ctx context.Context, calls []store.Task) error {
+func (s *Service) RevealCauses(ctx context.Context, calls []store.Task) error {
 	for range s.o.MaxDepth + 1 {
 		quoting := map[string][]*store.Task{}
 		for i := range calls {

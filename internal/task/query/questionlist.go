@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"cmp"
@@ -24,7 +24,7 @@ func (s *Service) ListQuestions(ctx context.Context, c *access.Caller, r *aether
 	if len(r.GetPageToken()) > taskwire.MaxID || len(r.GetWorkspace()) > machine.MaxText {
 		return nil, wireerr.New(wireerr.InvalidArgument, "page_token or workspace is too long")
 	}
-	a, limit := s.Access.Actor(c), int(min(cmp.Or(r.GetLimit(), conversation.DefaultPage), conversation.MaxPage))
+	a, limit := s.o.Access.Actor(c), int(min(cmp.Or(r.GetLimit(), conversation.DefaultPage), conversation.MaxPage))
 	var filters []store.TaskFilter
 	for _, owner := range a.Owners() {
 		filters = append(filters, store.TaskFilter{Owner: owner}, store.TaskFilter{Awaits: wait.RootCallerKey(owner)})
@@ -40,7 +40,7 @@ func (s *Service) ListQuestions(ctx context.Context, c *access.Caller, r *aether
 		}
 		found, err := s.o.Store.Tasks(ctx, f, store.TaskPage{ID: r.GetPageToken()}, limit+1)
 		if err != nil {
-			return nil, s.errors.StoreError(err)
+			return nil, s.o.Errors.StoreError(err)
 		}
 		calls = append(calls, found...)
 	}
@@ -54,7 +54,7 @@ func (s *Service) ListQuestions(ctx context.Context, c *access.Caller, r *aether
 		}
 		q, err := s.questionFor(ctx, a, &calls[i])
 		if err != nil {
-			return nil, s.errors.StoreError(err)
+			return nil, s.o.Errors.StoreError(err)
 		}
 		if q != nil {
 			page.Questions, room = append(page.Questions, q), room-proto.Size(q)
@@ -66,12 +66,12 @@ func (s *Service) ListQuestions(ctx context.Context, c *access.Caller, r *aether
 // questionFor returns a call's open question if an actor may answer it, and otherwise nil. An approver gets
 // a question once: at the root if that is their own call, and else at the call that has asked.
 func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Task) (*aetherv1.OpenQuestion, error) {
-	event, err := s.Writer.OpenQuestion(ctx, t.ID)
+	event, err := s.o.Writer.OpenQuestion(ctx, t.ID)
 	if err != nil || event.Seq == 0 {
 		return nil, taskwire.IgnoreNotFound(err)
 	}
-	own, q := a.IsOwner(t.Owner) && s.machine.Roles(a, t)&machine.Creator != 0, machine.QuestionOf(event.Detail.Wait)
-	if (q.Restricted() || !own) && !s.machine.Approves(a, t, q) {
+	own, q := a.IsOwner(t.Owner) && s.o.Machine.Roles(a, t)&machine.Creator != 0, machine.QuestionOf(event.Detail.Wait)
+	if (q.Restricted() || !own) && !s.o.Machine.Approves(a, t, q) {
 		return nil, nil
 	}
 	open := &aetherv1.OpenQuestion{TaskId: t.ID, Event: taskevent.Wire(&event), Target: machine.QueueAddress(t), Workspace: t.Workspace, Caller: machine.CallerOf(t)}
@@ -92,7 +92,7 @@ func (s *Service) listedAbove(ctx context.Context, t *store.Task) (bool, error) 
 	if child := machine.AskedFor(t); child != nil {
 		asker = child.Asker
 	}
-	ancestors, err := s.Writer.ReadAll(ctx, machine.SpecOf(t).Ancestors)
+	ancestors, err := s.o.Writer.ReadAll(ctx, machine.SpecOf(t).Ancestors)
 	for _, above := range ancestors {
 		child := machine.AskedFor(above)
 		if child != nil && child.Asker == asker && (above.Link == "" || machine.AsksRootCaller(above)) {

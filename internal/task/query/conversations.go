@@ -1,4 +1,4 @@
-package task
+package query
 
 import (
 	"context"
@@ -17,21 +17,21 @@ func (s *Service) Conversation(ctx context.Context, c *access.Caller, q *aetherv
 	if (q.GetContextId() == "") == (q.GetTaskId() == "") {
 		return nil, wireerr.New(wireerr.InvalidArgument, "set either context_id or task_id")
 	}
-	reader := conversation.Reader{Actor: s.Access.Actor(c), Files: c.Files}
+	reader := conversation.Reader{Actor: s.o.Access.Actor(c), Files: c.Files}
 	if q.GetTaskId() != "" {
-		call, rejected := s.Access.Visible(ctx, c, q.GetTaskId())
+		call, rejected := s.o.Access.Visible(ctx, c, q.GetTaskId())
 		if rejected != nil {
 			return nil, rejected
 		}
-		page, err := s.conversations.History(ctx, reader, call, q)
-		return page, s.errors.Rejection(err)
+		page, err := s.o.Conversations.History(ctx, reader, call, q)
+		return page, s.o.Errors.Rejection(err)
 	}
 	key, rejected := s.ownConversation(ctx, c, q.GetWorkspace(), q.GetContextId())
 	if rejected != nil {
 		return nil, rejected
 	}
-	page, err := s.conversations.Calls(ctx, reader, key, q)
-	return page, s.errors.Rejection(err)
+	page, err := s.o.Conversations.Calls(ctx, reader, key, q)
+	return page, s.o.Errors.Rejection(err)
 }
 
 // ListConversations returns a page of the caller's conversations, last used first.
@@ -41,7 +41,7 @@ func (s *Service) ListConversations(ctx context.Context, c *access.Caller, r *ae
 
 // SearchConversations is [Service.ListConversations] for those with a call that has all words of a query.
 func (s *Service) SearchConversations(ctx context.Context, c *access.Caller, r *aetherv1.ListConversations, query string) (*aetherv1.ConversationList, *wireerr.Error) {
-	terms, rejected := s.index.Query(query)
+	terms, rejected := s.o.Index.Query(query)
 	if rejected != nil {
 		return nil, rejected
 	}
@@ -49,8 +49,8 @@ func (s *Service) SearchConversations(ctx context.Context, c *access.Caller, r *
 	if rejected != nil {
 		return nil, rejected
 	}
-	page, err := s.conversations.List(ctx, s.Access.Actor(c), own, r, terms)
-	return page, s.errors.Rejection(err)
+	page, err := s.o.Conversations.List(ctx, s.o.Access.Actor(c), own, r, terms)
+	return page, s.o.Errors.Rejection(err)
 }
 
 // ChangeConversation renames or deletes one of the caller's conversations.
@@ -59,20 +59,20 @@ func (s *Service) ChangeConversation(ctx context.Context, c *access.Caller, r *a
 	if rejected != nil {
 		return rejected
 	}
-	err := s.conversations.Change(ctx, s.Access.Actor(c), key, r)
-	if err == nil && s.index != nil && r.GetOp() == aetherv1.ConversationOperation_OP_TYPE_RENAME {
+	err := s.o.Conversations.Change(ctx, s.o.Access.Actor(c), key, r)
+	if err == nil && s.o.Index != nil && r.GetOp() == aetherv1.ConversationOperation_OP_TYPE_RENAME {
 		s.indexTitle(ctx, key)
 	}
-	return s.errors.Rejection(err)
+	return s.o.Errors.Rejection(err)
 }
 
 // indexTitle renews the search entries of a conversation's last calls. The index's sweep finds the others.
 func (s *Service) indexTitle(ctx context.Context, key store.ConversationKey) {
 	const lastCalls = 200
 	calls, err := s.o.Store.Tasks(ctx, conversation.CallsOf(key), store.TaskPage{}, lastCalls)
-	s.errors.LogFailure("listing the calls of a renamed conversation failed", err)
+	s.o.Errors.LogFailure("listing the calls of a renamed conversation failed", err)
 	for i := range calls {
-		s.index.Observe(&calls[i])
+		s.o.Index.Observe(&calls[i])
 	}
 }
 
@@ -81,9 +81,9 @@ func (s *Service) ownConversation(ctx context.Context, c *access.Caller, workspa
 	if len(contextID) > machine.MaxText {
 		return store.ConversationKey{}, wireerr.New(wireerr.InvalidArgument, "context_id has %d bytes; the limit is %d", len(contextID), machine.MaxText)
 	}
-	workspace, err := s.Access.Workspace(c, workspace, address.Address{})
+	workspace, err := s.o.Access.Workspace(c, workspace, address.Address{})
 	if err == nil {
-		c, err = s.Access.Continuing(ctx, c, workspace, "", contextID)
+		c, err = s.o.Access.Continuing(ctx, c, workspace, "", contextID)
 	}
-	return store.ConversationKey{Workspace: workspace, Owner: s.Access.Actor(c).ConversationOwner(), ContextID: contextID}, err
+	return store.ConversationKey{Workspace: workspace, Owner: s.o.Access.Actor(c).ConversationOwner(), ContextID: contextID}, err
 }
