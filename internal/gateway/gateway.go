@@ -280,7 +280,7 @@ func New(o Options) *Gateway {
 	g.startWebhooks(o)
 	g.startTasks(o)
 	if o.Workers == nil {
-		o.Workers = g.Tasks
+		o.Workers = g.Tasks.Turns
 	}
 	g.startOrchestration(o)
 	g.startTriggers(o, forwarding)

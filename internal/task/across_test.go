@@ -115,7 +115,7 @@ func newSpreadCall(t *testing.T) *spreadCall {
 	}
 	x.caller, x.worker, x.third = c.Start("home", 0).Connect("ag::w::boss::1"), c.Start("work", 0).NewSession("ag::w::bot::1"), c.Start("third", 0)
 	x.worker.Worker.Instance, x.worker.Worker.Notify = "process", func(m *aetherv1.DownstreamMessage) { x.frames <- m }
-	if x.worker.Begin("") != nil || x.worker.Node.Tasks.ServeCalls(&x.worker.Caller, &aetherv1.ServeCalls{Concurrency: 1}) != nil {
+	if x.worker.Begin("") != nil || x.worker.Node.Tasks.Turns.ServeCalls(&x.worker.Caller, &aetherv1.ServeCalls{Concurrency: 1}) != nil {
 		t.Fatal("the worker does not serve")
 	}
 	time.Sleep(5500 * time.Millisecond) // a new gateway sends to all
@@ -159,7 +159,7 @@ func (x *spreadCall) subscribe(t *testing.T, n *tasktest.Node, to *traffic, live
 
 func (x *spreadCall) operate(t *testing.T, op aetherv1.TaskOperation_OpType, events ...*aetherv1.StoredEvent) {
 	t.Helper()
-	if r := x.worker.Node.Tasks.Operate(t.Context(), &x.worker.Caller, &aetherv1.TaskOperation{Op: op, TaskId: x.id, Turn: 1, Events: events}); !r.GetSuccess() {
+	if r := x.worker.Node.Tasks.Turns.Operate(t.Context(), &x.worker.Caller, &aetherv1.TaskOperation{Op: op, TaskId: x.id, Turn: 1, Events: events}); !r.GetSuccess() {
 		t.Fatal(r.GetError())
 	}
 }
@@ -167,7 +167,7 @@ func (x *spreadCall) operate(t *testing.T, op aetherv1.TaskOperation_OpType, eve
 func TestCallAcrossGatewaysReadsNothingAndSparesAThird(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		x := newSpreadCall(t)
-		x.worker.Node.Tasks.Show(x.worker.Session, &aetherv1.LiveOutput{Pieces: []*aetherv1.LivePiece{{TaskId: x.id, Turn: 1, Event: 1, Text: []byte("a")}}})
+		x.worker.Node.Tasks.Turns.Show(x.worker.Session, &aetherv1.LiveOutput{Pieces: []*aetherv1.LivePiece{{TaskId: x.id, Turn: 1, Event: 1, Text: []byte("a")}}})
 		x.read.want(t, map[string]int{"KIND_TEXT": 1})
 		x.operate(t, aetherv1.TaskOperation_OP_TYPE_COMPLETE, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT, Data: []byte("a")})
 		x.read.want(t, map[string]int{"KIND_STATUS": 1})
@@ -184,13 +184,13 @@ func TestCallAcrossGatewaysReadsNothingAndSparesAThird(t *testing.T) {
 func TestThirdGatewayReadsFollowsAndCancelsWithoutAPoll(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		x, third := newSpreadCall(t), &traffic{}
-		x.worker.Node.Tasks.Audience(&x.worker.Caller, x.id)
+		x.worker.Node.Tasks.Turns.Audience(&x.worker.Caller, x.id)
 		x.subscribe(t, x.third, third, false)
 		if len(x.frames) != 1 || (<-x.frames).GetReaderJoined() == nil {
 			t.Error("the worker did not learn of the reader")
 		}
 		text := []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_TEXT, Data: []byte("a")}}
-		if _, err := x.worker.Node.Tasks.Append(t.Context(), &x.worker.Caller, &aetherv1.AppendTaskEvents{TaskId: x.id, Turn: 1, Events: text}); err != nil {
+		if _, err := x.worker.Node.Tasks.Turns.Append(t.Context(), &x.worker.Caller, &aetherv1.AppendTaskEvents{TaskId: x.id, Turn: 1, Events: text}); err != nil {
 			t.Fatal(err)
 		}
 		third.want(t, map[string]int{"KIND_TEXT": 1})
@@ -199,7 +199,7 @@ func TestThirdGatewayReadsFollowsAndCancelsWithoutAPoll(t *testing.T) {
 		time.Sleep(10 * time.Second) // its watch expires
 		follow := &aetherv1.TaskSubscriptionOperation{Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: x.id}
 		x.third.Tasks.Queries.Subscribe(t.Context(), &x.caller.Caller, follow, func(*aetherv1.TaskEvent) { third.add("transition") })
-		x.caller.Node.Tasks.Operate(t.Context(), &x.caller.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: x.id})
+		x.caller.Node.Tasks.Turns.Operate(t.Context(), &x.caller.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: x.id})
 		third.want(t, map[string]int{"transition": 1})
 		if len(x.frames) != 1 || (<-x.frames).GetTurnEnded() == nil {
 			t.Error("the worker did not learn of the cancellation")

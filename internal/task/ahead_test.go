@@ -40,7 +40,7 @@ func (x *session) askAhead(t *testing.T, text, key string) (assigned string, cre
 }
 
 func (x *session) operate(kind aetherv1.TaskOperation_OpType, id string) *aetherv1.TaskOperationResponse {
-	return x.s.Operate(context.Background(), &x.Caller, &aetherv1.TaskOperation{Op: kind, TaskId: id, Turn: 1})
+	return x.s.Turns.Operate(context.Background(), &x.Caller, &aetherv1.TaskOperation{Op: kind, TaskId: id, Turn: 1})
 }
 
 func TestPromptClaimIsStoredWithItsCall(t *testing.T) {
@@ -78,7 +78,7 @@ func TestCallThatIsReturnedBeforeItsWriteCostsNoAttempt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		x := promptAgent(t)
 		id, created := x.askAhead(t, "", "")
-		if err := x.s.ServeCalls(&x.Caller, &aetherv1.ServeCalls{}); err != nil {
+		if err := x.s.Turns.ServeCalls(&x.Caller, &aetherv1.ServeCalls{}); err != nil {
 			t.Fatal(err)
 		}
 		wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_REJECT, id), "")

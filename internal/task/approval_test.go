@@ -206,7 +206,7 @@ func TestOneOfTwoRepliesAtDifferentLevelsWins(t *testing.T) {
 		var winners atomic.Value
 		for user, op := range map[string]*aetherv1.TaskOperation{"alice": replyOp(root, tree.questions[0], "no"), "bob": replyOp(leaf, tree.questions[2], "yes")} {
 			wg.Go(func() {
-				if s.a.Tasks.Operate(context.Background(), person(user), op).GetSuccess() && winners.Swap("pay>"+string(op.GetEvents()[0].GetData())+"@"+user) != nil {
+				if s.a.Tasks.Turns.Operate(context.Background(), person(user), op).GetSuccess() && winners.Swap("pay>"+string(op.GetEvents()[0].GetData())+"@"+user) != nil {
 					t.Error("both replies succeeded")
 				}
 			})

@@ -28,7 +28,7 @@ func (f *forest) setBudgets(perCall, perDay int64) {
 func (x *treeTurn) spend(tokens int) {
 	x.f.t.Helper()
 	data := fmt.Appendf(nil, `{"model":"m","input_tokens":%d,"output_tokens":1}`, tokens-1)
-	_, err := x.s.Node.Tasks.Append(x.f.t.Context(), &x.s.Caller, &aetherv1.AppendTaskEvents{
+	_, err := x.s.Node.Tasks.Turns.Append(x.f.t.Context(), &x.s.Caller, &aetherv1.AppendTaskEvents{
 		TaskId: x.id, Turn: x.GetTurn(), Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: store.UsageMediaType, Data: data}},
 	})
 	x.f.want(err, "")

@@ -29,7 +29,7 @@ func (f *forest) pooledRoot(s *tasktest.Session) *treeTurn {
 func (x *treeTurn) handOver(identity string) *treeTurn {
 	f := x.f
 	f.t.Helper()
-	f.want(x.s.Node.Tasks.ServeCalls(&x.s.Caller, &aetherv1.ServeCalls{}), "")
+	f.want(x.s.Node.Tasks.Turns.ServeCalls(&x.s.Caller, &aetherv1.ServeCalls{}), "")
 	x.fail()
 	return f.run(f.serve(f.b, identity, x.GetCall().GetResumable()))
 }
@@ -267,7 +267,7 @@ func TestRetriedCallOfAPlainHandlerKeepsItsReplyInAResumableOne(t *testing.T) {
 		first.ask()
 		f.want(f.reply(f.user, first.id), "")
 		second := f.run(old)
-		f.want(old.Node.Tasks.ServeCalls(&old.Caller, &aetherv1.ServeCalls{}), "")
+		f.want(old.Node.Tasks.Turns.ServeCalls(&old.Caller, &aetherv1.ServeCalls{}), "")
 		second.fail()
 		if call := f.run(f.serve(f.b, "ag::w::planner::2", true)).GetCall(); call.GetResumable() || string(call.GetInput().GetData()) != "yes" {
 			f.t.Errorf("the new attempt gets %v", call)

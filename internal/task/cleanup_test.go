@@ -48,7 +48,7 @@ func TestCleanupWaitsForAHandlerThatStillRuns(t *testing.T) {
 			r := s.orderedRun()
 			cleanup := r.cleanup()
 			report := func(lingering uint32) {
-				s.wantCode(s.a.Tasks.ServeCalls(&r.x.Caller, &aetherv1.ServeCalls{Lingering: lingering}), "")
+				s.wantCode(s.a.Tasks.Turns.ServeCalls(&r.x.Caller, &aetherv1.ServeCalls{Lingering: lingering}), "")
 			}
 			s.operate(s.b, person("alice"), &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: r.id}, "")
 			time.Sleep(100 * time.Millisecond)

@@ -58,7 +58,7 @@ func (c *chat) serve(r *aetherv1.ServeCalls) {
 	if err := c.agent.Begin(""); err != nil {
 		c.t.Fatal(err)
 	}
-	c.want(c.a.Tasks.ServeCalls(&c.agent.Caller, r), "")
+	c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, r), "")
 	synctest.Wait()
 }
 
@@ -137,7 +137,7 @@ func (c *chat) starts(want ...string) {
 func (c *chat) operate(by *tasktest.Session, id string, op *aetherv1.TaskOperation) string {
 	op.TaskId = id
 	defer time.Sleep(time.Millisecond)
-	return by.Node.Tasks.Operate(c.t.Context(), &by.Caller, op).GetError()
+	return by.Node.Tasks.Turns.Operate(c.t.Context(), &by.Caller, op).GetError()
 }
 
 func (c *chat) must(by *tasktest.Session, id string, op *aetherv1.TaskOperation) {

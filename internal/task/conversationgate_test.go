@@ -54,7 +54,7 @@ func TestQueueRunsTheCallsOfAConversationOneAtATime(t *testing.T) {
 		c.starts("Oslo")
 		c.complete(oslo)
 		c.sayFails(wireerr.InvalidArgument, whenBusy(9))
-		c.want(c.a.Tasks.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{Concurrency: 1, WhenBusy: 9}), wireerr.InvalidArgument)
+		c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{Concurrency: 1, WhenBusy: 9}), wireerr.InvalidArgument)
 	})
 }
 
@@ -232,15 +232,15 @@ func TestOnlyANewDefaultReachesTheStore(t *testing.T) {
 		var requests atomic.Int32
 		c := newChat(t, func(o *task.Options) { o.Store = defaultsStore{o.Store, &requests} })
 		c.serve(&aetherv1.ServeCalls{Concurrency: 8, WhenBusy: busyReject})
-		c.want(c.a.Tasks.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{Concurrency: 7, WhenBusy: busyReject}), "")
-		c.want(c.a.Tasks.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{}), "")
+		c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{Concurrency: 7, WhenBusy: busyReject}), "")
+		c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{}), "")
 		if synctest.Wait(); requests.Load() != 1 {
 			t.Errorf("%d requests, want 1", requests.Load())
 		}
 		c.say("first")
 		c.sayFails(wireerr.ConversationBusy)
 
-		c.want(c.a.Tasks.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{Concurrency: 8}), "")
+		c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{Concurrency: 8}), "")
 		synctest.Wait()
 		c.say("second")
 		c.starts("first", "second")

@@ -11,7 +11,7 @@ import (
 
 func (c *chat) state(id string, op aetherv1.CallStateOperation_OpType, key, value string) (string, *wireerr.Error) {
 	r := &aetherv1.CallStateOperation{TaskId: id, Turn: c.turns[id], Op: op, Key: key, Value: []byte(value)}
-	response, err := c.a.Tasks.CallState(c.t.Context(), &c.agent.Caller, r)
+	response, err := c.a.Tasks.Turns.CallState(c.t.Context(), &c.agent.Caller, r)
 	var entries []string
 	for _, e := range response.GetEntries() {
 		entries = append(entries, e.GetKey()+"="+string(e.GetValue()))

@@ -53,7 +53,7 @@ func createTask(t *testing.T, s *tasktest.Session, r *request) string {
 
 func operate(t *testing.T, s *tasktest.Session, op aetherv1.TaskOperation_OpType, id string) *wireerr.Error {
 	defer synctest.Wait()
-	return s.Node.Tasks.Apply(t.Context(), &s.Caller, &aetherv1.TaskOperation{Op: op, TaskId: id})
+	return s.Node.Tasks.Turns.Apply(t.Context(), &s.Caller, &aetherv1.TaskOperation{Op: op, TaskId: id})
 }
 
 func stored(t *testing.T, c *tasktest.Cluster, id string) store.Task {

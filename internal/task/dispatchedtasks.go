@@ -39,7 +39,7 @@ func (x dispatchedTasks) Update(ctx context.Context, id string, cached *store.Ta
 }
 
 func (x dispatchedTasks) Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error) {
-	return x.s.assignmentOf(ctx, t)
+	return x.s.Turns.Assignment(ctx, t)
 }
 
 func (x dispatchedTasks) Version(ctx context.Context, t *store.Task) (int32, error) {

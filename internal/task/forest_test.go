@@ -55,7 +55,7 @@ func (f *forest) serve(n *tasktest.Node, identity string, resumable bool) *taskt
 	if err := s.Begin(""); err != nil {
 		f.t.Fatal(err)
 	}
-	f.want(n.Tasks.ServeCalls(&s.Caller, &aetherv1.ServeCalls{Concurrency: 64, Resumable: resumable}), "")
+	f.want(n.Tasks.Turns.ServeCalls(&s.Caller, &aetherv1.ServeCalls{Concurrency: 64, Resumable: resumable}), "")
 	synctest.Wait()
 	return s
 }
@@ -119,7 +119,7 @@ func (f *forest) retry(s *tasktest.Session, id string) *wireerr.Error {
 }
 
 func (f *forest) reply(s *tasktest.Session, id string) *wireerr.Error {
-	return s.Node.Tasks.Apply(f.t.Context(), &s.Caller, &aetherv1.TaskOperation{
+	return s.Node.Tasks.Turns.Apply(f.t.Context(), &s.Caller, &aetherv1.TaskOperation{
 		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, Data: []byte("yes")}},
 	})
 }
@@ -170,7 +170,7 @@ func (f *forest) root(s *tasktest.Session) *treeTurn {
 }
 
 func (x *treeTurn) do(op aetherv1.TaskOperation_OpType, wait *aetherv1.WaitSpec) *wireerr.Error {
-	return x.s.Node.Tasks.Apply(x.f.t.Context(), &x.s.Caller, &aetherv1.TaskOperation{Op: op, TaskId: x.id, Turn: x.GetTurn(), WaitSpec: wait})
+	return x.s.Node.Tasks.Turns.Apply(x.f.t.Context(), &x.s.Caller, &aetherv1.TaskOperation{Op: op, TaskId: x.id, Turn: x.GetTurn(), WaitSpec: wait})
 }
 
 func (x *treeTurn) end(op aetherv1.TaskOperation_OpType, wait *aetherv1.WaitSpec) {

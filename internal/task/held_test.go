@@ -109,7 +109,7 @@ func TestHoldEndsWithAnyProgress(t *testing.T) {
 
 // confirm is the empty append with which every SDK asks whether it still has a turn that has lasted a second.
 func (r *run) confirm() *wireerr.Error {
-	_, err := r.x.Node.Tasks.Append(r.t.Context(), &r.x.Caller, &aetherv1.AppendTaskEvents{TaskId: r.id, Turn: r.turn})
+	_, err := r.x.Node.Tasks.Turns.Append(r.t.Context(), &r.x.Caller, &aetherv1.AppendTaskEvents{TaskId: r.id, Turn: r.turn})
 	return err
 }
 
@@ -294,7 +294,7 @@ func TestLongCallsAndWaitsForMessagesNeedAFinalSchema(t *testing.T) {
 		r.writeJournal(r.frameOf(2, many), wireerr.CallLimit)
 		r.wait("", forMessages, wireerr.NotImplemented)
 		repeating := &aetherv1.OpenCallback{TaskId: r.id, Turn: r.turn, Name: "payment", Repeats: true}
-		_, early := s.a.Tasks.OpenCallback(t.Context(), &r.x.Caller, repeating)
+		_, early := s.a.Tasks.Turns.OpenCallback(t.Context(), &r.x.Caller, repeating)
 		s.wantCode(early, wireerr.NotImplemented)
 
 		final.Store(true)

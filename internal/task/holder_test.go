@@ -47,7 +47,7 @@ func (x *session) end(clean bool) {
 
 func (x *session) do(op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse {
 	defer x.s.chores.Wait()
-	return x.s.Operate(context.Background(), &x.Caller, op)
+	return x.s.Turns.Operate(context.Background(), &x.Caller, op)
 }
 
 // queueFor stores a task for the agent.

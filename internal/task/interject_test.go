@@ -12,7 +12,7 @@ func TestAnInterjectionIsNotTheInputOfTheNextTurn(t *testing.T) {
 	id, x := queueCall(t, s, 3), join(s, "s1", "process")
 	say := func(text string) {
 		t.Helper()
-		wantOp(t, s.Operate(t.Context(), boss, &aetherv1.TaskOperation{
+		wantOp(t, s.Turns.Operate(t.Context(), boss, &aetherv1.TaskOperation{
 			Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, Interject: true, Events: eventsOfKind(aetherv1.StoredEvent_KIND_INPUT, text),
 		}), "")
 	}
@@ -23,7 +23,7 @@ func TestAnInterjectionIsNotTheInputOfTheNextTurn(t *testing.T) {
 			t.Fatal(err)
 		}
 		row.Turn++
-		if a, err := s.assignmentOf(t.Context(), &row); err != nil || string(a.GetCall().GetInput().GetData()) != want {
+		if a, err := s.Turns.Assignment(t.Context(), &row); err != nil || string(a.GetCall().GetInput().GetData()) != want {
 			t.Errorf("the next turn gets %v, %v; want the input %q", a, err, want)
 		}
 	}

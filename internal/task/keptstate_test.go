@@ -86,16 +86,16 @@ func TestNewMessageCancelsOnlyAQuestionThatItsSenderCouldAnswer(t *testing.T) {
 func TestKeptStateWaitsForAWorkerThatCanReadIt(t *testing.T) {
 	inKeepingChat(t, func(c *chat) {
 		c.complete(c.writes("first"))
-		c.want(c.a.Tasks.ServeCalls(&c.agent.Caller, keepingState(false)), "")
+		c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, keepingState(false)), "")
 		second := c.begin("second")
 		_, err := c.state(second, aetherv1.CallStateOperation_OP_TYPE_LIST, "", "")
 		c.want(err, wireerr.TurnEnded)
 		c.wantValues(c.begin("other", inContext("other")), "")
 		c.wantState(store.TaskQueued, second)
-		c.want(c.a.Tasks.ServeCalls(&c.agent.Caller, keepingState(true)), "")
+		c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, keepingState(true)), "")
 		c.starts("second")
 		c.wantValues(second, "first=1")
-		c.want(c.a.Tasks.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{KeepState: true}), wireerr.InvalidArgument)
+		c.want(c.a.Tasks.Turns.ServeCalls(&c.agent.Caller, &aetherv1.ServeCalls{KeepState: true}), wireerr.InvalidArgument)
 	})
 }
 
@@ -107,7 +107,7 @@ func TestListSkipsOnlyKeysThatTheReaderKnows(t *testing.T) {
 		for keys, want := range map[string]int{"a\x00b\x00": 1, "b\x00": 0} {
 			sum := sha256.Sum256([]byte(keys))
 			r := &aetherv1.CallStateOperation{TaskId: id, Turn: c.turns[id], Op: aetherv1.CallStateOperation_OP_TYPE_LIST, After: "b", KnownSha256: sum[:]}
-			page, err := c.a.Tasks.CallState(c.t.Context(), &c.agent.Caller, r)
+			page, err := c.a.Tasks.Turns.CallState(c.t.Context(), &c.agent.Caller, r)
 			if err != nil || len(page.GetEntries()) != want || page.GetKnown() != (want > 0) {
 				c.t.Errorf("after the keys %q: got %v, %v", keys, page, err)
 			}

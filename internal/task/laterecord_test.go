@@ -69,7 +69,7 @@ func TestOnlyTheLastWorkerStoresAStepAfterStop(t *testing.T) {
 
 		r.writeJournal(r.frameOf(2, charge), wireerr.TurnEnded)
 		r.writeJournal(r.lateFrame(foreign), wireerr.InvalidArgument)
-		s.wantCode(s.a.Tasks.WriteJournal(s.t.Context(), person("alice"), r.lateFrame(charge)), wireerr.TurnEnded)
+		s.wantCode(s.a.Tasks.Turns.WriteJournal(s.t.Context(), person("alice"), r.lateFrame(charge)), wireerr.TurnEnded)
 		r.writeJournal(r.lateFrame(charge), "")
 		r.writeJournal(r.lateFrame(writingChange("hold")), "") // the worker has missed the response
 		s.wantShown(r.id, "hold", 0)

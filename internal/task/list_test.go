@@ -93,11 +93,11 @@ func TestProgressBeginsATaskAndReachesItsSubscribers(t *testing.T) {
 				summaries <- p.GetMessage()
 			}
 		})
-		if _, _, ok, _ := remote.Owned(t.Context(), id, boss.Identity); ok {
+		if _, _, ok, _ := remote.Turns.Owned(t.Context(), id, boss.Identity); ok {
 			t.Error("the creator owns the task")
 		}
-		workspace, _, _, _ := remote.Owned(t.Context(), id, echo)
-		remote.Beat(id, echo)
+		workspace, _, _, _ := remote.Turns.Owned(t.Context(), id, echo)
+		remote.Turns.Beat(id, echo)
 		remote.Notices.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "replaced"}, workspace)
 		remote.Notices.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "half"}, workspace)
 		remote.Notices.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "private", Recipient: "us::u::1"}, workspace)

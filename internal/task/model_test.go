@@ -246,7 +246,7 @@ func (m *model) operate(s *modelSession) {
 	if own := m.list(store.TaskFilter{Around: s.Caller.Identity, Active: true}); len(own) > 0 && m.rand.IntN(6) > 0 {
 		id = pick(m, own...).ID
 	}
-	s.Node.Tasks.Operate(context.Background(), &s.Caller, &aetherv1.TaskOperation{
+	s.Node.Tasks.Turns.Operate(context.Background(), &s.Caller, &aetherv1.TaskOperation{
 		Op: aetherv1.TaskOperation_OpType(pick[int32](m, 0, 1, 2, 3, 4, 4, 5, 5, 6, 6, 6, 7, 8, 8, 8, 8)), TaskId: id, OperationId: m.name(),
 		WaitSpec: &aetherv1.WaitSpec{
 			Reason: aetherv1.WaitReason(1 + m.rand.IntN(4)), DependsOn: []string{pick(m, m.ids...)}[:m.rand.IntN(2)], TimeoutMs: pick[int64](m, 0, 5000),
@@ -315,6 +315,6 @@ func (m *model) drain() {
 
 func (m *model) completeAll(s *modelSession) {
 	for synctest.Wait(); len(s.Assignments) > 0; synctest.Wait() {
-		s.Node.Tasks.Operate(context.Background(), &s.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: s.Next().GetTaskId()})
+		s.Node.Tasks.Turns.Operate(context.Background(), &s.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: s.Next().GetTaskId()})
 	}
 }

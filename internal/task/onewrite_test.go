@@ -114,7 +114,7 @@ func TestRejectedEndStoresNothing(t *testing.T) {
 			edit(frame)
 			r.writeJournal(frame, wireerr.InvalidArgument)
 		}
-		s.wantCode(s.a.Tasks.WriteJournal(s.t.Context(), person("alice"), r.questionFrame(1)), wireerr.TurnEnded)
+		s.wantCode(s.a.Tasks.Turns.WriteJournal(s.t.Context(), person("alice"), r.questionFrame(1)), wireerr.TurnEnded)
 		s.wantState(r.id, store.TaskRunning)
 		r.writeJournal(r.questionFrame(2), wireerr.TurnEnded) // the database lacks record 1
 		s.wantShown(r.id, "", 0)
@@ -125,7 +125,7 @@ func TestRejectedEndStoresNothing(t *testing.T) {
 // leave ends the turn of a worker that stops serving.
 func (r *run) leave() {
 	r.t.Helper()
-	r.wantCode(r.x.Node.Tasks.ServeCalls(&r.x.Caller, &aetherv1.ServeCalls{}), "")
+	r.wantCode(r.x.Node.Tasks.Turns.ServeCalls(&r.x.Caller, &aetherv1.ServeCalls{}), "")
 	r.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_REJECT}, "")
 }
 

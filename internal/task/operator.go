@@ -38,7 +38,7 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.request(ctx, id, writer.Update{Input: writer.Always(command)})
+	t, err := s.Turns.Request(ctx, id, writer.Update{Input: writer.Always(command)})
 	if err != nil {
 		return nil, err
 	}

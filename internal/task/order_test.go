@@ -46,12 +46,12 @@ func (r *run) frameOf(seq uint64, change *aetherv1.JournalChange) *aetherv1.Writ
 
 func (r *run) writeJournal(frame *aetherv1.WriteJournal, want wireerr.Code) {
 	r.t.Helper()
-	r.wantCode(r.x.Node.Tasks.WriteJournal(r.t.Context(), &r.x.Caller, frame), want)
+	r.wantCode(r.x.Node.Tasks.Turns.WriteJournal(r.t.Context(), &r.x.Caller, frame), want)
 }
 
 func (r *run) openJournal(after uint64, digest []byte) *aetherv1.JournalPage {
 	r.t.Helper()
-	page, err := r.x.Node.Tasks.OpenJournal(r.t.Context(), &r.x.Caller, &aetherv1.OpenJournal{TaskId: r.id, Turn: r.turn, AfterSeq: after, Digest: digest})
+	page, err := r.x.Node.Tasks.Turns.OpenJournal(r.t.Context(), &r.x.Caller, &aetherv1.OpenJournal{TaskId: r.id, Turn: r.turn, AfterSeq: after, Digest: digest})
 	r.wantCode(err, "")
 	return page
 }
@@ -59,7 +59,7 @@ func (r *run) openJournal(after uint64, digest []byte) *aetherv1.JournalPage {
 // wantStored checks that the call has as many records as steps, and the value of the key "k".
 func (r *run) wantStored(records int, value string) {
 	r.t.Helper()
-	state, err := r.x.Node.Tasks.CallState(r.t.Context(), &r.x.Caller, &aetherv1.CallStateOperation{
+	state, err := r.x.Node.Tasks.Turns.CallState(r.t.Context(), &r.x.Caller, &aetherv1.CallStateOperation{
 		TaskId: r.id, Turn: r.turn, Op: aetherv1.CallStateOperation_OP_TYPE_GET, Key: "k",
 	})
 	r.wantCode(err, "")
@@ -139,8 +139,8 @@ func TestBadJournalWriteStoresNothing(t *testing.T) {
 			r.writeJournal(frame, wireerr.InvalidArgument)
 		}
 		other := s.replica(s.a, "bot", true)
-		s.wantCode(s.a.Tasks.WriteJournal(s.t.Context(), &other.Caller, r.frameOf(2, stepChange("b"))), wireerr.TurnEnded)
-		_, err := s.a.Tasks.OpenJournal(s.t.Context(), person("alice"), &aetherv1.OpenJournal{TaskId: r.id, Turn: r.turn})
+		s.wantCode(s.a.Tasks.Turns.WriteJournal(s.t.Context(), &other.Caller, r.frameOf(2, stepChange("b"))), wireerr.TurnEnded)
+		_, err := s.a.Tasks.Turns.OpenJournal(s.t.Context(), person("alice"), &aetherv1.OpenJournal{TaskId: r.id, Turn: r.turn})
 		s.wantCode(err, wireerr.TurnEnded)
 		s.wantShown(r.id, "", 0)
 		r.wantStored(1, "a")

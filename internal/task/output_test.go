@@ -32,7 +32,7 @@ func queueCall(t *testing.T, s *Service, attempts int32) string {
 
 func (x *session) serve(t *testing.T, concurrency uint32) {
 	t.Helper()
-	if err := x.s.ServeCalls(&x.Caller, &aetherv1.ServeCalls{Concurrency: concurrency}); err != nil {
+	if err := x.s.Turns.ServeCalls(&x.Caller, &aetherv1.ServeCalls{Concurrency: concurrency}); err != nil {
 		t.Fatal(err)
 	}
 	x.s.chores.Wait()
@@ -74,7 +74,7 @@ func textEvents(texts ...string) []*aetherv1.StoredEvent {
 }
 
 func write(s *Service, c *access.Caller, id string, turn, offset uint64, events []*aetherv1.StoredEvent) *wireerr.Error {
-	_, err := s.Append(context.Background(), c, &aetherv1.AppendTaskEvents{TaskId: id, Turn: turn, Offset: offset, Events: events})
+	_, err := s.Turns.Append(context.Background(), c, &aetherv1.AppendTaskEvents{TaskId: id, Turn: turn, Offset: offset, Events: events})
 	return err
 }
 
@@ -139,10 +139,10 @@ func TestOnlyTheHolderOfTheTurnWrites(t *testing.T) {
 	wantError(t, "the caller", write(s, boss, id, 1, 1, textEvents("x")), wireerr.TurnEnded)
 	wantError(t, "a stranger", write(s, stranger, id, 1, 1, textEvents("x")), wireerr.NotFound)
 	resume := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, Events: eventsOfKind(aetherv1.StoredEvent_KIND_INPUT, "early")}
-	wantOp(t, s.Operate(context.Background(), boss, resume), wireerr.InvalidArgument)
+	wantOp(t, s.Turns.Operate(context.Background(), boss, resume), wireerr.InvalidArgument)
 	resume.Interject = true
 	wantOp(t, x.do(resume), wireerr.PermissionDenied)
-	wantOp(t, s.Operate(context.Background(), boss, resume), "")
+	wantOp(t, s.Turns.Operate(context.Background(), boss, resume), "")
 	wantError(t, "the holder after an input", write(s, &x.Caller, id, 1, 1, textEvents("b")), "")
 
 	wantOp(t, x.do(&aetherv1.TaskOperation{
@@ -150,7 +150,7 @@ func TestOnlyTheHolderOfTheTurnWrites(t *testing.T) {
 	}), "")
 	wantError(t, "a waiting call", write(s, &x.Caller, id, 1, 2, textEvents("x")), wireerr.TurnEnded)
 	resume.Events = eventsOfKind(aetherv1.StoredEvent_KIND_INPUT, "this")
-	wantOp(t, s.Operate(context.Background(), boss, resume), "")
+	wantOp(t, s.Turns.Operate(context.Background(), boss, resume), "")
 	s.chores.Wait()
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id, Turn: 2}), "")
 	wantError(t, "the earlier turn", write(s, &x.Caller, id, 1, 2, textEvents("x")), wireerr.TurnEnded)
@@ -192,5 +192,5 @@ func TestChangeByAnotherGatewayOverridesTheCachedCall(t *testing.T) {
 	x, id := runningCall(t)
 	cancelElsewhere(t, x.s, wantState(t, x.s, id, store.TaskRunning, 1))
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: id, Turn: 1}), wireerr.TurnEnded)
-	wantOp(t, x.s.Operate(context.Background(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: id}), "")
+	wantOp(t, x.s.Turns.Operate(context.Background(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: id}), "")
 }

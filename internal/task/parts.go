@@ -6,6 +6,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/query"
+	"github.com/aether-gateway/gateway/internal/task/turn"
 	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
@@ -53,5 +54,12 @@ func (s *Service) newParts() {
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Waits: s.Waits,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Conversations: s.conversations, Controls: s.controls, Index: s.index,
 		Store: o.Store, Peers: o.Peers, Presence: o.Presence, Now: o.Now, Grace: o.Grace, MaxDepth: o.MaxDepth,
+	})
+	s.Turns = turn.New(s.ctx, turn.Options{
+		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Creation: s.Creation,
+		Queries: s.Queries,
+		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations, Inputs: s.inputs,
+		Traces: s.traces, Stats: &s.stats,
+		Store: o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload,
 	})
 }

@@ -84,7 +84,7 @@ func attempt(t *testing.T, s *Service, c *access.Caller, op aetherv1.TaskOperati
 	} else if op == aetherv1.TaskOperation_OP_TYPE_REJECT && before.AssignedTo != "" {
 		r.Turn = 1
 	}
-	rejected = s.Apply(ctx, c, r)
+	rejected = s.Turns.Apply(ctx, c, r)
 	if after, _, err = s.o.Store.Task(ctx, before.ID); err != nil {
 		t.Fatal(err)
 	}
@@ -102,7 +102,7 @@ func TestInputIsCheckedAsASend(t *testing.T) {
 	d.router.denies.Store(true)
 	interjection := replyOp(d.id, 0, "denied")
 	interjection.Interject = true
-	wantOp(t, d.s.Operate(t.Context(), boss, interjection), wireerr.PermissionDenied)
+	wantOp(t, d.s.Turns.Operate(t.Context(), boss, interjection), wireerr.PermissionDenied)
 	d.ask("next?")
 	d.want("plan", "plan", "team?", "allowed", "next?")
 }
@@ -118,7 +118,7 @@ func TestSuccessorIsCheckedAsASend(t *testing.T) {
 		t.Fatal(err)
 	}
 	router.denies.Store(true)
-	wantOp(t, s.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: ended.ID}), wireerr.PermissionDenied)
+	wantOp(t, s.Turns.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: ended.ID}), wireerr.PermissionDenied)
 	_, denied := s.Command(t.Context(), ended.ID, machine.Command{Event: machine.Retry})
 	wantError(t, "an operator's retry", denied, wireerr.PermissionDenied)
 	if !strings.Contains(denied.Message, "creator "+boss.Identity) {

@@ -31,7 +31,7 @@ func TestWorkerSeesItsCallWhileAReplyReturnsIt(t *testing.T) {
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, TaskId: id, Turn: 1, WaitSpec: question}), "")
 
 	ctx := context.WithValue(t.Context(), afterReadKey{}, func() {
-		s.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id})
+		s.Turns.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id})
 		s.chores.Wait()
 	})
 	response := s.Queries.Query(ctx, &x.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})

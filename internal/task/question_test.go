@@ -75,7 +75,7 @@ func (d *dialog) ask(question string, output ...string) {
 
 func (d *dialog) do(op aetherv1.TaskOperation_OpType, code wireerr.Code) {
 	d.t.Helper()
-	wantOp(d.t, d.s.Operate(context.Background(), boss, &aetherv1.TaskOperation{Op: op, TaskId: d.id}), code)
+	wantOp(d.t, d.s.Turns.Operate(context.Background(), boss, &aetherv1.TaskOperation{Op: op, TaskId: d.id}), code)
 }
 
 func replyOp(id string, question uint64, text string) *aetherv1.TaskOperation {
@@ -84,7 +84,7 @@ func replyOp(id string, question uint64, text string) *aetherv1.TaskOperation {
 
 func (d *dialog) reply(question uint64, text string, code wireerr.Code) {
 	d.t.Helper()
-	wantOp(d.t, d.s.Operate(context.Background(), boss, replyOp(d.id, question, text)), code)
+	wantOp(d.t, d.s.Turns.Operate(context.Background(), boss, replyOp(d.id, question, text)), code)
 }
 
 func (d *dialog) row() store.Task {
@@ -152,16 +152,16 @@ func TestReplyReachesOnlyTheQuestionThatItNames(t *testing.T) {
 	first := d.question("team?")
 	resent := replyOp(d.id, first, "approve")
 	resent.OperationId = "once"
-	wantOp(t, d.s.Operate(t.Context(), boss, resent), "")
+	wantOp(t, d.s.Turns.Operate(t.Context(), boss, resent), "")
 	d.run("approve")
 	late := replyOp(d.id, first, "late")
 	late.Interject = true
-	wantOp(t, d.s.Operate(t.Context(), boss, late), wireerr.InvalidArgument)
+	wantOp(t, d.s.Turns.Operate(t.Context(), boss, late), wireerr.InvalidArgument)
 	d.ask("all?")
 	d.reply(first, "yes", wireerr.StaleQuestion)
 	d.reply(d.question("all?")+1, "yes", wireerr.StaleQuestion)
-	wantOp(t, d.s.Operate(t.Context(), boss, resent), "")
-	wantOp(t, d.s.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: d.id, Question: first}), wireerr.InvalidArgument)
+	wantOp(t, d.s.Turns.Operate(t.Context(), boss, resent), "")
+	wantOp(t, d.s.Turns.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: d.id, Question: first}), wireerr.InvalidArgument)
 	d.reply(0, "no", "")
 	d.run("no")
 	d.want("plan", "plan", "team?", "approve", "all?", "no")
@@ -191,7 +191,7 @@ func TestCallThatEndedAtAQuestionAsksItAgain(t *testing.T) {
 			d.reply(stopped, "yes", wireerr.StaleQuestion)
 			byTurn := replyOp(d.id, 0, "yes")
 			byTurn.Turn = d.turn
-			wantOp(t, d.s.Operate(t.Context(), boss, byTurn), wireerr.TurnEnded)
+			wantOp(t, d.s.Turns.Operate(t.Context(), boss, byTurn), wireerr.TurnEnded)
 			d.reply(d.question("all?"), "no", "")
 			d.run("no")
 			d.want("plansent", "plan", "team?", "approve", "sent", "all?", "no")

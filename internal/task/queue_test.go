@@ -114,7 +114,7 @@ func (d *dispatching) server(n *tasktest.Node, identity string, serve *aetherv1.
 	if err := w.Begin(""); err != nil {
 		d.t.Fatal(err)
 	}
-	if err := n.Tasks.ServeCalls(&w.Caller, serve); err != nil {
+	if err := n.Tasks.Turns.ServeCalls(&w.Caller, serve); err != nil {
 		d.t.Fatal(err)
 	}
 	synctest.Wait()
@@ -144,7 +144,7 @@ func (w *callServer) start() claimed {
 func (c claimed) do(op *aetherv1.TaskOperation) {
 	c.by.t.Helper()
 	op.TaskId, op.Turn = c.GetTaskId(), c.GetTurn()
-	if err := c.by.Node.Tasks.Apply(c.by.t.Context(), &c.by.Caller, op); err != nil {
+	if err := c.by.Node.Tasks.Turns.Apply(c.by.t.Context(), &c.by.Caller, op); err != nil {
 		c.by.t.Fatal(err)
 	}
 	synctest.Wait()

@@ -63,7 +63,7 @@ func (c *callCosts) createAndAssign() float64 {
 		}
 		s.dispatcher.Join(w)
 		s.chores.Wait()
-		if err := s.ServeCalls(&access.Caller{Principal: w.Principal, Worker: w}, &aetherv1.ServeCalls{Concurrency: 1}); err != nil {
+		if err := s.Turns.ServeCalls(&access.Caller{Principal: w.Principal, Worker: w}, &aetherv1.ServeCalls{Concurrency: 1}); err != nil {
 			c.t.Fatal(err)
 		}
 		s.chores.Wait()

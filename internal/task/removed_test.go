@@ -38,7 +38,7 @@ func TestRemovedTaskIsNotTakenForAnEmptyOne(t *testing.T) {
 		x.s = New(options)
 		defer x.s.Close()
 
-		if a, err := x.s.assignmentOf(ctx, &row); err == nil {
+		if a, err := x.s.Turns.Assignment(ctx, &row); err == nil {
 			t.Errorf("the worker would get %v", a)
 		}
 		if next, err := x.s.Creation.CreateSuccessor(ctx, id); err == nil || err.Code != machine.NoTask().Code {

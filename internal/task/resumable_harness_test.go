@@ -49,7 +49,7 @@ func (s *stage) serving(n *tasktest.Node, implementation string, how *aetherv1.S
 	x := n.NewSession("ag::w::" + implementation + "::" + uuid.NewString()[:8])
 	x.Apps, x.Worker.Instance = true, uuid.NewString()
 	_ = x.Begin("")
-	s.wantCode(n.Tasks.ServeCalls(&x.Caller, how), "")
+	s.wantCode(n.Tasks.Turns.ServeCalls(&x.Caller, how), "")
 	synctest.Wait()
 	return x
 }
@@ -73,7 +73,7 @@ func (s *stage) wantCode(err *wireerr.Error, want wireerr.Code) {
 
 func (s *stage) operate(n *tasktest.Node, by *access.Caller, op *aetherv1.TaskOperation, want wireerr.Code) *aetherv1.TaskOperationResponse {
 	s.t.Helper()
-	r := n.Tasks.Operate(context.Background(), by, op)
+	r := n.Tasks.Turns.Operate(context.Background(), by, op)
 	if r.GetSuccess() != (want == "") || !strings.HasPrefix(r.GetError(), string(want)) {
 		s.t.Fatalf("%v: the error is %q, want %q", op.GetOp(), r.GetError(), want)
 	}
@@ -149,7 +149,7 @@ func (s *stage) begin(x *tasktest.Session) *run {
 	r := &run{stage: s, x: x, id: a.GetTaskId(), turn: a.GetTurn(), assignment: a.GetCall(), journal: &aetherv1.CallJournal{}}
 	r.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM}, "")
 	for token := ""; a.GetCall().GetReplay() && (r.pages == 0 || token != ""); r.pages++ {
-		page, err := x.Node.Tasks.ReadJournal(context.Background(), &x.Caller, &aetherv1.ReadJournal{TaskId: r.id, Turn: r.turn, PageToken: token})
+		page, err := x.Node.Tasks.Turns.ReadJournal(context.Background(), &x.Caller, &aetherv1.ReadJournal{TaskId: r.id, Turn: r.turn, PageToken: token})
 		s.wantCode(err, "")
 		proto.Merge(r.journal, page)
 		token = page.GetNextPageToken()
@@ -165,7 +165,7 @@ func (r *run) do(op *aetherv1.TaskOperation, want wireerr.Code) {
 
 func (r *run) append(e *aetherv1.StoredEvent) *wireerr.Error {
 	e.Kind = aetherv1.StoredEvent_KIND_TEXT
-	_, err := r.x.Node.Tasks.Append(context.Background(), &r.x.Caller, &aetherv1.AppendTaskEvents{
+	_, err := r.x.Node.Tasks.Turns.Append(context.Background(), &r.x.Caller, &aetherv1.AppendTaskEvents{
 		TaskId: r.id, Turn: r.turn, Offset: r.offset, Events: []*aetherv1.StoredEvent{e},
 	})
 	r.offset++
@@ -179,7 +179,7 @@ func (r *run) write(step, text string) {
 }
 
 func (r *run) save(step *aetherv1.CallStep) *wireerr.Error {
-	return r.x.Node.Tasks.SaveStep(context.Background(), &r.x.Caller, &aetherv1.SaveStep{TaskId: r.id, Turn: r.turn, Step: step})
+	return r.x.Node.Tasks.Turns.SaveStep(context.Background(), &r.x.Caller, &aetherv1.SaveStep{TaskId: r.id, Turn: r.turn, Step: step})
 }
 
 // step writes text in a step, and stores the text as its result.
@@ -192,7 +192,7 @@ func (r *run) step(name, text string, failed bool) {
 func (r *run) void(request *aetherv1.VoidOutput) {
 	r.t.Helper()
 	request.TaskId, request.Turn = r.id, r.turn
-	r.wantCode(r.x.Node.Tasks.VoidOutput(context.Background(), &r.x.Caller, request), "")
+	r.wantCode(r.x.Node.Tasks.Turns.VoidOutput(context.Background(), &r.x.Caller, request), "")
 }
 
 func (r *run) wait(text string, spec *aetherv1.WaitSpec, want wireerr.Code) {

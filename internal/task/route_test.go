@@ -29,7 +29,7 @@ type claimedCall struct {
 }
 
 func (c claimedCall) operate(t *testing.T, op aetherv1.TaskOperation_OpType) bool {
-	return c.by.Node.Tasks.Operate(t.Context(), &c.by.Caller, &aetherv1.TaskOperation{Op: op, TaskId: c.id, Turn: 1}).GetSuccess()
+	return c.by.Node.Tasks.Turns.Operate(t.Context(), &c.by.Caller, &aetherv1.TaskOperation{Op: op, TaskId: c.id, Turn: 1}).GetSuccess()
 }
 
 // newSpreadPool puts the workers on the last gateways. Each has served a call.
@@ -67,7 +67,7 @@ func (p *spreadPool) serve(n *tasktest.Node, r *aetherv1.ServeCalls) *tasktest.S
 		}()
 		return true
 	}
-	if w.Begin("") != nil || n.Tasks.ServeCalls(&w.Caller, r) != nil {
+	if w.Begin("") != nil || n.Tasks.Turns.ServeCalls(&w.Caller, r) != nil {
 		p.t.Fatal("the worker does not serve")
 	}
 	synctest.Wait()

@@ -30,6 +30,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/turn"
 	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
@@ -161,6 +162,7 @@ type Service struct {
 	Waits    *wait.Service
 	Creation *create.Service
 	Queries  *query.Service
+	Turns    *turn.Service
 
 	o      Options
 	stats  taskstats.Stats
@@ -176,7 +178,6 @@ type Service struct {
 	controls   *control.Controls
 	traces     *calltrace.Recorder
 	chores     *chore.Queue
-	heartbeats heartbeats
 
 	conversations *conversation.Service
 	index         *search.Index // nil if search is off
@@ -254,7 +255,7 @@ func (s *Service) Close() {
 	s.Writer.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), writer.StoreTimeout)
 	defer cancel()
-	s.writeHeartbeats(ctx)
+	s.Turns.WriteHeartbeats(ctx)
 	s.Notices.WriteNotified(ctx)
 }
 

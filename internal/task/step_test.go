@@ -230,9 +230,9 @@ func TestStepsAreBoundedAndPrivate(t *testing.T) {
 		s.wantCode(r.save(&aetherv1.CallStep{}), wireerr.InvalidArgument)
 		s.wantCode(r.save(&aetherv1.CallStep{Name: "json", MediaType: "application/json", Data: []byte("{")}), wireerr.InvalidArgument)
 		s.wantCode(r.save(&aetherv1.CallStep{Name: "large", Data: make([]byte, 1<<20+1)}), wireerr.PayloadTooLarge)
-		_, err := s.a.Tasks.ReadJournal(context.Background(), person("alice"), &aetherv1.ReadJournal{TaskId: r.id, Turn: r.turn})
+		_, err := s.a.Tasks.Turns.ReadJournal(context.Background(), person("alice"), &aetherv1.ReadJournal{TaskId: r.id, Turn: r.turn})
 		s.wantCode(err, wireerr.TurnEnded)
-		_, err = s.a.Tasks.ReadJournal(context.Background(), &r.x.Caller, &aetherv1.ReadJournal{TaskId: r.id, Turn: r.turn, PageToken: "-1"})
+		_, err = s.a.Tasks.Turns.ReadJournal(context.Background(), &r.x.Caller, &aetherv1.ReadJournal{TaskId: r.id, Turn: r.turn, PageToken: "-1"})
 		s.wantCode(err, wireerr.InvalidArgument)
 	})
 }

@@ -43,7 +43,7 @@ func (s *Service) jobs() []maintenance.Job {
 // flush writes and publishes what the last second has buffered.
 func (s *Service) flush(ctx context.Context) error {
 	s.Notices.PublishReports()
-	s.writeHeartbeats(ctx)
+	s.Turns.WriteHeartbeats(ctx)
 	s.Notices.WriteNotified(ctx)
 	return nil
 }

@@ -38,7 +38,7 @@ func TestEndedSessionTakesNoCallFromItsSuccessor(t *testing.T) {
 			x := n.NewSession("ag::w::planner::1")
 			x.Apps, x.Worker.Instance = true, process
 			_ = x.Begin("")
-			s.wantCode(n.Tasks.ServeCalls(&x.Caller, &aetherv1.ServeCalls{Concurrency: 1, Resumable: true}), "")
+			s.wantCode(n.Tasks.Turns.ServeCalls(&x.Caller, &aetherv1.ServeCalls{Concurrency: 1, Resumable: true}), "")
 			synctest.Wait()
 			return x
 		}

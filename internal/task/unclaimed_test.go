@@ -30,7 +30,7 @@ func (w *callServer) finishFor(d time.Duration) (finished int) {
 func (w *callServer) claimNext() bool {
 	a := w.Next()
 	op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: a.GetTaskId(), Turn: a.GetTurn()}
-	return w.Node.Tasks.Apply(w.t.Context(), &w.Caller, op) == nil
+	return w.Node.Tasks.Turns.Apply(w.t.Context(), &w.Caller, op) == nil
 }
 
 func resumableSlots(n uint32) *aetherv1.ServeCalls {
@@ -74,7 +74,7 @@ func TestHungWorkerIsFoundAlthoughItsCallersGiveUpFirst(t *testing.T) {
 		d.server(d.a, echo, oneAtATime())
 		healthy, ann := d.server(d.b, "ag::w::echo::2", oneAtATime()), d.caller(d.a, "ann")
 		cancel := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: ann.call(echoPool, "impatient")}
-		if err := d.a.Tasks.Apply(t.Context(), &ann.Caller, cancel); err != nil {
+		if err := d.a.Tasks.Turns.Apply(t.Context(), &ann.Caller, cancel); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(5 * time.Second)
@@ -153,7 +153,7 @@ func TestHungReplicaIsReplacedOnceItHoldsNoCall(t *testing.T) {
 		if hung() {
 			t.Error("the replica may still work on its call")
 		}
-		if err := d.b.Tasks.Apply(t.Context(), &ann.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: blocking}); err != nil {
+		if err := d.b.Tasks.Turns.Apply(t.Context(), &ann.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: blocking}); err != nil {
 			t.Fatal(err)
 		}
 		tasktest.Eventually(t, "the replica counts as hung", hung)

@@ -215,7 +215,7 @@ func (c *Caller) operate(ctx context.Context, op *aetherv1.TaskOperation) error 
 	}
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	rejected := c.s.Tasks.Apply(ctx, c.task, op)
+	rejected := c.s.Tasks.Turns.Apply(ctx, c.task, op)
 	if rejected != nil && rejected.Code == wireerr.InvalidArgument {
 		if call, err := c.Outline(ctx, op.GetTaskId()); err == nil && call.Task.State.Over() {
 			return wireerr.New(wireerr.TurnEnded, "the task has ended: it is %s", call.Task.State)

@@ -82,13 +82,13 @@ func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request cal
 	var err *wireerr.Error
 	switch r := request.(type) {
 	case *aetherv1.ServeCalls:
-		err = tasks.ServeCalls(c, r)
+		err = tasks.Turns.ServeCalls(c, r)
 		answer.Payload = &aetherv1.DownstreamMessage_ServeCalls{ServeCalls: &aetherv1.ServeCallsResponse{RequestId: r.GetRequestId()}}
 	case *aetherv1.AppendTaskEvents:
 		response := &aetherv1.AppendTaskEventsResponse{RequestId: r.GetRequestId()}
-		response.LastSeq, err = tasks.Append(ctx, c, r)
+		response.LastSeq, err = tasks.Turns.Append(ctx, c, r)
 		if err == nil && s.negotiated(extensionLive) {
-			response.Audience = tasks.Audience(c, r.GetTaskId())
+			response.Audience = tasks.Turns.Audience(c, r.GetTaskId())
 		}
 		answer.Payload = &aetherv1.DownstreamMessage_AppendTaskEvents{AppendTaskEvents: response}
 	case *aetherv1.SubscribeTaskEvents:
@@ -101,7 +101,7 @@ func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request cal
 		answer.Payload = p
 	case *aetherv1.ReadJournal:
 		p := &aetherv1.DownstreamMessage_Journal{}
-		p.Journal, err = tasks.ReadJournal(ctx, c, r)
+		p.Journal, err = tasks.Turns.ReadJournal(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.ListQuestions:
 		p := &aetherv1.DownstreamMessage_QuestionList{}
@@ -113,7 +113,7 @@ func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request cal
 		answer.Payload = p
 	case *aetherv1.CallStateOperation:
 		p := &aetherv1.DownstreamMessage_CallState{}
-		p.CallState, err = tasks.CallState(ctx, c, r)
+		p.CallState, err = tasks.Turns.CallState(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.FileRequest:
 		p := &aetherv1.DownstreamMessage_File{}
@@ -123,30 +123,30 @@ func (s *frameHandler) doCall(ctx context.Context, c *access.Caller, request cal
 		return callDone(r), tasks.Queries.ChangeConversation(ctx, c, r)
 	case *aetherv1.OpenJournal:
 		p := &aetherv1.DownstreamMessage_JournalPage{}
-		p.JournalPage, err = tasks.OpenJournal(ctx, c, r)
+		p.JournalPage, err = tasks.Turns.OpenJournal(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.ReadSteps:
 		p := &aetherv1.DownstreamMessage_Journal{}
-		p.Journal, err = tasks.ReadSteps(ctx, c, r)
+		p.Journal, err = tasks.Turns.ReadSteps(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.WriteJournal:
-		return callDone(r), tasks.WriteJournal(ctx, c, r)
+		return callDone(r), tasks.Turns.WriteJournal(ctx, c, r)
 	case *aetherv1.RepairOutput:
-		return callDone(r), tasks.RepairOutput(ctx, c, r)
+		return callDone(r), tasks.Turns.RepairOutput(ctx, c, r)
 	case *aetherv1.OpenCallback:
 		p := &aetherv1.DownstreamMessage_CallbackAddress{}
-		p.CallbackAddress, err = tasks.OpenCallback(ctx, c, r)
+		p.CallbackAddress, err = tasks.Turns.OpenCallback(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.ReadInput:
 		p := &aetherv1.DownstreamMessage_InputPage{}
-		p.InputPage, err = tasks.ReadInput(ctx, c, r)
+		p.InputPage, err = tasks.Turns.ReadInput(ctx, c, r)
 		answer.Payload = p
 	case *aetherv1.SendToCall:
 		return callDone(r), tasks.Waits.SendToCall(ctx, c, r)
 	case *aetherv1.SaveStep:
-		return callDone(r), tasks.SaveStep(ctx, c, r)
+		return callDone(r), tasks.Turns.SaveStep(ctx, c, r)
 	case *aetherv1.VoidOutput:
-		return callDone(r), tasks.VoidOutput(ctx, c, r)
+		return callDone(r), tasks.Turns.VoidOutput(ctx, c, r)
 	}
 	return answer, err
 }

@@ -18,7 +18,7 @@ func (s *frameHandler) showOutput(r *aetherv1.LiveOutput) {
 	case s.m.o.Tasks == nil || !s.negotiated(extensionLive):
 		s.reject("", wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionLive))
 	case s.sender.Spend(s.principal.Workspace, pieceCost*float64(len(r.GetPieces())), proto.Size(r)) == nil:
-		s.m.o.Tasks.Show(s.id, r)
+		s.m.o.Tasks.Turns.Show(s.id, r)
 	}
 }
 

@@ -22,7 +22,7 @@ import (
 // hasRoom reports whether a call with that many messages may read a further event.
 func hasRoom(count, bytes int64) bool { return count < store.MaxInputs && bytes < store.MaxInputBytes }
 
-// ReadEvents is [task.Service.ReadInput] for the messages of a call that joins.
+// ReadEvents is [turn.Service.ReadInput] for the messages of a call that joins.
 func (s *Service) ReadEvents(ctx context.Context, call *store.Task, r *aetherv1.ReadInput) (*aetherv1.InputPage, error) {
 	if !r.GetJoins() {
 		return nil, wireerr.New(wireerr.NotImplemented, `the events of a trigger with when_busy "join" need an SDK of release 0.6.0 or later`)

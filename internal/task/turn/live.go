@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -7,7 +7,7 @@ import (
 
 // Show passes a session's text to live readers before it is stored. It does not block.
 func (s *Service) Show(session string, r *aetherv1.LiveOutput) {
-	s.events.Show(session, r.GetPieces(), s.o.Router.MaxPayload())
+	s.o.Events.Show(session, r.GetPieces(), s.o.MaxPayload())
 }
 
 // Audience returns the kinds of readers of a call whose turn the caller owns. The caller gets a ReaderJoined
@@ -16,5 +16,5 @@ func (s *Service) Audience(c *access.Caller, id string) aetherv1.Audience {
 	if c.Worker == nil || !c.Worker.WatchAudience(id) {
 		return aetherv1.Audience_AUDIENCE_UNSPECIFIED
 	}
-	return s.events.Audience(id)
+	return s.o.Events.Audience(id)
 }

@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"cmp"
@@ -31,23 +31,23 @@ func (s *Service) CallState(ctx context.Context, c *access.Caller, r *aetherv1.C
 		if !t.IsCall() {
 			return machine.NoTask()
 		}
-		return s.machine.MayWrite(s.Access.Actor(c), t, r.GetTurn())
+		return s.o.Machine.MayWrite(s.o.Access.Actor(c), t, r.GetTurn())
 	}
-	t, err := s.Writer.Read(ctx, r.GetTaskId())
+	t, err := s.o.Writer.Read(ctx, r.GetTaskId())
 	if err == nil {
 		err = owns(&t)
 	}
 	if err != nil {
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
 	response := &aetherv1.CallStateResponse{RequestId: r.GetRequestId()}
 	switch op := r.GetOp(); op {
 	case aetherv1.CallStateOperation_OP_TYPE_PUT, aetherv1.CallStateOperation_OP_TYPE_DELETE:
 		w := store.StateWrite{StateEntry: store.StateEntry{Key: r.GetKey(), Value: r.GetValue()}, Delete: op == aetherv1.CallStateOperation_OP_TYPE_DELETE}
 		if r.GetFile() != nil {
-			w.Value, err = s.Access.UploadedValue(ctx, c, r.GetFile())
+			w.Value, err = s.o.Access.UploadedValue(ctx, c, r.GetFile())
 			if err != nil {
-				return nil, s.errors.Rejection(err)
+				return nil, s.o.Errors.Rejection(err)
 			}
 		}
 		err = s.o.Store.WriteState(ctx, &t, w, owns)
@@ -57,19 +57,19 @@ func (s *Service) CallState(ctx context.Context, c *access.Caller, r *aetherv1.C
 		}
 	default:
 		if err := s.requireReader(ctx, c, &t); err != nil {
-			return nil, s.errors.Rejection(err)
+			return nil, s.o.Errors.Rejection(err)
 		}
 		keys := store.StateRange{Prefix: r.GetKey(), After: r.GetAfter(), Exact: op == aetherv1.CallStateOperation_OP_TYPE_GET, Known: r.GetKnownSha256()}
 		var lookup errgroup.Group // beside the read, so that it adds no round trip
 		if t.Replay.KeepsState && !keys.Exact {
 			lookup.Go(func() (err error) {
-				response.FollowsStopped, err = s.conversations.FollowsStopped(ctx, &t)
+				response.FollowsStopped, err = s.o.Conversations.FollowsStopped(ctx, &t)
 				return err
 			})
 		}
 		if r.GetListOpenCalls() {
 			lookup.Go(func() (err error) {
-				response.OpenCalls, err = s.conversations.OpenCalls(ctx, &t)
+				response.OpenCalls, err = s.o.Conversations.OpenCalls(ctx, &t)
 				return err
 			})
 		}
@@ -80,7 +80,7 @@ func (s *Service) CallState(ctx context.Context, c *access.Caller, r *aetherv1.C
 			return response, nil
 		}
 		if err == nil && t.Replay.Journal {
-			s.Writer.NoteStateRead(t.ID, t.Turn)
+			s.o.Writer.NoteStateRead(t.ID, t.Turn)
 		}
 		response.Known = len(keys.Known) > 0
 		for _, e := range entries {
@@ -94,7 +94,7 @@ func (s *Service) CallState(ctx context.Context, c *access.Caller, r *aetherv1.C
 	if errors.Is(err, store.ErrFull) {
 		return nil, journal.StateFull()
 	}
-	return response, s.errors.Rejection(err)
+	return response, s.o.Errors.Rejection(err)
 }
 
 // requireReader takes a call from a released SDK if its thread has kept state. The adapters of that SDK
@@ -107,7 +107,7 @@ func (s *Service) requireReader(ctx context.Context, c *access.Caller, t *store.
 	if err != nil || !kept {
 		return err
 	}
-	if _, err := s.Writer.Change(ctx, t.ID, machine.UnreadableState{By: s.Access.Actor(c), Turn: uint64(t.Turn)}); err != nil {
+	if _, err := s.o.Writer.Change(ctx, t.ID, machine.UnreadableState{By: s.o.Access.Actor(c), Turn: uint64(t.Turn)}); err != nil {
 		return err
 	}
 	return wireerr.New(wireerr.TurnEnded, machine.UnreadableStateReason)
@@ -115,7 +115,7 @@ func (s *Service) requireReader(ctx context.Context, c *access.Caller, t *store.
 
 // stateEntry returns an entry as a request reads it. Of a value that exceeds a frame it has one slice.
 func (s *Service) stateEntry(e store.StateEntry, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse_Entry, *wireerr.Error) {
-	if len(e.Value) <= max(taskwire.MaxPageBytes, s.o.Router.MaxPayload()) {
+	if len(e.Value) <= max(taskwire.MaxPageBytes, s.o.MaxPayload()) {
 		return &aetherv1.CallStateResponse_Entry{Key: e.Key, Value: e.Value}, nil
 	}
 	if !r.GetSliced() {
@@ -128,7 +128,7 @@ func (s *Service) stateEntry(e store.StateEntry, r *aetherv1.CallStateOperation)
 
 func (s *Service) checkStateOperation(r *aetherv1.CallStateOperation) *wireerr.Error {
 	badKey := func(key string) bool { return len(key) > machine.MaxText || strings.ContainsRune(key, 0) }
-	switch size, limit := len(r.GetValue()), s.o.Router.MaxPayload(); {
+	switch size, limit := len(r.GetValue()), s.o.MaxPayload(); {
 	case r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_UNSPECIFIED || !taskwire.KnownEnum(aetherv1.CallStateOperation_OpType_name, int32(r.GetOp())):
 		return wireerr.New(wireerr.InvalidArgument, "op %d of a call's state is unknown", r.GetOp())
 	case r.GetTaskId() == "" || len(r.GetTaskId()) > taskwire.MaxID:

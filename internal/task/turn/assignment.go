@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"cmp"
@@ -17,8 +17,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// assignmentOf returns a task as its worker gets it. It contains no token.
-func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.TaskAssignment, err error) {
+// Assignment returns a task as its worker gets it. It contains no token.
+func (s *Service) Assignment(ctx context.Context, t *store.Task) (a *aetherv1.TaskAssignment, err error) {
 	a = &aetherv1.TaskAssignment{
 		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: taskwire.Seconds(t.ChangedAt), Profile: t.Profile,
 		TargetImplementation: t.Implementation, Workspace: t.Workspace, Payload: t.Payload, TaskClass: aetherv1.TaskClass(t.Class),
@@ -55,7 +55,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	spec := machine.SpecOf(t)
 	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType, ConversationScope: machine.ConversationScope(t)}
 	a.User, a.EndUser, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, taskwire.UnixMilli(t.DeadlineAt), taskwire.LinkedParent(t)
-	a.Traceparent = cmp.Or(s.traces.Traceparent(t), spec.Traceparent)
+	a.Traceparent = cmp.Or(s.o.Traces.Traceparent(t), spec.Traceparent)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))
 	a.RootCaller = machine.RootCallerOf(t)
@@ -63,13 +63,13 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.Files = file.Decode(spec.Files, t.ID)
 	if a.GetResumable() {
 		a.NowMs, a.MaxAttempts = s.o.Now().UnixMilli(), t.MaxAttempts
-		a.MaxSteps, a.WakesForMessages = uint32(s.Access.MaxSteps()), s.Access.AllowsLongCalls()
+		a.MaxSteps, a.WakesForMessages = uint32(s.o.Access.MaxSteps()), s.o.Access.AllowsLongCalls()
 	}
 	if t.Replay.Journal {
 		a.KeySeed, a.Version = cmp.Or(spec.KeySeed, t.ID), t.Replay.Version
 	}
 	if spec.AfterEnd {
-		status, err := s.Cascades.ParentStatus(ctx, t)
+		status, err := s.o.Cascades.ParentStatus(ctx, t)
 		if err != nil {
 			return nil, err
 		}
@@ -78,7 +78,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	if t.Turn == 1 || a.GetResumable() {
 		return a, nil
 	}
-	reply, err := s.events.Reply(ctx, t.ID)
+	reply, err := s.o.Events.Reply(ctx, t.ID)
 	if reply != nil {
 		a.Input = taskevent.Wire(reply)
 	}
@@ -90,7 +90,7 @@ func (s *Service) ServeCalls(c *access.Caller, r *aetherv1.ServeCalls) *wireerr.
 	if kind := c.Principal.Kind; c.Worker == nil || kind != acl.Agent && kind != acl.UniqueTask && kind != acl.Task {
 		return wireerr.New(wireerr.InvalidPrincipal, "only agents and tasks can serve calls")
 	}
-	if err := s.Access.CheckWhenBusy(s.ctx, r.GetWhenBusy()); err != nil {
+	if err := s.o.Access.CheckWhenBusy(s.ctx, r.GetWhenBusy()); err != nil {
 		return err
 	}
 	return c.Worker.ServeCalls(r)

@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"context"
@@ -24,6 +24,6 @@ func (s *Service) hibernation(ctx context.Context, t *store.Task) (*machine.Wait
 	if last[store.TaskHibernated] <= last[store.TaskCompleted] {
 		return nil, err
 	}
-	e, err := s.events.At(ctx, t.ID, last[store.TaskHibernated])
+	e, err := s.o.Events.At(ctx, t.ID, last[store.TaskHibernated])
 	return machine.DecodeWait(e.Detail.Wait), err
 }

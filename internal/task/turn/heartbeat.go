@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"cmp"
@@ -33,7 +33,7 @@ func (s *Service) Beat(task, _ string) {
 	}
 }
 
-func (s *Service) writeHeartbeats(ctx context.Context) {
+func (s *Service) WriteHeartbeats(ctx context.Context) {
 	s.heartbeats.mu.Lock()
 	at := s.heartbeats.at
 	s.heartbeats.at = nil
@@ -45,7 +45,7 @@ func (s *Service) writeHeartbeats(ctx context.Context) {
 	for id, when := range at {
 		list = append(list, store.TaskBeat{ID: id, At: when})
 	}
-	s.errors.LogFailure("writing task heartbeats failed", s.o.Store.BeatTasks(ctx, list))
+	s.o.Errors.LogFailure("writing task heartbeats failed", s.o.Store.BeatTasks(ctx, list))
 }
 
 // Owned returns the workspace of a task that is assigned to an identity. ok is false if the
@@ -60,8 +60,8 @@ func (s *Service) Owned(ctx context.Context, task, identity string) (workspace, 
 		return "", "", false, err
 	}
 	if t.State == store.TaskAssigned && t.Launch == "" {
-		_, err := s.Writer.Change(ctx, task, machine.Progress{Identity: identity})
-		s.errors.LogFailure("marking a task as running failed", err)
+		_, err := s.o.Writer.Change(ctx, task, machine.Progress{Identity: identity})
+		s.o.Errors.LogFailure("marking a task as running failed", err)
 	}
 	if t.IsCall() {
 		caller = cmp.Or(t.RootCaller, t.Creator)

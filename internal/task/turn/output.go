@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"context"
@@ -25,33 +25,33 @@ func (s *Service) appendWith(ctx context.Context, c *access.Caller, r *aetherv1.
 	case r.GetTurn() == 0:
 		return 0, wireerr.New(wireerr.InvalidArgument, "turn is 0")
 	}
-	if err := taskevent.CheckOutput(r.GetEvents(), s.o.Router.MaxPayload()); err != nil {
+	if err := taskevent.CheckOutput(r.GetEvents(), s.o.MaxPayload()); err != nil {
 		return 0, err
 	}
 	if len(r.GetEvents()) > 0 { // with an empty append, any handler only asks whether it still has its turn
 		if err := s.endHold(ctx, c, r); err != nil {
-			return 0, s.errors.Rejection(err)
+			return 0, s.o.Errors.Rejection(err)
 		}
 	}
 	if err := s.attachOutput(ctx, c, r); err != nil {
-		return 0, s.errors.Rejection(err)
+		return 0, s.o.Errors.Rejection(err)
 	}
 	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents(), Commit: commit}
 	resumable := false
-	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error {
+	last, err := s.o.Events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error {
 		resumable = t.Replay.Required
-		return s.machine.MayWrite(s.Access.Actor(c), t, r.GetTurn())
+		return s.o.Machine.MayWrite(s.o.Access.Actor(c), t, r.GetTurn())
 	})
 	switch {
 	case resumable && err == nil:
-		s.Writer.NoteOutput(r.GetTaskId(), int64(w.Turn), int64(w.Offset)+int64(len(w.Events)), last)
+		s.o.Writer.NoteOutput(r.GetTaskId(), int64(w.Turn), int64(w.Offset)+int64(len(w.Events)), last)
 	case resumable:
-		err = s.Writer.ContinueAfterHole(ctx, r.GetTaskId(), err)
+		err = s.o.Writer.ContinueAfterHole(ctx, r.GetTaskId(), err)
 	}
 	if err == nil && w.Offset == 0 && len(w.Events) > 0 {
-		s.stats.NoteFirstOutput(s.Writer.CachedCall(r.GetTaskId()), s.o.Now())
+		s.o.Stats.NoteFirstOutput(s.o.Writer.CachedCall(r.GetTaskId()), s.o.Now())
 	}
-	return uint64(last), s.errors.Rejection(err)
+	return uint64(last), s.o.Errors.Rejection(err)
 }
 
 // checkEvents validates the events of an operation.
@@ -61,12 +61,12 @@ func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
 	}
 	switch op.GetOp() {
 	case aetherv1.TaskOperation_OP_TYPE_RESUME:
-		return taskevent.CheckInput(op.GetEvents(), s.o.Router.MaxPayload())
+		return taskevent.CheckInput(op.GetEvents(), s.o.MaxPayload())
 	case aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL, aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, aetherv1.TaskOperation_OP_TYPE_REJECT:
 		if op.GetTurn() == 0 {
 			return wireerr.New(wireerr.InvalidArgument, "an operation with output needs its turn")
 		}
-		return taskevent.CheckOutput(op.GetEvents(), s.o.Router.MaxPayload())
+		return taskevent.CheckOutput(op.GetEvents(), s.o.MaxPayload())
 	}
 	return wireerr.New(wireerr.InvalidArgument, "%s takes no events", taskwire.OpName(op.GetOp()))
 }
@@ -76,12 +76,12 @@ func (s *Service) attachOutput(ctx context.Context, c *access.Caller, r *aetherv
 	if !access.HasFiles(r.GetEvents()) {
 		return nil
 	}
-	t, err := s.Writer.Read(ctx, r.GetTaskId())
+	t, err := s.o.Writer.Read(ctx, r.GetTaskId())
 	if err == nil {
-		err = s.machine.MayWrite(s.Access.Actor(c), &t, r.GetTurn())
+		err = s.o.Machine.MayWrite(s.o.Access.Actor(c), &t, r.GetTurn())
 	}
 	if err != nil {
 		return err
 	}
-	return s.Access.AttachFiles(ctx, s.Access.Actor(c), &t, store.FileOfCall, r.GetEvents()...)
+	return s.o.Access.AttachFiles(ctx, s.o.Access.Actor(c), &t, store.FileOfCall, r.GetEvents()...)
 }

@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"context"
@@ -16,21 +16,21 @@ func (s *Service) OpenCallback(ctx context.Context, c *access.Caller, r *aetherv
 	}
 	t, err := ownedTurn{s, c, r}.current(ctx)
 	if err != nil {
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
-	return s.Waits.CallbackAddress(ctx, t, r)
+	return s.o.Waits.CallbackAddress(ctx, t, r)
 }
 
 // ReadInput returns the next body of a callback, or the next messages, of a call whose turn the caller owns.
 func (s *Service) ReadInput(ctx context.Context, c *access.Caller, r *aetherv1.ReadInput) (*aetherv1.InputPage, *wireerr.Error) {
 	t, err := ownedTurn{s, c, r}.current(ctx)
 	if err != nil {
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
-	read := s.inputs.Read
+	read := s.o.Inputs.Read
 	if r.GetCallback() == "" && machine.Joins(t) {
-		read = s.Waits.ReadEvents
+		read = s.o.Waits.ReadEvents
 	}
 	page, err := read(ctx, t, r)
-	return page, s.errors.Rejection(err)
+	return page, s.o.Errors.Rejection(err)
 }

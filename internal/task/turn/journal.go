@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"context"
@@ -25,9 +25,9 @@ const stepsFrom = "step:"
 // ReadJournal returns a page of the journal of a resumable call whose turn the caller owns. It first voids
 // the output of the steps that have no result.
 func (s *Service) ReadJournal(ctx context.Context, c *access.Caller, r *aetherv1.ReadJournal) (*aetherv1.CallJournal, *wireerr.Error) {
-	t, rejected := s.Access.Visible(ctx, c, r.GetTaskId())
+	t, rejected := s.o.Access.Visible(ctx, c, r.GetTaskId())
 	if rejected == nil {
-		rejected = s.errors.Rejection(s.machine.MayReplay(s.Access.Actor(c), t, r.GetTurn()))
+		rejected = s.o.Errors.Rejection(s.o.Machine.MayReplay(s.o.Access.Actor(c), t, r.GetTurn()))
 	}
 	if rejected != nil {
 		return nil, rejected
@@ -36,7 +36,7 @@ func (s *Service) ReadJournal(ctx context.Context, c *access.Caller, r *aetherv1
 	if r.GetPageToken() == "" && t.Replay.Steps > 0 {
 		last, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
 		if err != nil {
-			return nil, s.errors.Rejection(err)
+			return nil, s.o.Errors.Rejection(err)
 		}
 		page.LastRecord = uint64(last.Seq)
 	}
@@ -59,7 +59,7 @@ func (s *Service) ReadJournal(ctx context.Context, c *access.Caller, r *aetherv1
 		}
 		first = ""
 	}
-	return page, s.errors.Rejection(s.addSteps(ctx, page, t, first, room))
+	return page, s.o.Errors.Rejection(s.addSteps(ctx, page, t, first, room))
 }
 
 // journalEntries returns the parts of a journal that come from the events, each as a journal of its own.

@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"context"
@@ -19,7 +19,7 @@ import (
 // SaveStep stores the result of a step of a call whose turn the caller owns.
 func (s *Service) SaveStep(ctx context.Context, c *access.Caller, r *aetherv1.SaveStep) *wireerr.Error {
 	p := r.GetStep()
-	if err := journal.CheckStep(p, s.o.Router.MaxPayload()); err != nil {
+	if err := journal.CheckStep(p, s.o.MaxPayload()); err != nil {
 		return err
 	}
 	step := &store.CallStep{Name: p.GetName()}
@@ -39,21 +39,21 @@ func (s *Service) SaveStep(ctx context.Context, c *access.Caller, r *aetherv1.Sa
 		if !step.Failed {
 			return nil, nil
 		}
-		j, err := s.Writer.ReadJournal(ctx, t.ID)
+		j, err := s.o.Writer.ReadJournal(ctx, t.ID)
 		if err != nil {
 			return nil, err
 		}
-		return s.events.Void(j, func(d *store.EventDetail) bool { return d.Step == step.Name }), nil
+		return s.o.Events.Void(j, func(d *store.EventDetail) bool { return d.Step == step.Name }), nil
 	})
 	if rejected == nil {
-		s.dispatcher.NoteStep(r.GetTaskId(), step.Name)
+		s.o.Dispatcher.NoteStep(r.GetTaskId(), step.Name)
 	}
 	return rejected
 }
 
 // storedStep returns a call's step of a name, if it has one. It needs no read if the slot knows all names.
 func (s *Service) storedStep(ctx context.Context, t *store.Task, name string) ([]store.CallStep, error) {
-	known := s.dispatcher.NotedSteps(t.ID)
+	known := s.o.Dispatcher.NotedSteps(t.ID)
 	if len(known) == int(t.Replay.Steps) && !slices.Contains(known, name) {
 		return nil, nil
 	}
@@ -86,15 +86,15 @@ func (s *Service) VoidOutput(ctx context.Context, c *access.Caller, r *aetherv1.
 
 func (s *Service) voidText(ctx context.Context, c *access.Caller, r *aetherv1.VoidOutput) *wireerr.Error {
 	steps := r.GetTextOfSteps()
-	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > max(s.Access.MaxSteps(), store.MaxCallSteps) || slices.Contains(steps, "") {
-		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", max(s.Access.MaxSteps(), store.MaxCallSteps))
+	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > max(s.o.Access.MaxSteps(), store.MaxCallSteps) || slices.Contains(steps, "") {
+		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", max(s.o.Access.MaxSteps(), store.MaxCallSteps))
 	}
 	return s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
-		j, err := s.Writer.ReadJournal(ctx, t.ID)
+		j, err := s.o.Writer.ReadJournal(ctx, t.ID)
 		if err != nil {
 			return nil, err
 		}
-		events := s.events.VoidText(j, steps)
+		events := s.o.Events.VoidText(j, steps)
 		if events == nil {
 			return nil, machine.ErrUnchanged
 		}
@@ -108,13 +108,13 @@ func (s *Service) voidOutput(ctx context.Context, c *access.Caller, r writer.Tur
 	rejected = s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
 		steps, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID})
 		if err == nil {
-			j, err = s.Writer.ReadJournal(ctx, t.ID)
+			j, err = s.o.Writer.ReadJournal(ctx, t.ID)
 		}
 		if err != nil {
 			return nil, err
 		}
 		succeeded := taskevent.Succeeded(steps)
-		if events := s.events.Void(j, func(d *store.EventDetail) bool { return void(d, succeeded) }); events != nil {
+		if events := s.o.Events.Void(j, func(d *store.EventDetail) bool { return void(d, succeeded) }); events != nil {
 			return events, nil
 		}
 		return nil, machine.ErrUnchanged
@@ -130,18 +130,18 @@ func (s *Service) record(ctx context.Context, c *access.Caller, r writer.TurnReq
 		return machine.NoTask()
 	}
 	resume := permit.Yield(ctx)
-	unlock, err := s.events.Lock(ctx, id)
+	unlock, err := s.o.Events.Lock(ctx, id)
 	resume()
 	if err != nil {
-		return s.errors.Rejection(err)
+		return s.o.Errors.Rejection(err)
 	}
 	defer unlock()
 	save, _ := r.(*aetherv1.SaveStep) // only a step has an offset
 	var events []store.TaskEvent
-	_, rejected := s.request(ctx, id, writer.Update{
+	_, rejected := s.Request(ctx, id, writer.Update{
 		Input: func(t *store.Task) (machine.Input, error) {
-			in := machine.Record{MaxSteps: s.Access.MaxSteps(), By: s.Access.Actor(c), Turn: r.GetTurn()}
-			if err = s.machine.MayWrite(in.By, t, in.Turn); err == nil {
+			in := machine.Record{MaxSteps: s.o.Access.MaxSteps(), By: s.o.Access.Actor(c), Turn: r.GetTurn()}
+			if err = s.o.Machine.MayWrite(in.By, t, in.Turn); err == nil {
 				events, err = prepare(t, &in)
 			}
 			in.Repeated = taskevent.Size(events)
@@ -149,7 +149,7 @@ func (s *Service) record(ctx context.Context, c *access.Caller, r writer.TurnReq
 		},
 		Events:  func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
 		Step:    step,
-		Written: s.Writer.WrittenBefore(r, save.GetOffset()),
+		Written: s.o.Writer.WrittenBefore(r, save.GetOffset()),
 		Current: step == nil, // a rejection would repeat the read of all events
 	})
 	return rejected

@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"cmp"
@@ -21,13 +21,13 @@ func (s *Service) Operate(ctx context.Context, c *access.Caller, op *aetherv1.Ta
 	t, err := s.operate(ctx, c, op)
 	if err != nil {
 		response.Error, response.Message = err.Error(), err.Message
-		s.errors.RecordRejection(c.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), err)
+		s.o.Errors.RecordRejection(c.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), err)
 		return response
 	}
 	response.Success = true
 	// An approver may reply without a role, and sees nothing of the call.
-	if !op.GetOmitTask() && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || s.Access.Roles(c, t) != 0) {
-		response.Task, response.Message = s.Queries.InfoAfterChange(t), "the task is "+machine.StateText(t.State)
+	if !op.GetOmitTask() && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || s.o.Access.Roles(c, t) != 0) {
+		response.Task, response.Message = s.o.Queries.InfoAfterChange(t), "the task is "+machine.StateText(t.State)
 	}
 	return response
 }
@@ -52,14 +52,14 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 	case (op.GetQuestion() != 0 || op.GetQuestionToken() != "") && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || len(op.GetEvents()) == 0):
 		return nil, wireerr.New(wireerr.InvalidArgument, "only a RESUME with an INPUT event names a question")
 	}
-	op, readErr := s.Waits.PauseAsWait(ctx, c, op)
+	op, readErr := s.o.Waits.PauseAsWait(ctx, c, op)
 	if readErr != nil {
 		return nil, readErr
 	}
 	if err := s.checkEvents(op); err != nil {
 		return nil, err
 	}
-	in := &machine.Operation{By: s.Access.Actor(c), Request: op, Version: journal.FirstVersion(record)}
+	in := &machine.Operation{By: s.o.Access.Actor(c), Request: op, Version: journal.FirstVersion(record)}
 	claimed := c.Worker.JoinFirstWrite(ctx, in)
 	if claimed != nil {
 		return claimed, nil
@@ -70,40 +70,40 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
 		// PrepareWait writes, so a retry must not reach it.
-		if t, err := s.Writer.Read(ctx, op.GetTaskId()); err == nil && in.AppliedTo(&t) {
+		if t, err := s.o.Writer.Read(ctx, op.GetTaskId()); err == nil && in.AppliedTo(&t) {
 			return &t, nil
 		}
-		if err := s.Waits.PrepareWait(ctx, c, in); err != nil {
+		if err := s.o.Waits.PrepareWait(ctx, c, in); err != nil {
 			return nil, err
 		}
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_RESUME && len(op.GetEvents()) > 0 {
-		return s.Waits.Reply(ctx, in)
+		return s.o.Waits.Reply(ctx, in)
 	}
 	if record == nil { // otherwise the journal has found its predecessor
-		if err := s.Writer.CheckRecords(ctx, op); err != nil {
-			return nil, s.errors.Rejection(err)
+		if err := s.o.Writer.CheckRecords(ctx, op); err != nil {
+			return nil, s.o.Errors.Rejection(err)
 		}
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
-		if err := s.Writer.CheckDetached(ctx, op.GetTaskId()); err != nil {
-			return nil, s.errors.Rejection(err)
+		if err := s.o.Writer.CheckDetached(ctx, op.GetTaskId()); err != nil {
+			return nil, s.o.Errors.Rejection(err)
 		}
 	}
-	return s.request(ctx, op.GetTaskId(), writer.Update{
+	return s.Request(ctx, op.GetTaskId(), writer.Update{
 		Record:  record,
-		Written: s.Writer.WrittenBeforeEnd(op),
+		Written: s.o.Writer.WrittenBeforeEnd(op),
 		Cached:  s.cachedTask(op),
 		Input: func(t *store.Task) (machine.Input, error) {
-			return in, cmp.Or(s.Waits.ReadQuestions(ctx, t, in), s.readWroteState(ctx, t, in))
+			return in, cmp.Or(s.o.Waits.ReadQuestions(ctx, t, in), s.readWroteState(ctx, t, in))
 		},
-		Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.Waits.EventsOf(ctx, in, t) },
+		Events: func(t *store.Task) ([]store.TaskEvent, error) { return s.o.Waits.EventsOf(ctx, in, t) },
 	})
 }
 
 // readWroteState sets [machine.Operation.WroteState] if the operation needs it.
 func (s *Service) readWroteState(ctx context.Context, t *store.Task, in *machine.Operation) error {
-	if in.Request.GetOp() != aetherv1.TaskOperation_OP_TYPE_COMPLETE || !t.InConversation() || s.machine.Roles(in.By, t).Finishes() {
+	if in.Request.GetOp() != aetherv1.TaskOperation_OP_TYPE_COMPLETE || !t.InConversation() || s.o.Machine.Roles(in.By, t).Finishes() {
 		return nil
 	}
 	wrote, err := s.o.Store.HasDraftState(ctx, t.ID)
@@ -115,7 +115,7 @@ func (s *Service) readWroteState(ctx context.Context, t *store.Task, in *machine
 // lack a confirmed notice, which these two changes replace with a new one. An operation without an id reads
 // first: a stalled store could commit its write late, and its retry would then be rejected.
 func (s *Service) cachedTask(op *aetherv1.TaskOperation) *store.Task {
-	switch t := s.dispatcher.Assigned(op.GetTaskId()); {
+	switch t := s.o.Dispatcher.Assigned(op.GetTaskId()); {
 	case t == nil || t.IsCall() || op.GetOperationId() == "":
 	case op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM && t.State == store.TaskAssigned:
 		return t
@@ -123,15 +123,15 @@ func (s *Service) cachedTask(op *aetherv1.TaskOperation) *store.Task {
 	return nil
 }
 
-// request makes the change that a client or an operator asks for.
-func (s *Service) request(ctx context.Context, id string, u writer.Update) (*store.Task, *wireerr.Error) {
-	u.Cached = cmp.Or(u.Cached, s.Writer.CachedCall(id))
-	t, err := s.Writer.Update(ctx, id, u)
+// Request makes the change that a client or an operator asks for.
+func (s *Service) Request(ctx context.Context, id string, u writer.Update) (*store.Task, *wireerr.Error) {
+	u.Cached = cmp.Or(u.Cached, s.o.Writer.CachedCall(id))
+	t, err := s.o.Writer.Update(ctx, id, u)
 	switch {
 	case errors.Is(err, machine.ErrFinal):
-		return s.Creation.CreateSuccessor(ctx, id)
+		return s.o.Creation.CreateSuccessor(ctx, id)
 	case err != nil:
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
 	return &t, nil
 }
@@ -140,7 +140,7 @@ func (s *Service) request(ctx context.Context, id string, u writer.Update) (*sto
 func (s *Service) Apply(ctx context.Context, c *access.Caller, op *aetherv1.TaskOperation) *wireerr.Error {
 	_, err := s.operate(ctx, c, op)
 	if err != nil {
-		s.errors.RecordRejection(c.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), err)
+		s.o.Errors.RecordRejection(c.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), err)
 	}
 	return err
 }

@@ -1,4 +1,4 @@
-package task
+package turn
 
 import (
 	"context"
@@ -18,32 +18,32 @@ import (
 
 // OpenJournal returns a page of the ordered journal of a call whose turn the caller owns.
 func (s *Service) OpenJournal(ctx context.Context, c *access.Caller, r *aetherv1.OpenJournal) (*aetherv1.JournalPage, *wireerr.Error) {
-	page, err := s.journals.Open(ctx, ownedTurn{s, c, r}, r)
-	return page, s.errors.Rejection(err)
+	page, err := s.o.Journals.Open(ctx, ownedTurn{s, c, r}, r)
+	return page, s.o.Errors.Rejection(err)
 }
 
 // WriteJournal appends a record to the ordered journal of a call whose turn the caller owns.
 func (s *Service) WriteJournal(ctx context.Context, c *access.Caller, r *aetherv1.WriteJournal) *wireerr.Error {
 	if r.GetLate() {
-		_, err := s.journals.Write(ctx, endedTurn{ownedTurn{s, c, r}}, r)
-		return s.errors.Rejection(err)
+		_, err := s.o.Journals.Write(ctx, endedTurn{ownedTurn{s, c, r}}, r)
+		return s.o.Errors.Rejection(err)
 	}
-	changedState, err := s.journals.Write(ctx, ownedTurn{s, c, r}, r)
+	changedState, err := s.o.Journals.Write(ctx, ownedTurn{s, c, r}, r)
 	if err == nil && !r.GetMore() && r.GetEnd() == nil {
-		s.Writer.NoteRecord(r.GetTaskId(), int64(r.GetTurn()), int64(r.GetSeq()), changedState)
+		s.o.Writer.NoteRecord(r.GetTaskId(), int64(r.GetTurn()), int64(r.GetSeq()), changedState)
 	}
-	return s.errors.Rejection(err)
+	return s.o.Errors.Rejection(err)
 }
 
 // ReadSteps returns stored steps of a call whose turn the caller owns.
 func (s *Service) ReadSteps(ctx context.Context, c *access.Caller, r *aetherv1.ReadSteps) (*aetherv1.CallJournal, *wireerr.Error) {
-	page, err := s.journals.Steps(ctx, ownedTurn{s, c, r}, r)
-	return page, s.errors.Rejection(err)
+	page, err := s.o.Journals.Steps(ctx, ownedTurn{s, c, r}, r)
+	return page, s.o.Errors.Rejection(err)
 }
 
 // RepairOutput voids or restores output of a call whose turn the caller owns.
 func (s *Service) RepairOutput(ctx context.Context, c *access.Caller, r *aetherv1.RepairOutput) *wireerr.Error {
-	return s.errors.Rejection(s.journals.Repair(ctx, ownedTurn{s, c, r}, r))
+	return s.o.Errors.Rejection(s.o.Journals.Repair(ctx, ownedTurn{s, c, r}, r))
 }
 
 // ownedTurn implements journal.Turn for one request.
@@ -58,48 +58,48 @@ func (h ownedTurn) Call(ctx context.Context, current bool) (*store.Task, error) 
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	cached := s.Writer.CachedCall(id)
-	if !current && cached != nil && s.machine.MayReplay(s.Access.Actor(h.caller), cached, turn) == nil {
+	cached := s.o.Writer.CachedCall(id)
+	if !current && cached != nil && s.o.Machine.MayReplay(s.o.Access.Actor(h.caller), cached, turn) == nil {
 		return cached, nil
 	}
-	t, err := s.Writer.ReadRepaired(ctx, id)
+	t, err := s.o.Writer.ReadRepaired(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	return &t, s.machine.MayReplay(s.Access.Actor(h.caller), &t, turn)
+	return &t, s.o.Machine.MayReplay(s.o.Access.Actor(h.caller), &t, turn)
 }
 
 func (h ownedTurn) Progress(ctx context.Context, write *store.JournalWrite) (*store.TaskWrite, func(), error) {
 	s, call := h.s, write.Call
-	in := machine.Record{By: s.Access.Actor(h.caller), Turn: h.request.GetTurn(), Step: len(write.Steps) > 0, Ordered: true, Version: journal.FirstVersion(&write.Record)}
-	c, _, err := s.Writer.Decide(ctx, call, writer.Update{Input: writer.Always(in)})
+	in := machine.Record{By: s.o.Access.Actor(h.caller), Turn: h.request.GetTurn(), Step: len(write.Steps) > 0, Ordered: true, Version: journal.FirstVersion(&write.Record)}
+	c, _, err := s.o.Writer.Decide(ctx, call, writer.Update{Input: writer.Always(in)})
 	switch {
 	case err != nil:
 		return nil, nil, err
 	case c.Rejection != nil:
-		if _, err := s.Writer.Change(ctx, call.ID, machine.Lapse{}); err != nil {
+		if _, err := s.o.Writer.Change(ctx, call.ID, machine.Lapse{}); err != nil {
 			return nil, nil, err
 		}
 		return nil, nil, wireerr.New(wireerr.TurnEnded, "the call has ended: %s", c.Task.Reason)
 	case c.Task.Replay == call.Replay:
 		return nil, nil, nil
 	}
-	w := s.Writer.PrepareWrite(c)
-	return w, func() { s.Writer.AfterWrite(c, w) }, nil
+	w := s.o.Writer.PrepareWrite(c)
+	return w, func() { s.o.Writer.AfterWrite(c, w) }, nil
 }
 
 func (h ownedTurn) GoesOn(ctx context.Context, onlyTries bool) error {
-	if t := h.s.dispatcher.Assigned(h.request.GetTaskId()); onlyTries && t != nil && t.Polls() {
+	if t := h.s.o.Dispatcher.Assigned(h.request.GetTaskId()); onlyTries && t != nil && t.Polls() {
 		return nil
 	}
 	return h.s.endHold(ctx, h.caller, h.request)
 }
 
-func (h ownedTurn) UsedState() bool { return h.s.Writer.UsedState(h.request) }
+func (h ownedTurn) UsedState() bool { return h.s.o.Writer.UsedState(h.request) }
 
 func (h ownedTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallStep) (store.CallStep, error) {
 	result := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: p.GetMediaType(), Data: p.GetData(), Files: p.GetFiles()}
-	err := h.s.Access.AttachFiles(ctx, h.s.Access.Actor(h.caller), call, store.FileOfStep, result)
+	err := h.s.o.Access.AttachFiles(ctx, h.s.o.Access.Actor(h.caller), call, store.FileOfStep, result)
 	return store.CallStep{
 		Name: p.GetName(), Failed: p.GetFailed(), Attempt: call.Attempt, SavedMS: h.s.o.Now().UnixMilli(),
 		DurationMS: max(min(p.GetDurationMs(), h.s.o.Now().Sub(call.CreatedAt).Milliseconds()), 0), Tries: int32(min(p.GetTries(), math.MaxInt32)),
@@ -108,12 +108,12 @@ func (h ownedTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallS
 }
 
 func (h ownedTurn) Attach(ctx context.Context, call *store.Task, output []*aetherv1.StoredEvent) error {
-	return h.s.Access.AttachFiles(ctx, h.s.Access.Actor(h.caller), call, store.FileOfCall, output...)
+	return h.s.o.Access.AttachFiles(ctx, h.s.o.Access.Actor(h.caller), call, store.FileOfCall, output...)
 }
 
 func (h ownedTurn) AddEvents(ctx context.Context, build func(*taskevent.Journal) ([]store.TaskEvent, error)) error {
 	rejected := h.s.record(ctx, h.caller, h.request, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
-		j, err := h.s.Writer.ReadJournal(ctx, t.ID)
+		j, err := h.s.o.Writer.ReadJournal(ctx, t.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -139,22 +139,22 @@ func (h ownedTurn) Append(ctx context.Context, offset uint64, events []*aetherv1
 
 func (h ownedTurn) End(ctx context.Context, op *aetherv1.TaskOperation, record *store.JournalRecord) error {
 	if _, rejected := h.s.operateWith(ctx, h.caller, op, record); rejected != nil {
-		h.s.errors.RecordRejection(h.caller.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), rejected)
+		h.s.o.Errors.RecordRejection(h.caller.Identity, "task "+taskwire.OpName(op.GetOp()), op.GetTaskId(), rejected)
 		return rejected
 	}
 	return nil
 }
 
 func (h ownedTurn) EndedBy(call *store.Task, op *aetherv1.TaskOperation) bool {
-	return (&machine.Operation{By: h.s.Access.Actor(h.caller), Request: op}).AppliedTo(call)
+	return (&machine.Operation{By: h.s.o.Access.Actor(h.caller), Request: op}).AppliedTo(call)
 }
 
 func (h ownedTurn) CheckWritten(ctx context.Context, call *store.Task, events int64) error {
-	return h.s.Writer.ContinueAfterHole(ctx, call.ID, h.s.Writer.CheckWritten(ctx, call, events))
+	return h.s.o.Writer.ContinueAfterHole(ctx, call.ID, h.s.o.Writer.CheckWritten(ctx, call, events))
 }
 
 func (h ownedTurn) Lost(ctx context.Context) error {
-	return h.s.Writer.ContinueAfterLoss(ctx, h.request.GetTaskId(), writer.Loss{Turn: int64(h.request.GetTurn())})
+	return h.s.o.Writer.ContinueAfterLoss(ctx, h.request.GetTaskId(), writer.Loss{Turn: int64(h.request.GetTurn())})
 }
 
 // endedTurn implements journal.Turn for a late write, which never changes its call.
@@ -165,7 +165,7 @@ func (e endedTurn) Call(ctx context.Context, _ bool) (*store.Task, error) {
 	if call == nil {
 		return nil, err
 	}
-	return call, e.s.machine.MayStoreLate(e.s.Access.Actor(e.caller), call, e.request.GetTurn(), e.s.o.Now())
+	return call, e.s.o.Machine.MayStoreLate(e.s.o.Access.Actor(e.caller), call, e.request.GetTurn(), e.s.o.Now())
 }
 
 func (endedTurn) Progress(context.Context, *store.JournalWrite) (*store.TaskWrite, func(), error) {

@@ -1,0 +1,58 @@
+package turn
+
+import (
+	"context"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/calltrace"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
+	"github.com/aether-gateway/gateway/internal/task/create"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/task/input"
+	"github.com/aether-gateway/gateway/internal/task/journal"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/query"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/taskstats"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/task/wait"
+	"github.com/aether-gateway/gateway/internal/task/writer"
+)
+
+// Options configure a [Service].
+type Options struct {
+	Errors        *taskwire.Errors
+	Writer        *writer.Service
+	Access        *access.Service
+	Cascades      *cascade.Service
+	Waits         *wait.Service
+	Creation      *create.Service
+	Queries       *query.Service
+	Machine       *machine.Machine
+	Dispatcher    *dispatch.Dispatcher
+	Events        *taskevent.Service
+	Journals      *journal.Service
+	Conversations *conversation.Service
+	Inputs        input.Lists
+	Traces        *calltrace.Recorder
+	Stats         *taskstats.Stats
+
+	// The options of package task describe these fields.
+	Store      store.Tasks
+	Now        func() time.Time
+	MaxPayload func() int
+}
+
+// Service serves the operations and the writes of a turn. It is safe for concurrent use.
+type Service struct {
+	o   Options
+	ctx context.Context
+
+	heartbeats heartbeats
+}
+
+// New returns a service. ctx bounds the work that has no context of its own.
+func New(ctx context.Context, o Options) *Service { return &Service{o: o, ctx: ctx} }
