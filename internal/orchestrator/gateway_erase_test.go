@@ -27,10 +27,10 @@ func TestErasureKeepsALaunchUntilItEnds(t *testing.T) {
 	if r, err := operator.EraseUser(ctx, alice); r.GetErased().GetCalls() != 1 || !strings.Contains(r.String(), "active launches") {
 		t.Errorf("the erasure: %v, %v", r, err)
 	}
-	if info, err := g.Tasks.Find(ctx, launch.GetTaskId()); err != nil || info.GetCompletedAt() != 0 {
+	if info, err := g.Tasks.Operator.Find(ctx, launch.GetTaskId()); err != nil || info.GetCompletedAt() != 0 {
 		t.Fatalf("the launch: %v, %v", info, err)
 	}
-	if _, err := g.Tasks.Command(ctx, launch.GetTaskId(), machine.Command{Event: machine.Cancel}); err != nil {
+	if _, err := g.Tasks.Operator.Command(ctx, launch.GetTaskId(), machine.Command{Event: machine.Cancel}); err != nil {
 		t.Fatal(err)
 	}
 	if r, err := operator.EraseUser(ctx, alice); r.GetErased().GetCalls() != 1 {

@@ -120,7 +120,7 @@ func TestReportedExitMovesACallOnAnotherGateway(t *testing.T) {
 	<-replica.Done()
 	gatewaytest.Eventually(t, "the cause on the other gateway", func() bool {
 		mustReport(t, launcher, exit)
-		info, _ := c.B.Tasks.Find(ctx, answer.ID)
+		info, _ := c.B.Tasks.Operator.Find(ctx, answer.ID)
 		return strings.HasSuffix(info.GetQueueReason(), "is launching; a replica failed: killed\noutput")
 	})
 	list, err := gatewaytest.Operator(t, c.B.Addr, c.B.OperatorToken("o")).ListImplementations(ctx, &adminv1.ListImplementationsRequest{})
@@ -139,10 +139,10 @@ func TestOnlyOperatorsSeeAReplicasOutput(t *testing.T) {
 	if got := manager.Get(id).GetError(); got != "killed" {
 		t.Errorf("a client sees %q", got)
 	}
-	if page, err := g.Tasks.Events(ctx, id, 0); err != nil || string(page.Events[len(page.Events)-1].Data) != "killed" {
+	if page, err := g.Tasks.Operator.Events(ctx, id, 0); err != nil || string(page.Events[len(page.Events)-1].Data) != "killed" {
 		t.Errorf("the status events are %+v, %v", page.Events, err)
 	}
-	if info, err := g.Tasks.Find(ctx, id); info.GetError() != "killed\nsecret" {
+	if info, err := g.Tasks.Operator.Find(ctx, id); info.GetError() != "killed\nsecret" {
 		t.Errorf("an operator sees %q, %v", info.GetError(), err)
 	}
 }

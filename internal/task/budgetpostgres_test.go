@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/operator"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -66,7 +66,7 @@ func TestEndlessAgentsStopAtTheirBudgetOnPostgres(t *testing.T) {
 			})
 			return err == nil && open == 0
 		})
-		root, _ := g.Tasks.Stored(t.Context(), answer.ID)
+		root, _ := g.Tasks.Operator.Stored(t.Context(), answer.ID)
 		mu.Lock()
 		defer mu.Unlock()
 		if !strings.HasPrefix(root.Reason, "ERR_BUDGET_EXCEEDED") || !slices.Equal(paid, want) {
@@ -75,7 +75,7 @@ func TestEndlessAgentsStopAtTheirBudgetOnPostgres(t *testing.T) {
 		t.Log(root.Reason)
 	}
 	retry := func() (skipped string) {
-		results, _, err := g.Tasks.RetryCalls(t.Context(), task.BulkRetry{}, "")
+		results, _, err := g.Tasks.Operator.RetryCalls(t.Context(), operator.BulkRetry{}, "")
 		if err != nil || len(results) != 1 {
 			t.Fatal(results, err)
 		}

@@ -183,7 +183,7 @@ func TestChildBelongsToTheHolderOfItsParent(t *testing.T) {
 		f.want(f.reply(first, id), wireerr.NotFound)
 		f.want(f.reply(holder, id), "")
 		f.want(f.cancel(holder, id), "")
-		_, err = f.a.Tasks.Find(f.t.Context(), id)
+		_, err = f.a.Tasks.Operator.Find(f.t.Context(), id)
 		f.want(err, "")
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/operator"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -89,7 +90,7 @@ func TestBulkCommandsLetACleanupDoItsWork(t *testing.T) {
 		cleanup := r.cleanup()
 		r.ask("Go?", nil)
 		cancelOne := func(f store.TaskFilter) {
-			if n, _, err := s.a.Tasks.CancelCalls(s.t.Context(), f, "", "typo"); n != 1 || err != nil {
+			if n, _, err := s.a.Tasks.Operator.CancelCalls(s.t.Context(), f, "", "typo"); n != 1 || err != nil {
 				s.t.Fatalf("cancelled %d calls: %v", n, err)
 			}
 		}
@@ -98,7 +99,7 @@ func TestBulkCommandsLetACleanupDoItsWork(t *testing.T) {
 		r = s.begin(janitor)
 		s.operate(s.b, &r.x.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: cleanup, Turn: r.turn}, "")
 		s.wantState(cleanup, store.TaskFailed)
-		if results, _, err := s.a.Tasks.RetryCalls(s.t.Context(), task.BulkRetry{}, ""); err != nil || len(results) != 1 || results[0].Skipped != "" {
+		if results, _, err := s.a.Tasks.Operator.RetryCalls(s.t.Context(), operator.BulkRetry{}, ""); err != nil || len(results) != 1 || results[0].Skipped != "" {
 			s.t.Fatalf("the retry: %v, %v", results, err)
 		}
 		cancelOne(store.TaskFilter{Implementation: "janitor"})
@@ -138,7 +139,7 @@ func TestCleanupOfADeletedConversationGetsAnHour(t *testing.T) {
 		waiting := s.sparedCleanup(worker, "bob")
 		s.sparedCleanup(worker, "carol")
 		wantCalls(3)
-		if _, err := s.a.Tasks.Erase(s.t.Context(), store.TaskFilter{RootCaller: "us::carol::"}); err != nil {
+		if _, err := s.a.Tasks.Operator.Erase(s.t.Context(), store.TaskFilter{RootCaller: "us::carol::"}); err != nil {
 			s.t.Fatal(err)
 		}
 		time.Sleep(59 * time.Minute)
@@ -163,7 +164,7 @@ func TestReportOfAFailedCleanupOutlivesItsErasure(t *testing.T) {
 		retried := s.sparedCleanup(worker, "bob")
 		s.begin(janitor).do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL}, "")
 		time.Sleep(time.Second)
-		_, _, rejected := node.Tasks.RetryCalls(t.Context(), task.BulkRetry{}, "")
+		_, _, rejected := node.Tasks.Operator.RetryCalls(t.Context(), operator.BulkRetry{}, "")
 		s.wantCode(rejected, "")
 		s.begin(janitor).do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE}, "")
 

@@ -135,7 +135,7 @@ func TestRetriedTurnLeavesNewerStateAlone(t *testing.T) {
 				c.leave(c.begin("1"), "a", "1")
 				second := c.begin("2")
 				command := func(e machine.Event) {
-					_, err := c.b.Tasks.Command(t.Context(), second, machine.Command{Event: e})
+					_, err := c.b.Tasks.Operator.Command(t.Context(), second, machine.Command{Event: e})
 					c.want(err, "")
 				}
 				c.wantValues(second, "a=1")

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/operator"
 )
 
 const providerError = "AuthError: the key sk-123 is invalid"
@@ -26,7 +27,7 @@ func (c claimed) failWith(cause string) {
 
 // readable returns all that is stored for the clients of a call.
 func (d *dispatching) readable(id string) string {
-	page, _ := d.a.Tasks.Events(d.t.Context(), id, 0)
+	page, _ := d.a.Tasks.Operator.Events(d.t.Context(), id, 0)
 	text := fmt.Sprint(stored(d.t, d.Cluster, id))
 	for _, e := range page.Events {
 		text += string(e.Data) + e.Detail.Encode()
@@ -58,7 +59,7 @@ func TestWhoGetsTheCauseOfAFailure(t *testing.T) {
 			if strings.Contains(text, providerError) != c.shown || strings.Contains(text, machine.HiddenReason(id)) == c.shown || strings.Contains(text, "agent.py") {
 				t.Errorf("%s: clients can read %s", name, text)
 			}
-			if info, _ := d.b.Tasks.Find(t.Context(), id); info.GetError() != providerError {
+			if info, _ := d.b.Tasks.Operator.Find(t.Context(), id); info.GetError() != providerError {
 				t.Errorf("%s: an operator reads %q", name, info.GetError())
 			}
 		}
@@ -69,10 +70,10 @@ func TestWhoGetsTheCauseOfAFailure(t *testing.T) {
 			t.Error("a parent's handler can pass the cause on to its user")
 		}
 		parent.failWith("the child failed: " + stored(t, d.Cluster, child).Reason)
-		if info, _ := d.b.Tasks.Find(t.Context(), root); info.GetError() != "the child failed: "+providerError {
+		if info, _ := d.b.Tasks.Operator.Find(t.Context(), root); info.GetError() != "the child failed: "+providerError {
 			t.Errorf("an operator reads %q at the root", info.GetError())
 		}
-		if failures, _ := d.b.Tasks.Failures(t.Context(), root); failures[0].Cause != "the child failed: "+providerError {
+		if failures, _ := d.b.Tasks.Operator.Failures(t.Context(), root); failures[0].Cause != "the child failed: "+providerError {
 			t.Errorf("an operator reads %q beside the root's traceback", failures[0].Cause)
 		}
 	})
@@ -87,14 +88,14 @@ func TestEachAttemptKeepsABoundedTracebackUntilErasure(t *testing.T) {
 		time.Sleep(sweeps)
 		huge := "first\x00" + strings.Repeat("é", diagnostic.MaxReason) + "last line"
 		w.start().do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Failure: &aetherv1.HandlerFailure{Traceback: huge}})
-		failures, _ := d.b.Tasks.Failures(t.Context(), id)
+		failures, _ := d.b.Tasks.Operator.Failures(t.Context(), id)
 		if len(failures) != 2 || failures[1].Cause != providerError || strings.Contains(d.readable(id), providerError) {
 			t.Fatalf("the failures are %.80v, and clients can read %s", failures, d.readable(id))
 		}
 		if got := failures[0].Traceback; len(got) > diagnostic.MaxReason || !strings.HasPrefix(got, "first") || !strings.HasSuffix(got, "last line") {
 			t.Errorf("the traceback has %d bytes, or lacks an end", len(got))
 		}
-		_, err := d.a.Tasks.Erase(t.Context(), store.TaskFilter{IDs: []string{id}})
+		_, err := d.a.Tasks.Operator.Erase(t.Context(), store.TaskFilter{IDs: []string{id}})
 		if left, _ := d.Store.CallFailures(t.Context(), id, 10); err != nil || len(left) > 0 {
 			t.Errorf("the erasure has left %d failures: %v", len(left), err)
 		}
@@ -122,9 +123,9 @@ func TestBulkRetrySkipsWhatItWouldHarm(t *testing.T) {
 		resumable.start().waitFor(echo, "child")
 		resumable.start().failWith("handled")
 
-		retry := func(r task.BulkRetry, want map[string]string) {
+		retry := func(r operator.BulkRetry, want map[string]string) {
 			t.Helper()
-			results, _, err := d.b.Tasks.RetryCalls(t.Context(), r, "")
+			results, _, err := d.b.Tasks.Operator.RetryCalls(t.Context(), r, "")
 			got := map[string]string{}
 			for _, x := range results {
 				got[names[x.ID]], _, _ = strings.Cut(x.Skipped, ",")
@@ -134,12 +135,12 @@ func TestBulkRetrySkipsWhatItWouldHarm(t *testing.T) {
 			}
 		}
 		want := map[string]string{"earlier turn": "its conversation has a later turn", "last turn": "", "a2a": "it came by A2A", "plain": "it is not resumable"}
-		retry(task.BulkRetry{Filter: outage, DryRun: true}, want)
-		retry(task.BulkRetry{Filter: outage}, want)
+		retry(operator.BulkRetry{Filter: outage, DryRun: true}, want)
+		retry(operator.BulkRetry{Filter: outage}, want)
 		resumable.wantRun("last turn")
-		retry(task.BulkRetry{Cause: "of plain", NonResumable: true}, map[string]string{"plain": ""})
+		retry(operator.BulkRetry{Cause: "of plain", NonResumable: true}, map[string]string{"plain": ""})
 		plain.wantRun("plain")
-		retry(task.BulkRetry{Until: outage.ChangedAfter}, map[string]string{"old": ""})
+		retry(operator.BulkRetry{Until: outage.ChangedAfter}, map[string]string{"old": ""})
 		resumable.wantRun("old")
 
 		names[ann.call(echo, "root")] = "root"
@@ -149,7 +150,7 @@ func TestBulkRetrySkipsWhatItWouldHarm(t *testing.T) {
 		root.waitFor(agentA, "payment")
 		plain.start().failWith("outage in a tree")
 		root.failWith("outage in a tree")
-		retry(task.BulkRetry{Cause: "tree"}, map[string]string{"detached": "it is a detached child", "root": "its child to " + agentA + " may run again"})
-		retry(task.BulkRetry{Cause: "tree", NonResumable: true}, map[string]string{"detached": "it is a detached child", "root": ""})
+		retry(operator.BulkRetry{Cause: "tree"}, map[string]string{"detached": "it is a detached child", "root": "its child to " + agentA + " may run again"})
+		retry(operator.BulkRetry{Cause: "tree", NonResumable: true}, map[string]string{"detached": "it is a detached child", "root": ""})
 	})
 }

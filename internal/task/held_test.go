@@ -145,7 +145,7 @@ func TestContinueTakesTheCallFromAHandlerThatTriesIt(t *testing.T) {
 		trying := s.begin(r.x)
 		trying.openJournal(0, nil)
 		s.wantCode(trying.confirm(), "")
-		s.wantCode(s.b.Tasks.Continue(s.t.Context(), r.id, []string{"step:charge#0"}, 2), "")
+		s.wantCode(s.b.Tasks.Operator.Continue(s.t.Context(), r.id, []string{"step:charge#0"}, 2), "")
 		next := s.begin(r.x)
 		s.wantCode(trying.confirm(), wireerr.TurnEnded)
 		trying.writeJournal(trying.frameOf(2, stepChange("ship")), wireerr.TurnEnded)
@@ -243,11 +243,11 @@ func TestContinueForgivesOnlyWhatTheOperatorHasSeen(t *testing.T) {
 				s.t.Errorf("the version is %v (%v), want %d", got, err, want)
 			}
 		}
-		s.wantCode(s.b.Tasks.Continue(s.t.Context(), r.id, seen, 2), wireerr.InvalidArgument)
+		s.wantCode(s.b.Tasks.Operator.Continue(s.t.Context(), r.id, seen, 2), wireerr.InvalidArgument)
 		r.hold()
-		s.wantCode(s.b.Tasks.Continue(s.t.Context(), r.id, []string{"step:ship#0"}, 2), wireerr.InvalidArgument)
+		s.wantCode(s.b.Tasks.Operator.Continue(s.t.Context(), r.id, []string{"step:ship#0"}, 2), wireerr.InvalidArgument)
 		wantVersion(3)
-		s.wantCode(s.b.Tasks.Continue(s.t.Context(), r.id, seen, 2), "")
+		s.wantCode(s.b.Tasks.Operator.Continue(s.t.Context(), r.id, seen, 2), "")
 		wantVersion(2)
 		records := s.begin(r.x).openJournal(1, digestOf(1)).GetRecords()
 		if len(records) != 1 || records[0].GetEntries()[1].GetLabel() != seen[0] {

@@ -49,7 +49,7 @@ func TestListHasOnlyTheCallersTasksPageByPage(t *testing.T) {
 		}
 		for id, visible := range map[string]bool{first: true, other: false} {
 			r := boss.Node.Tasks.Queries.Query(t.Context(), &boss.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
-			if info, _ := boss.Node.Tasks.Find(t.Context(), id); r.GetSuccess() != visible || info.GetTaskId() != id {
+			if info, _ := boss.Node.Tasks.Operator.Find(t.Context(), id); r.GetSuccess() != visible || info.GetTaskId() != id {
 				t.Errorf("the creator reads %v, and an operator %v", r, info)
 			}
 		}

@@ -297,9 +297,9 @@ func (m *model) drain() {
 		for _, t := range open {
 			switch {
 			case machine.Suspended(t.State):
-				_, _ = m.gateways[0].Tasks.Command(ctx, t.ID, machine.Command{Event: machine.Resume}) // a timer may have been first
+				_, _ = m.gateways[0].Tasks.Operator.Command(ctx, t.ID, machine.Command{Event: machine.Resume}) // a timer may have been first
 			case strings.Contains(t.Missed, "ag::") && t.State == store.TaskQueued: // its pool rejected it
-				_, _ = m.gateways[0].Tasks.Command(ctx, t.ID, machine.Command{Event: machine.Cancel})
+				_, _ = m.gateways[0].Tasks.Operator.Command(ctx, t.ID, machine.Command{Event: machine.Cancel})
 			}
 		}
 		for _, identity := range modelAgents {

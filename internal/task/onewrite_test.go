@@ -140,7 +140,7 @@ func TestCallKeepsTheFormInWhichItBegan(t *testing.T) {
 			s.t.Fatal("a worker without the journal has got a call with one")
 		}
 		time.Sleep(time.Minute)
-		info, err := s.a.Tasks.Find(s.t.Context(), ordered.id)
+		info, err := s.a.Tasks.Operator.Find(s.t.Context(), ordered.id)
 		if !strings.Contains(info.GetQueueReason(), "reads its journal") {
 			s.t.Fatalf("the call is %v: %v", info, err)
 		}

@@ -64,7 +64,7 @@ func (r *run) wantStored(records int, value string) {
 	})
 	r.wantCode(err, "")
 	calls := []store.Task{r.wantState(r.id, store.TaskRunning)}
-	r.wantCode(r.a.Tasks.CountSteps(r.t.Context(), calls), "")
+	r.wantCode(r.a.Tasks.Operator.CountSteps(r.t.Context(), calls), "")
 	page, steps := r.openJournal(0, nil), int(calls[0].Replay.Steps)
 	if len(page.GetRecords()) != records || steps != records || page.GetUnordered() || string(state.GetEntries()[0].GetValue()) != value {
 		r.t.Fatalf("the call has %v, %d steps and %v; want %d records and %q", page, steps, state, records, value)

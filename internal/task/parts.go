@@ -5,6 +5,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/notify"
+	"github.com/aether-gateway/gateway/internal/task/operator"
 	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/turn"
 	"github.com/aether-gateway/gateway/internal/task/wait"
@@ -61,5 +62,10 @@ func (s *Service) newParts() {
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations, Inputs: s.inputs,
 		Traces: s.traces, Stats: &s.stats,
 		Store: o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload,
+	})
+	s.Operator = operator.New(operator.Options{
+		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Queries: s.Queries, Turns: s.Turns,
+		Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations,
+		Store: o.Store,
 	})
 }

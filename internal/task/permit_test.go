@@ -119,7 +119,7 @@ func TestSuccessorIsCheckedAsASend(t *testing.T) {
 	}
 	router.denies.Store(true)
 	wantOp(t, s.Turns.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: ended.ID}), wireerr.PermissionDenied)
-	_, denied := s.Command(t.Context(), ended.ID, machine.Command{Event: machine.Retry})
+	_, denied := s.Operator.Command(t.Context(), ended.ID, machine.Command{Event: machine.Retry})
 	wantError(t, "an operator's retry", denied, wireerr.PermissionDenied)
 	if !strings.Contains(denied.Message, "creator "+boss.Identity) {
 		t.Errorf("the denial does not name the creator: %v", denied)

@@ -124,7 +124,7 @@ func (d *dialog) question(text string) uint64 {
 // want checks the text of a reader for which a reset voids everything, and the folded history.
 func (d *dialog) want(text string, history ...string) {
 	d.t.Helper()
-	page, _ := d.s.Events(context.Background(), d.id, 0)
+	page, _ := d.s.Operator.Events(context.Background(), d.id, 0)
 	read := ""
 	for _, e := range page.Events {
 		if e.Kind == store.EventReset {
@@ -178,7 +178,7 @@ func TestCallThatEndedAtAQuestionAsksItAgain(t *testing.T) {
 		"twice":     {1, func(d *dialog) { d.do(cancel, ""); d.do(retry, ""); d.do(fail, ""); d.do(retry, "") }},
 		"by an operator": {1, func(d *dialog) {
 			d.do(cancel, "")
-			_, err := d.s.Command(context.Background(), d.id, machine.Command{Event: machine.Retry})
+			_, err := d.s.Operator.Command(context.Background(), d.id, machine.Command{Event: machine.Retry})
 			wantError(d.t, "the retry", err, "")
 		}},
 		"failed with attempts left": {2, func(d *dialog) { d.do(fail, "") }},

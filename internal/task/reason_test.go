@@ -91,7 +91,7 @@ func TestRetryDoesNotCallAnIdleConversationBusy(t *testing.T) {
 		r.ContextId, r.Call.WhenBusy = "chat", aetherv1.WhenBusy_WHEN_BUSY_QUEUE
 		id := createTask(t, ann.Session, r)
 		for _, event := range []machine.Event{machine.Cancel, machine.Retry} {
-			info, err := d.a.Tasks.Command(t.Context(), id, machine.Command{Event: event})
+			info, err := d.a.Tasks.Operator.Command(t.Context(), id, machine.Command{Event: event})
 			if err != nil || strings.Contains(info.GetQueueReason(), "busy") {
 				t.Errorf("the reason is %q, %v", info.GetQueueReason(), err)
 			}

@@ -79,11 +79,11 @@ func TestCancelCallsPagesThroughTheCallsThatMatch(t *testing.T) {
 		queueCallsOf(t, n, "ann", "w", "typo", taskwire.MaxPage+3)
 		queueCallsOf(t, n, "bob", "w", "typo", 1)
 		f := store.TaskFilter{RootCaller: "us::ann::", ByID: true}
-		first, token, err := n.Tasks.CancelCalls(t.Context(), f, "", "typo")
+		first, token, err := n.Tasks.Operator.CancelCalls(t.Context(), f, "", "typo")
 		if err != nil {
 			t.Fatal(err)
 		}
-		second, token, err := n.Tasks.CancelCalls(t.Context(), f, token, "typo")
+		second, token, err := n.Tasks.Operator.CancelCalls(t.Context(), f, token, "typo")
 		if err != nil || first != taskwire.MaxPage || second != 3 || token != "" {
 			t.Errorf("cancelled %d and %d, with token %q: %v", first, second, token, err)
 		}

@@ -107,7 +107,7 @@ type shown struct {
 func (s *stage) read(id string) (r shown) {
 	s.t.Helper()
 	for more := true; more; {
-		page, err := s.a.Tasks.Events(context.Background(), id, uint64(r.last.Seq))
+		page, err := s.a.Tasks.Operator.Events(context.Background(), id, uint64(r.last.Seq))
 		s.wantCode(err, "")
 		for _, r.last = range page.Events {
 			switch e := &r.last; {

@@ -25,6 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/notify"
+	"github.com/aether-gateway/gateway/internal/task/operator"
 	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -163,6 +164,7 @@ type Service struct {
 	Creation *create.Service
 	Queries  *query.Service
 	Turns    *turn.Service
+	Operator *operator.Service
 
 	o      Options
 	stats  taskstats.Stats

@@ -247,7 +247,7 @@ func TestOnlyItsTimeEndsASleep(t *testing.T) {
 		s.operate(s.b, person("alice"), input, wireerr.InvalidArgument)
 		input.Interject = true
 		s.operate(s.b, person("alice"), input, "")
-		_, err := s.b.Tasks.Command(context.Background(), r.id, machine.Command{Event: machine.Resume})
+		_, err := s.b.Tasks.Operator.Command(context.Background(), r.id, machine.Command{Event: machine.Resume})
 		s.wantCode(err, wireerr.InvalidArgument)
 		r.x.WantNone(599 * time.Second)
 		s.begin(r.x).wantJournal("10m>@ skip:2")

@@ -135,7 +135,7 @@ func TestCancelledLaunchClosesItsWorker(t *testing.T) {
 		if synctest.Wait(); len(worker.Revoked) > 0 {
 			t.Fatal("the valid token was revoked")
 		}
-		if _, err := l.a.Tasks.Command(t.Context(), a.GetTaskId(), machine.Command{Event: machine.Cancel}); err != nil {
+		if _, err := l.a.Tasks.Operator.Command(t.Context(), a.GetTaskId(), machine.Command{Event: machine.Cancel}); err != nil {
 			t.Fatal(err)
 		}
 		select {

@@ -138,7 +138,7 @@ func TestNoHandlerStartsBelowAnEndedCall(t *testing.T) {
 		f.want(err, wireerr.TurnEnded)
 
 		f.want(f.retry(root.s, queued), wireerr.InvalidArgument)
-		_, err = f.a.Tasks.Command(f.t.Context(), queued, machine.Command{Event: machine.Retry})
+		_, err = f.a.Tasks.Operator.Command(f.t.Context(), queued, machine.Command{Event: machine.Retry})
 		f.want(err, wireerr.InvalidArgument)
 		f.wantState(store.TaskCancelled, queued)
 	})

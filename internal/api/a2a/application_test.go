@@ -98,7 +98,7 @@ func TestASleepingCallWorksAndAMessageDoesNotWakeIt(t *testing.T) {
 	c := s.As("ann")
 	id := s.Submit(c, "nap").ID
 	sleeps := func() bool {
-		info, _ := s.Tasks.Find(s.Ctx, string(id))
+		info, _ := s.Tasks.Operator.Find(s.Ctx, string(id))
 		return info.GetStatus() == aetherv1.TaskStatus_TASK_STATUS_HIBERNATED
 	}
 	s.Await(c, id, func(*a2a.Task) bool { return sleeps() })

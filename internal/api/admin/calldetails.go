@@ -136,7 +136,7 @@ func (s *Service) GetTranscript(ctx context.Context, r *adminv1.GetTranscriptReq
 	if !call.IsCall() {
 		return nil, status.Error(codes.InvalidArgument, "the task is not a call, so it has no transcript")
 	}
-	page, rejected := s.o.Tasks.ConversationOf(ctx, call, r.GetPageToken())
+	page, rejected := s.o.Tasks.Operator.ConversationOf(ctx, call, r.GetPageToken())
 	if rejected != nil {
 		return nil, taskStatus(rejected)
 	}

@@ -157,7 +157,7 @@ func (s *Service) pageOfCalls(ctx context.Context, f store.TaskFilter, token str
 		page, rejected = s.o.Tasks.Queries.Page(ctx, f, token, 0, limit)
 	}
 	if rejected == nil {
-		rejected = s.o.Tasks.CountSteps(ctx, page.Rows)
+		rejected = s.o.Tasks.Operator.CountSteps(ctx, page.Rows)
 	}
 	return page, taskStatus(rejected)
 }
@@ -172,7 +172,7 @@ func (s *Service) CancelCalls(ctx context.Context, r *adminv1.CancelCallsRequest
 	if err != nil {
 		return nil, err
 	}
-	cancelled, next, rejected := t.CancelCalls(ctx, f, r.GetPageToken(), r.GetReason())
+	cancelled, next, rejected := t.Operator.CancelCalls(ctx, f, r.GetPageToken(), r.GetReason())
 	err = taskStatus(rejected)
 	s.recordAction(ctx, audit.Operate, "calls cancel", fmt.Sprintf("%d calls that match {%v}", cancelled, r.GetFilter()), err)
 	if err != nil {
@@ -190,7 +190,7 @@ func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsReq
 	if err != nil {
 		return nil, err
 	}
-	steps, next, rejected := s.o.Tasks.Steps(ctx, r.GetCallId(), r.GetPageToken(), pageSize(r.GetPageSize()), r.GetIncludeData())
+	steps, next, rejected := s.o.Tasks.Operator.Steps(ctx, r.GetCallId(), r.GetPageToken(), pageSize(r.GetPageSize()), r.GetIncludeData())
 	if rejected != nil {
 		return nil, taskStatus(rejected)
 	}

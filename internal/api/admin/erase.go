@@ -119,7 +119,7 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	if _, err := s.o.Files.Erase(ctx, p.caller); err != nil {
 		return err
 	}
-	if err := s.o.Tasks.EraseReplicaOutput(ctx); err != nil {
+	if err := s.o.Tasks.Operator.EraseReplicaOutput(ctx); err != nil {
 		return err
 	}
 	if erased.Keys, err = s.o.Store.PurgeKV(ctx, store.KeyOwner(p.caller)); err != nil {
@@ -160,7 +160,7 @@ func (s *Service) eraseTasks(ctx context.Context, p person, erased *adminv1.User
 	for pass := range maxErasures {
 		before := erased.GetCalls()
 		for _, f := range p.tasks() {
-			n, err := s.o.Tasks.Erase(ctx, f)
+			n, err := s.o.Tasks.Operator.Erase(ctx, f)
 			if erased.Calls += n; err != nil {
 				return err
 			}

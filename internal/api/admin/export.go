@@ -120,7 +120,7 @@ func (x *export) writeCalls(ctx context.Context) error {
 }
 
 func (x *export) writeCall(ctx context.Context, t *store.Task) error {
-	info, events, err := x.o.Tasks.Transcript(ctx, t)
+	info, events, err := x.o.Tasks.Operator.Transcript(ctx, t)
 	if err != nil {
 		return err
 	}
@@ -157,7 +157,7 @@ func (x *export) writeCall(ctx context.Context, t *store.Task) error {
 
 func (x *export) writeSteps(ctx context.Context, id string) error {
 	for first := ""; ; {
-		steps, next, rejected := x.o.Tasks.Steps(ctx, id, first, maxPage, true)
+		steps, next, rejected := x.o.Tasks.Operator.Steps(ctx, id, first, maxPage, true)
 		for _, s := range steps {
 			x.line(record{"kind": "step", "name": s.Name, "media_type": s.MediaType, "failed": s.Failed}.with(s.Data))
 		}

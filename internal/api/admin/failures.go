@@ -12,7 +12,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/operator"
 )
 
 // ListCallFailures implements the service.
@@ -21,7 +21,7 @@ func (s *Service) ListCallFailures(ctx context.Context, r *adminv1.ListCallFailu
 	if err != nil {
 		return nil, err
 	}
-	failures, rejected := t.Failures(ctx, r.GetCallId())
+	failures, rejected := t.Operator.Failures(ctx, r.GetCallId())
 	if rejected != nil {
 		return nil, taskStatus(rejected)
 	}
@@ -45,7 +45,7 @@ func (s *Service) RetryCalls(ctx context.Context, r *adminv1.RetryCallsRequest) 
 	if err != nil {
 		return nil, err
 	}
-	results, next, rejected := t.RetryCalls(ctx, retry, r.GetPageToken())
+	results, next, rejected := t.Operator.RetryCalls(ctx, retry, r.GetPageToken())
 	response, retried := &adminv1.RetryCallsResponse{NextPageToken: next}, 0
 	for _, x := range results {
 		response.Calls = append(response.Calls, &adminv1.RetriedCall{CallId: x.ID, Target: x.Target, Skipped: x.Skipped})
@@ -63,12 +63,12 @@ func (s *Service) RetryCalls(ctx context.Context, r *adminv1.RetryCallsRequest) 
 	return response, nil
 }
 
-func bulkRetry(r *adminv1.RetryCallsRequest) (task.BulkRetry, error) {
+func bulkRetry(r *adminv1.RetryCallsRequest) (operator.BulkRetry, error) {
 	f, err := callFilter(r.GetFilter())
 	if slices.ContainsFunc(f.States, func(s store.TaskState) bool { return s != store.TaskFailed }) {
 		err = status.Error(codes.InvalidArgument, "only failed calls are retried in bulk")
 	}
-	retry := task.BulkRetry{Filter: f, Cause: r.GetErrorContains(), Reason: r.GetReason(), NonResumable: r.GetIncludeNonResumable(), DryRun: r.GetDryRun()}
+	retry := operator.BulkRetry{Filter: f, Cause: r.GetErrorContains(), Reason: r.GetReason(), NonResumable: r.GetIncludeNonResumable(), DryRun: r.GetDryRun()}
 	if ms := r.GetFailedSinceMs(); ms != 0 {
 		retry.Filter.ChangedAfter = time.UnixMilli(ms)
 	}

@@ -75,7 +75,7 @@ func (s *Service) ContinueCall(ctx context.Context, r *adminv1.ContinueCallReque
 	if err != nil {
 		return nil, err
 	}
-	err = taskStatus(t.Continue(ctx, r.GetCallId(), r.GetMissing(), r.GetHandlerVersion()))
+	err = taskStatus(t.Operator.Continue(ctx, r.GetCallId(), r.GetMissing(), r.GetHandlerVersion()))
 	detail := fmt.Sprintf("without %d operations, at version %d or below", len(r.GetMissing()), r.GetHandlerVersion())
 	s.recordActionDetail(ctx, audit.Operate, "calls continue", r.GetCallId(), detail, err)
 	if err != nil {

@@ -158,7 +158,7 @@ func (s *Service) taskInfo(ctx context.Context, id string) (*aetherv1.TaskInfo, 
 	if isViewer(ctx) {
 		return s.o.Tasks.Queries.Explain(ctx, t), nil
 	}
-	info, rejected := s.o.Tasks.Find(ctx, id)
+	info, rejected := s.o.Tasks.Operator.Find(ctx, id)
 	return info, taskStatus(rejected)
 }
 
@@ -177,7 +177,7 @@ func (s *Service) MoveTask(ctx context.Context, r *adminv1.MoveTaskRequest) (*ad
 	default:
 		return nil, status.Errorf(codes.InvalidArgument, "unknown action %.64q; expected retry or cancel", r.GetAction())
 	}
-	info, refusal := t.Command(ctx, r.GetTaskId(), machine.Command{Event: e, Reason: r.GetReason()})
+	info, refusal := t.Operator.Command(ctx, r.GetTaskId(), machine.Command{Event: e, Reason: r.GetReason()})
 	err = taskStatus(refusal)
 	s.recordAction(ctx, audit.Operate, "task "+r.GetAction(), r.GetTaskId(), err)
 	if err != nil {
@@ -196,7 +196,7 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 	ctx, cancel := context.WithCancel(st.Context())
 	defer cancel()
 	defer context.AfterFunc(s.closing, cancel)()
-	info, refusal := t.Find(ctx, r.GetTaskId())
+	info, refusal := t.Operator.Find(ctx, r.GetTaskId())
 	if refusal != nil {
 		return taskStatus(refusal)
 	}
@@ -211,7 +211,7 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 	defer stop()
 	var last *aetherv1.TaskInfo
 	for {
-		if info, refusal = t.Find(ctx, r.GetTaskId()); refusal != nil {
+		if info, refusal = t.Operator.Find(ctx, r.GetTaskId()); refusal != nil {
 			return taskStatus(refusal)
 		}
 		if !proto.Equal(last, info) {

@@ -60,7 +60,7 @@ func (s *Service) visible(ctx context.Context, id string) (*store.Task, error) {
 	if err != nil {
 		return nil, err
 	}
-	t, rejected := tasks.Stored(ctx, id)
+	t, rejected := tasks.Operator.Stored(ctx, id)
 	if rejected != nil {
 		return nil, taskStatus(rejected)
 	}
@@ -74,12 +74,12 @@ func (s *Service) visible(ctx context.Context, id string) (*store.Task, error) {
 // token may begin there.
 func (s *Service) eventsAfter(ctx context.Context, id string, after uint64) (store.TaskEventPage, error) {
 	if !isViewer(ctx) {
-		page, rejected := s.o.Tasks.Events(ctx, id, after)
+		page, rejected := s.o.Tasks.Operator.Events(ctx, id, after)
 		return page, taskStatus(rejected)
 	}
 	mask := input.StreamMask{}
 	for read := uint64(0); ; {
-		page, rejected := s.o.Tasks.Events(ctx, id, read)
+		page, rejected := s.o.Tasks.Operator.Events(ctx, id, read)
 		shown := store.TaskEventPage{More: page.More}
 		for _, e := range page.Events {
 			e.Data, read = mask.Next(string(e.Kind)+e.Name+e.Detail.Child, e.Data), uint64(e.Seq)

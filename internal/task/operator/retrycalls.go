@@ -1,4 +1,4 @@
-package task
+package operator
 
 import (
 	"cmp"
@@ -56,10 +56,10 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 	}
 	calls, err := s.failedOrHeld(ctx, f, after)
 	if err == nil {
-		err = s.Queries.RevealCauses(ctx, calls)
+		err = s.o.Queries.RevealCauses(ctx, calls)
 	}
 	if err != nil {
-		return nil, "", s.errors.FilterError(err)
+		return nil, "", s.o.Errors.FilterError(err)
 	}
 	if len(calls) == retryPage {
 		next = pagetoken.Encode(writer.PageAfter(calls), key)
@@ -74,7 +74,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 	for i := range calls {
 		results[i] = Retried{ID: calls[i].ID, Target: machine.QueueAddress(&calls[i])}
 		group.Go(func() error {
-			switch rejected := s.errors.Rejection(s.retryCall(ctx, &calls[i], &r)); {
+			switch rejected := s.o.Errors.Rejection(s.retryCall(ctx, &calls[i], &r)); {
 			case rejected == nil:
 			case taskwire.ServerFault(rejected):
 				return rejected
@@ -84,7 +84,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 			return nil
 		})
 	}
-	return results, next, s.errors.Rejection(group.Wait())
+	return results, next, s.o.Errors.Rejection(group.Wait())
 }
 
 // failedOrHeld returns a page of calls, newest first. The reason of a held one is the cause of its hold.
@@ -125,10 +125,10 @@ func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetr
 		return machine.Command{Event: machine.Retry, Reason: r.Reason}, s.checkSafeRetry(ctx, t, r.NonResumable)
 	}}
 	if r.DryRun {
-		_, _, err := s.Writer.Decide(ctx, listed, u)
+		_, _, err := s.o.Writer.Decide(ctx, listed, u)
 		return err
 	}
-	_, err := s.Writer.Update(ctx, listed.ID, u)
+	_, err := s.o.Writer.Update(ctx, listed.ID, u)
 	return err
 }
 
@@ -167,7 +167,7 @@ func (s *Service) checkSafeChildren(ctx context.Context, parent *store.Task, non
 			if child.Link == store.LinkDetached && !child.State.Over() { // it continues; the other open ones are being cancelled
 				continue
 			}
-			switch rejected := s.errors.Rejection(s.checkSafeRetry(ctx, child, nonResumable)); {
+			switch rejected := s.o.Errors.Rejection(s.checkSafeRetry(ctx, child, nonResumable)); {
 			case rejected == nil:
 			case taskwire.ServerFault(rejected):
 				return rejected

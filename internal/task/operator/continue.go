@@ -1,4 +1,4 @@
-package task
+package operator
 
 import (
 	"context"
@@ -14,7 +14,7 @@ import (
 // Continue lets a held call go on without the operations that its handler has not repeated, for an operator.
 // missing and version must be those of the last report, so that the operator forgives nothing unseen.
 func (s *Service) Continue(ctx context.Context, id string, missing []string, version uint32) *wireerr.Error {
-	if _, rejected := s.Access.AnyCall(ctx, id); rejected != nil {
+	if _, rejected := s.o.Access.AnyCall(ctx, id); rejected != nil {
 		return rejected
 	}
 	u := writer.Update{Input: writer.Always(machine.Forgive{Version: int32(min(version, math.MaxInt32))}), Record: &store.JournalRecord{}}
@@ -31,9 +31,9 @@ func (s *Service) Continue(ctx context.Context, id string, missing []string, ver
 		if last.UntilRetry {
 			return nil, wireerr.New(wireerr.InvalidArgument, "a step has failed, so only `gateway calls retry` continues the call")
 		}
-		*u.Record, err = s.journals.Forgiving(ctx, t, missing, version)
+		*u.Record, err = s.o.Journals.Forgiving(ctx, t, missing, version)
 		return nil, err
 	}
-	_, err := s.Writer.Update(ctx, id, u)
-	return s.errors.Rejection(err)
+	_, err := s.o.Writer.Update(ctx, id, u)
+	return s.o.Errors.Rejection(err)
 }

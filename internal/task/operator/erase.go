@@ -1,4 +1,4 @@
-package task
+package operator
 
 import (
 	"context"
@@ -14,13 +14,13 @@ import (
 func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, err error) {
 	open := f
 	open.Active = true
-	err = s.Writer.EachPage(ctx, open, func(tasks []store.Task) error {
-		return s.Cascades.CancelForErasure(ctx, tasks, "the user was erased", cascade.EraseCleanups)
+	err = s.o.Writer.EachPage(ctx, open, func(tasks []store.Task) error {
+		return s.o.Cascades.CancelForErasure(ctx, tasks, "the user was erased", cascade.EraseCleanups)
 	})
 	if err != nil {
 		return 0, err
 	}
-	err = s.Writer.EachPage(ctx, f, func(tasks []store.Task) error {
+	err = s.o.Writer.EachPage(ctx, f, func(tasks []store.Task) error {
 		ids := make([]string, len(tasks))
 		for i := range tasks {
 			ids[i] = tasks[i].ID
@@ -32,7 +32,7 @@ func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, 
 			}
 		}
 		erased += int64(len(ids))
-		return s.Cascades.EraseTrees(ctx, ids, cascade.EraseCleanups)
+		return s.o.Cascades.EraseTrees(ctx, ids, cascade.EraseCleanups)
 	})
 	if err == nil {
 		_, err = s.o.Store.PurgeTaskEvents(ctx, math.MaxInt64)
@@ -42,10 +42,10 @@ func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, 
 
 // EraseReplicaOutput deletes the stored standard error of all replicas, because any of them may quote any user.
 func (s *Service) EraseReplicaOutput(ctx context.Context) error {
-	return s.Writer.EachPage(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskStart}, Type: machine.TypeReplica}, func(replicas []store.Task) error {
+	return s.o.Writer.EachPage(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskStart}, Type: machine.TypeReplica}, func(replicas []store.Task) error {
 		for i := range replicas {
 			if t := &replicas[i]; t.Reason != machine.PublicReason(t) {
-				if _, err := s.Writer.Change(ctx, t.ID, machine.ForgetOutput{}); err != nil && !machine.LostRace(err) {
+				if _, err := s.o.Writer.Change(ctx, t.ID, machine.ForgetOutput{}); err != nil && !machine.LostRace(err) {
 					return err
 				}
 			}

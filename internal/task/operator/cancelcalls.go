@@ -1,4 +1,4 @@
-package task
+package operator
 
 import (
 	"context"
@@ -24,14 +24,14 @@ func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, re
 	}
 	calls, err := s.o.Store.Tasks(ctx, f, after, taskwire.MaxPage)
 	if err != nil {
-		return 0, "", s.errors.FilterError(err)
+		return 0, "", s.o.Errors.FilterError(err)
 	}
 	if len(calls) == taskwire.MaxPage {
 		next = pagetoken.Encode(writer.PageAfter(calls), key)
 	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool { return machine.IsCleanup(&t) && !namesCleanup(&f, &t) })
-	cancelled, err = s.Writer.CancelAll(ctx, calls, f.States, reason)
-	return cancelled, next, s.errors.Rejection(err)
+	cancelled, err = s.o.Writer.CancelAll(ctx, calls, f.States, reason)
+	return cancelled, next, s.o.Errors.Rejection(err)
 }
 
 // namesCleanup reports whether a filter means a clean-up that it matches: by its id, or by an agent that is not also

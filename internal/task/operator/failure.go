@@ -1,4 +1,4 @@
-package task
+package operator
 
 import (
 	"context"
@@ -17,15 +17,15 @@ func (s *Service) Failures(ctx context.Context, id string) ([]store.CallFailure,
 	}
 	failures, err := s.o.Store.CallFailures(ctx, id, maxFailures)
 	if err != nil {
-		return nil, s.errors.Rejection(err)
+		return nil, s.o.Errors.Rejection(err)
 	}
 	quoting := make([]store.Task, len(failures))
 	for i := range failures {
 		quoting[i].Reason = failures[i].Cause
 	}
-	err = s.Queries.RevealCauses(ctx, quoting)
+	err = s.o.Queries.RevealCauses(ctx, quoting)
 	for i := range failures {
 		failures[i].Cause = quoting[i].Reason
 	}
-	return failures, s.errors.Rejection(err)
+	return failures, s.o.Errors.Rejection(err)
 }

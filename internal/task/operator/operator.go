@@ -1,4 +1,4 @@
-package task
+package operator
 
 import (
 	"context"
@@ -16,8 +16,8 @@ func (s *Service) Stored(ctx context.Context, id string) (*store.Task, *wireerr.
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.Writer.Read(ctx, id)
-	return &t, s.errors.Rejection(err)
+	t, err := s.o.Writer.Read(ctx, id)
+	return &t, s.o.Errors.Rejection(err)
 }
 
 // Find returns any task, for an operator.
@@ -27,10 +27,10 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 		return nil, rejected
 	}
 	found := []store.Task{*t}
-	if err := s.Queries.RevealCauses(ctx, found); err != nil {
-		return nil, s.errors.Rejection(err)
+	if err := s.o.Queries.RevealCauses(ctx, found); err != nil {
+		return nil, s.o.Errors.Rejection(err)
 	}
-	return s.Queries.ExplainWith(ctx, s.dispatcher.Explainer(true), &found[0]), nil
+	return s.o.Queries.ExplainWith(ctx, s.o.Dispatcher.Explainer(true), &found[0]), nil
 }
 
 // Command applies an operator's command to any task.
@@ -38,11 +38,11 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
-	t, err := s.Turns.Request(ctx, id, writer.Update{Input: writer.Always(command)})
+	t, err := s.o.Turns.Request(ctx, id, writer.Update{Input: writer.Always(command)})
 	if err != nil {
 		return nil, err
 	}
-	return s.Queries.InfoAfterChange(t), nil
+	return s.o.Queries.InfoAfterChange(t), nil
 }
 
 // Steps returns up to limit steps of any call, for an operator. They are ordered by name, and begin
@@ -51,7 +51,7 @@ func (s *Service) Steps(ctx context.Context, id, first string, limit int, withDa
 	q := store.StepQuery{TaskID: id, First: first}
 	steps, err := s.o.Store.CallSteps(ctx, q)
 	if err != nil || len(steps) == 0 {
-		return nil, "", s.errors.Rejection(err)
+		return nil, "", s.o.Errors.Rejection(err)
 	}
 	var size int64
 	for i := range steps {
@@ -64,7 +64,7 @@ func (s *Service) Steps(ctx context.Context, id, first string, limit int, withDa
 		q.Last, q.WithData = steps[len(steps)-1].Name, true
 		steps, err = s.o.Store.CallSteps(ctx, q)
 	}
-	return steps, next, s.errors.Rejection(err)
+	return steps, next, s.o.Errors.Rejection(err)
 }
 
 // CountSteps sets Replay.Steps of some calls to their number of steps, for an operator. A stored row counts a
@@ -80,23 +80,23 @@ func (s *Service) CountSteps(ctx context.Context, calls []store.Task) *wireerr.E
 	for i := range calls {
 		calls[i].Replay.Steps = counts[calls[i].ID]
 	}
-	return s.errors.Rejection(err)
+	return s.o.Errors.Rejection(err)
 }
 
 // ConversationOf returns a page of the conversation of any call.
 func (s *Service) ConversationOf(ctx context.Context, call *store.Task, token string) (*aetherv1.ConversationResponse, *wireerr.Error) {
-	page, err := s.conversations.Around(ctx, call, token)
-	return page, s.errors.Rejection(err)
+	page, err := s.o.Conversations.Around(ctx, call, token)
+	return page, s.o.Errors.Rejection(err)
 }
 
 // Events returns a page of a task's events to an operator.
 func (s *Service) Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error) {
-	page, err := s.events.Read(ctx, id, int64(min(after, 1<<60)))
-	return page, s.errors.Rejection(err)
+	page, err := s.o.Events.Read(ctx, id, int64(min(after, 1<<60)))
+	return page, s.o.Errors.Rejection(err)
 }
 
 // Transcript returns any task with its request and its folded events, for an operator.
 func (s *Service) Transcript(ctx context.Context, t *store.Task) (*aetherv1.TaskInfo, []*aetherv1.StoredEvent, error) {
-	entry, err := s.conversations.Entry(ctx, t)
+	entry, err := s.o.Conversations.Entry(ctx, t)
 	return entry.GetTask(), append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...), err
 }
