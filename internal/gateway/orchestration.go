@@ -6,7 +6,8 @@ import "github.com/aether-gateway/gateway/internal/orchestrator"
 func (g *Gateway) startOrchestration(o Options) {
 	g.Registry = orchestrator.NewRegistry(o.Store, o.Store, o.Logger)
 	g.Orchestration = orchestrator.New(orchestrator.Options{
-		Store: o.Store, Tasks: g.Tasks, Registry: g.Registry, Presence: o.Presence, Backlog: backlogs{g.Router, o.Store}, Logger: o.Logger, Now: o.Now,
+		Store: o.Store, Writer: g.Tasks.Writer, Creation: g.Tasks.Creation, Dispatcher: g.Tasks.Dispatcher(), Controls: g.Tasks.Controls(),
+		Registry: g.Registry, Presence: o.Presence, Backlog: backlogs{g.Router, o.Store}, Logger: o.Logger, Now: o.Now,
 		Maintenance: g.Maintenance, StartDeadline: o.StartDeadline, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
 		Messages: poolMessages{g.Router, o.Store}, Exists: g.Router.Workspaces().Exists, PublicURL: func() string { return g.Cards.BaseURL },
 	})

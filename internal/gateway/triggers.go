@@ -7,7 +7,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/forward"
 	"github.com/aether-gateway/gateway/internal/router/topology"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
@@ -18,7 +17,7 @@ import (
 // startTriggers follows startOrchestration, because a call may launch its target.
 func (g *Gateway) startTriggers(o Options, forwarding forward.Options) {
 	for _, declared := range o.Triggers {
-		g.Triggers = append(g.Triggers, forward.StartTrigger(forwarding, declared, triggerCalls{g.Tasks}))
+		g.Triggers = append(g.Triggers, forward.StartTrigger(forwarding, declared, triggerCalls{g.Tasks.Creation}))
 	}
 	g.Router.DeadLetters().SetTriggers(g.replayToTrigger)
 }
@@ -58,7 +57,7 @@ func (g *Gateway) countTriggers(c *metrics.Counts) {
 }
 
 // triggerCalls adapts the task service to [forward.Calls].
-type triggerCalls struct{ tasks *task.Service }
+type triggerCalls struct{ creation *create.Service }
 
 var triggerWhenBusy = map[topology.WhenBusy]aetherv1.WhenBusy{
 	topology.BusyQueue:     aetherv1.WhenBusy_WHEN_BUSY_QUEUE,
@@ -68,12 +67,12 @@ var triggerWhenBusy = map[topology.WhenBusy]aetherv1.WhenBusy{
 }
 
 func (c triggerCalls) Check(ctx context.Context) *wireerr.Error {
-	return c.tasks.Creation.CheckTriggers(ctx)
+	return c.creation.CheckTriggers(ctx)
 }
 
 func (c triggerCalls) Call(ctx context.Context, t *topology.Trigger, e forward.Event) (string, *wireerr.Error) {
 	traceparent, _ := e.Meta("traceparent")
-	return c.tasks.Creation.CreateTriggered(ctx, &create.Triggered{
+	return c.creation.CreateTriggered(ctx, &create.Triggered{
 		Trigger: machine.Trigger{Name: t.Name, Source: string(e.Source), Subject: string(e.Subject), Joins: t.WhenBusy == topology.BusyJoin},
 		Caller:  t.Sender(), To: t.To, WhenBusy: triggerWhenBusy[t.WhenBusy],
 		IdempotencyKey: e.IdempotencyKey, ContextID: e.ContextID, Payload: e.Payload, Hops: e.Hops, Traceparent: string(traceparent),

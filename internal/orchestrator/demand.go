@@ -54,7 +54,7 @@ func (s *Service) queued(ctx context.Context, a address.Address, most int) (d De
 	if err != nil {
 		return d, err
 	}
-	room, err := s.o.Tasks.Controls().Room(ctx, queue) // no further replica could take the calls beyond it
+	room, err := s.o.Controls.Room(ctx, queue) // no further replica could take the calls beyond it
 	d.QueuedCalls, d.QueuedTasks = min(n.Calls, int64(room.Free())), n.Tasks
 	return d, err
 }

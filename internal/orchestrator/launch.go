@@ -35,7 +35,7 @@ func (s *Service) createLaunch(ctx context.Context, a address.Address, sender st
 		State: store.TaskQueued, Attempt: 1, Launch: a.String(), ChangedAt: now,
 	}
 	t.AssignedTo = machine.LaunchedIdentity(&t)
-	_, created, err = s.o.Tasks.Creation.Create(ctx, t)
+	_, created, err = s.o.Creation.Create(ctx, t)
 	if created {
 		s.stats.Started.Add(1)
 	}

@@ -125,14 +125,14 @@ func (s *Service) applyExits(ctx context.Context, c *access.Caller, a address.Ad
 		case exit < 0:
 			own = append(own, *t)
 		default:
-			err = s.o.Tasks.Dispatcher().EndReplica(ctx, t, diagnostic.Clean(r.GetExits()[exit].GetFailure(), maxFailure))
+			err = s.o.Dispatcher.EndReplica(ctx, t, diagnostic.Clean(r.GetExits()[exit].GetFailure(), maxFailure))
 		}
 	}
 	return own, err
 }
 
 func (s *Service) describeReplicas(ctx context.Context, ids []string, own []store.Task) (list []*aetherv1.LauncherStatus_Replica) {
-	activities := s.o.Tasks.Dispatcher().Activities(ctx, own)
+	activities := s.o.Dispatcher.Activities(ctx, own)
 	for _, id := range ids {
 		replica := &aetherv1.LauncherStatus_Replica{Id: id, Ended: true, Failure: "the gateway has no record of the replica"}
 		if i := slices.IndexFunc(own, func(t store.Task) bool { return t.ID == id }); i >= 0 {
@@ -155,9 +155,9 @@ func (s *Service) reviewLaunches(ctx context.Context, c *access.Caller, a addres
 	for i := 0; i < len(launches) && err == nil; i++ {
 		switch t := &launches[i]; {
 		case t.State == store.TaskQueued:
-			_, err = s.o.Tasks.Writer.Change(ctx, t.ID, machine.YieldLaunch{})
+			_, err = s.o.Writer.Change(ctx, t.ID, machine.YieldLaunch{})
 		case t.Creator == c.Identity && machine.IsReplica(t) && !slices.Contains(r.GetRunning(), t.ID):
-			err = s.o.Tasks.Dispatcher().EndReplica(ctx, t, "") // the response with its token was lost, or the launcher has restarted
+			err = s.o.Dispatcher.EndReplica(ctx, t, "") // the response with its token was lost, or the launcher has restarted
 		default:
 			active++
 			if t.Creator != c.Identity && machine.Launching(t) && s.o.Now().Sub(t.ChangedAt) < headStart {
@@ -176,7 +176,7 @@ func (s *Service) startReplica(ctx context.Context, c *access.Caller, a address.
 	} else if err != nil {
 		return nil, err
 	}
-	t, token, err := s.o.Tasks.Creation.StartReplica(ctx, c, a)
+	t, token, err := s.o.Creation.StartReplica(ctx, c, a)
 	if token != "" {
 		s.stats.Started.Add(1)
 		start = &aetherv1.LauncherStatus_Start{Id: t.ID, Identity: t.Launch, Token: token, Url: s.o.PublicURL()}

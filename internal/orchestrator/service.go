@@ -11,7 +11,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/control"
+	"github.com/aether-gateway/gateway/internal/task/create"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
 // TaskReader is the part of [store.Tasks] that this package reads.
@@ -50,14 +53,17 @@ type Budgets struct {
 	Sender, Workspace, Implementation int
 }
 
-// Options configure a [Service]. Store, Tasks, Registry, Presence, Backlog and
-// Maintenance are required.
+// Options configure a [Service]. Store, Writer, Creation, Dispatcher, Controls, Registry, Presence,
+// Backlog and Maintenance are required.
 type Options struct {
-	Store    TaskReader
-	Tasks    *task.Service
-	Registry *Registry
-	Presence Presence
-	Backlog  Backlog
+	Store      TaskReader
+	Writer     *writer.Service
+	Creation   *create.Service
+	Dispatcher *dispatch.Dispatcher
+	Controls   *control.Controls
+	Registry   *Registry
+	Presence   Presence
+	Backlog    Backlog
 	// Launchers need Messages, Exists, which reports whether a workspace exists, and PublicURL, which
 	// returns the URL of the HTTP port.
 	Messages  Messages
@@ -124,7 +130,7 @@ func New(o Options) *Service {
 	s.wg.Go(s.runChecks)
 	s.sweepIn(sweepRetry)
 	o.Maintenance.Add(maintenance.Job{Name: "scan backlogs for launches", Every: time.Second, Wake: s.sweeps.wake, Run: s.sweepIfDue})
-	o.Tasks.Dispatcher().SetLauncher(s)
+	o.Dispatcher.SetLauncher(s)
 	return s
 }
 

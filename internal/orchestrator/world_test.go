@@ -49,7 +49,10 @@ func oneGateway(t *testing.T, budgets Budgets) (*world, gateway, *tasktest.Sessi
 // gateway adds a gateway, which closes with the test.
 func (w *world) gateway(id string, budgets Budgets) gateway {
 	n, r := w.Start(id, 0), NewRegistry(w.Store, w.Store, nil)
-	s := New(Options{Store: n.Store, Tasks: n.Tasks, Registry: r, Presence: n, Backlog: w, Maintenance: n.Maintenance, Budgets: budgets})
+	s := New(Options{
+		Store: n.Store, Writer: n.Tasks.Writer, Creation: n.Tasks.Creation, Dispatcher: n.Tasks.Dispatcher(), Controls: n.Tasks.Controls(),
+		Registry: r, Presence: n, Backlog: w, Maintenance: n.Maintenance, Budgets: budgets,
+	})
 	w.t.Cleanup(func() {
 		n.Maintenance.Close()
 		s.Close()

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/operator"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -74,7 +75,7 @@ func TestErasureStartsNoCleanup(t *testing.T) {
 		s.begin(worker).child("bot")
 		cleanup := s.begin(worker).cleanup()
 		root := s.wantState(id, store.TaskRunning)
-		if err := s.a.Tasks.CancelForErasure(s.t.Context(), root); err != nil {
+		if err := s.a.Tasks.Cascades.CancelForErasure(s.t.Context(), []store.Task{root}, "it was deleted", cascade.EraseCleanups); err != nil {
 			s.t.Fatal(err)
 		}
 		synctest.Wait()

@@ -99,7 +99,10 @@ func newModel(t *testing.T, seed uint64) *model {
 
 func (m *model) start() *modelGateway {
 	n, r := m.Start(m.name(), modelGrace), orchestrator.NewRegistry(m.Store, m.Store, nil)
-	launcher := orchestrator.New(orchestrator.Options{Store: n.Store, Tasks: n.Tasks, Registry: r, Presence: n, Backlog: noBacklog{}, Maintenance: n.Maintenance})
+	launcher := orchestrator.New(orchestrator.Options{
+		Store: n.Store, Writer: n.Tasks.Writer, Creation: n.Tasks.Creation, Dispatcher: n.Tasks.Dispatcher(), Controls: n.Tasks.Controls(),
+		Registry: r, Presence: n, Backlog: noBacklog{}, Maintenance: n.Maintenance,
+	})
 	closeNode := n.Close
 	n.Close = func() {
 		launcher.Close()

@@ -9,6 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/cascade"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -100,7 +101,9 @@ func TestChildThatIsStoredAfterItsParentsEndIsCancelled(t *testing.T) {
 		f.wantState(store.TaskCancelled, root.call(linkChild, "tb::w::offline", ""))
 
 		root = f.root(planner)
-		between = func() { f.want(wireerr.From(f.a.Tasks.EraseTrees(f.t.Context(), root.id)), "") }
+		between = func() {
+			f.want(wireerr.From(f.a.Tasks.Cascades.EraseTrees(f.t.Context(), []string{root.id}, cascade.EraseCleanups)), "")
+		}
 		id := root.call(linkDetached, "tb::w::offline", "")
 		time.Sleep(time.Second)
 		if _, ok, err := f.Store.Task(f.t.Context(), id); ok || err != nil {
@@ -153,7 +156,7 @@ func TestErasingATreeRemovesAllItsChildren(t *testing.T) {
 		detached := f.run(helper)
 		completed.complete()
 		plain := detached.call(linkPlain, "tb::w::offline", "")
-		if err := f.a.Tasks.EraseTrees(f.t.Context(), root.id); err != nil {
+		if err := f.a.Tasks.Cascades.EraseTrees(f.t.Context(), []string{root.id}, cascade.EraseCleanups); err != nil {
 			f.t.Fatal(err)
 		}
 		if left, err := f.Store.Tasks(f.t.Context(), store.TaskFilter{}, store.TaskPage{}, 10); err != nil || len(left) != 1 || left[0].ID != plain {

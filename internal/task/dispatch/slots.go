@@ -148,7 +148,7 @@ func (d *Dispatcher) ObserveRemote(c *taskevent.Transition) {
 	}
 }
 
-// confirm records that a worker assignments a task. The caller holds ws.mu, as it does for vacate, add,
+// confirm records that a task is assigned to a worker. The caller holds ws.mu, as it does for vacate, add,
 // remove, serveIfDeclined and serveQueues.
 func (ws *workers) confirm(w *Worker, t *store.Task) {
 	if old := ws.holders[t.ID]; old != nil && old.slots[t.ID].rev > t.Rev {

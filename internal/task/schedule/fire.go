@@ -140,7 +140,7 @@ func (s *Service) Run(ctx context.Context, c *access.Caller, workspace, name, ke
 // fire returns a schedule's call for an occasion. It makes that call unless an earlier try has.
 func (s *Service) fire(ctx context.Context, x *Schedule, caller *access.Caller, occasion string) (callID string, rejected *wireerr.Error) {
 	key := fmt.Sprintf("schedule:%s:%s", x.ID, occasion)
-	earlier, rejected := s.o.Tasks.Queries.FindCall(ctx, caller, x.Workspace, query.CallQuery{Key: key})
+	earlier, rejected := s.o.Queries.FindCall(ctx, caller, x.Workspace, query.CallQuery{Key: key})
 	if rejected != nil {
 		return "", rejected
 	}
@@ -159,8 +159,8 @@ func (s *Service) fire(ctx context.Context, x *Schedule, caller *access.Caller, 
 		return "", wireerr.From(err)
 	}
 	request.IdempotencyKey = key
-	defer s.o.Tasks.Queries.Forget(caller.Session)
-	created, rejected := s.o.Tasks.Creation.CreateFor(ctx, caller, request)
+	defer s.o.Queries.Forget(caller.Session)
+	created, rejected := s.o.Creation.CreateFor(ctx, caller, request)
 	return created.GetTaskId(), rejected
 }
 

@@ -31,7 +31,7 @@ type Definition struct {
 // Put creates or replaces a caller's schedule. The caller must be allowed to make its call now.
 func (s *Service) Put(ctx context.Context, c *access.Caller, d Definition) (*Schedule, error) {
 	d.Call.Metadata[NameKey] = d.Name
-	drafted, rejected := s.o.Tasks.Creation.DraftCall(ctx, c, d.Call)
+	drafted, rejected := s.o.Creation.DraftCall(ctx, c, d.Call)
 	if rejected != nil {
 		return nil, rejected
 	}

@@ -9,9 +9,10 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -32,8 +33,10 @@ type Options struct {
 		store.Schedules
 		Task(ctx context.Context, id string) (store.Task, bool, error)
 	}
-	Tasks *task.Service
-	Files *file.Service
+	Access   *access.Service
+	Creation *create.Service
+	Queries  *query.Service
+	Files    *file.Service
 	// Admit returns the caller of a schedule, or the reason why it may no longer act. It does not block.
 	Admit func(*Schedule) (*access.Caller, *wireerr.Error)
 	// Ready reports whether the gateway has loaded its rules and members.
@@ -75,7 +78,7 @@ func (s *Service) List(ctx context.Context, f store.ScheduleFilter, limit int) (
 
 // Own returns the filter for a caller's schedule with a name. An empty name selects all of its schedules.
 func (s *Service) Own(c *access.Caller, workspace, name string) store.ScheduleFilter {
-	return store.ScheduleFilter{Workspace: workspace, Owner: s.o.Tasks.Access.OwnerOf(c), Name: name}
+	return store.ScheduleFilter{Workspace: workspace, Owner: s.o.Access.OwnerOf(c), Name: name}
 }
 
 // Delete removes a caller's schedule, if it exists. Its calls continue.
