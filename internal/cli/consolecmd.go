@@ -116,7 +116,7 @@ func (c *consoleAccess) PublicURL() string { return c.publicURL }
 
 // openConsole returns the first console link of gateway dev. Its code holds an operator's and a
 // user's token.
-func (d *devMode) openConsole(g *running) (link string, err error) {
+func (d *devMode) openConsole(at Endpoints) (link string, err error) {
 	operator, err := d.mint(auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}}, exampleLife)
 	if err != nil {
 		return "", err
@@ -125,9 +125,9 @@ func (d *devMode) openConsole(g *running) (link string, err error) {
 	if err != nil {
 		return "", err
 	}
-	code, _, err := g.routes.Codes.Keep(console.Credentials{Operator: operator, User: user})
+	code, _, err := at.ConsoleCodes.Keep(console.Credentials{Operator: operator, User: user})
 	if err != nil {
 		return "", err
 	}
-	return consoleLink(webURL(dialable(g.httpAddr), "", d.cfg.TLS.CertFile != ""), code), nil
+	return consoleLink(at.HTTP, code), nil
 }

@@ -254,7 +254,7 @@ func TestInsecureSettingsCauseWarnings(t *testing.T) {
 // A gateway whose only keys come from another server is not ready until it has fetched some.
 func TestReadinessWithoutKeys(t *testing.T) {
 	t.Parallel()
-	public, _, _ := keyPair(t)
+	public := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)).Public().(ed25519.PublicKey)
 	document, err := json.Marshal(map[string]any{"keys": []any{map[string]any{
 		"kty": "OKP", "crv": "Ed25519", "kid": "published", "x": base64.RawURLEncoding.EncodeToString(public),
 	}}})

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"os"
@@ -10,7 +9,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/cli/demo"
 	"github.com/aether-gateway/gateway/internal/config"
 )
@@ -37,11 +35,10 @@ func (c *devCmd) Run(p *program) error {
 		cfg.Log.Level = "warn" // the demo prints its own output
 	}
 	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
-	d := &devMode{p: p, cfg: cfg, log: log, waits: newWaits(cfg, log), hold: c.DemoHold}
-	logNotes(log, cfg)
-	err = p.serve(startup{
-		cfg: cfg, log: log, waits: d.waits, open: d.open, begin: d.begin, garbagePercent: garbagePercent,
-		serving: func(ctx context.Context, g *running) { d.serving(ctx, g, c.Demo) },
+	d := &devMode{p: p, cfg: cfg, log: log, hold: c.DemoHold}
+	err = Serve(Options{
+		Config: cfg, Logger: log, Stdout: p.stdout, Signals: p.signals, OnDevKey: d.useKey, Begin: d.begin,
+		Serving: func(ctx context.Context, at Endpoints) { d.serving(ctx, at, c.Demo) },
 	})
 	if err == nil {
 		fmt.Fprintf(p.stderr, "stopped; the data is in %s\n", cfg.DataDir)
@@ -54,37 +51,16 @@ type devMode struct {
 	p        *program
 	cfg      *config.Config
 	log      *slog.Logger
-	waits    *waits
 	key      auth.Key
 	operator string // the file with the operator's token
 	hold     bool   // see [demo.Options.Hold]
 }
 
-// open locks the data directory, and then opens its keys.
-func (d *devMode) open(ctx context.Context, t *tlsfile.Server) (*backend, *credentials, error) {
-	b, err := openBackend(ctx, d.cfg, d.log, d.waits)
-	if err != nil {
-		return nil, nil, err
-	}
-	c, err := d.openKeys(t)
-	if err != nil {
-		return nil, nil, errors.Join(err, b.close())
-	}
-	return b, c, nil
-}
-
-func (d *devMode) openKeys(t *tlsfile.Server) (*credentials, error) {
-	own, err := devKey(d.cfg.DataDir)
-	if err != nil {
-		return nil, err
-	}
-	c, err := openCredentials(d.cfg, d.log, t, append([]auth.KeyFile{own}, keyFiles(d.cfg)...))
-	if err != nil {
-		return nil, err
-	}
-	d.key = c.files.Current().First()
-	d.operator, err = d.operatorToken(c.verifier)
-	return c, err
+// useKey keeps the data directory's signing key, and provides the operator's token.
+func (d *devMode) useKey(key auth.Key, verifier *auth.Verifier) (err error) {
+	d.key = key
+	d.operator, err = d.operatorToken(verifier)
+	return err
 }
 
 const (
@@ -114,29 +90,29 @@ func (d *devMode) mint(c auth.Claims, life time.Duration) (string, error) {
 }
 
 // begin records the gateway's address for client commands.
-func (d *devMode) begin(g *running) (end func()) {
+func (d *devMode) begin(at Endpoints) (end func()) {
 	file := filepath.Join(d.cfg.DataDir, devAddressFile)
-	if err := writePrivate(file, dialable(g.grpcAddr)+"\n"); err != nil {
-		g.log.Warn("client commands will need --addr", "error", err)
+	if err := writePrivate(file, at.GRPC+"\n"); err != nil {
+		d.log.Warn("client commands will need --addr", "error", err)
 	}
 	return func() { _ = os.Remove(file) }
 }
 
 // serving runs the demo, if it is asked for, and prints the next steps.
-func (d *devMode) serving(ctx context.Context, g *running, withDemo bool) {
-	addr := dialable(g.grpcAddr)
+func (d *devMode) serving(ctx context.Context, at Endpoints, withDemo bool) {
+	addr := at.GRPC
 	if withDemo {
 		d.demo(ctx, addr)
 	}
 	if ctx.Err() != nil {
 		return
 	}
-	if err := d.welcome(g, addr, withDemo); err != nil {
-		g.log.Warn("no tokens to show", "error", err)
+	if err := d.welcome(at, withDemo); err != nil {
+		d.log.Warn("no tokens to show", "error", err)
 	}
 	if withDemo {
 		if err := demo.Stay(ctx, d.demoOptions(addr)); err != nil {
-			g.log.Warn("the demo agent disconnected", "error", err)
+			d.log.Warn("the demo agent disconnected", "error", err)
 		}
 	}
 }
@@ -165,7 +141,7 @@ func (d *devMode) userToken(user, workspace string) (string, error) {
 const exampleLife = 24 * time.Hour
 
 // welcome prints the gateway's addresses and the first things to try.
-func (d *devMode) welcome(g *running, addr string, withGo bool) error {
+func (d *devMode) welcome(at Endpoints, withGo bool) error {
 	agent, err := d.agentToken(demo.Workspace, "echo", "*")
 	if err != nil {
 		return err
@@ -173,10 +149,6 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
 	user, err := d.userToken("alice", demo.Workspace)
 	if err != nil {
 		return err
-	}
-	scheme := "http"
-	if g.tls != nil {
-		scheme = "https"
 	}
 	name, dir := d.p.name(), ""
 	if d.cfg.Source("data_dir").Kind == config.FromFlag {
@@ -187,7 +159,7 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
 	if withGo {
 		chat = "\n            in Chat, " + demo.Greeter + " streams its answers; reload the page during one"
 	}
-	link, err := d.openConsole(g)
+	link, err := d.openConsole(at)
 	if err != nil {
 		return err
 	}
@@ -195,7 +167,7 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
 ── Serving; press Ctrl-C to stop
 
   gRPC      %s
-  HTTP      %s://%s  (/healthz, /readyz, /metrics)
+  HTTP      %s  (/healthz, /readyz, /metrics)
   data      %s
 
   Tokens for workspace demo, valid for a day
@@ -210,9 +182,9 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
             %s connect%s --as ag::demo::echo::1
             %s send%s --as us::alice::cli --to ag::demo::echo::1 --text hello
 
-`, addr, scheme, dialable(g.httpAddr), d.cfg.DataDir, agent, user, d.operator, create, name, dir, name, dir)
+`, at.GRPC, at.HTTP, d.cfg.DataDir, agent, user, d.operator, create, name, dir, name, dir)
 	if err == nil && withGo {
-		err = demo.HowTo(d.p.stderr, addr, create, fmt.Sprintf("%s send%s --as us::alice::cli --to ag::demo::echo::1 --text hello --wait", name, dir))
+		err = demo.HowTo(d.p.stderr, at.GRPC, create, fmt.Sprintf("%s send%s --as us::alice::cli --to ag::demo::echo::1 --text hello --wait", name, dir))
 	}
 	if err != nil {
 		return err

@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"context"
+	"bytes"
 	"errors"
 	"io"
 	"io/fs"
@@ -13,8 +13,11 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
-	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
+	"go.uber.org/goleak"
+
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
@@ -117,7 +120,11 @@ func TestTakenPorts(t *testing.T) {
 	if code != 1 || !strings.Contains(stderr, "AETHER_OPS_ADDR") || !strings.Contains(stderr, "AETHER_HTTP_ADDR") {
 		t.Errorf("exit %d\n%s", code, stderr)
 	}
-	if err := listenError("http_addr", "", addr, syscall.EADDRNOTAVAIL); !strings.Contains(err.Error(), "is not an address of this machine") {
+}
+
+func TestForeignListenAddressIsExplained(t *testing.T) {
+	t.Parallel()
+	if err := listenError("http_addr", "", "192.0.2.1:8080", syscall.EADDRNOTAVAIL); !strings.Contains(err.Error(), "is not an address of this machine") {
 		t.Errorf("a foreign address: %v", err)
 	}
 }
@@ -131,7 +138,7 @@ func TestDefaultOpsPortFallsBackToAFreeOne(t *testing.T) {
 	}
 	defer lis.Close()
 	var errs []error
-	var log buffer
+	var log bytes.Buffer
 	other := (&listeners{}).openDefault(lis.Addr().String(), newLogger(&log, "info", "json"), &errs)
 	if len(errs) > 0 {
 		t.Fatal(errs)
@@ -143,23 +150,22 @@ func TestDefaultOpsPortFallsBackToAFreeOne(t *testing.T) {
 }
 
 func TestSecondSignalExitsAtOnce(t *testing.T) {
-	t.Parallel()
+	before := goleak.IgnoreCurrent()
 	cfg, err := config.Load(config.Options{Mode: config.Dev, Environ: []string{
-		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off",
+		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off", "AETHER_DATA_DIR=" + t.TempDir(),
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	release, opening := make(chan struct{}), make(chan struct{})
 	signals := make(chan os.Signal)
-	p := &program{stdout: io.Discard, stderr: io.Discard, signals: signals}
 	result := make(chan error, 1)
 	log := newLogger(io.Discard, "info", "json")
 	go func() {
-		result <- p.serve(startup{cfg: cfg, log: log, garbagePercent: garbagePercent, waits: newWaits(cfg, log), open: func(context.Context, *tlsfile.Server) (*backend, *credentials, error) {
+		result <- Serve(Options{Config: cfg, Logger: log, Stdout: io.Discard, Signals: signals, OnDevKey: func(auth.Key, *auth.Verifier) error {
 			close(opening)
-			<-release // ignores its context
-			return nil, nil, errors.New("released")
+			<-release // a start that the first signal cannot interrupt
+			return errors.New("released")
 		}})
 	}()
 	select {
@@ -179,4 +185,10 @@ func TestSecondSignalExitsAtOnce(t *testing.T) {
 		break
 	}
 	close(release)
+	// The abandoned start must close its database before the directory is removed.
+	for deadline := time.Now().Add(time.Minute); goleak.Find(before) != nil; {
+		if time.Now().After(deadline) {
+			t.Fatal("the abandoned start has not ended")
+		}
+	}
 }

@@ -12,11 +12,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// The files in the data directory of dev.
+// The files of a data directory: the signing key of dev, and the database.
 const (
-	devKeyFile      = "aether-dev.hs256"
+	devKeyFile   = "aether-dev.hs256"
+	devStateFile = "aether.db"
+)
+
+// The files that dev leaves in its data directory for the other commands.
+const (
 	devOperatorFile = "operator.jwt"
-	devStateFile    = "aether.db"
 	devAddressFile  = "address"
 )
 

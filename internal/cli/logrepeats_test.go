@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -12,7 +13,7 @@ import (
 
 func TestRepeatFilter(t *testing.T) {
 	t.Parallel()
-	var out buffer
+	var out bytes.Buffer
 	h := newLogger(&out, "info", "json").Handler()
 	start := time.Now()
 	log := func(h slog.Handler, after time.Duration, level slog.Level, text string, attrs ...slog.Attr) {

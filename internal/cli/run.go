@@ -4,49 +4,69 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"os"
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/api/console"
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// startup holds the steps in which dev and serve differ.
-type startup struct {
-	cfg   *config.Config
-	log   *slog.Logger
-	waits *waits
-	// open opens the backend and the keys. t is the ports' TLS, or nil.
-	open func(ctx context.Context, t *tlsfile.Server) (*backend, *credentials, error)
-	// begin is called before the ready line is printed, and its result when serving ends. It may be
-	// nil.
-	begin func(g *running) (end func())
-	// serving runs while the gateway serves, until its context ends. It may be
-	// nil.
-	serving func(ctx context.Context, g *running)
-	// garbagePercent returns the GOGC value for a heap.
-	garbagePercent func(heap) int
+// Options configure [Serve].
+type Options struct {
+	Config *config.Config
+	Logger *slog.Logger
+	// Stdout gets the ready line, for which scripts and tests wait.
+	Stdout io.Writer
+	// Signals stops the gateway. The first signal drains it, and a second one ends [Serve] at once.
+	Signals <-chan os.Signal
+
+	// OnDevKey gets the key with which `gateway dev` signs tokens, while the data directory is locked. An
+	// error stops the start. It is required in that mode, and unused otherwise.
+	OnDevKey func(key auth.Key, verifier *auth.Verifier) error
+	// Begin runs before the ready line is printed, and its result runs when serving ends. It may be nil.
+	Begin func(at Endpoints) (end func())
+	// Serving runs while the gateway serves, and must return when its context ends. It may be nil.
+	Serving func(ctx context.Context, at Endpoints)
+}
+
+// Endpoints say how a client on the same machine reaches a gateway that serves.
+type Endpoints struct {
+	// GRPC is a host with a port, and HTTP is a URL.
+	GRPC, HTTP string
+	// ConsoleCodes issues the single-use codes that sign a browser in to the console.
+	ConsoleCodes *console.Codes
 }
 
 // errSecondSignal ends the process at once.
 var errSecondSignal = errors.New("second signal received; exiting immediately")
 
-// serve runs a gateway until a signal arrives.
-func (p *program) serve(s startup) error {
+// Serve runs a gateway until a signal arrives.
+func Serve(o Options) error {
+	logNotes(o.Logger, o.Config)
+	if o.Config.Mode == config.Serve && o.Config.Redis.URL == "" && !o.Config.EmbeddedLog() {
+		o.Logger.Info("redis.url is not set: running as a single gateway with in-memory leases")
+	}
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	adaptGarbage(ctx, s.garbagePercent)
+	if o.Config.Mode == config.Dev {
+		adaptGarbage(ctx, garbagePercent)
+	} else {
+		adaptGarbage(ctx, busyPercent)
+	}
 	finished := make(chan error, 1)
-	go func() { finished <- s.run(ctx, p) }()
+	go func() { finished <- o.run(ctx) }()
 	select {
 	case err := <-finished:
 		return err
-	case sig := <-p.signals:
-		s.log.Info("shutting down", "signal", sig.String(), "timeout", s.cfg.Shutdown.Timeout.String())
+	case sig := <-o.Signals:
+		o.Logger.Info("shutting down", "signal", sig.String(), "timeout", o.Config.Shutdown.Timeout.String())
 		cancel()
 	}
 	first := time.Now()
@@ -54,11 +74,11 @@ func (p *program) serve(s startup) error {
 		select {
 		case err := <-finished:
 			if err != nil {
-				s.log.Info("startup interrupted", "error", err)
+				o.Logger.Info("startup interrupted", "error", err)
 			}
-			s.log.Info("stopped")
+			o.Logger.Info("stopped")
 			return nil
-		case <-p.signals:
+		case <-o.Signals:
 			if time.Since(first) > sameSignal {
 				return errSecondSignal
 			}
@@ -71,24 +91,28 @@ func (p *program) serve(s startup) error {
 const sameSignal = 100 * time.Millisecond
 
 // run serves until ctx ends.
-func (s *startup) run(ctx context.Context, p *program) error {
-	t, err := openTLS(s.cfg, s.log)
+func (o *Options) run(ctx context.Context) error {
+	t, err := openTLS(o.Config, o.Logger)
 	if err != nil {
 		return err
 	}
 	// Open the ports first, so that a gateway that cannot have them changes nothing.
-	l, err := listen(s.cfg, s.log)
+	l, err := listen(o.Config, o.Logger)
 	if err != nil {
 		return err
 	}
-	warnOfInsecureSettings(s.cfg, s.log, l.grpc.Addr(), t != nil)
-	g := startHTTP(s.cfg, s.log, s.waits, l, t)
+	warnOfInsecureSettings(o.Config, o.Logger, l.grpc.Addr(), t != nil)
+	g := startHTTP(o.Config, o.Logger, newWaits(o.Config, o.Logger), l, t)
 	defer g.stop()
-	b, c, err := s.open(ctx, t)
+	open := o.openForServe
+	if o.Config.Mode == config.Dev {
+		open = o.openForDev
+	}
+	b, c, err := open(ctx, g.waits, t)
 	if err != nil {
 		_ = l.grpc.Close()
-		if s.cfg.EmbeddedLog() {
-			return explainFullDisk(s.cfg.DataDir, err)
+		if o.Config.EmbeddedLog() {
+			return explainFullDisk(o.Config.DataDir, err)
 		}
 		return err
 	}
@@ -102,14 +126,15 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	}
 	defer followers.Wait()
 	defer unfollow()
-	jobs := maintenance.New(nil, s.log)
+	jobs := maintenance.New(nil, o.Logger)
 	defer jobs.Close()
 	jobs.Add(c.reloads...)
 	if err := g.start(ctx, b, l.grpc, c); err != nil {
 		return err
 	}
-	if s.begin != nil {
-		defer s.begin(g)()
+	at := Endpoints{GRPC: dialable(g.grpcAddr), HTTP: webURL(dialable(g.httpAddr), "", t != nil), ConsoleCodes: g.routes.Codes}
+	if o.Begin != nil {
+		defer o.Begin(at)()
 	}
 
 	grpcAddr, httpAddr := g.grpcAddr.String(), g.httpAddr.String()
@@ -117,8 +142,8 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	if g.opsAddr != nil {
 		opsAddr = g.opsAddr.String()
 	}
-	s.log.Info("serving", "grpc", grpcAddr, "http", httpAddr, "ops", opsAddr, "mode", string(s.cfg.Mode), "instance", instanceID(s.cfg))
-	if _, err := fmt.Fprintf(p.stdout, "ready grpc=%s http=%s\n", grpcAddr, httpAddr); err != nil {
+	o.Logger.Info("serving", "grpc", grpcAddr, "http", httpAddr, "ops", opsAddr, "mode", string(o.Config.Mode), "instance", instanceID(o.Config))
+	if _, err := fmt.Fprintf(o.Stdout, "ready grpc=%s http=%s\n", grpcAddr, httpAddr); err != nil {
 		return fmt.Errorf("writing the ready line: %w", err)
 	}
 
@@ -130,8 +155,8 @@ func (s *startup) run(ctx context.Context, p *program) error {
 		jobs.Add(g.filesJob())
 	}
 	jobs.Add(b.jobs...)
-	if s.serving != nil {
-		wg.Go(func() { s.serving(beside, g) })
+	if o.Serving != nil {
+		wg.Go(func() { o.Serving(beside, at) })
 	}
 	defer wg.Wait()
 	defer cancel()
@@ -144,6 +169,42 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	case reason := <-b.lost:
 		return explainLoss(reason)
 	}
+}
+
+// openForServe opens the keys first, so that a mistake in them does not wait for the servers. t is the
+// ports' TLS, or nil.
+func (o *Options) openForServe(ctx context.Context, w *waits, t *tlsfile.Server) (*backend, *credentials, error) {
+	c, err := openCredentials(o.Config, o.Logger, t, keyFiles(o.Config))
+	if err != nil {
+		return nil, nil, err
+	}
+	b, err := openBackend(ctx, o.Config, o.Logger, w)
+	return b, c, err
+}
+
+// openForDev locks the data directory first, because it may then create the directory's signing key.
+func (o *Options) openForDev(ctx context.Context, w *waits, t *tlsfile.Server) (*backend, *credentials, error) {
+	b, err := openBackend(ctx, o.Config, o.Logger, w)
+	if err != nil {
+		return nil, nil, err
+	}
+	c, err := o.openDevKeys(t)
+	if err != nil {
+		return nil, nil, errors.Join(err, b.close())
+	}
+	return b, c, nil
+}
+
+func (o *Options) openDevKeys(t *tlsfile.Server) (*credentials, error) {
+	own, err := devKey(o.Config.DataDir)
+	if err != nil {
+		return nil, err
+	}
+	c, err := openCredentials(o.Config, o.Logger, t, append([]auth.KeyFile{own}, keyFiles(o.Config)...))
+	if err != nil {
+		return nil, err
+	}
+	return c, o.OnDevKey(c.files.Current().First(), c.verifier)
 }
 
 // instanceID returns the gateway's name in logs.

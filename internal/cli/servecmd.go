@@ -1,9 +1,6 @@
 package cli
 
 import (
-	"context"
-
-	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
@@ -50,20 +47,5 @@ func (c *serveCmd) Run(p *program) error {
 		return err
 	}
 	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
-	logNotes(log, cfg)
-	if cfg.Redis.URL == "" && !cfg.EmbeddedLog() {
-		log.Info("redis.url is not set: running as a single gateway with in-memory leases")
-	}
-	w := newWaits(cfg, log)
-	return p.serve(startup{
-		cfg: cfg, log: log, waits: w, garbagePercent: busyPercent,
-		open: func(ctx context.Context, t *tlsfile.Server) (*backend, *credentials, error) {
-			c, err := openCredentials(cfg, log, t, keyFiles(cfg))
-			if err != nil {
-				return nil, nil, err
-			}
-			b, err := openBackend(ctx, cfg, log, w)
-			return b, c, err
-		},
-	})
+	return Serve(Options{Config: cfg, Logger: log, Stdout: p.stdout, Signals: p.signals})
 }

@@ -34,7 +34,7 @@ func (c *tokenInspectCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	verdict, reason := keys.verdict(in)
+	verdict, reason := verdictOn(keys, in)
 	if c.Output == "json" {
 		err = writeJSON(p, inspectionObject(in, verdict, reason))
 	} else {
@@ -58,15 +58,15 @@ const (
 	tokenUnchecked = "unchecked"
 )
 
-// verdict says whether a gateway accepts the token, and otherwise why not.
-func (c *credentials) verdict(in *auth.Inspection) (verdict, reason string) {
+// verdictOn says whether a gateway accepts the token, and otherwise why not.
+func verdictOn(c *credentials, in *auth.Inspection) (verdict, reason string) {
 	switch over := !in.Claims.ExpiresAt.IsZero() && !time.Now().Before(in.Claims.ExpiresAt); {
 	case over && in.Err == nil:
 		return tokenRefused, "the token has expired; a gateway accepts it for connecting until auth.leeway (default 10s) has passed, but not for operator calls"
 	case !in.Checked:
 		return tokenUnchecked, "a key is required (--config, --key-file or --data-dir)"
 	case in.Err != nil:
-		return tokenRefused, c.cause(in).Error()
+		return tokenRefused, causeOfRejection(c, in).Error()
 	}
 	return tokenGood, ""
 }
@@ -128,8 +128,8 @@ func (c *tokenInspectCmd) configured(p *program) (*credentials, error) {
 	return openCredentials(cfg, nil, nil, files)
 }
 
-// cause returns why a token was rejected. It has the details that a gateway keeps from its clients.
-func (c *credentials) cause(in *auth.Inspection) error {
+// causeOfRejection returns why a token was rejected. It has the details that a gateway keeps from its clients.
+func causeOfRejection(c *credentials, in *auth.Inspection) error {
 	switch {
 	case !errors.Is(in.Err, auth.ErrKeysUnavailable):
 		return in.Err
