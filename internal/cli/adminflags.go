@@ -18,6 +18,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/version"
@@ -112,7 +113,7 @@ func (f *adminFlags) credential(p *program, t *target, certificate bool) (string
 		return (&clientFlags{}).mint(p, auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}})
 	default:
 		dir := (&keyFlags{DataDir: f.DataDir}).dataDir(p)
-		if token, err = readToken(filepath.Join(dir, devOperatorFile)); err != nil {
+		if token, err = app.ReadToken(filepath.Join(dir, devOperatorFile)); err != nil {
 			return "", fmt.Errorf("no operator credential: pass --token or --config, set AETHER_TOKEN, or point --data-dir at the data directory of gateway dev; `%s token "+
 				"create --kind operator` creates one with the gateway's key", t.name)
 		}

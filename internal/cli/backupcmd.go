@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/store/backup"
 )
@@ -15,7 +16,7 @@ type dataDirFlag struct {
 
 // directory returns the data directory with the files that a backup holds.
 func (f *dataDirFlag) directory(p *program) backup.Directory {
-	return backup.Directory{Path: (&keyFlags{DataDir: f.DataDir}).dataDir(p), Database: devStateFile, Others: []string{devKeyFile, devOperatorFile}, Files: devFilesDir}
+	return backup.Directory{Path: (&keyFlags{DataDir: f.DataDir}).dataDir(p), Database: app.DevStateFile, Others: []string{app.DevKeyFile, devOperatorFile}, Files: app.DevFilesDir}
 }
 
 type backupCmd struct {
@@ -41,7 +42,7 @@ func (c *backupCmd) Run(p *program) error {
 		return err
 	}
 	advice := "the file holds the signing key, so keep it secret"
-	record := servedRecord(ctx, dir.Path)
+	record := app.ServedRecord(ctx, dir.Path)
 	switch {
 	case record.Store != "":
 		advice = "keep it secret; the calls and conversations are in PostgreSQL, and need pg_dump"
@@ -74,7 +75,7 @@ func (c *restoreCmd) Run(p *program) error {
 		return err
 	}
 	start := "dev"
-	if servedRecord(ctx, dir.Path).Log != "" {
+	if app.ServedRecord(ctx, dir.Path).Log != "" {
 		start = "serve --config " + first(c.Config, "FILE")
 	}
 	_, err = fmt.Fprintf(p.stdout, "restored the state of %s in %s; start it with `%s %s --data-dir %s`\n", clock(taken.UnixMilli()), dir.Path, p.name(), start, dir.Path)

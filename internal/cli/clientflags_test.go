@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
@@ -163,7 +164,7 @@ func TestSendAndConnect(t *testing.T) {
 // expiredToken returns a correctly signed token of alice that has expired.
 func expiredToken(t *testing.T, dir string) string {
 	t.Helper()
-	keys, err := auth.LoadKeyFiles(filepath.Join(dir, devKeyFile))
+	keys, err := auth.LoadKeyFiles(filepath.Join(dir, app.DevKeyFile))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
@@ -40,18 +40,18 @@ type configCheckCmd struct {
 
 func (c *configCheckCmd) Run(p *program) error {
 	cfg, err := c.load(p)
-	err = withURLProblems(cfg, withCredentialProblems(cfg, err))
+	err = app.WithURLProblems(cfg, app.WithCredentialProblems(cfg, err))
 	var problems config.Problems
 	if err != nil && !errors.As(err, &problems) {
 		return err
 	}
 	err = nil
 	problems = append(problems, cfg.Warnings()...)
-	notes := append(cfg.Notes(), keyNotes(cfg)...)
-	for _, path := range exposed(keyFiles(cfg)) {
-		notes = append(notes, config.Problem{Key: "jwt.key_file", Source: cfg.Source("jwt.key_file"), Text: exposedText(path)})
+	notes := append(cfg.Notes(), app.KeyNotes(cfg)...)
+	for _, path := range app.ExposedKeys(app.KeyFiles(cfg)) {
+		notes = append(notes, config.Problem{Key: "jwt.key_file", Source: cfg.Source("jwt.key_file"), Text: app.ExposedText(path)})
 	}
-	notes = append(notes, exposedPasswords(cfg)...)
+	notes = append(notes, app.ExposedPasswords(cfg)...)
 	if c.Output == "json" {
 		err = writeJSON(p, struct {
 			OK       bool            `json:"ok"`
@@ -129,15 +129,6 @@ func yamlScalar(s string) string {
 		return `""`
 	}
 	return string(quoted)
-}
-
-// keyFiles converts the configured key files for package auth.
-func keyFiles(cfg *config.Config) []auth.KeyFile {
-	files := make([]auth.KeyFile, len(cfg.JWT.KeyFiles))
-	for i, f := range cfg.JWT.KeyFiles {
-		files[i] = auth.KeyFile{Path: f.Path, Algorithm: f.Alg}
-	}
-	return files
 }
 
 func writeJSON(p *program, v any) error {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -65,7 +66,7 @@ func TestCommandsFindTheGatewayByItsConfiguration(t *testing.T) {
 			g.stop(t)
 			noError(t, os.RemoveAll(s.data))
 			s.expect(0, "restored", "restore", archive)
-			if !input.Exists(filepath.Join(s.data, devStateFile)) {
+			if !input.Exists(filepath.Join(s.data, app.DevStateFile)) {
 				t.Error("restore has chosen another directory")
 			}
 			s.addSettings("data_dirr: other\n")

@@ -6,13 +6,15 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"github.com/aether-gateway/gateway/internal/app"
 )
 
 // confirm asks a question on the terminal and reports whether the answer is yes. In a script, or
 // unless standard input and standard error are terminals, it asks nothing and returns true. An
 // interrupt means no.
 func (p *program) confirm(ctx context.Context, question string) bool {
-	if in, ok := p.stdin.(io.Writer); !ok || !isTerminal(in) || !isTerminal(p.stderr) || inScript() {
+	if in, ok := p.stdin.(io.Writer); !ok || !app.IsTerminal(in) || !app.IsTerminal(p.stderr) || inScript() {
 		return true
 	}
 	fmt.Fprintf(p.stderr, "%s [y/N] ", printable(question))

@@ -3,13 +3,13 @@ package cli
 import (
 	"context"
 	"fmt"
-	"net"
 	"net/url"
 	"strings"
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/api/console"
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cli/demo"
 )
@@ -53,7 +53,7 @@ func (c *consoleCmd) Run(p *program) error {
 		}
 		base := strings.TrimRight(first(c.URL, answer.GetPublicUrl()), "/")
 		if base == "" {
-			base = webURL(answer.GetHttpAddr(), o.to.addr, answer.GetTls())
+			base = app.WebURL(answer.GetHttpAddr(), o.to.addr, answer.GetTls())
 		}
 		fmt.Fprintf(p.stderr, "single-use link, valid until %s; it signs in as the operator\n", time.Unix(answer.GetExpiresAt(), 0).Format(time.TimeOnly))
 		_, err = fmt.Fprintln(p.stdout, consoleLink(base, answer.GetCode()))
@@ -77,46 +77,9 @@ const demoUser = "alice"
 // no server receives or logs it.
 func consoleLink(base, code string) string { return base + "/#code=" + code }
 
-// webURL returns the URL of a gateway that listens at httpAddr, for a client that reached it at
-// addr.
-func webURL(httpAddr, addr string, tls bool) string {
-	scheme := "http"
-	if tls {
-		scheme = "https"
-	}
-	host, port, err := net.SplitHostPort(httpAddr)
-	if err != nil {
-		return scheme + "://" + httpAddr
-	}
-	if ip := net.ParseIP(host); host == "" || ip != nil && ip.IsUnspecified() {
-		addr, _, _ = strings.Cut(addr, ",")
-		if host, _, err = net.SplitHostPort(addr); err != nil || strings.Contains(addr, "/") {
-			host = "127.0.0.1"
-		}
-	}
-	return scheme + "://" + net.JoinHostPort(host, port)
-}
-
-// consoleAccess implements [admin.Console].
-type consoleAccess struct {
-	codes     *console.Codes
-	addr      net.Addr
-	tls       bool
-	publicURL string
-}
-
-func (c *consoleAccess) Keep(operator, user string) (code string, expiresAt int64, err error) {
-	code, expires, err := c.codes.Keep(console.Credentials{Operator: operator, User: user})
-	return code, expires.Unix(), err
-}
-
-func (c *consoleAccess) Addr() (addr string, tls bool) { return c.addr.String(), c.tls }
-
-func (c *consoleAccess) PublicURL() string { return c.publicURL }
-
 // openConsole returns the first console link of gateway dev. Its code holds an operator's and a
 // user's token.
-func (d *devMode) openConsole(at Endpoints) (link string, err error) {
+func (d *devMode) openConsole(at app.Endpoints) (link string, err error) {
 	operator, err := d.mint(auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}}, exampleLife)
 	if err != nil {
 		return "", err

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/api/console"
+	"github.com/aether-gateway/gateway/internal/app"
 )
 
 // redeem exchanges a link's code for credentials, as the page does.
@@ -92,7 +93,7 @@ func TestWebURL(t *testing.T) {
 		{"0.0.0.0:8080", "dns:///gw", false, "http://127.0.0.1:8080"},
 		{"10.0.0.1:80", "", false, "http://10.0.0.1:80"},
 	} {
-		if got := webURL(x.http, x.addr, x.tls); got != x.want {
+		if got := app.WebURL(x.http, x.addr, x.tls); got != x.want {
 			t.Errorf("%+v: %s", x, got)
 		}
 	}

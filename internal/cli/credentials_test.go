@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"crypto/ed25519"
 	"crypto/rand"
 	"crypto/tls"
@@ -15,12 +14,11 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
-	"github.com/aether-gateway/gateway/internal/config"
 )
 
 func write(t *testing.T, path, content string) string {
@@ -154,7 +152,7 @@ func TestPortsWithTLS(t *testing.T) {
 	}
 	data := t.TempDir()
 	g := launch(t, environ, "dev", "--data-dir", data, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
-	token := createToken(t, filepath.Join(data, devKeyFile))
+	token := createToken(t, filepath.Join(data, app.DevKeyFile))
 	ca := file("ca.pem", servers.PEM())
 	if code, stderr := sendAs(g, token, "AETHER_CA="+ca); code != 0 {
 		t.Errorf("with TLS: exit %d: %s", code, stderr)
@@ -248,53 +246,5 @@ func TestInsecureSettingsCauseWarnings(t *testing.T) {
 	quiet := launchDev(t, t.TempDir())
 	if log := quiet.stderr.String(); strings.Contains(log, "without TLS") || strings.Contains(log, "anonymous") {
 		t.Error(log)
-	}
-}
-
-// A gateway whose only keys come from another server is not ready until it has fetched some.
-func TestReadinessWithoutKeys(t *testing.T) {
-	t.Parallel()
-	public := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)).Public().(ed25519.PublicKey)
-	document, err := json.Marshal(map[string]any{"keys": []any{map[string]any{
-		"kty": "OKP", "crv": "Ed25519", "kid": "published", "x": base64.RawURLEncoding.EncodeToString(public),
-	}}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	there := make(chan struct{})
-	idp := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		select {
-		case <-there:
-			_, _ = w.Write(document)
-		default:
-			w.WriteHeader(http.StatusServiceUnavailable)
-		}
-	}))
-	t.Cleanup(idp.Close)
-	cfg, err := config.Load(config.Options{Mode: config.Dev, Environ: []string{"AETHER_AUTH_JWKS_URL=" + idp.URL, "AETHER_AUTH_JWKS_REFRESH=1s"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	c, err := openCredentials(cfg, newLogger(io.Discard, "info", "json"), nil, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithCancel(context.Background())
-	var following sync.WaitGroup
-	for _, keys := range c.published {
-		following.Go(func() { keys.Watch(ctx) })
-	}
-	t.Cleanup(following.Wait)
-	t.Cleanup(cancel)
-	if c.check(ctx) == nil {
-		t.Error("ready without any key")
-	}
-	close(there)
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for limit := time.Now().Add(30 * time.Second); c.check(ctx) != nil; <-tick.C {
-		if time.Now().After(limit) {
-			t.Fatal(c.check(ctx))
-		}
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"google.golang.org/grpc"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cli/demo"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -24,7 +25,7 @@ import (
 // may change outgoing frames and withhold incoming ones.
 func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Event, error) {
 	t.Helper()
-	keys, err := auth.LoadKeyFiles(filepath.Join(dir, devKeyFile))
+	keys, err := auth.LoadKeyFiles(filepath.Join(dir, app.DevKeyFile))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -220,7 +221,7 @@ func TestDemoAgentWorks(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	g := launchDev(t, dir)
-	keys, err := auth.LoadKeyFiles(filepath.Join(dir, devKeyFile))
+	keys, err := auth.LoadKeyFiles(filepath.Join(dir, app.DevKeyFile))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cli/demo"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -34,11 +35,11 @@ func (c *devCmd) Run(p *program) error {
 	if c.Demo && !cfg.IsSet("log.level") {
 		cfg.Log.Level = "warn" // the demo prints its own output
 	}
-	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
+	log := app.NewLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
 	d := &devMode{p: p, cfg: cfg, log: log, hold: c.DemoHold}
-	err = Serve(Options{
+	err = app.Serve(app.Options{
 		Config: cfg, Logger: log, Stdout: p.stdout, Signals: p.signals, OnDevKey: d.useKey, Begin: d.begin,
-		Serving: func(ctx context.Context, at Endpoints) { d.serving(ctx, at, c.Demo) },
+		Serving: func(ctx context.Context, at app.Endpoints) { d.serving(ctx, at, c.Demo) },
 	})
 	if err == nil {
 		fmt.Fprintf(p.stderr, "stopped; the data is in %s\n", cfg.DataDir)
@@ -72,7 +73,7 @@ const (
 // it. It is renewed long before it expires.
 func (d *devMode) operatorToken(v *auth.Verifier) (path string, err error) {
 	path = filepath.Join(d.cfg.DataDir, devOperatorFile)
-	if old, err := readToken(path); err == nil {
+	if old, err := app.ReadToken(path); err == nil {
 		if in, err := auth.Inspect(noContext, old, v); err == nil && in.Err == nil && time.Until(in.Claims.ExpiresAt) > operatorRenew {
 			return path, nil
 		}
@@ -90,7 +91,7 @@ func (d *devMode) mint(c auth.Claims, life time.Duration) (string, error) {
 }
 
 // begin records the gateway's address for client commands.
-func (d *devMode) begin(at Endpoints) (end func()) {
+func (d *devMode) begin(at app.Endpoints) (end func()) {
 	file := filepath.Join(d.cfg.DataDir, devAddressFile)
 	if err := writePrivate(file, at.GRPC+"\n"); err != nil {
 		d.log.Warn("client commands will need --addr", "error", err)
@@ -99,7 +100,7 @@ func (d *devMode) begin(at Endpoints) (end func()) {
 }
 
 // serving runs the demo, if it is asked for, and prints the next steps.
-func (d *devMode) serving(ctx context.Context, at Endpoints, withDemo bool) {
+func (d *devMode) serving(ctx context.Context, at app.Endpoints, withDemo bool) {
 	addr := at.GRPC
 	if withDemo {
 		d.demo(ctx, addr)
@@ -141,7 +142,7 @@ func (d *devMode) userToken(user, workspace string) (string, error) {
 const exampleLife = 24 * time.Hour
 
 // welcome prints the gateway's addresses and the first things to try.
-func (d *devMode) welcome(at Endpoints, withGo bool) error {
+func (d *devMode) welcome(at app.Endpoints, withGo bool) error {
 	agent, err := d.agentToken(demo.Workspace, "echo", "*")
 	if err != nil {
 		return err

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"errors"
 	"io"
 	"io/fs"
@@ -11,14 +10,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"syscall"
 	"testing"
-	"time"
 
-	"go.uber.org/goleak"
-
-	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/app"
 )
 
 // get requests a URL without keeping the connection.
@@ -66,13 +60,13 @@ func TestDev(t *testing.T) {
 	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::alice::cli", "--to", "ag::demo::echo::1", "--text", "hello")
 
 	// Secrets are for the owner only.
-	for _, name := range []string{devKeyFile, devOperatorFile, devStateFile, devAddressFile} {
+	for _, name := range []string{app.DevKeyFile, devOperatorFile, app.DevStateFile, devAddressFile} {
 		info, err := os.Stat(filepath.Join(dir, name))
 		if err != nil || info.Mode().Perm()&0o077 != 0 {
 			t.Errorf("%s: %v %v", name, info.Mode(), err)
 		}
 	}
-	operator, err := readToken(filepath.Join(dir, devOperatorFile))
+	operator, err := app.ReadToken(filepath.Join(dir, devOperatorFile))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,7 +83,7 @@ func TestDev(t *testing.T) {
 
 	// The next gateway accepts the same keys and has the same backlog.
 	launchDev(t, dir)
-	if again, err := readToken(filepath.Join(dir, devOperatorFile)); err != nil || again != operator {
+	if again, err := app.ReadToken(filepath.Join(dir, devOperatorFile)); err != nil || again != operator {
 		t.Error("the operator's token has changed")
 	}
 	out := succeed(t, nil, "connect", "--data-dir", dir, "--token", tokens[0], "--as", "ag::demo::echo::1", "--count", "1")
@@ -119,76 +113,5 @@ func TestTakenPorts(t *testing.T) {
 	code, _, stderr = command(environ, "", "dev", "--data-dir", t.TempDir(), "--grpc-addr", "127.0.0.1:0")
 	if code != 1 || !strings.Contains(stderr, "AETHER_OPS_ADDR") || !strings.Contains(stderr, "AETHER_HTTP_ADDR") {
 		t.Errorf("exit %d\n%s", code, stderr)
-	}
-}
-
-func TestForeignListenAddressIsExplained(t *testing.T) {
-	t.Parallel()
-	if err := listenError("http_addr", "", "192.0.2.1:8080", syscall.EADDRNOTAVAIL); !strings.Contains(err.Error(), "is not an address of this machine") {
-		t.Errorf("a foreign address: %v", err)
-	}
-}
-
-// The default ops port must not prevent a second gateway on the same machine from starting.
-func TestDefaultOpsPortFallsBackToAFreeOne(t *testing.T) {
-	t.Parallel()
-	lis, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer lis.Close()
-	var errs []error
-	var log bytes.Buffer
-	other := (&listeners{}).openDefault(lis.Addr().String(), newLogger(&log, "info", "json"), &errs)
-	if len(errs) > 0 {
-		t.Fatal(errs)
-	}
-	defer other.Close()
-	if !strings.Contains(log.String(), "is in use") {
-		t.Errorf("logged: %s", &log)
-	}
-}
-
-func TestSecondSignalExitsAtOnce(t *testing.T) {
-	before := goleak.IgnoreCurrent()
-	cfg, err := config.Load(config.Options{Mode: config.Dev, Environ: []string{
-		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off", "AETHER_DATA_DIR=" + t.TempDir(),
-	}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	release, opening := make(chan struct{}), make(chan struct{})
-	signals := make(chan os.Signal)
-	result := make(chan error, 1)
-	log := newLogger(io.Discard, "info", "json")
-	go func() {
-		result <- Serve(Options{Config: cfg, Logger: log, Stdout: io.Discard, Signals: signals, OnDevKey: func(auth.Key, *auth.Verifier) error {
-			close(opening)
-			<-release // a start that the first signal cannot interrupt
-			return errors.New("released")
-		}})
-	}()
-	select {
-	case <-opening:
-	case err := <-result:
-		t.Fatalf("it has ended before any signal: %v", err)
-	}
-	for n := 1; ; n++ {
-		select {
-		case signals <- syscall.SIGTERM:
-			continue
-		case err := <-result:
-			if !errors.Is(err, errSecondSignal) || n < 3 {
-				t.Errorf("after %d signals: %v", n, err)
-			}
-		}
-		break
-	}
-	close(release)
-	// The abandoned start must close its database before the directory is removed.
-	for deadline := time.Now().Add(time.Minute); goleak.Find(before) != nil; {
-		if time.Now().After(deadline) {
-			t.Fatal("the abandoned start has not ended")
-		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
@@ -64,7 +65,7 @@ func (r *report) failed(err error) bool {
 func (c *doctorCmd) Run(p *program) error {
 	cfg, err := config.Load(config.Options{Mode: config.Serve, File: c.Config, Environ: p.environ, Flags: dataDirSetting(c.DataDir)})
 	var problems config.Problems
-	if err = withURLProblems(cfg, withCredentialProblems(cfg, err)); err != nil && !errors.As(err, &problems) {
+	if err = app.WithURLProblems(cfg, app.WithCredentialProblems(cfg, err)); err != nil && !errors.As(err, &problems) {
 		return err
 	}
 	ctx, cancel := p.untilSignal()
@@ -87,8 +88,8 @@ func (c *doctorCmd) Run(p *program) error {
 	}
 	hasPostgres = hasPostgres && len(deployment.findings) == 0 // advice about the wrong database would mislead
 	var noStreams bool
-	var opened backend
-	defer opened.close() //nolint:errcheck // it has only idle connections
+	var opened app.Backend
+	defer opened.Close() //nolint:errcheck // it has only idle connections
 	checks := []struct {
 		subject string
 		wanted  bool
@@ -121,7 +122,7 @@ func (c *doctorCmd) Run(p *program) error {
 		return usable(subject) && !slices.ContainsFunc(findings, func(f finding) bool { return f.Subject == subject && f.Level == levelProblem })
 	}
 	retention := usable("tasks") && usable("conversations") && usable("audit") && usable("streams")
-	x := examined{placement: usable("streams"), retention: retention, redis: sound("redis"), files: sound("files"), noStreams: noStreams, blobs: opened.files}
+	x := examined{placement: usable("streams"), retention: retention, redis: sound("redis"), files: sound("files"), noStreams: noStreams, blobs: opened.Files}
 	directory, features := report{subject: "directory"}, report{subject: "features"}
 	if cfg.EmbeddedLog() && usable("postgres") && usable("rabbitmq") {
 		examineDirectory(ctx, &directory, cfg, x)

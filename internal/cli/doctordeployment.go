@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -35,8 +36,8 @@ type examined struct {
 // examineDeployment compares the configuration with the stored messages and the running gateways.
 func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x examined) {
 	var repeated report // the checks of the servers have reported these findings
-	cfg = examinePassword(ctx, &repeated, cfg, postgresLogin)
-	s, err := postgres.Open(ctx, cfg.Postgres.URL, postgresOptions(cfg))
+	cfg = examinePassword(ctx, &repeated, cfg, app.PostgresLogin)
+	s, err := postgres.Open(ctx, cfg.Postgres.URL, app.PostgresOptions(cfg))
 	if _, outdated := errors.AsType[*store.SchemaError](err); outdated || r.failed(err) {
 		return
 	}
@@ -58,19 +59,19 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 		r.add(levelProblem, "a gateway without Redis, or a migration, has exclusive use of the database, so a gateway with Redis cannot start",
 			"stop that gateway first, or wait for the migration")
 	case len(d.Sharing) > 0:
-		examineHeartbeats(ctx, r, examinePassword(ctx, &repeated, cfg, redisLogin), s)
+		examineHeartbeats(ctx, r, examinePassword(ctx, &repeated, cfg, app.RedisLogin), s)
 	}
 }
 
 // examineStore compares the configuration with a store of either engine, which has a placement unless it is unused.
 func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.Store, placement string, x examined) {
 	if x.placement && placement != "" {
-		err := adoptPlacement(cfg, slog.New(slog.DiscardHandler), placement)
+		err := app.AdoptPlacement(cfg, slog.New(slog.DiscardHandler), placement)
 		if !r.failed(err) {
 			r.ok("the placement is that of the stored messages")
 		}
 	}
-	r.failed(checkUserAgents(ctx, cfg, s))
+	r.failed(app.CheckUserAgents(ctx, cfg, s))
 	if x.retention {
 		examineRetention(ctx, r, cfg, s)
 	}
@@ -84,7 +85,7 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 
 // examineHeartbeats checks that every gateway on the database has a heartbeat in the configured Redis.
 func examineHeartbeats(ctx context.Context, r *report, cfg *config.Config, s *postgres.Store) {
-	o, err := redisOptions(cfg, nil)
+	o, err := app.RedisOptions(cfg, nil)
 	if r.failed(err) {
 		return
 	}
@@ -108,5 +109,24 @@ func examineHeartbeats(ctx context.Context, r *report, cfg *config.Config, s *po
 				"give all gateways the same redis.url, including its database number; if they have it, their logs say what they are waiting for")
 			return
 		}
+	}
+}
+
+// examineRetention reports what [app.settleRetention] would refuse or log. It stores nothing.
+func examineRetention(ctx context.Context, r *report, cfg *config.Config, s store.Store) {
+	remembered, err := app.FormerRetention(ctx, cfg, s)
+	if r.failed(err) {
+		return
+	}
+	former := *cfg
+	for _, change := range former.ApplyRetention(remembered) {
+		level := levelOK
+		if change.KeepsMore {
+			level = levelWarning
+		}
+		r.add(level, "at a start, "+app.DescribeRetention(cfg, change), "")
+	}
+	if app.ConversationsAtRisk(ctx, remembered, s) {
+		r.add(levelWarning, app.UnprotectedConversationsWarning, "")
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/binding"
@@ -14,61 +15,61 @@ import (
 
 // examineDirectory checks the data directory, and the store if that is in it. A gateway may be running there.
 func examineDirectory(ctx context.Context, r *report, cfg *config.Config, x examined) {
-	dir, err := readDirectory(ctx, cfg.DataDir)
+	dir, err := app.ReadDirectory(ctx, cfg.DataDir)
 	if r.failed(err) {
 		return
 	}
-	defer dir.close() //nolint:errcheck // it has only read
-	if cfg.EmbeddedStore() && r.failed(checkBinding(cfg, dir.record, binding.Record{})) {
+	defer dir.Close() //nolint:errcheck // it has only read
+	if cfg.EmbeddedStore() && r.failed(app.CheckBinding(cfg, dir.Record, binding.Record{})) {
 		return
 	}
-	if dir.file == nil {
-		r.add(levelWarning, dir.database()+" does not exist", "correct data_dir, unless this is a new deployment")
+	if dir.File == nil {
+		r.add(levelWarning, dir.Database()+" does not exist", "correct data_dir, unless this is a new deployment")
 		return
 	}
-	err = sqlitefile.CheckSpace(dir.path)
+	err = sqlitefile.CheckSpace(dir.Path)
 	if !r.failed(err) {
-		r.ok("%s is writable; only one gateway can use it", dir.path)
+		r.ok("%s is writable; only one gateway can use it", dir.Path)
 	}
-	if err := dir.file.CheckWAL(); err != nil {
+	if err := dir.File.CheckWAL(); err != nil {
 		r.add(levelWarning, err.Error(), "")
 	}
-	for _, path := range databaseCopies(dir.path) {
+	for _, path := range app.DatabaseCopies(dir.Path) {
 		r.add(levelWarning, path+" is a copy from before a migration, which no erasure reaches", "delete it when you no longer need a rollback")
 	}
 	if !cfg.EmbeddedStore() {
 		return
 	}
-	s, err := sqlite.Open(ctx, dir.file, sqlite.Options{})
+	s, err := sqlite.Open(ctx, dir.File, sqlite.Options{})
 	if schema, ok := errors.AsType[*store.SchemaError](err); ok && schema.Have < schema.Want {
 		r.ok("the next start copies the database, and migrates it from version %d to %d", schema.Have, schema.Want)
 		return
 	}
 	if !r.failed(err) {
-		examineStore(ctx, r, cfg, s, dir.record.Placement, x)
+		examineStore(ctx, r, cfg, s, dir.Record.Placement, x)
 	}
 }
 
 // examineBinding reports a PostgreSQL database that does not belong to the configured log. It returns the
 // configuration with the stored number of partitions, which the check of RabbitMQ needs.
 func examineBinding(ctx context.Context, r *report, cfg *config.Config) *config.Config {
-	ctx, cancel := context.WithTimeout(ctx, recordTimeout)
+	ctx, cancel := context.WithTimeout(ctx, app.RecordTimeout)
 	defer cancel()
-	db, err := readRecord(ctx, examinePassword(ctx, &report{}, cfg, postgresLogin))
+	db, err := app.ReadRecord(ctx, examinePassword(ctx, &report{}, cfg, app.PostgresLogin))
 	if err != nil {
 		return cfg // examinePostgres reports it
 	}
-	record := servedRecord(ctx, cfg.DataDir)
+	record := app.ServedRecord(ctx, cfg.DataDir)
 	if cfg.EmbeddedLog() {
-		dir, err := readDirectory(ctx, cfg.DataDir)
+		dir, err := app.ReadDirectory(ctx, cfg.DataDir)
 		if err != nil {
 			return cfg // examineDirectory reports it
 		}
-		_ = dir.close()
-		record = dir.record
+		_ = dir.Close()
+		record = dir.Record
 	}
-	r.failed(checkBinding(cfg, record, db))
+	r.failed(app.CheckBinding(cfg, record, db))
 	adopted := *cfg
-	_ = adoptPlacement(&adopted, slog.New(slog.DiscardHandler), db.Placement) // examineStore reports a mismatch
+	_ = app.AdoptPlacement(&adopted, slog.New(slog.DiscardHandler), db.Placement) // examineStore reports a mismatch
 	return &adopted
 }

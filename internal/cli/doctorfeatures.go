@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/task/schedule"
 )
@@ -13,11 +14,11 @@ func examineFeatures(r *report, cfg *config.Config, getenv func(string) string) 
 		}
 	}
 	r.ok("schedules use the time zones of IANA's release %s", schedule.Zones.Comment)
-	traces, _ := traceDestination(cfg, getenv) // examineTracing reports an error
+	traces, _ := app.TraceDestination(cfg, getenv) // examineTracing reports an error
 	off(cfg.HTTP.PublicURL == "", "handlers cannot create callback URLs", "http.public_url")
-	off(filesURL(cfg) == "", "calls cannot carry files, such as photos", "files.url")
+	off(app.FilesURL(cfg) == "", "calls cannot carry files, such as photos", "files.url")
 	off(len(cfg.HTTP.Origins) == 0, "web pages of other origins cannot call the gateway", "http.cors.origins")
-	off(!cfg.IsSet(conversationRetentionKey), "idle conversations expire with "+taskRetentionKey+", unless the store remembers a longer time", conversationRetentionKey)
+	off(!cfg.IsSet(app.ConversationRetentionKey), "idle conversations expire with "+app.TaskRetentionKey+", unless the store remembers a longer time", app.ConversationRetentionKey)
 	off(!cfg.Workspaces.AutoCreate, "clients cannot use a workspace before `gateway workspace create`", "workspaces.auto_create")
 	off(cfg.Limits.StoredBytesPerWorkspace == 0, "no quota keeps a workspace from filling the disk", "limits.stored_bytes_per_workspace")
 	off(cfg.TLS.CertFile == "", "the ports have no TLS, so other machines need a proxy that has", "tls.cert_file")

@@ -5,25 +5,20 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"net/url"
 	"os"
-	"strings"
-	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/blob/s3"
 )
 
-// filesTimeout leaves time for the check of the deployment if the file store is silent.
-const filesTimeout = 20 * time.Second
-
 // examineFiles checks the file store, and leaves it open in b.
-func examineFiles(ctx context.Context, r *report, b *backend, cfg *config.Config) {
-	location := filesURL(cfg)
+func examineFiles(ctx context.Context, r *report, b *app.Backend, cfg *config.Config) {
+	location := app.FilesURL(cfg)
 	if location == "" {
 		return // examineFeatures reports it
 	}
@@ -38,13 +33,13 @@ func examineFiles(ctx context.Context, r *report, b *backend, cfg *config.Config
 			return
 		}
 	}
-	if r.failed(b.openFiles(location)) {
+	if r.failed(b.OpenFiles(location)) {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, filesTimeout)
+	ctx, cancel := context.WithTimeout(ctx, app.FilesTimeout)
 	defer cancel()
-	bucket, isBucket := b.files.(*s3.Bucket)
-	err := probeFiles(ctx, b.files)
+	bucket, isBucket := b.Files.(*s3.Bucket)
+	err := app.ProbeFiles(ctx, b.Files)
 	if err != nil && isBucket {
 		r.add(levelProblem, err.Error(), "check the bucket, endpoint, region and credentials of files.url; the gateway needs s3:PutObject, s3:GetObject and s3:DeleteObject")
 		return
@@ -72,30 +67,6 @@ func examineBucket(ctx context.Context, r *report, bucket *s3.Bucket) {
 	} else if !errors.Is(err, blob.ErrNotFound) {
 		r.add(levelWarning, "the gateway cannot tell a missing file from an outage: "+err.Error(), "allow s3:ListBucket")
 	}
-}
-
-// probeFiles uses each operation that a gateway needs.
-func probeFiles(ctx context.Context, files blob.Store) (err error) {
-	id := "doctor" + rand.Text()
-	defer func() {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), filesTimeout/2)
-		defer cancel()
-		if failed := files.Delete(ctx, id); failed != nil && err == nil {
-			err = fmt.Errorf("cannot delete the test file %s: %w", id, failed)
-		}
-	}()
-	if err := files.Put(ctx, id, strings.NewReader(id), int64(len(id))); err != nil {
-		return fmt.Errorf("cannot write a file: %w", err)
-	}
-	content, err := files.Open(ctx, id, 1)
-	if err != nil {
-		return fmt.Errorf("cannot read a file: %w", err)
-	}
-	defer content.Close()
-	if got, err := io.ReadAll(io.LimitReader(content, int64(len(id)))); err != nil || string(got) != id[1:] {
-		return errors.Join(errors.New("the store did not return the bytes that were written"), err)
-	}
-	return nil
 }
 
 // examineStoredFiles looks for a sample of the database's files in the file store, which may be nil.

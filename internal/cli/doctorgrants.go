@@ -7,15 +7,16 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
 
 // examineGrants names the privileges that the serving role lacks, and reports whether the gateway needs one now.
 func examineGrants(ctx context.Context, r *report, cfg *config.Config) (lacking bool) {
-	ctx, cancel := context.WithTimeout(ctx, recordTimeout)
+	ctx, cancel := context.WithTimeout(ctx, app.RecordTimeout)
 	defer cancel()
-	missing, err := postgres.MissingGrants(ctx, examinePassword(ctx, &report{}, cfg, postgresLogin).Postgres.URL)
+	missing, err := postgres.MissingGrants(ctx, examinePassword(ctx, &report{}, cfg, app.PostgresLogin).Postgres.URL)
 	if _, noConnection := errors.AsType[*pgconn.ConnectError](err); err != nil && !noConnection { // examinePostgres reports that
 		r.add(levelWarning, strings.TrimPrefix(err.Error(), "postgres: "), "")
 	}

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -28,48 +29,48 @@ func examineConfig(r *report, cfg *config.Config, problems config.Problems) {
 		return
 	}
 	r.ok("valid; serve would listen on %s (gRPC) and %s (HTTP)", cfg.GRPCAddr, cfg.HTTPAddr)
-	for _, note := range slices.Concat(cfg.Warnings(), cfg.Notes(), keyNotes(cfg), exposedPasswords(cfg)) {
+	for _, note := range slices.Concat(cfg.Warnings(), cfg.Notes(), app.KeyNotes(cfg), app.ExposedPasswords(cfg)) {
 		r.add(levelWarning, note.String(), "")
 	}
 	if !cfg.Tasks.HideErrors && !cfg.IsSet("tasks.hide_errors") {
 		r.add(levelWarning, "users get the text of a handler's exception, which can quote a secret", "set tasks.hide_errors to true, or to false if that is intended")
 	}
 	if cfg.Auth.UserAgents == nil {
-		r.add(levelWarning, allAgentsOpen, listUserAgents)
+		r.add(levelWarning, app.AllAgentsOpenWarning, app.UserAgentsAdvice)
 	}
-	for _, path := range exposed(keyFiles(cfg)) {
-		r.add(levelWarning, exposedText(path), "")
+	for _, path := range app.ExposedKeys(app.KeyFiles(cfg)) {
+		r.add(levelWarning, app.ExposedText(path), "")
 	}
 }
 
 // examinePassword returns the configuration with the password that the server accepts.
-func examinePassword(ctx context.Context, r *report, cfg *config.Config, l login) *config.Config {
+func examinePassword(ctx context.Context, r *report, cfg *config.Config, l app.Login) *config.Config {
 	own := *cfg                                 // the checks run concurrently
-	if exact, _ := l.settle(ctx, &own); exact { // the check itself reports an outage
-		r.add(levelWarning, exactPassword, "")
+	if exact, _ := l.Settle(ctx, &own); exact { // the check itself reports an outage
+		r.add(levelWarning, app.ExactPasswordWarning, "")
 	}
 	return &own
 }
 
 // examineIdentity fetches the keys of each identity provider.
 func examineIdentity(ctx context.Context, r *report, cfg *config.Config) {
-	providers, _ := openProviders(cfg, nil) // examineConfig reports the problems
+	providers, _ := app.OpenProviders(cfg, nil) // examineConfig reports the problems
 	for _, p := range providers {
 		if !r.failed(p.Keys().Fetch(ctx)) {
 			r.ok("fetched the keys of %s", p.Issuer())
 		}
 	}
-	if keys, err := openJWKS(cfg, nil); err == nil && !r.failed(keys.Fetch(ctx)) {
+	if keys, err := app.OpenJWKS(cfg, nil); err == nil && !r.failed(keys.Fetch(ctx)) {
 		r.ok("fetched the keys of auth.jwks_url")
 	}
 	if cfg.Auth.JWKSURL != "" && len(cfg.Auth.JWKSKinds) == 0 {
-		r.add(levelWarning, anyKind, "set auth.jwks_kinds")
+		r.add(levelWarning, app.AnyKindWarning, "set auth.jwks_kinds")
 	}
 }
 
 func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {
-	cfg = examinePassword(ctx, r, cfg, postgresLogin)
-	s, err := postgres.Open(ctx, cfg.Postgres.URL, postgresOptions(cfg))
+	cfg = examinePassword(ctx, r, cfg, app.PostgresLogin)
+	s, err := postgres.Open(ctx, cfg.Postgres.URL, app.PostgresOptions(cfg))
 	if schema, ok := errors.AsType[*store.SchemaError](err); ok && schema.Have < schema.Want {
 		level, fix := levelProblem, "run `gateway migrate up`"
 		if cfg.Postgres.Migrate {
@@ -121,8 +122,8 @@ func examineTransactions(ctx context.Context, r *report, s *postgres.Store) {
 
 // examineRabbitMQ reports whether the broker has none of the streams.
 func examineRabbitMQ(ctx context.Context, r *report, cfg *config.Config) (empty bool) {
-	cfg = examinePassword(ctx, r, cfg, rabbitLogin)
-	o, err := rabbitOptions(cfg, slog.New(slog.DiscardHandler))
+	cfg = examinePassword(ctx, r, cfg, app.RabbitLogin)
+	o, err := app.RabbitOptions(cfg, slog.New(slog.DiscardHandler))
 	if r.failed(err) {
 		return false
 	}
@@ -152,7 +153,7 @@ func examineRedis(ctx context.Context, r *report, cfg *config.Config) {
 		r.ok("not configured; only one gateway can use the database")
 		return
 	}
-	o, err := redisOptions(examinePassword(ctx, r, cfg, redisLogin), nil)
+	o, err := app.RedisOptions(examinePassword(ctx, r, cfg, app.RedisLogin), nil)
 	if r.failed(err) {
 		return
 	}
@@ -184,7 +185,7 @@ func examineRedis(ctx context.Context, r *report, cfg *config.Config) {
 }
 
 func examineTracing(ctx context.Context, r *report, cfg *config.Config, getenv func(string) string) {
-	to, err := traceDestination(cfg, getenv)
+	to, err := app.TraceDestination(cfg, getenv)
 	if r.failed(err) || to.Endpoint == "" {
 		return
 	}

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -131,7 +132,7 @@ func (c *initCmd) Run(p *program) error {
 		fmt.Fprintf(p.stdout, "data_dir is an absolute path, so a copy of %s would use the same data.\n", dir)
 	}
 	if strings.Join(c.UserAgent, "") == "" {
-		fmt.Fprintf(p.stderr, "gateway: warning: %s; %s\n", allAgentsOpen, listUserAgents)
+		fmt.Fprintf(p.stderr, "gateway: warning: %s; %s\n", app.AllAgentsOpenWarning, app.UserAgentsAdvice)
 	}
 	return sqlitefile.SyncDir(dir)
 }
@@ -143,7 +144,7 @@ func (c *initCmd) configuration(data, key string) (string, error) {
 	}
 	cfg, err := config.Load(config.Options{Mode: config.Serve, Flags: map[string]string{
 		"data_dir": data, "jwt.key_file": key, "http.public_url": c.PublicURL, "http.cors.origins": strings.Join(c.Origin, ","),
-		userAgentsKey: strings.Join(c.UserAgent, ","),
+		app.UserAgentsKey: strings.Join(c.UserAgent, ","),
 	}})
 	if err != nil {
 		return "", err
@@ -157,21 +158,33 @@ func (c *initCmd) configuration(data, key string) (string, error) {
 
 // prepareData creates the database, so that serve can take a missing one for a mistake. It does not migrate that of dev.
 func (c *initCmd) prepareData(ctx context.Context, path string) (err error) {
-	dir, err := lockDirectory(ctx, path)
+	dir, err := app.LockDirectory(ctx, path)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, dir.close()) }()
-	switch used := dir.record.Used(); {
+	defer func() { err = errors.Join(err, dir.Close()) }()
+	switch used := dir.Record.Used(); {
 	case !used && c.DataDir != "":
 		err = fmt.Errorf("%s has no data of gateway dev: correct --data-dir, or leave it out for a new deployment", path)
 	case used && c.DataDir == "":
 		err = fmt.Errorf("%s already has data: name it with --data-dir to use it, or choose another directory", path)
 	case !used:
-		err = dir.migrate(ctx, slog.New(slog.DiscardHandler))
+		err = dir.Migrate(ctx, slog.New(slog.DiscardHandler))
 	}
 	if err != nil {
 		return err
 	}
-	return dir.nameLog(ctx)
+	return dir.NameLog(ctx)
+}
+
+// userAgentsYAML returns the key for the file that init writes, as a comment if it is not set.
+func userAgentsYAML(agents config.AgentPatterns) string {
+	if agents == nil {
+		return "# auth:\n#   user_agents: [shop::assistant]"
+	}
+	quoted := make([]string, len(agents))
+	for i, agent := range agents {
+		quoted[i] = strconv.Quote(agent)
+	}
+	return "auth:\n  user_agents: [" + strings.Join(quoted, ", ") + "]"
 }

@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
@@ -75,7 +76,7 @@ func (s site) operate(g *process, args ...string) string {
 // onSQLite runs fn on the SQLite file of a directory.
 func onSQLite(t *testing.T, dir string, fn func(*sql.DB) error) {
 	t.Helper()
-	file, err := sqlitefile.Open(filepath.Join(dir, devStateFile))
+	file, err := sqlitefile.Open(filepath.Join(dir, app.DevStateFile))
 	noError(t, err)
 	noError(t, errors.Join(file.Exclusive(t.Context(), fn), file.Close()))
 }
@@ -130,8 +131,8 @@ func TestInitAdoptsAPilotWithSafeDefaults(t *testing.T) {
 		t.Errorf("the erasure must name the copy, and a date for the messages:\n%s", out)
 	}
 	rollback := t.TempDir()
-	noError(t, os.Rename(kept, filepath.Join(rollback, devStateFile)))
-	if record := servedRecord(t.Context(), rollback); record.Schema != migrate.LastExclusive || !record.HoldsStore() {
+	noError(t, os.Rename(kept, filepath.Join(rollback, app.DevStateFile)))
+	if record := app.ServedRecord(t.Context(), rollback); record.Schema != migrate.LastExclusive || !record.HoldsStore() {
 		t.Errorf("the copy has %+v", record)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/base/delay"
@@ -36,7 +37,7 @@ func TestTLSFilesAndTokensInAnyForm(t *testing.T) {
 		if err != nil || !config.RootCAs.Equal(authority.Pool()) || len(config.Certificates) != 1 {
 			t.Errorf("%s: the client: %v", form, err)
 		}
-		if got, err := readToken(write(t, filepath.Join(dir, "token"), saved(token+"\n"))); got != token {
+		if got, err := app.ReadToken(write(t, filepath.Join(dir, "token"), saved(token+"\n"))); got != token {
 			t.Errorf("%s: the token file: %v", form, err)
 		}
 		if code, stdout, stderr := command(nil, saved(token+"\n"), "token", "inspect", "--key-file", secret); code != 0 {
@@ -131,7 +132,7 @@ func TestPeekAfterRetentionHasEmptiedTheLog(t *testing.T) {
 		return launch(t, []string{"AETHER_STREAMS_RETENTION_MAX_AGE=1s"}, "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
 	}
 	awaitEmptyLog := func() {
-		db, err := sql.Open("sqlite", "file:"+filepath.Join(dir, devStateFile)+"?mode=ro&_pragma=busy_timeout(60000)")
+		db, err := sql.Open("sqlite", "file:"+filepath.Join(dir, app.DevStateFile)+"?mode=ro&_pragma=busy_timeout(60000)")
 		if err != nil {
 			t.Fatal(err)
 		}

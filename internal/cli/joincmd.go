@@ -11,6 +11,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/connector/join"
@@ -143,7 +144,7 @@ func (c *joinCmd) checkKind(protocol joinProtocol) error {
 
 // server returns the description of the server, from the flags.
 func (c *joinCmd) server(p *program, protocol joinProtocol, launched bool) (join.ServerOptions, error) {
-	o := join.ServerOptions{Command: c.Command, Idle: defaultIdle, Output: p.stderr, Logger: newLogger(p.stderr, "info", "text")}
+	o := join.ServerOptions{Command: c.Command, Idle: defaultIdle, Output: p.stderr, Logger: app.NewLogger(p.stderr, "info", "text")}
 	var err error
 	if _, stdio := protocol.connector.(join.StdioConnector); !stdio {
 		o.URL, err = join.ParseURL(protocol.url)

@@ -7,15 +7,9 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
-)
-
-// The files of a data directory: the signing key of dev, and the database.
-const (
-	devKeyFile   = "aether-dev.hs256"
-	devStateFile = "aether.db"
 )
 
 // The files that dev leaves in its data directory for the other commands.
@@ -23,9 +17,6 @@ const (
 	devOperatorFile = "operator.jwt"
 	devAddressFile  = "address"
 )
-
-// maxTokenFile bounds a token's file, in any encoding.
-const maxTokenFile = 8 * auth.MaxToken
 
 // keyFlags select the key that signs or verifies a token.
 type keyFlags struct {
@@ -72,7 +63,7 @@ func (f *keyFlags) load(p *program) (*auth.Keys, error) {
 	if text == "" && f.DataDir == "" {
 		text = p.getenv("AETHER_JWT_KEY_FILE")
 	}
-	files := keyFiles(&p.config)
+	files := app.KeyFiles(&p.config)
 	if text != "" {
 		parsed, err := config.ParseKeyFiles(text)
 		if err != nil {
@@ -84,48 +75,17 @@ func (f *keyFlags) load(p *program) (*auth.Keys, error) {
 		}
 	}
 	if len(files) > 0 {
-		for _, path := range exposed(files) {
-			fmt.Fprintf(p.stderr, "gateway: warning: %s\n", exposedText(path))
+		for _, path := range app.ExposedKeys(files) {
+			fmt.Fprintf(p.stderr, "gateway: warning: %s\n", app.ExposedText(path))
 		}
 		return auth.LoadKeys(files...)
 	}
 	dir := f.dataDir(p)
-	keys, err := auth.LoadKeyFiles(filepath.Join(dir, devKeyFile))
+	keys, err := auth.LoadKeyFiles(filepath.Join(dir, app.DevKeyFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("there is no key in %s: give the gateway's file with --config, its directory with --data-dir or its key with --key-file; for a new gateway, run `gateway dev --data-dir %s` once", dir, dir)
 	}
 	return keys, err
-}
-
-// exposed lists the key files that other users can read or write.
-func exposed(files []auth.KeyFile) (paths []string) {
-	for _, f := range files {
-		if exposedFile(f.Path) {
-			paths = append(paths, f.Path)
-		}
-	}
-	return paths
-}
-
-func exposedText(path string) string {
-	return fmt.Sprintf("every user of this machine can read or change the signing key %s: chmod 600 %s", path, path)
-}
-
-// devKey returns the key of a data directory. It creates a missing one.
-func devKey(dir string) (auth.KeyFile, error) {
-	path := filepath.Join(dir, devKeyFile)
-	if input.Exists(path) { // an attempt to create it would fail on a full disk
-		return auth.KeyFile{Path: path}, nil
-	}
-	if err := auth.CreateKeyFile(path); err != nil && !errors.Is(err, fs.ErrExist) {
-		return auth.KeyFile{}, fmt.Errorf("creating the signing key: %w", err)
-	}
-	return auth.KeyFile{Path: path}, nil
-}
-
-// readToken reads a file that holds only a token.
-func readToken(path string) (string, error) {
-	return input.ReadValue(path, maxTokenFile)
 }
 
 // writePrivate replaces a file atomically. Only its owner can read it.

@@ -1,5 +1,5 @@
-// Package cli is the command line of the gateway: it parses flags, opens the backends, starts a
-// gateway, and implements the client and operator commands. Each command has a file NAMEcmd.go
+// Package cli is the command line of the gateway: it parses flags, and implements the client and
+// operator commands. Package app runs the server for dev and serve. Each command has a file NAMEcmd.go
 // and a field in [commands].
 package cli
 

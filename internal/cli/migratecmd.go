@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store/binding"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
@@ -45,11 +46,11 @@ func (f *databaseFlags) url(p *program) (string, error) {
 	if cfg.EmbeddedStore() {
 		return "", errors.New("postgres.url is not set: this command is for PostgreSQL, and a gateway migrates its data directory when it starts")
 	}
-	exact, err := postgresLogin.settle(noContext, cfg)
+	exact, err := app.PostgresLogin.Settle(noContext, cfg)
 	if exact {
-		fmt.Fprintf(p.stderr, "gateway: warning: %s: %s\n", onPostgres.key, exactPassword)
+		fmt.Fprintf(p.stderr, "gateway: warning: %s: %s\n", app.OnPostgres.Key, app.ExactPasswordWarning)
 	}
-	return sessionURL(cfg), err
+	return app.SessionURL(cfg), err
 }
 
 func (f *databaseFlags) with(p *program, fn func(ctx context.Context, url string, db *sql.DB) error) error {
@@ -74,7 +75,7 @@ func (c *migrateUpCmd) Run(p *program) error {
 		if err != nil {
 			return err
 		}
-		if err := postgres.Migrate(ctx, url, newLogger(p.stderr, "info", "text")); err != nil {
+		if err := postgres.Migrate(ctx, url, app.NewLogger(p.stderr, "info", "text")); err != nil {
 			return err
 		}
 		after, err := applied(ctx, db)
@@ -93,7 +94,7 @@ type migrateFinalizeCmd struct{ databaseFlags }
 
 func (c *migrateFinalizeCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, url string, db *sql.DB) error {
-		if err := postgres.Finalize(ctx, url, newLogger(p.stderr, "info", "text")); err != nil {
+		if err := postgres.Finalize(ctx, url, app.NewLogger(p.stderr, "info", "text")); err != nil {
 			return err
 		}
 		after, err := applied(ctx, db)
@@ -136,7 +137,7 @@ func (c *migrateDownCmd) Run(p *program) error {
 		if !confirmed {
 			return errors.New("no migration was rolled back")
 		}
-		if err := postgres.Revert(ctx, url, version, newLogger(p.stderr, "info", "text")); err != nil {
+		if err := postgres.Revert(ctx, url, version, app.NewLogger(p.stderr, "info", "text")); err != nil {
 			return err
 		}
 		after, err := applied(ctx, db)

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -35,7 +36,7 @@ func (*moveCmd) Help() string {
 
 func (c *moveCmd) Run(p *program) error {
 	cfg, err := config.Load(config.Options{Mode: config.Serve, File: c.Config, Environ: p.environ, Flags: dataDirSetting(c.DataDir)})
-	if err = withURLProblems(cfg, withCredentialProblems(cfg, err)); err != nil {
+	if err = app.WithURLProblems(cfg, app.WithCredentialProblems(cfg, err)); err != nil {
 		return err
 	}
 	if cfg.EmbeddedStore() {
@@ -46,16 +47,16 @@ func (c *moveCmd) Run(p *program) error {
 	}
 	ctx, cancel := p.untilSignal()
 	defer cancel()
-	m := &move{p: p, cfg: cfg, log: newLogger(p.stderr, "warn", "text"), discard: c.DiscardMessages}
+	m := &move{p: p, cfg: cfg, log: app.NewLogger(p.stderr, "warn", "text"), discard: c.DiscardMessages}
 	err = m.run(ctx)
-	err = errors.Join(err, m.opened.close())
+	err = errors.Join(err, m.opened.Close())
 	if err != nil && ctx.Err() != nil {
 		return errors.New("the move was interrupted, and has lost nothing: leave the database as it is, and repeat the command")
 	}
 	if err != nil {
 		return err
 	}
-	for _, path := range databaseCopies(cfg.DataDir) {
+	for _, path := range app.DatabaseCopies(cfg.DataDir) {
 		fmt.Fprintf(p.stdout, "%s is a copy from before a migration, which no erasure reaches; delete it when you no longer need it\n", path)
 	}
 	log := "RabbitMQ"
@@ -69,8 +70,8 @@ func (c *moveCmd) Run(p *program) error {
 // checkSource rejects the configuration in a copy of the directory of `gateway init`, which still names the original's data.
 func (c *moveCmd) checkSource(configured string) error {
 	beside := filepath.Join(filepath.Dir(input.Path(c.Config)), "data")
-	other, _ := os.Stat(filepath.Join(beside, devStateFile))
-	source, _ := os.Stat(filepath.Join(configured, devStateFile))
+	other, _ := os.Stat(filepath.Join(beside, app.DevStateFile))
+	source, _ := os.Stat(filepath.Join(configured, app.DevStateFile))
 	if c.DataDir == "" && other != nil && !os.SameFile(source, other) {
 		return usagef("data_dir is %s, but %s has a database too; name the one to move with --data-dir", configured, beside)
 	}
@@ -84,25 +85,25 @@ type move struct {
 	log     *slog.Logger
 	discard bool
 
-	opened backend
-	dir    *dataDirectory
+	opened app.Backend
+	dir    *app.DataDirectory
 	// db is the record in PostgreSQL.
 	db binding.Record
 }
 
 func (m *move) run(ctx context.Context) (err error) {
-	for _, l := range []login{postgresLogin, rabbitLogin} {
-		_, err = l.settle(ctx, m.cfg)
+	for _, l := range []app.Login{app.PostgresLogin, app.RabbitLogin} {
+		_, err = l.Settle(ctx, m.cfg)
 		if err != nil {
 			return err
 		}
 	}
-	m.dir, err = lockDirectory(ctx, m.cfg.DataDir)
+	m.dir, err = app.LockDirectory(ctx, m.cfg.DataDir)
 	if err != nil {
 		return err
 	}
-	m.opened.closers = append(m.opened.closers, m.dir.close)
-	m.db, err = readRecord(ctx, m.cfg)
+	m.opened.Closers = append(m.opened.Closers, m.dir.Close)
+	m.db, err = app.ReadRecord(ctx, m.cfg)
 	if err != nil {
 		return err
 	}
@@ -111,7 +112,7 @@ func (m *move) run(ctx context.Context) (err error) {
 		return nil
 	}
 	steps := []func(context.Context) error{m.checkRecords, m.checkBroker}
-	if m.dir.record.HoldsStore() {
+	if m.dir.Record.HoldsStore() {
 		steps = append(steps, m.checkEmpty, m.openSource, m.checkLosses, m.createTables, m.lockDestination, m.copyStore)
 	} else {
 		steps = append(steps, m.lockDestination, m.checkLosses)
@@ -127,7 +128,7 @@ func (m *move) run(ctx context.Context) (err error) {
 
 // finished reports whether the data already is where the configuration says.
 func (m *move) finished() bool {
-	dir := m.dir.record
+	dir := m.dir.Record
 	if m.cfg.EmbeddedLog() {
 		return dir.Pairs(m.db) && !dir.Moving && !m.db.Moving
 	}
@@ -136,20 +137,20 @@ func (m *move) finished() bool {
 
 // checkRecords refuses a directory and a database that no move may combine.
 func (m *move) checkRecords(context.Context) (err error) {
-	switch dir, db := m.dir.record, m.db; {
+	switch dir, db := m.dir.Record, m.db; {
 	case !dir.Used() && !db.Used():
-		err = fmt.Errorf("data_dir (%s) has no data to move: correct it, or begin a new deployment with `gateway serve --migrate`", cmp.Or(m.dir.path, "not set"))
+		err = fmt.Errorf("data_dir (%s) has no data to move: correct it, or begin a new deployment with `gateway serve --migrate`", cmp.Or(m.dir.Path, "not set"))
 	case db.Used() && db.Log == "":
 		err = errors.New("the database at postgres.url belongs to a deployment on RabbitMQ: a move needs an empty database, and none leads back from RabbitMQ")
 	case dir.HoldsStore() && (!db.Used() || db.Moving && db.Log == dir.Log): // a first or a repeated copy
 	case !dir.Used() && m.discard: // the directory is lost
 	default:
-		err = checkPair(m.dir.path, dir, db)
+		err = app.CheckPair(m.dir.Path, dir, db)
 	}
 	if err != nil {
 		return err
 	}
-	return adoptPlacement(m.cfg, m.log, cmp.Or(m.db.Placement, m.dir.record.Placement))
+	return app.AdoptPlacement(m.cfg, m.log, cmp.Or(m.db.Placement, m.dir.Record.Placement))
 }
 
 // checkEmpty refuses the database of another application or of a newer release.
@@ -161,7 +162,7 @@ func (m *move) checkEmpty(ctx context.Context) error {
 	if m.db.Schema > latest {
 		return &store.SchemaError{Have: m.db.Schema, Want: latest}
 	}
-	return withPostgres(ctx, m.cfg, "move", func(ctx context.Context, db *sql.DB) error {
+	return app.WithPostgres(ctx, m.cfg, "move", func(ctx context.Context, db *sql.DB) error {
 		tables, err := transfer.ForeignTables(ctx, db)
 		if len(tables) > 0 {
 			return fmt.Errorf("%w: it has the table %q; give the gateway a database or a schema of its own", transfer.ErrNotEmpty, tables[0])
@@ -171,33 +172,33 @@ func (m *move) checkEmpty(ctx context.Context) error {
 }
 
 func (m *move) openSource(ctx context.Context) error {
-	return m.opened.openSQLite(ctx, m.cfg, m.log, m.dir)
+	return m.opened.OpenSQLite(ctx, m.cfg, m.log, m.dir)
 }
 
 // createTables also finalises them, because a gateway of 0.4.0 would ignore the record and the retention of conversations.
 func (m *move) createTables(ctx context.Context) error {
 	fmt.Fprintln(m.p.stderr, "creating the tables in PostgreSQL")
-	err := postgres.Migrate(ctx, sessionURL(m.cfg), m.log)
+	err := postgres.Migrate(ctx, app.SessionURL(m.cfg), m.log)
 	if err != nil {
 		return err
 	}
-	return postgres.Finalize(ctx, sessionURL(m.cfg), m.log)
+	return postgres.Finalize(ctx, app.SessionURL(m.cfg), m.log)
 }
 
 // lockDestination opens the store in PostgreSQL, and keeps gateways and other moves off it.
 func (m *move) lockDestination(ctx context.Context) error {
-	s, err := postgres.Open(ctx, m.cfg.Postgres.URL, postgresOptions(m.cfg))
+	s, err := postgres.Open(ctx, m.cfg.Postgres.URL, app.PostgresOptions(m.cfg))
 	if err != nil {
 		return err
 	}
-	m.opened.store = s
-	m.opened.closers = append(m.opened.closers, s.Close)
+	m.opened.Store = s
+	m.opened.Closers = append(m.opened.Closers, s.Close)
 	const shared = false
-	err = m.opened.lock(ctx, m.log, s, shared)
+	err = m.opened.Lock(ctx, m.log, s, shared)
 	if err != nil {
 		return err
 	}
-	m.db, err = readRecord(ctx, m.cfg) // it may have changed before the lock
+	m.db, err = app.ReadRecord(ctx, m.cfg) // it may have changed before the lock
 	if err != nil {
 		return err
 	}
@@ -207,43 +208,43 @@ func (m *move) lockDestination(ctx context.Context) error {
 // copyStore copies the store, and then hands it over with one write to the directory. Until that write, the
 // directory can serve and the copy cannot. Each copy has a new id, so an abandoned one never pairs with the directory.
 func (m *move) copyStore(ctx context.Context) error {
-	m.db = binding.Record{Log: m.dir.record.Log, Store: rand.Text(), Moving: true}
+	m.db = binding.Record{Log: m.dir.Record.Log, Store: rand.Text(), Moving: true}
 	progress := func(table, state string) { fmt.Fprintf(m.p.stderr, "%s: %s\n", table, state) }
-	err := withPostgres(ctx, m.cfg, "move", func(ctx context.Context, db *sql.DB) error {
-		return transfer.Copy(ctx, m.dir.file.Read(), db, m.db, progress)
+	err := app.WithPostgres(ctx, m.cfg, "move", func(ctx context.Context, db *sql.DB) error {
+		return transfer.Copy(ctx, m.dir.File.Read(), db, m.db, progress)
 	})
 	if err != nil {
-		return fmt.Errorf("%w; all data is still in %s", err, m.dir.path)
+		return fmt.Errorf("%w; all data is still in %s", err, m.dir.Path)
 	}
-	m.dir.record = m.db
-	return m.dir.saveRecord(ctx)
+	m.dir.Record = m.db
+	return m.dir.SaveRecord(ctx)
 }
 
 // removeSource protects the copy from being replaced, and only then deletes its source.
 func (m *move) removeSource(ctx context.Context) error {
-	if !m.dir.record.Pairs(m.db) {
+	if !m.dir.Record.Pairs(m.db) {
 		return nil // the directory is lost
 	}
-	err := withPostgres(ctx, m.cfg, "move", func(ctx context.Context, db *sql.DB) error {
+	err := app.WithPostgres(ctx, m.cfg, "move", func(ctx context.Context, db *sql.DB) error {
 		// A failover to a lagging standby can have lost the copy since its commit.
 		stored, err := binding.Read(ctx, migrate.Postgres, db)
 		if err != nil {
 			return err
 		}
-		if !stored.Pairs(m.dir.record) {
+		if !stored.Pairs(m.dir.Record) {
 			return errors.New("the database has lost the copy: restore the backup of the data directory, and move it again")
 		}
 		stored.Moving = false
 		return binding.Write(ctx, db, stored)
 	})
-	if err != nil || !m.dir.record.Moving {
+	if err != nil || !m.dir.Record.Moving {
 		return err
 	}
-	fmt.Fprintf(m.p.stderr, "PostgreSQL has all data now; removing the store from %s\n", m.dir.database())
-	err = transfer.Remove(ctx, m.dir.file)
+	fmt.Fprintf(m.p.stderr, "PostgreSQL has all data now; removing the store from %s\n", m.dir.Database())
+	err = transfer.Remove(ctx, m.dir.File)
 	if err != nil {
-		return fmt.Errorf("PostgreSQL has all data, but %s still has some too: %w; then repeat the command", m.dir.database(), err)
+		return fmt.Errorf("PostgreSQL has all data, but %s still has some too: %w; then repeat the command", m.dir.Database(), err)
 	}
-	m.dir.record.Moving = false
-	return m.dir.saveRecord(ctx)
+	m.dir.Record.Moving = false
+	return m.dir.SaveRecord(ctx)
 }

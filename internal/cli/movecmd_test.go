@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
@@ -56,9 +57,9 @@ func (s site) copyOnly() {
 	cfg, err := config.Load(config.Options{Mode: config.Serve, File: s.config(), Environ: s.environ})
 	noError(s.t, err)
 	m := &move{p: &program{stderr: io.Discard}, cfg: cfg, log: slog.New(slog.DiscardHandler)}
-	m.dir, err = lockDirectory(s.t.Context(), s.data)
+	m.dir, err = app.LockDirectory(s.t.Context(), s.data)
 	noError(s.t, err)
-	noError(s.t, cmp.Or(m.createTables(s.t.Context()), m.copyStore(s.t.Context()), m.dir.close()))
+	noError(s.t, cmp.Or(m.createTables(s.t.Context()), m.copyStore(s.t.Context()), m.dir.Close()))
 }
 
 // snapshot returns a copy of the data directory.
@@ -104,7 +105,7 @@ func TestMoveContinuesAndNeverReplacesNewerData(t *testing.T) {
 	source.with(empty).expect(1, "is empty: correct postgres.url", "move")
 	s.expect(1, "different deployments", "move", "--data-dir", abandoned, "--discard-messages")
 	hasRows := func() bool {
-		content, err := os.ReadFile(filepath.Join(s.data, devStateFile))
+		content, err := os.ReadFile(filepath.Join(s.data, app.DevStateFile))
 		noError(t, err)
 		return bytes.Contains(content, []byte("confidential"))
 	}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
@@ -31,7 +32,7 @@ func (m *move) checkBroker(ctx context.Context) error {
 	if m.cfg.EmbeddedLog() {
 		return nil
 	}
-	o, err := rabbitOptions(m.cfg, slog.New(slog.DiscardHandler))
+	o, err := app.RabbitOptions(m.cfg, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return err
 	}
@@ -47,20 +48,20 @@ func (m *move) checkBroker(ctx context.Context) error {
 
 // checkLosses refuses a move to RabbitMQ that would leave files or messages behind.
 func (m *move) checkLosses(ctx context.Context) error {
-	if m.cfg.EmbeddedLog() || !m.dir.record.Used() {
+	if m.cfg.EmbeddedLog() || !m.dir.Record.Used() {
 		return nil
 	}
-	files, err := m.opened.store.Files(ctx, store.FileQuery{State: store.FileStored, Limit: 1})
+	files, err := m.opened.Store.Files(ctx, store.FileQuery{State: store.FileStored, Limit: 1})
 	if err != nil {
 		return err
 	}
 	if len(files) > 0 && m.cfg.Files.URL == "" {
 		return fmt.Errorf("calls have files, and a gateway on RabbitMQ does not look for them in data_dir: set files.url to the absolute path of %s, "+
-			"or to a copy that all gateways share", filepath.Join(m.dir.path, devFilesDir))
+			"or to a copy that all gateways share", filepath.Join(m.dir.Path, app.DevFilesDir))
 	}
 	// Neither part gets a retention, so they delete nothing.
-	placement, s := gateway.Placement(m.cfg), m.opened.store
-	driver, err := embedded.Open(m.dir.file, embedded.Options{Partitions: placement.Count(), Extra: 1})
+	placement, s := gateway.Placement(m.cfg), m.opened.Store
+	driver, err := embedded.Open(m.dir.File, embedded.Options{Partitions: placement.Count(), Extra: 1})
 	if err != nil {
 		return err
 	}
@@ -81,7 +82,7 @@ func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool,
 	select {
 	case <-r.Ready():
 	case <-time.After(logReadyTimeout):
-		return false, fmt.Errorf("cannot read the log: %w", routerNotReady(r))
+		return false, fmt.Errorf("cannot read the log: %w", app.RouterNotReady(r))
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
@@ -91,7 +92,7 @@ func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool,
 		return false, err
 	}
 	var backlogs, messages uint64
-	exact, err := r.Inspector().Survey(ctx, m.opened.store, func(b inspect.Surveyed) {
+	exact, err := r.Inspector().Survey(ctx, m.opened.Store, func(b inspect.Surveyed) {
 		backlogs++
 		messages += b.Count
 		if backlogs <= listedLosses {
@@ -119,21 +120,21 @@ func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool,
 // replaceLog gives the store an empty log: RabbitMQ, or a directory in place of a lost one. The next gateway
 // finds that the log was recreated, resets the positions and reports the gaps (delivery rule C2).
 func (m *move) replaceLog(ctx context.Context) error {
-	if m.cfg.EmbeddedLog() && m.dir.record.Used() {
+	if m.cfg.EmbeddedLog() && m.dir.Record.Used() {
 		return nil
 	}
 	for partition := range gateway.Placement(m.cfg).Count() {
-		err := m.opened.store.ResetStored(ctx, partition)
+		err := m.opened.Store.ResetStored(ctx, partition)
 		if err != nil {
 			return err
 		}
 	}
 	if m.cfg.EmbeddedLog() {
-		return pair(ctx, m.cfg, m.log, m.dir)
+		return app.Pair(ctx, m.cfg, m.log, m.dir)
 	}
-	err := writeRecord(ctx, m.cfg, binding.Record{Store: m.db.Store})
-	if err == nil && m.dir.record.Used() {
-		fmt.Fprintf(m.p.stdout, "%s still has the old messages, which no longer expire; delete that file when the gateways work\n", m.dir.database())
+	err := app.WriteRecord(ctx, m.cfg, binding.Record{Store: m.db.Store})
+	if err == nil && m.dir.Record.Used() {
+		fmt.Fprintf(m.p.stdout, "%s still has the old messages, which no longer expire; delete that file when the gateways work\n", m.dir.Database())
 	}
 	return err
 }

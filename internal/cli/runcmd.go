@@ -16,6 +16,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/connector/join"
@@ -55,7 +56,7 @@ func (c *runCmd) Run(p *program, parsed *kong.Context) error {
 	if err != nil {
 		return err
 	}
-	o.Logger = newLogger(p.stderr, "info", "text")
+	o.Logger = app.NewLogger(p.stderr, "info", "text")
 	command := &launcher.Command{Args: c.Command, Stdout: p.stdout, Stderr: p.stderr, Logger: o.Logger}
 	if command.StopTimeout, err = config.ParseDuration(c.StopTimeout); err != nil || command.StopTimeout <= 0 {
 		return usagef("--stop-timeout: %q is not a positive duration", c.StopTimeout)

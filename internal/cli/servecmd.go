@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
@@ -43,9 +44,9 @@ func (c *serveCmd) Run(p *program) error {
 		set["postgres.migrate"] = "true"
 	}
 	cfg, err := config.Load(config.Options{Mode: config.Serve, File: c.Config, Environ: p.environ, Flags: set})
-	if err = withURLProblems(cfg, withCredentialProblems(cfg, err)); err != nil {
+	if err = app.WithURLProblems(cfg, app.WithCredentialProblems(cfg, err)); err != nil {
 		return err
 	}
-	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
-	return Serve(Options{Config: cfg, Logger: log, Stdout: p.stdout, Signals: p.signals})
+	log := app.NewLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
+	return app.Serve(app.Options{Config: cfg, Logger: log, Stdout: p.stdout, Signals: p.signals})
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -129,7 +130,7 @@ func (c *tokenCreateCmd) Run(p *program) error {
 // tokenText returns a token argument. For "-" or no argument, it reads standard input.
 func tokenText(p *program, token string) (string, error) {
 	if token == "" || token == "-" {
-		data, err := input.ReadAll(p.stdin, maxTokenFile)
+		data, err := input.ReadAll(p.stdin, app.MaxTokenFile)
 		if err != nil {
 			return "", fmt.Errorf("standard input: %w", err)
 		}
@@ -151,7 +152,7 @@ func (p *program) givenToken(flag, file string) (token, from string, err error) 
 	case flag != "":
 		token, from = flag, "--token"
 	case file != "":
-		if token, err = readToken(p.file(file, "")); err != nil {
+		if token, err = app.ReadToken(p.file(file, "")); err != nil {
 			return "", "", fmt.Errorf("--token-file: %w", err)
 		}
 		if from = "--token-file"; bareToken(token) == "" {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -30,7 +31,7 @@ func (c *tokenInspectCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	in, err := auth.Inspect(noContext, token, keys.verifier)
+	in, err := auth.Inspect(noContext, token, keys.Verifier)
 	if err != nil {
 		return err
 	}
@@ -59,7 +60,7 @@ const (
 )
 
 // verdictOn says whether a gateway accepts the token, and otherwise why not.
-func verdictOn(c *credentials, in *auth.Inspection) (verdict, reason string) {
+func verdictOn(c *app.Credentials, in *auth.Inspection) (verdict, reason string) {
 	switch over := !in.Claims.ExpiresAt.IsZero() && !time.Now().Before(in.Claims.ExpiresAt); {
 	case over && in.Err == nil:
 		return tokenRefused, "the token has expired; a gateway accepts it for connecting until auth.leeway (default 10s) has passed, but not for operator calls"
@@ -91,7 +92,7 @@ func inspectionObject(in *auth.Inspection, verdict, reason string) map[string]an
 
 // credentials returns what verifies the token. The verifier is nil if there is no
 // key, because the claims can be shown without one.
-func (c *tokenInspectCmd) credentials(p *program) (*credentials, error) {
+func (c *tokenInspectCmd) credentials(p *program) (*app.Credentials, error) {
 	flags := c.keyFlags != keyFlags{configFlag: c.configFlag, DataDir: c.DataDir}
 	switch {
 	case c.Config != "" && flags:
@@ -104,14 +105,14 @@ func (c *tokenInspectCmd) credentials(p *program) (*credentials, error) {
 	case err != nil && (c.KeyFile != "" || c.DataDir != ""):
 		return nil, err
 	case keys == nil:
-		return &credentials{}, nil
+		return &app.Credentials{}, nil
 	}
 	v, err := auth.NewVerifier(auth.Options{Keys: keys, Issuer: c.issuer(p), Audience: c.audience(p)})
-	return &credentials{verifier: v}, err
+	return &app.Credentials{Verifier: v}, err
 }
 
 // configured opens the keys of a configuration, for serve or for dev.
-func (c *tokenInspectCmd) configured(p *program) (*credentials, error) {
+func (c *tokenInspectCmd) configured(p *program) (*app.Credentials, error) {
 	o := config.Options{Mode: config.Dev, File: c.Config, Environ: p.environ} // dev requires no servers
 	if c.DataDir != "" {
 		o.Flags = map[string]string{"data_dir": c.DataDir}
@@ -120,23 +121,23 @@ func (c *tokenInspectCmd) configured(p *program) (*credentials, error) {
 	if err != nil {
 		return nil, err
 	}
-	files := keyFiles(cfg)
-	forServe := cfg.Postgres.URL != "" || servedRecord(noContext, cfg.DataDir).Log != ""
-	if own := filepath.Join(cfg.DataDir, devKeyFile); !forServe && input.Exists(own) {
+	files := app.KeyFiles(cfg)
+	forServe := cfg.Postgres.URL != "" || app.ServedRecord(noContext, cfg.DataDir).Log != ""
+	if own := filepath.Join(cfg.DataDir, app.DevKeyFile); !forServe && input.Exists(own) {
 		files = append(files, auth.KeyFile{Path: own})
 	}
-	return openCredentials(cfg, nil, nil, files)
+	return app.OpenCredentials(cfg, nil, nil, files)
 }
 
 // causeOfRejection returns why a token was rejected. It has the details that a gateway keeps from its clients.
-func causeOfRejection(c *credentials, in *auth.Inspection) error {
+func causeOfRejection(c *app.Credentials, in *auth.Inspection) error {
 	switch {
 	case !errors.Is(in.Err, auth.ErrKeysUnavailable):
 		return in.Err
 	case in.Provider != nil:
 		return cmp.Or(in.Provider.Keys().Err(), in.Err)
 	}
-	return cmp.Or(c.published[len(c.published)-1].Err(), in.Err) // that of auth.jwks_url
+	return cmp.Or(c.Published[len(c.Published)-1].Err(), in.Err) // that of auth.jwks_url
 }
 
 // printMapping prints the identity that a token stands for, or why it has none.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -16,7 +17,7 @@ func TestInitAndDoctorWarnOfOpenAgents(t *testing.T) {
 		dir := t.TempDir()
 		code, _, ofInit := command(nil, "", append([]string{"init", dir, "--public-url", "https://agents.example.com"}, strings.Fields(flags)...)...)
 		ofDoctor := succeed(t, freePorts, "doctor", "--config", filepath.Join(dir, "gateway.yaml"))
-		if code != 0 || strings.Contains(ofInit, allAgentsOpen) != warns || strings.Contains(ofDoctor, allAgentsOpen) != warns {
+		if code != 0 || strings.Contains(ofInit, app.AllAgentsOpenWarning) != warns || strings.Contains(ofDoctor, app.AllAgentsOpenWarning) != warns {
 			t.Errorf("init %s: exit %d\n%s\n%s", flags, code, ofInit, ofDoctor)
 		}
 	}
@@ -47,7 +48,7 @@ func TestPermissionsNeedAFinalSchema(t *testing.T) {
 	operate(env, 0, "") // a new deployment is final, so the test takes it back to the previous release
 	expect(env, "migrate down --to 43", 0, "schema version 43")
 	operate(env, 1, "gateway migrate finalize", rule, budget+"5")
-	expect(withKey, "doctor", 1, userAgentsKey)
+	expect(withKey, "doctor", 1, app.UserAgentsKey)
 	expect(withKey, "serve", 1, "gateway migrate finalize")
 	expect(env, "migrate finalize", 0, "")
 	operate(withKey, 0, "", rule, budget+"5")
