@@ -90,7 +90,7 @@ func newModel(t *testing.T, seed uint64) *model {
 		Cluster: tasktest.NewCluster(t), t: t, rand: rand.New(rand.NewPCG(seed, 0)),
 		sessions: map[string]*modelSession{}, last: map[string]*modelSession{}, launches: make(chan *aetherv1.TaskAssignment, 4096),
 	}
-	if _, err := m.Store.PutImplementation(t.Context(), echoEntry); err != nil {
+	if _, err := m.Store.PutImplementation(t.Context(), tasktest.EchoEntry); err != nil {
 		t.Fatal(err)
 	}
 	m.gateways = []*modelGateway{m.start(), m.start()}

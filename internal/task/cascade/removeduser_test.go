@@ -1,0 +1,107 @@
+package cascade_test
+
+import (
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/query"
+	"github.com/aether-gateway/gateway/internal/task/tasktest"
+	"github.com/aether-gateway/gateway/internal/task/taskwire"
+)
+
+// queueCallsOf makes calls of a user to a pool without workers.
+func queueCallsOf(t *testing.T, n *tasktest.Node, user, ws, pool string, count int) {
+	t.Helper()
+	for i := range count {
+		identity := fmt.Sprintf("us::%s::%d", user, i%2)
+		p, err := policy.PrincipalOf(identity, ws)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := n.Tasks.Creation.CreateFor(t.Context(), &access.Caller{Identity: identity, Principal: *p}, &aetherv1.CreateTaskRequest{
+			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: pool, Call: &aetherv1.CallRequest{},
+		}); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func openCallsOf(t *testing.T, c *tasktest.Cluster, user, ws string) int {
+	t.Helper()
+	n, err := c.Store.CountTasks(t.Context(), store.TaskFilter{Owner: "us::" + user + "::", Workspaces: []string{ws}, Active: true}, query.MaxTotal)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return n
+}
+
+func TestRemovingAUserCancelsTheirCallsAlsoIfTheGatewayDies(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		var removed atomic.Pointer[[]workspace.Removal]
+		removed.Store(&[]workspace.Removal{})
+		c := tasktest.NewCluster(t)
+		c.Configure = func(o *task.Options) { o.Removed = func() []workspace.Removal { return *removed.Load() } }
+		first := c.Start("a", 0)
+		queueCallsOf(t, first, "ann", "w", "p", 2)
+		queueCallsOf(t, first, "ann", "other", "p", taskwire.MaxPage)
+		queueCallsOf(t, first, "anna", "w", "p", 1)
+		first.Kill()
+		removed.Store(&[]workspace.Removal{{User: "ann", Workspace: "w", Seen: time.Now()}})
+		second := c.Start("b", 0)
+		cancelled := func() bool { return openCallsOf(t, c, "ann", "w") == 0 }
+		tasktest.Eventually(t, "her calls are cancelled", cancelled)
+
+		queueCallsOf(t, second, "ann", "w", "p", 1)
+		tasktest.Eventually(t, "a call that was in flight is cancelled", cancelled)
+
+		time.Sleep(time.Minute)
+		queueCallsOf(t, second, "ann", "w", "p", 1)
+		removed.Store(&[]workspace.Removal{{User: "ann", Workspace: "w", Seen: time.Now()}})
+		tasktest.Eventually(t, "a second removal cancels her calls", cancelled)
+		if elsewhere, others := openCallsOf(t, c, "ann", "other"), openCallsOf(t, c, "anna", "w"); elsewhere != taskwire.MaxPage || others != 1 {
+			t.Errorf("she has %d calls in another workspace, and another user has %d", elsewhere, others)
+		}
+	})
+}
+
+func TestCancelCallsPagesThroughTheCallsThatMatch(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		c := tasktest.NewCluster(t)
+		n := c.Start("a", 0)
+		queueCallsOf(t, n, "ann", "w", "typo", taskwire.MaxPage+3)
+		queueCallsOf(t, n, "bob", "w", "typo", 1)
+		f := store.TaskFilter{RootCaller: "us::ann::", ByID: true}
+		first, token, err := n.Tasks.Operator.CancelCalls(t.Context(), f, "", "typo")
+		if err != nil {
+			t.Fatal(err)
+		}
+		second, token, err := n.Tasks.Operator.CancelCalls(t.Context(), f, token, "typo")
+		if err != nil || first != taskwire.MaxPage || second != 3 || token != "" {
+			t.Errorf("cancelled %d and %d, with token %q: %v", first, second, token, err)
+		}
+		if ann, bob := openCallsOf(t, c, "ann", "w"), openCallsOf(t, c, "bob", "w"); ann != 0 || bob != 1 {
+			t.Errorf("ann has %d open calls, and bob %d", ann, bob)
+		}
+	})
+}
+
+func TestRemovingAUserCancelsTheirDetachedChildren(t *testing.T) {
+	var removed atomic.Pointer[[]workspace.Removal]
+	removed.Store(&[]workspace.Removal{})
+	withForest(t, func(o *task.Options) { o.Removed = func() []workspace.Removal { return *removed.Load() } }, func(f *forest) {
+		root := f.root(f.serve(f.a, "ag::w::planner::1", true))
+		child := root.call(linkDetached, "tb::w::bank", "charge")
+		root.complete()
+		removed.Store(&[]workspace.Removal{{User: f.user.Principal.Address.UserID(), Workspace: "w", Seen: time.Now()}})
+		time.Sleep(time.Minute)
+		f.wantState(store.TaskCancelled, child)
+	})
+}

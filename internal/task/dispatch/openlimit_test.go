@@ -1,0 +1,67 @@
+package dispatch_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/tasktest"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// repeatCall stores n copies of a queued call.
+func (d *dispatching) repeatCall(id string, n int) {
+	d.t.Helper()
+	call, writes := tasktest.Stored(d.t, d.Cluster, id), make([]*store.TaskWrite, n)
+	for i := range writes {
+		call.ID = fmt.Sprint(id, "-", i)
+		call.TreeID = call.ID
+		writes[i] = &store.TaskWrite{Task: call, Create: true}
+	}
+	if err := d.Store.SaveTasks(d.t.Context(), writes); err != nil || !writes[n-1].Done {
+		d.t.Fatal(err)
+	}
+}
+
+func (r requester) wantFull(call *request) {
+	r.t.Helper()
+	if _, err := r.try(call); err == nil || err.Code != wireerr.QuotaExceeded {
+		r.t.Errorf("%s got %v in a full workspace", r.Identity, err)
+	}
+}
+
+func TestCallsToAMistypedAddressLeaveOthersUnaffected(t *testing.T) {
+	const typo = "ag::w::ehco::1"
+	limit := testtier.Size(300, 100_000)
+	withDispatching(t, func(o *task.Options) { o.MaxOpen = limit }, func(_ *testing.T, d *dispatching) {
+		ann, bob := d.caller(d.a, "ann"), d.caller(d.b, "bob")
+		d.repeatCall(ann.call(typo, ""), limit-1)
+		time.Sleep(sweeps)
+		ann.wantFull(callTo(echo, ""))
+		w := d.server(d.a, echo, oneAtATime())
+		for range 3 {
+			bob.call(echo, "first", "second")
+			w.wantRun("first", "second")
+		}
+
+		d.repeatCall(bob.call(typo, ""), limit/100-1)
+		bob.wantFull(callTo(echo, ""))
+	})
+}
+
+func TestOpenTasksStayBoundedWithManyCallers(t *testing.T) {
+	const limit = 3
+	withDispatching(t, func(o *task.Options) { o.MaxOpen = limit }, func(_ *testing.T, d *dispatching) {
+		for i := range 2 * limit {
+			ann := d.caller(d.a, fmt.Sprint("user", i))
+			if i == limit {
+				ann.wantFull(&request{AssignmentMode: targeted, TargetAgentId: echo})
+			}
+			ann.call(echo, "")
+		}
+		d.caller(d.a, "last").wantFull(callTo(echo, ""))
+	})
+}

@@ -1,0 +1,41 @@
+package tasktest
+
+import (
+	"context"
+	"sync"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Grants records what happens to the grant of a task.
+type Grants struct {
+	mu      sync.Mutex
+	Log     []string
+	Revoked bool
+}
+
+func (g *Grants) record(what string) error {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.Log = append(g.Log, what)
+	return nil
+}
+
+func (g *Grants) AssignTask(_ context.Context, _, identity string) error { return g.record(identity) }
+
+func (g *Grants) EndTask(context.Context, string) error { return g.record("ended") }
+
+func (g *Grants) ForTask(context.Context, *access.Caller, *aetherv1.AuthorizationContext, *store.Task, address.Address) (store.TaskGrant, *wireerr.Error) {
+	return store.TaskGrant{GrantID: "g"}, nil
+}
+
+func (g *Grants) CheckTask(context.Context, string, string, address.Address) *wireerr.Error {
+	if g.Revoked {
+		return wireerr.New(wireerr.GrantInvalid, "revoked")
+	}
+	return nil
+}
