@@ -118,11 +118,12 @@ func ReadRecord(ctx context.Context, cfg *config.Config) (record binding.Record,
 	return record, err
 }
 
+// WriteRecord stores in PostgreSQL which log and data directory the database belongs to.
 func WriteRecord(ctx context.Context, cfg *config.Config, record binding.Record) error {
 	return WithPostgres(ctx, cfg, "record the log", func(ctx context.Context, db *sql.DB) error { return binding.Write(ctx, db, record) })
 }
 
-// WithPostgres is [postgres.WithDB] for another operation than a migration.
+// WithPostgres runs fn on a temporary connection to PostgreSQL. Its errors name the operation.
 func WithPostgres(ctx context.Context, cfg *config.Config, operation string, fn func(context.Context, *sql.DB) error) error {
 	err := postgres.WithDB(ctx, SessionURL(cfg), fn)
 	if failed, ok := errors.AsType[*postgres.Error](err); ok {

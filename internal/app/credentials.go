@@ -187,6 +187,7 @@ func KeyNotes(cfg *config.Config) (notes config.Problems) {
 	return notes
 }
 
+// AnyKindWarning warns of an issuer whose tokens no rule limits.
 const AnyKindWarning = "the issuer behind auth.jwks_url can assert any kind of principal, including operator"
 
 // warnOfInsecureSettings warns about insecure settings that may be unintended.

@@ -65,6 +65,7 @@ func ServedRecord(ctx context.Context, path string) binding.Record {
 	return d.Record
 }
 
+// Database returns the path of the directory's SQLite file.
 func (d *DataDirectory) Database() string { return filepath.Join(d.Path, DevStateFile) }
 
 func (d *DataDirectory) open(ctx context.Context, open func(string) (*sqlitefile.File, error)) (err error) {
@@ -82,6 +83,7 @@ func (d *DataDirectory) open(ctx context.Context, open func(string) (*sqlitefile
 	return err
 }
 
+// Close closes the database, and releases the directory's lock.
 func (d *DataDirectory) Close() error {
 	if d.File == nil {
 		return nil
@@ -150,6 +152,7 @@ func (d *DataDirectory) NameLog(ctx context.Context) error {
 	return d.SaveRecord(ctx)
 }
 
+// SaveRecord stores d.Record in the directory's database.
 func (d *DataDirectory) SaveRecord(ctx context.Context) error {
 	return d.File.Exclusive(ctx, func(db *sql.DB) error { return binding.Write(ctx, db, d.Record) })
 }

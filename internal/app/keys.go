@@ -33,6 +33,7 @@ func ExposedKeys(files []auth.KeyFile) (paths []string) {
 	return paths
 }
 
+// ExposedText returns the warning for a secret file that other users can read.
 func ExposedText(path string) string {
 	return fmt.Sprintf("every user of this machine can read or change the signing key %s: chmod 600 %s", path, path)
 }

@@ -36,6 +36,7 @@ func readable(_ []string, a slog.Attr) slog.Attr {
 	return a
 }
 
+// IsTerminal reports whether a writer is a terminal.
 func IsTerminal(w io.Writer) bool {
 	f, ok := w.(*os.File)
 	return ok && isatty.IsTerminal(f.Fd())

@@ -21,6 +21,7 @@ type Login struct {
 	adopt func(to, from *config.Config)
 }
 
+// PostgresLogin tests the password for PostgreSQL.
 var PostgresLogin = Login{
 	to: OnPostgres, transient: postgres.IsTransient,
 	try: func(ctx context.Context, cfg *config.Config) error {
@@ -31,6 +32,7 @@ var PostgresLogin = Login{
 	},
 }
 
+// RabbitLogin tests the password for RabbitMQ.
 var RabbitLogin = Login{
 	to: onLog, transient: rabbitmq.Retryable,
 	try: func(ctx context.Context, cfg *config.Config) error {
@@ -43,6 +45,7 @@ var RabbitLogin = Login{
 	adopt: func(to, from *config.Config) { to.RabbitMQ.StreamURLs = from.RabbitMQ.StreamURLs },
 }
 
+// RedisLogin tests the password for Redis.
 var RedisLogin = Login{
 	to: onRedis, transient: redis.Retryable,
 	try: func(ctx context.Context, cfg *config.Config) error {
@@ -55,6 +58,7 @@ var RedisLogin = Login{
 	adopt: func(to, from *config.Config) { to.Redis.URL = from.Redis.URL },
 }
 
+// ExactPasswordWarning explains why the gateway does not trim a password file; see [Login.Settle].
 const ExactPasswordWarning = "the server accepts only the password file's exact content, with its byte order mark or surrounding spaces, which stays in use; " +
 	"change the password to one without them"
 

@@ -73,6 +73,7 @@ func FormerRetention(ctx context.Context, cfg *config.Config, s store.Store) (ma
 	return remembered, err
 }
 
+// UnprotectedConversationsWarning explains the risk that [ConversationsAtRisk] finds.
 const UnprotectedConversationsWarning = "a gateway of 0.4.0 can use this database, and would delete the chats that the remembered " +
 	ConversationRetentionKey + " keeps; upgrade all gateways, and run `gateway migrate finalize`"
 

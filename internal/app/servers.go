@@ -19,15 +19,18 @@ import (
 // SessionURL returns the database URL for work that needs one session, such as a migration.
 func SessionURL(cfg *config.Config) string { return cmp.Or(cfg.Postgres.DirectURL, cfg.Postgres.URL) }
 
+// PostgresOptions returns the configured settings of the connections to PostgreSQL.
 func PostgresOptions(cfg *config.Config) postgres.Options {
 	return postgres.Options{DirectURL: cfg.Postgres.DirectURL}
 }
 
+// RedisOptions returns the configured settings of the connections to Redis. It reads their TLS files.
 func RedisOptions(cfg *config.Config, log *slog.Logger) (redis.Options, error) {
 	certificates, err := serverTLS("redis", cfg.Redis.TLS)
 	return redis.Options{URL: cfg.Redis.URL, SentinelURLs: cfg.Redis.SentinelURLs, TLS: certificates, Instance: instanceID(cfg), Logger: log}, err
 }
 
+// RabbitOptions returns the configured settings of the connections to RabbitMQ. It reads their TLS files.
 func RabbitOptions(cfg *config.Config, log *slog.Logger) (rabbitmq.Options, error) {
 	where := gateway.Placement(cfg)
 	names := make([]string, where.Count())

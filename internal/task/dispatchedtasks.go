@@ -11,8 +11,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
-// This file connects the service with its dispatcher, which owns the workers.
-
 // dispatchedTasks is the service as its dispatcher uses it.
 type dispatchedTasks struct{ s *Service }
 

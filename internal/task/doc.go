@@ -1,21 +1,25 @@
-// Package task serves the requests for tasks and calls, and stores their changes. Package dispatch gives
-// them to workers. Neither imports package session: a session makes requests as a [Caller].
+// Package task connects the parts that serve tasks and calls on one gateway. It runs their periodic jobs
+// (sweep.go), and the effects of each stored change (effects.go).
 //
-// Package machine decides every change, and this package does the I/O around it. [Service.Change]
-// reads a task, applies an input, writes the result if the revision is unchanged, and runs its
-// effects (change.go). Of two concurrent changes, on any gateways, one wins and the other is
-// decided again. Notices between gateways only reduce latency: the periodic jobs (sweep.go) repair
-// whatever a lost notice or a dead gateway leaves behind.
+// Each part is a package, and imports only those before it. The linter enforces this order.
 //
-// A call is a task whose output is stored as events (package taskevent). Each assignment of it is a
-// turn. [Service.CreateFor] validates the request, checks that the caller may send to the target, and
-// passes the call to the dispatcher. The worker then claims the call, appends output, and ends its turn
-// with a result or a question ([Service.Operate], [Service.Append]). A reply queues the call for its
-// next turn.
+//	taskstats  counters
+//	taskwire   the protocol's errors, statuses and limits
+//	notify     notices, progress reports and completion events
+//	writer     reads, decides and stores a change; repairs a database failover
+//	access     who may see a task or a file, or use a feature
+//	cascade    ends through a parent, a deadline, a budget or an erasure
+//	wait       questions, follow-ups, callbacks and dependencies
+//	create     new tasks, calls, children and the calls of triggers
+//	query      lists, snapshots and subscriptions
+//	turn       operations, and a worker's output, steps, journal and heartbeats
+//	operator   requests without a caller's permissions
 //
-// A call can name the call whose handler makes it (link.go). Such a child is found again by a replay
-// (child.go), and ends with its parent (tree.go) or at its deadline (deadline.go).
+// Package machine decides every change, and package dispatch gives tasks to workers. These and the other
+// packages in this folder lie below the parts, and reach them only through the callbacks that [New] passes. The
+// exception is package schedule, which makes calls as any caller does. None imports package session: a session
+// makes its requests as an [access.Caller].
 //
-// A call with a context id is stored under the lock of its conversation. It may be blocked there until
-// the earlier calls have ended, and is in no queue meanwhile (package conversation).
+// Notices between gateways only reduce latency. The periodic jobs repair whatever a lost notice or a dead
+// gateway leaves behind.
 package task

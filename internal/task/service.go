@@ -66,11 +66,11 @@ type Options struct {
 	Rules    acl.Rules // nil: no access rules
 	Peers    dispatch.Peers
 	Presence dispatch.Presence
-	// Feed is [control.Options.Feed].
+	// Feed reports the changes that other gateways make to pauses, limits and budgets.
 	Feed store.Feed
 	// Tracer exports the spans of calls; nil: none.
 	Tracer *tracing.Tracer
-	// HideErrors is [machine.Machine.HideErrors].
+	// HideErrors keeps the errors of handlers from users and end users.
 	HideErrors bool
 	// Search keeps the full-text index of calls.
 	Search bool
@@ -86,9 +86,9 @@ type Options struct {
 	// Accepting reports whether the gateway can accept connections; nil: always.
 	// Deadlines do not expire while it cannot. It does not block.
 	Accepting func() bool
-	// Reserve is [taskevent.Options.Reserve].
+	// Reserve charges new events to their workspace's storage quota.
 	Reserve taskevent.Reserve
-	// HasRoom is [taskevent.Options.HasRoom].
+	// HasRoom reports whether that quota allows some more bytes.
 	HasRoom func(workspace string, bytes int64) bool
 	// Files keeps the files of calls; nil: requests with files are rejected.
 	Files *file.Service
@@ -116,14 +116,14 @@ type Options struct {
 	// Keep says how long ended tasks are kept; default Retention, and up to 90 days in a conversation.
 	Keep store.RetentionSource
 	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000. Callers with few
-	// calls may exceed it; see [create.Service.checkOpenLimit].
+	// calls may exceed it.
 	MaxOpen int
 	// MaxDepth limits the levels of a tree below its root; default 16. MaxTreeCalls limits its calls,
 	// with the root; default 1,000.
 	MaxDepth, MaxTreeCalls int
 	// MaxSteps limits the steps of a resumable call; default 10,000.
 	MaxSteps int
-	// RequireFinal is that of the store; nil: calls keep the limits of release 0.4.0.
+	// RequireFinal rejects a feature until the schema is finalised; nil: calls keep the limits of release 0.4.0.
 	RequireFinal func(ctx context.Context, version int64, feature string) error
 	// ClaimWait is how long a new call waits for the claim of a prompt worker, so that
 	// one write stores both; default 20 ms.
@@ -154,7 +154,8 @@ func setDefault[T any](field *T, value T, unset bool) {
 	}
 }
 
-// Service manages tasks on one gateway. It is safe for concurrent use, and must be closed.
+// Service owns the parts that serve tasks on one gateway. A caller uses the part that it needs. All are safe for
+// concurrent use. The service must be closed, which closes its parts.
 type Service struct {
 	Notices  *notify.Service
 	Writer   *writer.Service
@@ -186,6 +187,7 @@ type Service struct {
 	journals      *journal.Service
 	inputs        input.Lists
 
+	// Each of these queues its method as background work, and does not block.
 	findAwaitedLater    func()
 	followEndLater      func(id string)
 	reviewChildrenLater func(id string)
@@ -214,6 +216,7 @@ func New(o Options) *Service {
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.errors.LogFailure, Now: s.o.Now,
 		ClaimWait: s.o.ClaimWait, MaxAssigned: create.OpenCeiling(s.o.MaxOpen), Controls: s.controls,
 	})
+	// The parts do not exist yet, so their callbacks are closures. None runs before a worker or a reader has joined.
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
 		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,

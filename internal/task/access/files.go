@@ -207,6 +207,7 @@ func (s *Service) ResolveFiles(ctx context.Context, a machine.Actor, workspace s
 	return nil
 }
 
+// HasFiles reports whether any of the events refers to a file.
 func HasFiles(events []*aetherv1.StoredEvent) bool {
 	return slices.ContainsFunc(events, func(e *aetherv1.StoredEvent) bool { return len(e.GetFiles()) > 0 })
 }

@@ -22,7 +22,8 @@ func (s *Service) CheckFinal(ctx context.Context, feature string) error {
 	return s.final.Require(ctx, s.o.RequireFinal, longCallsSchema, feature)
 }
 
-// WatchFinal is CheckFinal as a periodic job.
+// WatchFinal is the periodic job that notices when an operator finalises the schema. It is no error if that has not
+// happened yet.
 func (s *Service) WatchFinal(ctx context.Context) error {
 	err := s.CheckFinal(ctx, "tasks.max_steps")
 	if _, notYet := errors.AsType[*store.NotFinalError](err); notYet {
@@ -42,7 +43,8 @@ func (s *Service) MaxSteps() int {
 	return min(s.o.MaxSteps, store.MaxCallSteps)
 }
 
-// RequireEvents rejects a feature until the schema is finalised. From then on it does not block.
+// RequireEvents rejects a feature that older gateways lack, such as a trigger, until the schema is finalised. It
+// reads the store until then, and does not block afterwards.
 func (s *Service) RequireEvents(ctx context.Context, feature string) *wireerr.Error {
 	if s.final.Has(store.EventsAndPermissionsSchema) || s.o.RequireFinal == nil {
 		return nil
@@ -52,7 +54,8 @@ func (s *Service) RequireEvents(ctx context.Context, feature string) *wireerr.Er
 	return s.o.Errors.Rejection(s.final.Require(ctx, s.o.RequireFinal, store.EventsAndPermissionsSchema, feature))
 }
 
-// CheckWhenBusy applies RequireEvents to an exclusive call or handler.
+// CheckWhenBusy rejects an exclusive call or handler until the schema is finalised, because an older gateway would
+// run other calls beside it.
 func (s *Service) CheckWhenBusy(ctx context.Context, w aetherv1.WhenBusy) *wireerr.Error {
 	if w != aetherv1.WhenBusy_WHEN_BUSY_EXCLUSIVE {
 		return nil

@@ -7,8 +7,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Continuing returns the caller as its [machine.Actor.FormerOwner] if that has an idempotency key or a
-// conversation. Otherwise, and with an error, it returns the caller itself. key and contextID may be empty.
+// Continuing finds the owner under which a service over HTTP goes on with earlier work. Older releases stored its
+// calls under another owner, the [machine.Actor.FormerOwner]. If that has the idempotency key or the conversation,
+// the result acts as that owner. Otherwise, and with an error, it is the caller itself. key and contextID may be
+// empty.
 func (s *Service) Continuing(ctx context.Context, c *Caller, workspace, key, contextID string) (*Caller, *wireerr.Error) {
 	if !c.HTTPService {
 		return c, nil

@@ -47,12 +47,13 @@ func (s *Service) readIf(ctx context.Context, id string, permitted func(*store.T
 	return &t, nil
 }
 
+// ReadableBy returns a function that reports whether the caller has a role in a task.
 func (s *Service) ReadableBy(c *Caller) func(*store.Task) bool {
 	return func(t *store.Task) bool { return s.Roles(c, t) != 0 }
 }
 
-// Readable is like visible, but also shows a call without a worker to the workers that may run
-// its next turn. They learn in this way that a call has ended while it waited for input.
+// Readable reads a task in which the caller has a role. Between two turns, it also shows a call to the workers that
+// may run the next one. They learn in this way that a call has ended while it waited for input.
 func (s *Service) Readable(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
 	return s.readIf(ctx, id, func(t *store.Task) bool {
 		betweenTurns := t.IsCall() && t.Turn > 0 && t.AssignedTo == ""

@@ -12,9 +12,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// A root call to an agent with a budget gets a [store.Budget], which all calls that are made for it inherit.
-// The store turns their reports of tokens into charges. A periodic job stops the roots that these have taken
-// over their limit, and only then settles them, so another gateway finishes what a dead one has begun.
+// A budget limits the model tokens of one request, or of one caller in a day. A request is a root call together
+// with all calls that are made for it, so the root gets a [store.Budget], and those calls inherit it.
+//
+// When a handler reports tokens, the store adds a pending row, called a charge, to the same write. Twice a second
+// one gateway reads the charges, and stops each root that has exceeded its limit. Only then does it settle the
+// charges, which adds them to the totals and deletes them. If it dies in between, the charges are still pending,
+// so another gateway finishes the work.
 
 const (
 	BudgetsEvery = 500 * time.Millisecond
@@ -22,7 +26,7 @@ const (
 	chargesPage = 500
 )
 
-// OpenBudget makes a new call without a link the root of a budget, if its agent has one.
+// OpenBudget makes a new call the root of a budget, if it has no parent and its agent has a budget.
 func (s *Service) OpenBudget(t *store.Task) {
 	if t.Link != "" || len(s.o.Controls.Budgets(t.Queue())) == 0 {
 		return
@@ -32,7 +36,8 @@ func (s *Service) OpenBudget(t *store.Task) {
 	t.Spec = spec.Encode()
 }
 
-// rejectOrStopOverBudget rejects a call whose root is over its budget, and a root whose caller has no tokens left today.
+// rejectOrStopOverBudget rejects a call that would begin although a budget is spent: that of its root, or for a root
+// its caller's daily one. If the call is a descendant, it also fails the root and cancels the whole tree.
 func (s *Service) rejectOrStopOverBudget(ctx context.Context, t *store.Task) error {
 	budget := machine.BudgetOf(t)
 	if budget == nil || budget.Cleanup {
@@ -68,6 +73,8 @@ func overBudget(spent, limit int64) *wireerr.Error {
 	return wireerr.New(wireerr.BudgetExceeded, "the request has used %d model tokens; its budget is %d", spent, limit)
 }
 
+// checkDailyBudget rejects a root call whose caller has used up today's model tokens for this agent. Days are in
+// UTC.
 func (s *Service) checkDailyBudget(ctx context.Context, root *store.Task) error {
 	today := store.DayOf(s.o.Now().UnixMilli())
 	for _, control := range s.o.Controls.Budgets(root.Queue()) {
@@ -93,7 +100,7 @@ func (s *Service) checkDailyBudget(ctx context.Context, root *store.Task) error 
 	return nil
 }
 
-// SweepBudgets is SettleCharges without a statement in a deployment that has no budget.
+// SweepBudgets adds the new token reports to the budgets. It skips the database if no agent has a budget.
 func (s *Service) SweepBudgets(ctx context.Context) error {
 	if !s.o.Controls.AnyBudget() {
 		return nil
@@ -101,7 +108,8 @@ func (s *Service) SweepBudgets(ctx context.Context) error {
 	return s.SettleCharges(ctx)
 }
 
-// SettleCharges checks and settles the pending charges.
+// SettleCharges stops the roots that the pending charges have taken over their budgets, and then adds those charges
+// to the stored totals.
 func (s *Service) SettleCharges(ctx context.Context) error {
 	if err := s.o.Controls.Await(ctx); err != nil {
 		return err
@@ -122,7 +130,7 @@ func (s *Service) SettleCharges(ctx context.Context) error {
 	}
 }
 
-// stopExceeded stops those roots of some charges that are over their budget.
+// stopExceeded stops each root that some charges belong to, if it is over its budget.
 func (s *Service) stopExceeded(ctx context.Context, charges []store.Charge) error {
 	byRoot := map[string]store.Charge{}
 	for _, charge := range charges {

@@ -23,8 +23,8 @@ func (s *Service) PermitCall(ctx context.Context, t *store.Task) *wireerr.Error 
 	return s.o.Errors.Rejection(s.rejectOrStopOverBudget(ctx, t))
 }
 
-// PermitNewCall is PermitCall for a drafted task. It accepts the repeated
-// request for a call that exists, because open calls go on.
+// PermitNewCall checks the call rules and the budgets for a drafted task. Open calls go on whatever has changed
+// since they began, so it accepts a client's retry of the request for a call that exists.
 func (s *Service) PermitNewCall(ctx context.Context, t *store.Task) *wireerr.Error {
 	if !t.IsCall() {
 		return nil

@@ -31,8 +31,8 @@ func (s *Service) CreateFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	return s.CreateWithHistory(ctx, c, r, nil)
 }
 
-// CreateWithHistory is [Service.CreateFor] for a call whose caller supplies the earlier messages, oldest first.
-// A call with a context id disregards them.
+// CreateWithHistory creates a call whose caller supplies the earlier chat messages, oldest first. A call with a
+// context id disregards them.
 func (s *Service) CreateWithHistory(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
 	if err := s.createFor(ctx, c, r, history, response); err != nil {
@@ -136,8 +136,8 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	return nil
 }
 
-// startOrQueue is [Service.Create] for a client's task. If a worker has room, the task is stored as
-// assigned to it. Otherwise the caller must dispatch it.
+// startOrQueue stores a client's task. If a worker has room, the task is stored as assigned to it. Otherwise the
+// caller must dispatch it.
 func (s *Service) startOrQueue(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, assigned bool, err error) {
 	var started *dispatch.Started
 	if r.GetTargetIdentity() == "" && !machine.IsCleanup(t) { // with an identity, the creator starts the worker itself

@@ -100,7 +100,8 @@ func (s *Service) link(ctx context.Context, c *access.Caller, p *aetherv1.CallPa
 	return parent, nil
 }
 
-// keepApart applies [machine.Actor.KeepApart] to a plain call that gets no link. parent may be nil.
+// keepApart keeps a plain call that gets no link out of the conversations of the worker's other users. parent
+// may be nil.
 //
 // A handler can still run after the gateway has ended its turn, for example by Stop. Its calls must not
 // escape the user's rules and budget then.

@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// MaxOpen returns [Options.MaxOpen] or its default.
+// MaxOpen returns the limit on a workspace's open tasks.
 func (s *Service) MaxOpen() int { return s.o.MaxOpen }
 
 // fewCalls is how many queued or waiting calls a root caller may have in a full workspace.

@@ -58,8 +58,8 @@ func (s *Service) renotify(t *store.Task) {
 	s.NotifyCreator(nil, t)
 }
 
-// NotifiedRev returns [store.Task.NotifiedRev] for a change. A change that needs no notice counts as
-// notified, unless an earlier notice is still pending.
+// NotifiedRev returns the revision up to which the creator needs no further notice, once a change is stored. A
+// change that needs no notice counts as notified, unless an earlier notice is still pending.
 func (s *Service) NotifiedRev(c *machine.Change) int64 {
 	t := c.Before
 	if !c.Effects().Has(machine.NotifyCreator) && (t.NotifiedRev >= t.Rev || s.notified.rev(t.ID) >= t.Rev) {
@@ -119,6 +119,7 @@ func (t *notifiedRevs) written() {
 	t.writing = nil
 }
 
+// WriteNotified stores which notices the log has confirmed. After a failure, it keeps them for the next call.
 func (s *Service) WriteNotified(ctx context.Context) {
 	revs := s.notified.take()
 	if len(revs) == 0 {

@@ -154,7 +154,7 @@ func (s *Service) checkSafeRetry(ctx context.Context, t *store.Task, nonResumabl
 	return s.checkSafeChildren(ctx, t, nonResumable)
 }
 
-// checkSafeChildren applies checkSafeRetry to the children that a call's new attempt may retry.
+// checkSafeChildren rejects a retry that may run one of the call's children again, if that is not safe.
 func (s *Service) checkSafeChildren(ctx context.Context, parent *store.Task, nonResumable bool) error {
 	unfinished := store.TaskFilter{ChildrenOf: []string{parent.ID}, NotStates: []store.TaskState{store.TaskCompleted}}
 	for after := (store.TaskPage{}); ; {

@@ -39,7 +39,8 @@ func (s *Service) ListConversations(ctx context.Context, c *access.Caller, r *ae
 	return s.SearchConversations(ctx, c, r, "")
 }
 
-// SearchConversations is [Service.ListConversations] for those with a call that has all words of a query.
+// SearchConversations returns a page of the caller's conversations in which a call has all words of a query. An
+// empty query matches all.
 func (s *Service) SearchConversations(ctx context.Context, c *access.Caller, r *aetherv1.ListConversations, query string) (*aetherv1.ConversationList, *wireerr.Error) {
 	terms, rejected := s.o.Index.Query(query)
 	if rejected != nil {

@@ -34,8 +34,8 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *access.Caller, r *aeth
 	return s.subscribed(c, r, t, last.Seq), nil
 }
 
-// SubscribeNew is [Service.SubscribeEvents] for a call that the caller's session has just created.
-// It does not block. It returns nil if the subscription needs the store.
+// SubscribeNew streams the events of a call that the caller's session has just created, from memory. It does not
+// block. If it returns nil, the subscription needs the store, and the caller uses [Service.SubscribeEvents].
 func (s *Service) SubscribeNew(c *access.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse {
 	if t, last := s.o.Events.SubscribeExpected(c.Session, r, sink, s.o.Access.ReadableBy(c)); t != nil {
 		return s.subscribed(c, r, t, last)

@@ -43,8 +43,8 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	return info
 }
 
-// InfoAfterChange is [Service.Info] for the response to an operation. A call that returns to the queue is blocked
-// until the gateway has checked its conversation, so it is not yet known whether that is busy.
+// InfoAfterChange describes a task for the response to an operation. A call that returns to the queue is blocked
+// until the gateway has checked its conversation, so the reason does not claim that this is busy.
 func (s *Service) InfoAfterChange(t *store.Task) *aetherv1.TaskInfo {
 	info := s.Info(t)
 	if t.Blocked() && !s.o.Controls.Paused(t.Queue()) {
@@ -53,11 +53,13 @@ func (s *Service) InfoAfterChange(t *store.Task) *aetherv1.TaskInfo {
 	return info
 }
 
-// Explain is [Service.Info] with a queue reason from the store and the other gateways.
+// Explain describes a task for a client. To say why it is queued, it may ask the store and the other gateways.
 func (s *Service) Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo {
 	return s.ExplainWith(ctx, s.o.Dispatcher.Explainer(false), t)
 }
 
+// ExplainWith describes a task, and says why it is queued. An operator's explainer also reveals the whole error. One
+// explainer can serve many tasks, which then share its reads.
 func (s *Service) ExplainWith(ctx context.Context, explainer *dispatch.Explainer, t *store.Task) *aetherv1.TaskInfo {
 	info := s.Info(t)
 	info.QueueReason = explainer.Reason(ctx, t)
@@ -67,7 +69,7 @@ func (s *Service) ExplainWith(ctx context.Context, explainer *dispatch.Explainer
 	return info
 }
 
-// ExplainQueues is [taskevent.Options.ExplainQueues].
+// ExplainQueues says why each of some calls is still queued, by id, for the readers that wait for them.
 func (s *Service) ExplainQueues(ctx context.Context, calls []*store.Task) map[string]taskevent.QueueReason {
 	explainer, reasons := s.o.Dispatcher.Explainer(false), make(map[string]taskevent.QueueReason, len(calls))
 	for _, t := range calls {

@@ -94,7 +94,7 @@ func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, of
 	return s.page(ctx, s.o.Dispatcher.Explainer(true), f, token, offset, limit)
 }
 
-// PublicPage is [Service.Page] with the reasons that the callers see.
+// PublicPage reads a page of the tasks that match a filter, with only the reasons and errors that their callers see.
 func (s *Service) PublicPage(ctx context.Context, f store.TaskFilter, token string, limit int) (*Page, *wireerr.Error) {
 	return s.page(ctx, s.o.Dispatcher.Explainer(false), f, token, 0, limit)
 }

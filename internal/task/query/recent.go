@@ -9,8 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
-// NewOutline is [Service.Outline] from memory, for a call that the caller has just created. Its state may be
-// an earlier one. The result is nil if the call must be read.
+// NewOutline returns a call that the caller has just created, from memory and without its request and events. Its
+// state may be an earlier one. The result is nil if the call must be read from the store.
 func (s *Service) NewOutline(c *access.Caller, id string) *Snapshot {
 	if t := s.o.Events.Expected(c.Session, id); t != nil && s.o.Access.Roles(c, t) != 0 {
 		return s.outline(t)

@@ -66,6 +66,7 @@ func (a *AgentStats) countEnd(t *store.Task) {
 	}
 }
 
+// CountTokens adds the model tokens that some output of a call reports.
 func (a *AgentStats) CountTokens(t *store.Task, output []store.TaskEvent) {
 	for i := range output {
 		if n := output[i].ReportedTokens(); n != (store.Tokens{}) {

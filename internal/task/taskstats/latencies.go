@@ -56,7 +56,8 @@ func (l *Latencies) Since(since time.Time) (ms []int64) {
 	return ms
 }
 
-// NoteFirstOutput measures only the first turn of a call. A later turn may follow a wait for a person.
+// NoteFirstOutput measures the time from a call's creation to its first output. It ignores later turns, which may
+// follow a wait for a person. t may be nil.
 func (c *Stats) NoteFirstOutput(t *store.Task, now time.Time) {
 	if t == nil || !t.IsCall() || t.Turn != 1 {
 		return

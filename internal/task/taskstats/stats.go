@@ -23,6 +23,7 @@ type Stats struct {
 	Agents     AgentStats
 }
 
+// CountNew counts a task that was just created.
 func (c *Stats) CountNew(t *store.Task) {
 	c.Created.Add(1)
 	if (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskQueued {
@@ -30,6 +31,7 @@ func (c *Stats) CountNew(t *store.Task) {
 	}
 }
 
+// Count counts a stored change of a task.
 func (c *Stats) Count(before, after *store.Task) {
 	if after.Attempt > before.Attempt {
 		c.Retried.Add(1)

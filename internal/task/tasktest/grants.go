@@ -25,14 +25,18 @@ func (g *Grants) record(what string) error {
 	return nil
 }
 
+// AssignTask logs the new worker's identity.
 func (g *Grants) AssignTask(_ context.Context, _, identity string) error { return g.record(identity) }
 
+// EndTask logs "ended".
 func (g *Grants) EndTask(context.Context, string) error { return g.record("ended") }
 
+// ForTask gives every task the grant "g".
 func (g *Grants) ForTask(context.Context, *access.Caller, *aetherv1.AuthorizationContext, *store.Task, address.Address) (store.TaskGrant, *wireerr.Error) {
 	return store.TaskGrant{GrantID: "g"}, nil
 }
 
+// CheckTask fails if Revoked is set.
 func (g *Grants) CheckTask(context.Context, string, string, address.Address) *wireerr.Error {
 	if g.Revoked {
 		return wireerr.New(wireerr.GrantInvalid, "revoked")

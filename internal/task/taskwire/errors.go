@@ -51,6 +51,7 @@ func (e *Errors) LogFailure(what string, err error) {
 	}
 }
 
+// IsRejection reports whether an error is the client's fault. After any other error, a write may still succeed.
 func IsRejection(err error) bool {
 	entry, _ := wireerr.Lookup(wireerr.From(err).Code)
 	return entry.Fault != wireerr.Server
@@ -69,6 +70,7 @@ func (e *Errors) RecordRejection(actor, action, target string, err *wireerr.Erro
 	})
 }
 
+// ServerFault reports whether an error is the fault of the gateway or its servers.
 func ServerFault(err *wireerr.Error) bool {
 	entry, ok := wireerr.Lookup(err.Code)
 	return ok && entry.Fault == wireerr.Server
@@ -93,6 +95,7 @@ func (e *Errors) Rejection(err error) *wireerr.Error {
 	return e.StoreError(err)
 }
 
+// FilterError converts the error of a list into an error for the client. It blames invalid text on the filter.
 func (e *Errors) FilterError(err error) *wireerr.Error {
 	if errors.Is(err, store.ErrText) {
 		return wireerr.New(wireerr.InvalidArgument, "filter: a string is not valid UTF-8 or contains a zero byte")
@@ -100,6 +103,7 @@ func (e *Errors) FilterError(err error) *wireerr.Error {
 	return e.StoreError(err)
 }
 
+// IgnoreNotFound returns nil for [store.ErrNotFound], and any other error unchanged.
 func IgnoreNotFound(err error) error {
 	if errors.Is(err, store.ErrNotFound) {
 		return nil

@@ -1,5 +1,6 @@
 package taskwire
 
+// MaxID bounds the ids that a client sends, in bytes.
 const MaxID = 128
 
 const (

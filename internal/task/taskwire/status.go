@@ -62,10 +62,12 @@ func UnixMilli(at time.Time) int64 {
 	return at.UnixMilli()
 }
 
+// OpName returns an operation's name for errors and the audit log, such as "wait_for".
 func OpName(op aetherv1.TaskOperation_OpType) string {
 	return strings.ToLower(strings.TrimPrefix(op.String(), "OP_TYPE_"))
 }
 
+// KnownEnum reports whether a value is among the names of a protobuf enum.
 func KnownEnum(names map[int32]string, value int32) bool {
 	_, ok := names[value]
 	return ok

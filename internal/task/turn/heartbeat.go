@@ -33,6 +33,7 @@ func (s *Service) Beat(task, _ string) {
 	}
 }
 
+// WriteHeartbeats stores the buffered heartbeats. It drops them after a failure, because they repeat.
 func (s *Service) WriteHeartbeats(ctx context.Context) {
 	s.heartbeats.mu.Lock()
 	at := s.heartbeats.at

@@ -8,8 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
-// endHold precedes each write of a worker that has a record or output. A strict handler writes nothing until it fits the journal.
-// It also ends the status of a call that polls.
+// endHold marks a held or polling call as running normally again. It precedes each write with a record or output: a
+// strict handler writes nothing until it has repeated the whole journal, so a write proves that its code fits.
 func (s *Service) endHold(ctx context.Context, c *access.Caller, r writer.TurnRequest) error {
 	if t := s.o.Dispatcher.Assigned(r.GetTaskId()); t == nil || !t.Held() && !t.Polls() {
 		return nil

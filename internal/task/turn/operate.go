@@ -101,7 +101,8 @@ func (s *Service) operateWith(ctx context.Context, c *access.Caller, op *aetherv
 	})
 }
 
-// readWroteState sets [machine.Operation.WroteState] if the operation needs it.
+// readWroteState tells the state machine whether a call has changed its conversation's state. The machine needs that
+// only to decide whether a caller other than the worker may complete the call.
 func (s *Service) readWroteState(ctx context.Context, t *store.Task, in *machine.Operation) error {
 	if in.Request.GetOp() != aetherv1.TaskOperation_OP_TYPE_COMPLETE || !t.InConversation() || s.o.Machine.Roles(in.By, t).Finishes() {
 		return nil
@@ -111,9 +112,10 @@ func (s *Service) readWroteState(ctx context.Context, t *store.Task, in *machine
 	return err
 }
 
-// cachedTask is [writer.Service.CachedCall] for the first claim or the completion of another task. The cache may
-// lack a confirmed notice, which these two changes replace with a new one. An operation without an id reads
-// first: a stalled store could commit its write late, and its retry would then be rejected.
+// cachedTask returns the last known revision of a task that is not a call, to save the read before its first claim
+// or its completion. Otherwise it returns nil. The cache may lack a confirmed notice, which these two changes
+// replace with a new one. An operation without an id reads first: a stalled store could commit its write late, and
+// its retry would then be rejected.
 func (s *Service) cachedTask(op *aetherv1.TaskOperation) *store.Task {
 	switch t := s.o.Dispatcher.Assigned(op.GetTaskId()); {
 	case t == nil || t.IsCall() || op.GetOperationId() == "":
@@ -136,7 +138,7 @@ func (s *Service) Request(ctx context.Context, id string, u writer.Update) (*sto
 	return &t, nil
 }
 
-// Apply is [Service.Operate] with a typed error.
+// Apply applies a caller's operation to a task, and returns only its error. It serves callers without a session.
 func (s *Service) Apply(ctx context.Context, c *access.Caller, op *aetherv1.TaskOperation) *wireerr.Error {
 	_, err := s.operate(ctx, c, op)
 	if err != nil {

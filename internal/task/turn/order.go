@@ -178,5 +178,5 @@ func (endedTurn) Lost(context.Context) error {
 	return wireerr.New(wireerr.TurnEnded, "the journal lacks an earlier record")
 }
 
-// current is [ownedTurn.Call] without the cache.
+// current reads the call from the store, and checks that the caller still owns the turn.
 func (h ownedTurn) current(ctx context.Context) (*store.Task, error) { return h.Call(ctx, true) }

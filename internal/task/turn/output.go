@@ -17,7 +17,8 @@ func (s *Service) Append(ctx context.Context, c *access.Caller, r *aetherv1.Appe
 	return s.appendWith(ctx, c, r, nil)
 }
 
-// appendWith is [Service.Append] with a [taskevent.Write.Commit].
+// appendWith validates and stores output. If commit is not nil, it makes the write, so that a journal's record
+// shares the transaction.
 func (s *Service) appendWith(ctx context.Context, c *access.Caller, r *aetherv1.AppendTaskEvents, commit taskevent.CommitFunc) (uint64, *wireerr.Error) {
 	switch {
 	case r.GetTaskId() == "" || len(r.GetTaskId()) > taskwire.MaxID:
@@ -71,7 +72,7 @@ func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, "%s takes no events", taskwire.OpName(op.GetOp()))
 }
 
-// attachOutput is [access.Service.AttachFiles] for an append.
+// attachOutput attaches the files of new output to its call, if the caller owns the turn.
 func (s *Service) attachOutput(ctx context.Context, c *access.Caller, r *aetherv1.AppendTaskEvents) error {
 	if !access.HasFiles(r.GetEvents()) {
 		return nil

@@ -22,7 +22,8 @@ import (
 // hasRoom reports whether a call with that many messages may read a further event.
 func hasRoom(count, bytes int64) bool { return count < store.MaxInputs && bytes < store.MaxInputBytes }
 
-// ReadEvents is [turn.Service.ReadInput] for the messages of a call that joins.
+// ReadEvents returns the next events for a call that joins them: first those that it has recorded, and then the
+// queued ones behind it.
 func (s *Service) ReadEvents(ctx context.Context, call *store.Task, r *aetherv1.ReadInput) (*aetherv1.InputPage, error) {
 	if !r.GetJoins() {
 		return nil, wireerr.New(wireerr.NotImplemented, `the events of a trigger with when_busy "join" need an SDK of release 0.6.0 or later`)
@@ -118,7 +119,8 @@ func (s *Service) newlyRead(ctx context.Context, callID string, record *aetherv1
 	return ids, nil
 }
 
-// JoinedBy returns [store.JournalRecord.Joined] for a record of a call.
+// JoinedBy prepares the writes that go with a journal's record in which a call has read further events. They add the
+// events to its messages, and complete the events' own calls. It returns nil if the record has no such event.
 func (s *Service) JoinedBy(ctx context.Context, reader *store.Task, record *aetherv1.JournalRecord) (*store.Joined, error) {
 	ids, err := s.newlyRead(ctx, reader.ID, record)
 	if len(ids) == 0 {

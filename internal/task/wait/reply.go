@@ -85,8 +85,8 @@ func replyDetail(in *machine.Operation) string {
 	return detail
 }
 
-// ReadQuestions sets [machine.Operation.Questions] as far as a RESUME of the task needs it. For a WAIT_FOR
-// it looks for an earlier wait at the same question.
+// ReadQuestions reads what the state machine must know of a task's questions, into in. For a RESUME, that is which
+// question is open and which one the reply names. For a WAIT_FOR, it is an earlier wait at the same question.
 func (s *Service) ReadQuestions(ctx context.Context, t *store.Task, in *machine.Operation) (err error) {
 	in.Questions = machine.Questions{}
 	var e store.TaskEvent

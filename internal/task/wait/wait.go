@@ -241,5 +241,5 @@ func (s *Service) prepareHold(ctx context.Context, c *access.Caller, t *store.Ta
 // ApproverKey is the dependency under which a call that waits for an approver is stored.
 func ApproverKey(user string) string { return "us::" + user }
 
-// RootCallerKey is the same for a call that [machine.AsksRootCaller].
+// RootCallerKey is the dependency under which a call is stored that asks its root's caller directly.
 func RootCallerKey(owner string) string { return "root " + owner }

@@ -11,6 +11,7 @@ import (
 // maxRaces is the number of revision conflicts after which a change fails with ErrBusy.
 const maxRaces = 12
 
+// ErrBusy means that a change has lost too many races with other changes. The client may retry.
 var ErrBusy = errors.New("task: too many concurrent updates")
 
 // Update describes a change of a task. Its functions run again after each revision conflict.
@@ -24,7 +25,7 @@ type Update struct {
 	Step *store.CallStep
 	// Record is appended to the journal in the same transaction; it may be nil.
 	Record *store.JournalRecord
-	// Cached is a recent revision that saves a read, or nil. current rules out its use.
+	// Cached is a recent revision that saves a read, or nil. Current rules out its use.
 	Cached  *store.Task
 	Current bool
 	// Written is the number of events that the task's turn must have.
@@ -33,7 +34,7 @@ type Update struct {
 	repairs bool
 }
 
-// Always is an [update.input] that does not depend on the task.
+// Always returns the Input of an [Update] for an input that does not depend on the task.
 func Always(in machine.Input) func(*store.Task) (machine.Input, error) {
 	return func(*store.Task) (machine.Input, error) { return in, nil }
 }

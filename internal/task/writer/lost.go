@@ -39,7 +39,9 @@ func (s *Service) ContinueAfterLoss(ctx context.Context, id string, lost Loss) e
 	return wireerr.New(wireerr.TurnEnded, "the database has lost writes of turn %d; the call continues in another turn", lost.Turn)
 }
 
-// ContinueAfterHole is ContinueAfterLoss for a [*taskevent.HoleError]. It returns any other error unchanged.
+// ContinueAfterHole handles the error of a write. If that shows that the database has lost earlier events of the
+// turn (a [*taskevent.HoleError]), it queues the call again, and returns the error for its worker. It returns any
+// other error unchanged.
 func (s *Service) ContinueAfterHole(ctx context.Context, id string, err error) error {
 	if hole, ok := errors.AsType[*taskevent.HoleError](err); ok {
 		return s.ContinueAfterLoss(ctx, id, Loss{hole.Turn, hole.Seq})
@@ -82,7 +84,9 @@ func (s *Service) repairLoss(ctx context.Context, id string, lost Loss) error {
 	return nil
 }
 
-// Supersede is [taskevent.Options.Supersede]. It leaves the turn alone, which may have begun after the loss.
+// Supersede repairs the stream of a reader that has seen events up to seq, which the database has since lost. It
+// stores a reset, and repeats the output that remains. It leaves the turn alone, which may have begun after the
+// loss.
 func (s *Service) Supersede(ctx context.Context, id string, seq int64) error {
 	unlock, err := s.o.Events.Lock(ctx, id)
 	if err != nil {
@@ -148,8 +152,9 @@ func (s *Service) NoteMissing(ctx context.Context, id string) error {
 	return taskwire.IgnoreNotFound(err)
 }
 
-// CheckDetached calls NoteMissing for the lost detached children of a call that is about to complete. No
-// read and no replay would find that loss.
+// CheckDetached ends the turn of a call that is about to complete, if the database has lost one of its detached
+// children. The replay then makes the child again. Nothing else would find that loss, because no handler reads such
+// a child.
 func (s *Service) CheckDetached(ctx context.Context, id string) error {
 	_, err := s.ReadAll(ctx, s.witnesses.of(id).detached)
 	return err
@@ -165,7 +170,8 @@ func (s *Service) WrittenBefore(r TurnRequest, offset uint64) int64 {
 	return written
 }
 
-// WrittenBeforeEnd is WrittenBefore for an operation that ends a turn, and otherwise 0.
+// WrittenBeforeEnd returns how many events a turn must have before an operation may end it. It returns 0 for any
+// other operation.
 func (s *Service) WrittenBeforeEnd(op *aetherv1.TaskOperation) int64 {
 	switch kind := op.GetOp(); {
 	case op.GetTurn() == 0:

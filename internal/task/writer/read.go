@@ -56,6 +56,7 @@ func (s *Service) EachPage(ctx context.Context, f store.TaskFilter, visit func([
 	}
 }
 
+// ReadJournal folds the stored events of a call into its valid output and its ended waits.
 func (s *Service) ReadJournal(ctx context.Context, id string) (*taskevent.Journal, error) {
 	defer permit.Yield(ctx)() // Journal bounds its own reads
 	return s.o.Events.Journal(ctx, id)

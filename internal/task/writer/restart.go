@@ -12,7 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// journalLength returns [store.TaskRestart.JournalLength].
+// journalLength returns the number of the last record in a running call's journal, or nil. The restart fails if the
+// journal grows beyond that, because it would drop the output of a step that has just succeeded.
 func (s *Service) journalLength(ctx context.Context, t *store.Task) (length *int64, err error) {
 	if t.State != store.TaskRunning || !t.Replay.Journal {
 		return nil, nil
