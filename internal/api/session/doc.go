@@ -3,8 +3,9 @@
 //
 //   - The handshake reads the init frame, authenticates the client, takes the identity's lease and
 //     subscribes to its addresses (handshake.go).
-//   - The receive loop passes each frame to the router or to a service (handle.go). Requests that
-//     need the store run beside it (work.go, concurrent.go).
+//   - The receive loop passes each frame to its handler (frame.go), which is in a file frame_*.go and
+//     calls the router or a service. Requests that need the store run beside the loop
+//     (work.go, concurrent.go).
 //   - The pump writes the frames of the session's mailbox and of its HTTP calls ([Session.pump]).
 //     The frames that a client has not read count against the memory of its caller (unread.go). The
 //     caller is the credential or user of the session, which may have other sessions too.

@@ -35,7 +35,7 @@ import (
 //   - The receive loop ([Session.receive]) handles the client's frames.
 //   - The pump ([Session.pump]) writes frames. An idle session has none.
 //
-// Requests that wait for the store run on further goroutines (work.go, concurrent.go, renew.go).
+// Requests that wait for the store run on further goroutines (work.go, concurrent.go, frame_renew.go).
 //
 // Any goroutine may end the session with [Session.end]. The first cause wins.
 type Session struct {
