@@ -45,7 +45,7 @@ func (s *frameHandler) respondInOrder(frame []byte) {
 	}
 }
 
-// enqueue is [Session.enqueue] for the current frame. It charges the frame's memory to the client,
+// enqueue queues a job for the current frame. It charges the frame's memory to the client,
 // and keeps an upload's reply open until the job is done.
 func (s *frameHandler) enqueue(size int, do func(context.Context)) *wireerr.Error {
 	size, err := s.charge(size)

@@ -30,7 +30,7 @@ type reports struct {
 	// queued counts the reports in the job queue. While it is not 0, later reports are queued too,
 	// which keeps their order.
 	queued atomic.Int32
-	// These cache the last ownership lookup: the session held this task at this time. handling
+	// These cache the last ownership lookup: this task was assigned to the session at this time. handling
 	// guards them.
 	task, workspace, caller string
 	at                      time.Time

@@ -39,86 +39,82 @@ import (
 //
 // Any goroutine may end the session with [Session.end]. The first cause wins.
 type Session struct {
+	// The handshake sets these. They do not change afterwards, so they need no lock.
 	m                  *Manager
 	st                 Stream
+	batches            Batching // st, if the client negotiated batches; otherwise nil
+	downlink           Downlink // st, if uploads is set
+	uploads            *uploads // nil unless the client's frames arrive as uploads
 	id                 string
 	identity           string
-	home               string // of a workflow engine; see kv.Service.Home
-	kind               acl.Kind
-	principal          acl.Principal
-	lease              presence.Lease
-	location           atomic.Pointer[location] // its current workspace
-	assignedID         string                   // the bare id of a non-unique task
-	resumed            bool
-	hasDeliveryOptions bool     // init had delivery options, so the client understands heartbeats, gaps and notices
-	batches            Batching // st, if the client negotiated batches; otherwise nil
-	connectedAt        time.Time
 	claimedID          auth.Identity // the parts of identity, from init; a workspace switch does not change it
-	lifetime           lifetime      // the credential and its expiry
-	renewals           renewals
-	switches           bucket.Bucket // limits workspace switches; one frame uses it at a time
+	assignedID         string        // the bare id of a non-unique task
+	home               string        // of a workflow engine; see kv.Service.Home
+	instance           string        // InitConnection.client_instance; may be empty
+	publicURL          string        // set if the client announced a card
+	kind               acl.Kind
+	resumed            bool
+	hasDeliveryOptions bool // init had delivery options, so the client understands heartbeats, gaps and notices
+	extensions         []*aetherv1.NegotiatedExtension
+	connectedAt        time.Time
+	heartbeat          time.Duration    // the longest time without a frame to the client
+	events             acl.WorkspaceSet // the workspaces whose event addresses the session reads
 	launch             launchState
-	config             chan *aetherv1.ConfigSnapshot // receives the result of configSnapshot, for the greeting
-	work               work
+	lease              presence.Lease
+	box                *delivery.Mailbox
+	sender             *router.Sender
+	sub                *router.Subscription
+	account            *limits.Account // nil: nothing is limited
+	memory             *budget.Claim   // charged for the requests that run beside the receive loop
 	unread             unread
-	uploads            *uploads // nil unless the client's frames arrive as uploads
-	downlink           Downlink // st, if uploads is set
+	worker             *dispatch.Worker // nil if the session cannot take tasks
+	http               *proxy.Port
 
+	// handling is locked while a frame is handled, and guards this group.
+	handling  sync.Mutex
+	principal acl.Principal
+	addresses []string // those that the session reads; a workspace switch replaces them
+	reports   reports
+
+	// Each of these synchronises its own fields.
+	lifetime   lifetime // the credential and its expiry
+	renewals   renewals
+	work       work
 	concurrent concurrent // requests of the extension urn:aether:calls
 	claims     claims
-	extensions []*aetherv1.NegotiatedExtension
-	publicURL  string // set if the client announced a card
-	instance   string // InitConnection.client_instance; may be empty
+	liveness   liveness
 
-	// addresses lists the addresses that the session reads, and events the workspaces whose event
-	// addresses it reads. A workspace switch replaces addresses while it holds handling.
-	addresses []string
-	events    acl.WorkspaceSet
-	// statusBusy is set while a message status request is in flight. nextStatusAt is the earliest
-	// time of the next one; only the goroutine that set statusBusy may use it.
-	statusBusy   atomic.Bool
-	nextStatusAt time.Time
+	// Only one goroutine at a time uses each of these.
+	switches     bucket.Bucket // limits workspace switches; the handler of that frame uses it
+	nextStatusAt time.Time     // the earliest next message status request; the goroutine that set statusBusy uses it
+	greeted      bool          // the ConnectionAck was sent; the pump uses it
 
-	reports reports
-	box     *delivery.Mailbox
-	sender  *router.Sender
-	account *limits.Account  // nil: nothing is limited
-	memory  *budget.Claim    // charged for the requests that run beside the receive loop
-	worker  *dispatch.Worker // nil if the session cannot take tasks
-	sub     *router.Subscription
-	http    *proxy.Port
-
+	// Any goroutine may use these.
+	statusBusy      atomic.Bool // a message status request is in flight
+	closing         atomic.Bool // the client has announced the end of the session
+	heartbeatQueued atomic.Bool // a response to a heartbeat is in the mailbox
+	writeFailed     atomic.Bool // a write of the pump has failed
 	// unconfirmed is set until the first frame of a resumed session. Until then its predecessors'
 	// ids stay valid (delivery rule L5).
-	unconfirmed atomic.Bool
-	// closing reports that the client has announced the end of the session.
-	closing atomic.Bool
-	// answered is set by [Session.noteAnswer].
-	answered atomic.Uint64
-	// finalWatermark is the encoded watermark at the session's end, for a successor. The teardown
-	// sets it.
-	finalWatermark atomic.Pointer[[]byte]
+	unconfirmed    atomic.Bool
+	location       atomic.Pointer[location] // its current workspace
+	answered       atomic.Uint64            // set by [Session.noteAnswer]
+	lastSent       atomic.Int64             // Unix ms of the last frame
+	writingSince   atomic.Int64             // Unix ms at which the current or failed write began; 0 if there is none
+	finalWatermark atomic.Pointer[[]byte]   // the encoded watermark for a successor; the teardown sets it
 
-	handling sync.Mutex // held while a frame is handled; guards principal, addresses and reports
+	// endOnce sets why and then closes ended. A goroutine may read why only after that.
+	endOnce sync.Once
+	why     cause
+	ended   chan struct{}
 
-	heartbeat time.Duration // the longest time without a frame to the client
-	liveness  liveness
-
-	lastSent        atomic.Int64 // Unix ms of the last frame
-	heartbeatQueued atomic.Bool  // a response to a heartbeat is in the mailbox
-
-	writingSince atomic.Int64 // Unix ms at which the current or failed write began; 0 if there is none
-
-	endOnce     sync.Once
-	why         cause
-	ended       chan struct{} // closed when the session has a cause to end, in why
-	flush       chan struct{} // closed when the teardown tells the pump to finish
-	park        chan struct{} // unbuffered; an idle pump sends on it and exits
-	idle        chan struct{} // capacity 1; check signals that nothing was written for a second
-	pumpDone    chan struct{} // closed when the pump has exited for the last time
-	writeFailed atomic.Bool   // a write of the pump has failed
-	greeted     bool          // the ConnectionAck was sent; only the pump uses it
-	tornDown    chan struct{} // closed when the teardown is complete and the lease is free
+	// These channels connect the session's goroutines.
+	config   chan *aetherv1.ConfigSnapshot // receives the result of configSnapshot, for the greeting
+	flush    chan struct{}                 // closed when the teardown tells the pump to finish
+	park     chan struct{}                 // unbuffered; an idle pump sends on it and exits
+	idle     chan struct{}                 // capacity 1; check signals that nothing was written for a second
+	pumpDone chan struct{}                 // closed when the pump has exited for the last time
+	tornDown chan struct{}                 // closed when the teardown is complete and the lease is free
 }
 
 // cause is why a session ends, and how its teardown proceeds.

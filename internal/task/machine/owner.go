@@ -111,7 +111,7 @@ func (a Actor) Own(t, parent *store.Task) {
 }
 
 // KeepApart sets the conversation of a handler's plain call that gets no link, because its parent's turn has
-// ended or is in another workspace. Only the actor can add calls to that conversation, so it need not hold the parent.
+// ended or is in another workspace. Only the actor can add calls to that conversation, so it need not own the parent's turn.
 func (a Actor) KeepApart(t, parent *store.Task) {
 	servesCalls := a.Principal.Kind != acl.Service && a.group() != ""
 	if servesCalls && parent.IsCall() && forwardsContext(t, parent) {
