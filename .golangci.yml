@@ -12,6 +12,7 @@ linters:
     - depguard
     - errcheck
     - errorlint
+    - forbidigo
     - govet
     - ineffassign
     - misspell
@@ -39,6 +40,13 @@ linters:
         - fmt.Fprint(os.Stderr)
         - fmt.Fprintf
         - fmt.Fprintln
+    forbidigo:
+      analyze-types: true
+      forbid:
+        - pattern: ^machine\.Machine\.(Step|StepUnstored|Arrange)$
+          msg: only package writer runs the state machine
+        - pattern: ^gateway\.New$
+          msg: only package app starts the server
     govet:
       enable:
         - nilness
@@ -179,6 +187,79 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: tasks and keys know neither sessions nor the log
+        # The order of the parts in internal/task/doc.go. Each rule says who may import one part.
+        task-taskstats:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{taskwire,notify,writer,access,cascade,wait,create,query,turn,operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/taskstats$
+              desc: only later parts may import it
+        task-taskwire:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{notify,writer,access,cascade,wait,create,query,turn,operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/taskwire$
+              desc: only later parts may import it
+        task-notify:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{writer,access,cascade,wait,create,query,turn,operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/notify$
+              desc: only later parts may import it
+        task-writer:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{access,cascade,wait,create,query,turn,operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/writer$
+              desc: only later parts may import it
+        task-access:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{cascade,wait,create,query,turn,operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/access$
+              desc: only later parts may import it
+        task-cascade:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{wait,create,query,turn,operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/cascade$
+              desc: only later parts may import it
+        task-wait:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{create,query,turn,operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/wait$
+              desc: only later parts may import it
+        task-create:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{query,turn,operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/create$
+              desc: only later parts may import it
+        task-query:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{turn,operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/query$
+              desc: only later parts may import it
+        task-turn:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{operator,schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/turn$
+              desc: only later parts may import it
+        task-operator:
+          list-mode: lax
+          files: ["**/internal/task/*/*.go", "!$test", "!**/internal/task/{schedule,tasktest}/*.go"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/task/operator$
+              desc: only later parts may import it
+        app:
+          list-mode: lax
+          files: ["**/internal/app/**", "**/internal/gateway/**", "!$test"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway/internal/cli
+              desc: the server knows no command
         machine:
           list-mode: lax
           files: ["**/internal/task/machine/*.go", "!$test"]
@@ -222,7 +303,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/telemetry
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: the APIs are wired by internal/gateway and internal/cli
+              desc: the APIs are wired by internal/gateway and internal/app
         config:
           list-mode: lax
           files: ["**/internal/config/**", "!$test", "!**/*test/*.go"]
@@ -276,6 +357,12 @@ linters:
       - path: _test\.go
         linters: [revive]
         text: "exported"
+      - path: _test\.go|internal/task/(machine|writer)/
+        linters: [forbidigo]
+        text: runs the state machine
+      - path: _test\.go|test/|^bench/|internal/app/
+        linters: [forbidigo]
+        text: starts the server
       # A doc comment need not begin with the name.
       - linters: [revive]
         text: "should be of the form"
