@@ -45,6 +45,19 @@ func TestArchitectureListsPackagesAndImports(t *testing.T) {
 	}
 }
 
+func TestArchitectureNamesExistingPaths(t *testing.T) {
+	t.Parallel()
+	paths := regexp.MustCompile("`(internal/[^`]+)`").FindAllStringSubmatch(read(t, "../ARCHITECTURE.md"), -1)
+	if len(paths) == 0 {
+		t.Fatal("found no path")
+	}
+	for _, path := range paths {
+		if _, err := os.Stat("../" + path[1]); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
 func isDir(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && info.IsDir()

@@ -4,6 +4,9 @@
 // what it buffers. It speaks no HTTP, opens no connection to a server, and never stores or retries a
 // frame. Each side of a call is a [Port]: a session, a caller inside the gateway, or a link or a
 // direct connection to another gateway.
+//
+// Its goroutines are one for timeouts and link heartbeats, two for each direct connection, one for each call that
+// waits for a lookup, and one for each call without a session.
 package proxy
 
 import (

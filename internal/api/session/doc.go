@@ -20,5 +20,5 @@
 // packages. It reads and writes only through [Stream], which package server implements for gRPC and
 // gRPC-Web. A browser's frames arrive as separate HTTP requests, called uploads (upload.go).
 //
-// Comments cite the delivery rules, such as L4 and S7, which ARCHITECTURE.md lists.
+// Comments cite the delivery rules, such as L4 and S7, which packages presence and router list.
 package session

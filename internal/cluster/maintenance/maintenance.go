@@ -1,5 +1,9 @@
 // Package maintenance runs a gateway's periodic jobs, and elects the gateway that runs those of the
 // whole cluster. It does not store schedules: a job's first interval begins when it is added.
+//
+// Each job has one goroutine. The gateway's runner has the sweeps, expiries and quota polls. The router and the
+// audit writer each have their own, because they stop later, and package app has one for key files and health
+// checks.
 package maintenance
 
 import (

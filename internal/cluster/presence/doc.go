@@ -12,4 +12,14 @@
 //
 // Names, watermarks and notices are opaque to the package. Package local implements it for one
 // process, and package redis for gateways that share a Redis.
+//
+// # Invariants
+//
+// This package and package session keep these delivery rules together. Comments cite them by number.
+//   - L1: Epochs rise, also after Redis loses its data.
+//   - L2: A gateway without a heartbeat stops acting before the others consider it dead.
+//   - L3: After five seconds, only one holder of an identity has an effect.
+//   - L4: A resuming session gets its predecessor's position.
+//   - L5: A resuming session has a new id. The old id is valid until its first frame.
+//   - L6: The unread messages of an ended session can launch its agent.
 package presence

@@ -7,7 +7,7 @@
 //
 // A message is delivered either live, before the log has stored it, or from the log. A live
 // delivery gets its position later, when the tail reads it. Comments cite the delivery rules
-// of ARCHITECTURE.md by number, such as S5.
+// of package router by number, such as S5.
 //
 // The package knows nothing of gRPC, brokers or SQL.
 package delivery

@@ -9,4 +9,13 @@
 //
 // One goroutine runs each pool that has workers or claims on this gateway. The package
 // reads the log and writes dead letters through [Log]; it does not know sessions.
+//
+// Each pool with local workers has one goroutine, and one more in the process evicts dead gateways.
+//
+// # Invariants
+//
+// Comments cite these delivery rules by number.
+//   - T1: A gateway claims only as many jobs as its workers can take.
+//   - T2: Claims are in the store. A live gateway requeues those of a dead one.
+//   - T3: A job that a worker nacks or abandons goes to another worker, on any gateway.
 package pool

@@ -13,6 +13,9 @@
 //
 // A live subscription also gets text before it is stored (live.go, livereader.go). A reader of events
 // that the database has lost gets a reset (lost.go).
+//
+// Its goroutines are one for each request in flight, two group commits while writes wait, one that serves all
+// subscriptions, and their poll.
 package taskevent
 
 import (
