@@ -63,23 +63,31 @@ type openCalls struct {
 // The release's gateway and SDKs began these calls. The current ones finish them.
 func TestReleasedApplicationsContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, applications, "applications", leaveCallsOpen, func(t *testing.T, g *gateway, open openCalls) {
+	eachOpenFixture(t, openFixtureKind{name: "applications", needs: applications, fill: leaveCallsOpen}, func(t *testing.T, g *gateway, open openCalls) {
 		g.startShop(t, current, fixtureSleep).finish(t, open)
 	})
 }
 
-// eachOpenFixture starts the current gateway on the fixtures dev-KIND and serve-KIND of each release that
-// has the features.
-func eachOpenFixture(t *testing.T, with feature, kind string, fill filler, test func(*testing.T, *gateway, openCalls)) {
+// openFixtureKind describes the fixtures dev-NAME and serve-NAME of each release that has the needed features.
+type openFixtureKind struct {
+	name  string
+	needs feature
+	fill  filler
+	// before are further settings of the release's gateway, and after those of the current one.
+	before, after []string
+}
+
+// eachOpenFixture starts the current gateway on each fixture of a kind.
+func eachOpenFixture(t *testing.T, kind openFixtureKind, test func(*testing.T, *gateway, openCalls)) {
 	t.Helper()
-	eachRelease(t, with, func(t *testing.T, r *release) {
+	eachRelease(t, kind.needs, func(t *testing.T, r *release) {
 		for name, mode := range map[string]fixtureMode{"dev": devFixture, "serve": serveFixture} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				fixture := r.file(name + "-" + kind)
-				mode.update(t, r, fixture, fill)
+				fixture := r.file(name + "-" + kind.name)
+				mode.update(t, r, fixture, kind.fill, kind.before...)
 				open := readJSON[openCalls](t, filepath.Join(fixture, "manifest.json"))
-				test(t, mode.open(t, r, fixture, newShift(open.Written, upgradeTime)), open)
+				test(t, mode.open(t, r, fixture, newShift(open.Written, upgradeTime), kind.after...), open)
 			})
 		}
 	})

@@ -143,7 +143,7 @@ func (g *gateway) expectListed(t *testing.T, open openCalls, filter string, requ
 
 func TestReleasedStrictCallsContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, strictHandlers, "depot", leaveDepotOpen, func(t *testing.T, g *gateway, open openCalls) {
+	eachOpenFixture(t, openFixtureKind{name: "depot", needs: strictHandlers, fill: leaveDepotOpen}, func(t *testing.T, g *gateway, open openCalls) {
 		g.expectListed(t, open, "--held", "ahead", "renamed", "forgiven")
 		g.expectListed(t, open, "--version 2", "new", "ahead")
 		for _, sdk := range sdks {

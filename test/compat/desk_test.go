@@ -62,7 +62,7 @@ func leaveDeskOpen(t *testing.T, r *release, g *gateway) any {
 
 func TestReleasedSchedulesAndCallbacksContinue(t *testing.T) {
 	slow(t)
-	eachOpenFixture(t, journals, "desk", leaveDeskOpen, func(t *testing.T, g *gateway, open openCalls) {
+	eachOpenFixture(t, openFixtureKind{name: "desk", needs: journals, fill: leaveDeskOpen}, func(t *testing.T, g *gateway, open openCalls) {
 		s := g.startDesk(t, current)
 		s.expectText(t, "aisdk", s.resume(t, open, "purchase", "approve"), "hello,buy,paid,shipped")
 		s.expectText(t, "aisdk", s.chat(t, "aisdk", "purchase", "thanks"), "hello,buy,paid,shipped,thanks")

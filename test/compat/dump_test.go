@@ -80,6 +80,9 @@ func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir stri
 		by.journals(t, db)
 		by.schedules(t, db)
 	}
+	if r.has(events) {
+		spendToday(t, db)
+	}
 	return dir
 }
 
@@ -122,6 +125,9 @@ func (s *servers) restorePostgres(t *testing.T, r *release, dump string, by shif
 	if r.has(journals) {
 		by.journals(t, db)
 		by.schedules(t, db)
+	}
+	if r.has(events) {
+		spendToday(t, db)
 	}
 }
 

@@ -38,9 +38,14 @@ func (g *gateway) joinMCP(t *testing.T, program string) *process {
 	mcp.AddTool(s, &mcp.Tool{Name: "greet"}, func(_ context.Context, _ *mcp.CallToolRequest, in greeting) (*mcp.CallToolResult, any, error) {
 		return &mcp.CallToolResult{Content: []mcp.Content{&mcp.TextContent{Text: "Hi " + in.Name}}}, nil, nil
 	})
+	return g.join(t, program, "files", "--mcp", serveMCP(t, s))
+}
+
+func serveMCP(t *testing.T, s *mcp.Server) (url string) {
+	t.Helper()
 	server := httptest.NewServer(mcp.NewStreamableHTTPHandler(func(*http.Request) *mcp.Server { return s }, &mcp.StreamableHTTPOptions{Stateless: true}))
 	t.Cleanup(server.Close)
-	return g.join(t, program, "files", "--mcp", server.URL)
+	return server.URL
 }
 
 // poet is an A2A server whose tasks follow from their ids, so that a new one knows the tasks

@@ -29,6 +29,8 @@ const (
 	sideBySide
 	// strictHandlers: strict handlers, their versions, held calls, and the adapter of the OpenAI Agents SDK.
 	strictHandlers
+	// events: triggers, hooks, call.send, joined tools with approvals, and budgets.
+	events
 )
 
 // releases lists every release, oldest first.
@@ -38,6 +40,7 @@ var releases = []*release{
 	newRelease("0.3.0", "6a4096a426398583c88555a564ecf794d47af9cb", storedPools|calls|pythonSDK|applications),
 	newRelease("0.4.0", "9f88d0d96bdc1d1dcdc91b6d6492a65c41f64875", storedPools|calls|pythonSDK|applications|journals|sideBySide),
 	newRelease("0.5.0", "f1d728070c65c5026233b80bf7fefc3080d73c07", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers),
+	newRelease("0.6.0", "5f081fb814ab2bc77a352f09949b27c7f51ce488", storedPools|calls|pythonSDK|applications|journals|sideBySide|strictHandlers|events),
 }
 
 // newest is the release whose files -update records. Those of the others never change.
@@ -51,8 +54,8 @@ const releaseVariable = "COMPAT_RELEASE_DIR"
 // source and of its gateway.
 type version struct {
 	tree, gateway func() (string, error)
-	// shop and depot build those directories of testdata with its SDKs.
-	shop, depot func() (shopCommands, error)
+	// shop, depot and market build those directories of testdata with its SDKs.
+	shop, depot, market func() (shopCommands, error)
 }
 
 var current = version{
@@ -60,6 +63,7 @@ var current = version{
 	gateway: testservices.BuildGateway,
 	shop:    currentApplication("shop"),
 	depot:   currentApplication("depot"),
+	market:  currentApplication("market"),
 }
 
 func currentApplication(name string) func() (shopCommands, error) {
@@ -92,7 +96,7 @@ func newRelease(name, commit string, features feature) *release {
 	}
 	r.gateway = inTree(func(tree string) (string, error) { return build(tree, "./cmd/gateway", "gateway-"+name) })
 	r.client = inTree(r.buildClient)
-	r.shop, r.depot = r.application("shop"), r.application("depot")
+	r.shop, r.depot, r.market = r.application("shop"), r.application("depot"), r.application("market")
 	r.goAPI = inTree(func(tree string) (string, error) { return exportGoAPI(tree, filepath.Join(scratch, "public-"+name)) })
 	return r
 }
@@ -141,6 +145,9 @@ func (r *release) extract() (string, error) {
 	paths := []string{"go.mod", "go.sum", "client", "cmd", "gen", "internal", "migrations", "proto", "web/sdk"}
 	if r.has(pythonSDK) {
 		paths = append(paths, pythonSource)
+	}
+	if r.has(events) {
+		paths = append(paths, "examples") // the templates of `gateway new`
 	}
 	if source := os.Getenv(releaseVariable); source != "" {
 		return dir, copyPaths(dir, filepath.Join(source, r.name), paths...)

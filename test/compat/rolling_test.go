@@ -61,7 +61,9 @@ func TestTwoReleasesSideBySide(t *testing.T) {
 	r.expectErasure(r.gateways[0], r.gateways[1], missing(r.tables(), releasedTables))
 	if migrates {
 		r.expectRefusal(r.next, "earlier release is running", "migrate", "finalize")
-		r.expectSendNeedsFinalize()
+	}
+	for _, g := range r.gateways {
+		check(t, g.sendFromAHandler(t))
 	}
 	r.replace(1, r.next, "the second upgrade")
 	r.replace(0, r.previous, "the first rollback")
@@ -74,7 +76,7 @@ func TestTwoReleasesSideBySide(t *testing.T) {
 		r.expectRefusal(r.previous, "a newer gateway migrated it", append([]string{"serve", "--migrate"}, anyPorts...)...)
 	}
 	r.goOn("the finalisation")
-	r.awaitSend()
+	check(t, r.gateways[0].sendFromAHandler(t))
 	r.traffic.finish()
 	finishApplications()
 }

@@ -16,6 +16,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/descriptorpb"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 )
 
 // A route is "PORT METHOD PATH". Besides those of HTTP, these methods exist:
@@ -48,7 +50,7 @@ func releasedRoutes(t *testing.T, g *gateway, v version) []string {
 		"http GET /.well-known/oauth-protected-resource", "http GET /.well-known/oauth-protected-resource" + workspaceURL,
 		"http GET /console/signin", "http POST /console/signin", "http GET /console/agents/acme",
 		"http GET /demand/acme/carded", "ops GET /demand/acme/carded",
-		"http PUT /files/ws/acme/name", "http POST /files/ws/acme/name", "http GET /v1/openapi.json",
+		"http PUT /files/ws/acme/name", "http POST /files/ws/acme/name", "http GET /v1/openapi.json", "http POST /v1/hooks/shop",
 	}
 	for _, route := range []string{
 		"calls POST", "calls/1 GET", "calls/1/events GET", "calls/1/questions/1 POST", "calls/1/messages POST", "calls/1/cancel POST",
@@ -99,7 +101,8 @@ func routes(t *testing.T, v version, wanted []string) []string {
 	// The OAuth metadata needs an identity provider, and an A2A URL needs a card.
 	issuer := httptest.NewServer(http.NotFoundHandler())
 	t.Cleanup(issuer.Close)
-	g, ports := startWithOpsPort(t, v, fmt.Sprintf("AETHER_AUTH_PROVIDERS=[{issuer: %q, audiences: [compat]}]", issuer.URL))
+	hooks := fmt.Sprintf(`AETHER_HOOKS=[{name: shop, scheme: github, secret_file: %q, to: "event::acme"}]`, testkey.File(t, testkey.New()))
+	g, ports := startWithOpsPort(t, v, hooks, fmt.Sprintf("AETHER_AUTH_PROVIDERS=[{issuer: %q, audiences: [compat]}]", issuer.URL))
 	g.registerCard(t)
 	g.joinMCP(t, g.program)
 	served := func(name string) bool {

@@ -127,6 +127,15 @@ func (s shift) schedules(t *testing.T, db *sql.DB) {
 	}
 }
 
+// spendToday moves the sums of the daily budgets to today. It copies them to tomorrow, because a test may pass midnight.
+func spendToday(t *testing.T, db *sql.DB) {
+	t.Helper()
+	const day = 24 * time.Hour
+	try(db.Exec("update budget_days set day_start = $1", time.Now().Truncate(day).UnixMilli())).or(t)
+	try(db.Exec(`insert into budget_days (caller, workspace, implementation, day_start, target, tokens)
+		select caller, workspace, implementation, day_start + $1, target, tokens from budget_days`, day.Milliseconds())).or(t)
+}
+
 // entry shifts the envelopes of a log entry in place. It reads the releases'
 // format itself, so that a change to the gateway's codec cannot go unnoticed: a
 // version byte, then for each envelope a length, a CRC-32C and a protobuf message.

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// This file builds and runs the programs in testdata/shop and testdata/depot with the SDKs of any version.
+// This file builds and runs the programs in testdata/shop, depot and market with the SDKs of any version.
 
 // The agents of the shop are named for their SDK or adapter.
 var (

@@ -32,7 +32,7 @@ type eventRun struct {
 
 var eventTriggers = []string{eventload.Queue, eventload.Join}
 
-// A rolling upgrade from the newest release adds two triggers. Then gateways and workers are killed, while the sender
+// Two triggers run through a rolling upgrade from the newest release. Then gateways and workers are killed, while the sender
 // repeats its events. The long form has 20,000 events for each trigger, and also kills the broker.
 func TestTriggersThroughAnUpgradeAndKills(t *testing.T) {
 	slow(t)
@@ -57,16 +57,19 @@ func TestTriggersThroughAnUpgradeAndKills(t *testing.T) {
 	r.replaceWorkers()
 	check(t, eventload.Send(t.Context(), r.sender, eventload.Queue, 0, -1)) // it precedes the trigger
 
-	next.Run(t, "migrate", "up")
-	upgrade := func(g *testgateway.Gateway) {
-		g.Program, g.Env = next.Program, append(g.Env, "AETHER_TRIGGERS="+eventload.Setting(eventTriggers...))
+	for _, g := range r.gateways {
+		g.Env = append(g.Env, "AETHER_TRIGGERS="+eventload.Setting(eventTriggers...))
 		check(t, g.Restart(syscall.SIGTERM))
 	}
-	upgrade(r.gateways[0])
+	upgrade := func(g *testgateway.Gateway) {
+		g.Program = next.Program
+		check(t, g.Restart(syscall.SIGTERM))
+	}
 	r.phase(func() {
-		r.expectWaitForFinalisation()
+		r.await("true", len(eventTriggers)*r.keys) // the release has made calls
+		next.Run(t, "migrate", "up")
+		upgrade(r.gateways[0])
 		upgrade(r.gateways[1])
-		equal(t, "calls before the finalisation", r.count("true"), 0)
 		next.Run(t, "migrate", "finalize")
 	})
 	r.phase(r.killTriggerGateway)
@@ -117,21 +120,6 @@ func (r *eventRun) killTriggerGateway() {
 		g = r.gateways[1]
 	}
 	check(r.t, g.Restart(syscall.SIGKILL))
-}
-
-func (r *eventRun) expectWaitForFinalisation() {
-	const remedy = "gateway migrate finalize"
-	eventually(r.t, "both triggers say what they wait for", func() bool { return strings.Count(r.listTriggers(), remedy) == 2 })
-	c := r.connect(client.Agent("w", "early", "1"), auth.Claims{Kind: auth.KindAgent, Impl: "early", Spec: "1"})
-	_, callErr := c.Call(r.t.Context(), "tb::w::early", "", client.InConversation("c"), client.WithWhenBusy(client.BusyExclusive))
-	ctx, cancel := context.WithTimeout(r.t.Context(), timeout)
-	defer cancel()
-	serveErr := c.Serve(ctx, func(context.Context, *client.Call) error { return nil }, client.ServeWhenBusy(client.BusyExclusive))
-	for _, err := range []error{callErr, serveErr} {
-		if client.CodeOf(err) != client.CodeNotImplemented || !strings.Contains(err.Error(), remedy) {
-			r.t.Errorf("exclusive before the finalisation: %v", err)
-		}
-	}
 }
 
 // phase sends further events and repeats earlier ones. The fault begins when half of them are sent, and once the
