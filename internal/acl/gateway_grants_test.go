@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // grantor sends grant requests for a peer.
@@ -157,7 +158,7 @@ func TestActingOnBehalf(t *testing.T) {
 	// A grant depends on its subject's permissions, so removing the user from the workspace voids
 	// it.
 	check(t, g.Router.Workspaces().SetOverride(context.Background(), "w", "u", store.OverrideOut))
-	gatewaytest.Eventually(t, "the removal of the user", func() bool {
+	testwait.Eventually(t, "the removal of the user", func() bool {
 		return gatewaytest.SendCode(agent.Peer, under(grant.GetGrantId(), "ag::w::echo::2", "late")) == "ERR_GRANT_INVALID"
 	})
 }
@@ -250,11 +251,11 @@ func TestGrantsOnTwoGateways(t *testing.T) {
 
 	// Revoking the user's credential voids the grants that were issued with it.
 	other := user.must(exchangeFor(gatewaytest.Echo))
-	gatewaytest.Eventually(t, "the grant is known", func() bool {
+	testwait.Eventually(t, "the grant is known", func() bool {
 		return gatewaytest.SendCode(first.Peer, under(other.GetGrantId(), "ag::w::echo::7", "before")) == ""
 	})
 	check(t, a.Trust.Revoke(ctx, store.Revocation{What: store.RevokedUser, ID: "u"}))
-	gatewaytest.Eventually(t, "the grant is void", func() bool {
+	testwait.Eventually(t, "the grant is void", func() bool {
 		return gatewaytest.SendCode(first.Peer, under(other.GetGrantId(), "ag::w::echo::7", fmt.Sprint(time.Now().UnixNano()))) == "ERR_GRANT_INVALID"
 	})
 }

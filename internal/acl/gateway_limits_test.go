@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func limited(o limits.Options) gatewaytest.Option {
@@ -122,7 +123,7 @@ func TestLimitOverTwoGateways(t *testing.T) {
 	}
 	spent := func() reading {
 		r := reading{asked: time.Now()}
-		gatewaytest.Eventually(t, "a refusal of both senders", func() bool {
+		testwait.Eventually(t, "a refusal of both senders", func() bool {
 			mu.Lock()
 			defer mu.Unlock()
 			r.at, r.stored, r.stalled = time.Now(), stored, stalled

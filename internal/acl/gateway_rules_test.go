@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // matrixSender is a connected sender of the permission matrix.
@@ -129,7 +130,7 @@ func TestPermissionMatrixOnTwoGateways(t *testing.T) {
 		all = append(all, matrixSenders(t, g, owns[i])...)
 	}
 	for _, g := range gateways {
-		gatewaytest.Eventually(t, "the memberships", func() bool {
+		testwait.Eventually(t, "the memberships", func() bool {
 			m := g.Router.Members()
 			return m.InWorkspace("in-wa", "wa") && m.InWorkspace("in-wb", "wb") && m.Barred("out", "wa") && m.InWorkspace("out", "wb") &&
 				m.InWorkspace("nowhere-wa", "x-wa") && m.InWorkspace("nowhere-wb", "x-wb")
@@ -224,7 +225,7 @@ func TestRulesReachEveryGateway(t *testing.T) {
 	becomes := func(p *gatewaytest.Peer, to, want string) {
 		t.Helper()
 		begun := time.Now()
-		gatewaytest.Eventually(t, fmt.Sprintf("%q at %s", want, to), func() bool { return outcome(p, to) == want })
+		testwait.Eventually(t, fmt.Sprintf("%q at %s", want, to), func() bool { return outcome(p, to) == want })
 		t.Logf("%q at %s after %v", want, to, time.Since(begun))
 	}
 	if got := outcome(there, "br::slack::1"); got != denied {

@@ -15,6 +15,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // Connecting or sending to an unknown workspace fails with advice.
@@ -72,14 +73,14 @@ func removeMember(t *testing.T, r *gatewaytest.Deployment) {
 	check(t, err)
 	here.Heartbeat()
 	// To an offline window; it is the last permitted send.
-	gatewaytest.Eventually(t, "the agent's gateway knows the member", func() bool {
+	testwait.Eventually(t, "the agent's gateway knows the member", func() bool {
 		return gatewaytest.SendCode(agent, gatewaytest.Chat("us::u::4", "canary", fmt.Sprint("w", time.Now().UnixNano()))) == ""
 	})
 
 	check(t, r.A.Router.Workspaces().SetOverride(ctx, "w", "u", store.OverrideOut))
 	gatewaytest.ExpectDenied(t, here, "MEMBERSHIP_REVOKED")
 	gatewaytest.ExpectDenied(t, there, "MEMBERSHIP_REVOKED")
-	gatewaytest.Eventually(t, "the agent may not write to the user", func() bool {
+	testwait.Eventually(t, "the agent may not write to the user", func() bool {
 		return gatewaytest.SendCode(agent, gatewaytest.Chat("us::u::3", "", fmt.Sprint("x", time.Now().UnixNano()))) == "ERR_PERMISSION_DENIED"
 	})
 	for _, to := range []string{"gu::w", "uw::u::w"} {
@@ -112,7 +113,7 @@ func removeMember(t *testing.T, r *gatewaytest.Deployment) {
 	}
 	// Clearing the override restores the membership.
 	check(t, r.B.Router.Workspaces().SetOverride(ctx, "w", "u", store.NoOverride))
-	gatewaytest.Eventually(t, "the user is a member again", func() bool {
+	testwait.Eventually(t, "the user is a member again", func() bool {
 		_, err := r.User(t, r.A, "1", "w", "v")
 		return err == nil
 	})
@@ -167,7 +168,7 @@ func deleteWorkspace(t *testing.T, r *gatewaytest.Deployment) {
 
 	r.Later.Add(int64(store.WorkspaceCooldown))
 	r.Create(t, "w")
-	gatewaytest.Eventually(t, "the first gateway knows of the new generation", func() bool {
+	testwait.Eventually(t, "the first gateway knows of the new generation", func() bool {
 		era, exists := r.A.Router.Workspaces().Check("w")
 		return exists && era == 1
 	})
@@ -211,7 +212,7 @@ func TestRecreatedWorkspaceForgetsMessageIDs(t *testing.T) {
 	check(t, r.A.Router.Workspaces().Delete(t.Context(), "w"))
 	r.Later.Add(int64(store.WorkspaceCooldown))
 	r.Create(t, "w")
-	gatewaytest.Eventually(t, "the other gateway knows the new workspace", func() bool { era, _ := r.B.Router.Workspaces().Check("w"); return era == 1 })
+	testwait.Eventually(t, "the other gateway knows the new workspace", func() bool { era, _ := r.B.Router.Workspaces().Check("w"); return era == 1 })
 
 	stores("reused")
 	stores("last")

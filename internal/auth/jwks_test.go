@@ -27,22 +27,9 @@ import (
 
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/codes"
-)
 
-// eventually waits up to 30 seconds for a condition.
-func eventually(t *testing.T, what string, condition func() bool) {
-	t.Helper()
-	tick := time.NewTicker(10 * time.Millisecond)
-	defer tick.Stop()
-	limit := time.After(30 * time.Second)
-	for !condition() {
-		select {
-		case <-tick.C:
-		case <-limit:
-			t.Fatalf("after 30 s not yet: %s", what)
-		}
-	}
-}
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
+)
 
 // publisher is a key server, with a JWKS that reads it and a fake clock.
 type publisher struct {
@@ -373,7 +360,7 @@ func TestJWKSUnavailableAtStartup(t *testing.T) {
 		defer close(done)
 		p.Watch(ctx)
 	}()
-	eventually(t, "the keys are fetched", func() bool { return p.Err() == nil })
+	testwait.Patience{Limit: 30 * time.Second}.Await(t, "the keys are fetched", func() bool { return p.Err() == nil })
 	cancel()
 	<-done
 	p.accepts(t, "there", p.token(t, "k", pair))

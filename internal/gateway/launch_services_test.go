@@ -25,6 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // site is two gateways, each with its own connections to real servers. Those of b can be cut, so
@@ -202,7 +203,7 @@ func TestLaunchOnRealServices(t *testing.T) {
 	const third = "ag::w::echo::3"
 	s.broker.Kill()
 	// Until then a send would go to the dead connection, and its outcome would be unknown.
-	gatewaytest.Eventually(t, "the gateway has lost the broker", func() bool { return s.A.Router.Health().Unwritable == s.A.Router.Partitions() })
+	testwait.Eventually(t, "the gateway has lost the broker", func() bool { return s.A.Router.Health().Unwritable == s.A.Router.Partitions() })
 	user.Send(gatewaytest.Chat(third, "4", "4"))
 	if refusal := user.Error(); refusal.GetRequestId() != "4" || refusal.GetCode() != "ERR_UNAVAILABLE" || !refusal.GetRetryable() {
 		t.Errorf("with the broker down: %v", refusal)

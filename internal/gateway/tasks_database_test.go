@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // shortGrace is the grace window in tests that wait for it to end.
@@ -68,7 +69,7 @@ func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 	if a := worker.Assignment(); a.GetTaskId() != handed {
 		t.Errorf("%v", a)
 	}
-	gatewaytest.Eventually(t, "the task of the worker that vanished has failed", func() bool {
+	testwait.Eventually(t, "the task of the worker that vanished has failed", func() bool {
 		return boss.Get(ran).GetStatus() == aetherv1.TaskStatus_TASK_STATUS_FAILED
 	})
 }
@@ -101,7 +102,7 @@ func (l *outageTask) expectUnavailable(t *testing.T) {
 func (l *outageTask) expectRecovery(t *testing.T) {
 	t.Helper()
 	var r *aetherv1.TaskOperationResponse
-	gatewaytest.Eventually(t, "the task is completed", func() bool {
+	testwait.Eventually(t, "the task is completed", func() bool {
 		r = l.worker.Op(gatewaytest.OpComplete, l.id)
 		return r.GetSuccess()
 	})

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // While the database hangs or is down, operators and new clients get retryable errors, and
@@ -78,7 +79,7 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	db.Cont()
 
 	// Each failed call had no effect or its full effect, so it can be retried.
-	gatewaytest.Eventually(t, "the database answers", func() bool { return own.Ping(ctx) == nil })
+	testwait.Eventually(t, "the database answers", func() bool { return own.Ping(ctx) == nil })
 	if _, _, err := g.Router.Workspaces().Create(ctx, "x", "test"); err != nil {
 		t.Errorf("create again: %v", err)
 	}
@@ -88,7 +89,7 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	work.expectUnavailable(t)
 	db.Start()
 	work.expectRecovery(t)
-	gatewaytest.Eventually(t, "the operator deletes a workspace", func() bool {
+	testwait.Eventually(t, "the operator deletes a workspace", func() bool {
 		deleted, err := operator.DeleteWorkspace(ctx, "w")
 		return err == nil && deleted
 	})

@@ -16,6 +16,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // 200 senders on two gateways write to one offline agent. That causes one launch, and the agent
@@ -129,7 +130,7 @@ func TestCompletedLaunchIsFollowedByAnother(t *testing.T) {
 		if err := agent.Leave(); !errors.Is(err, io.EOF) {
 			t.Errorf("the worker's end: %v", err)
 		}
-		gatewaytest.Eventually(t, "the end of the launch", func() bool { // stored right after the stream ends
+		testwait.Eventually(t, "the end of the launch", func() bool { // stored right after the stream ends
 			got, err := op.GetTask(gatewaytest.Within(t, waitLimit), &adminv1.GetTaskRequest{TaskId: last})
 			return err == nil && got.GetTask().GetStatus() == "completed"
 		})

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 const echoPool = "tb::w::echo"
@@ -65,7 +66,7 @@ func TestLaunchersShareOneIdentity(t *testing.T) {
 	if _, err := connectClient(t, g, client.User("u", "1"), g.UserToken("u", "w")).Send(t.Context(), gatewaytest.Echo, nil); err != nil {
 		t.Fatal(err)
 	}
-	gatewaytest.Eventually(t, "the registry's launch", func() bool { return g.Orchestration.Stats().Started.Load() == 1 })
+	testwait.Eventually(t, "the registry's launch", func() bool { return g.Orchestration.Stats().Started.Load() == 1 })
 	first, second := connectLauncher(t, g, "1"), connectLauncher(t, g, "2")
 	start := &aetherv1.LauncherReport{Address: gatewaytest.Echo, Start: true}
 	lost, repeated := mustReport(t, first, start), mustReport(t, first, start)
@@ -81,7 +82,7 @@ func TestLaunchersShareOneIdentity(t *testing.T) {
 	}
 	gatewaytest.MustDial(t, g.Addr, repeated.GetStart().GetToken(), gatewaytest.AgentInit("w", "echo", "1")).Message()
 	running := &aetherv1.LauncherReport{Address: gatewaytest.Echo, Running: []string{repeated.GetStart().GetId()}}
-	gatewaytest.Eventually(t, "the message to count as load", func() bool { return mustReport(t, first, running).GetReplicas()[0].GetLoad() == 1 })
+	testwait.Eventually(t, "the message to count as load", func() bool { return mustReport(t, first, running).GetReplicas()[0].GetLoad() == 1 })
 }
 
 // The replica's session stays open, as it can behind a proxy.
@@ -106,10 +107,10 @@ func TestReportedExitMovesACallOnAnotherGateway(t *testing.T) {
 		t.Fatal(err)
 	}
 	<-began
-	gatewaytest.Eventually(t, "the call to count as load", func() bool {
+	testwait.Eventually(t, "the call to count as load", func() bool {
 		return mustReport(t, launcher, &aetherv1.LauncherReport{Address: echoPool, Running: []string{start.GetId()}}).GetReplicas()[0].GetLoad() == 1
 	})
-	gatewaytest.Eventually(t, "the warning", func() bool {
+	testwait.Eventually(t, "the warning", func() bool {
 		receipt, _ := user.Send(ctx, echoPool, nil)
 		return receipt.CallsOnly
 	})
@@ -118,7 +119,7 @@ func TestReportedExitMovesACallOnAnotherGateway(t *testing.T) {
 		t.Errorf("after the exit: %v", status)
 	}
 	<-replica.Done()
-	gatewaytest.Eventually(t, "the cause on the other gateway", func() bool {
+	testwait.Eventually(t, "the cause on the other gateway", func() bool {
 		mustReport(t, launcher, exit)
 		info, _ := c.B.Tasks.Operator.Find(ctx, answer.ID)
 		return strings.HasSuffix(info.GetQueueReason(), "is launching; a replica failed: killed\noutput")

@@ -10,6 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The asynchronous client of the public Python SDK closes by cancelling its stream.
@@ -31,7 +32,7 @@ func TestACancelledStreamCompletesItsLaunch(t *testing.T) {
 		boss.Message()
 		(&gatewaytest.TaskClient{Peer: agent}).Get(a.GetTaskId()) // the response follows the end of the message's write
 		agent.Cancel()
-		gatewaytest.Eventually(t, "the end of the launch", func() bool {
+		testwait.Eventually(t, "the end of the launch", func() bool {
 			got, err := op.GetTask(gatewaytest.Within(t, waitLimit), &adminv1.GetTaskRequest{TaskId: a.GetTaskId()})
 			return err == nil && got.GetTask().GetStatus() == "completed"
 		})

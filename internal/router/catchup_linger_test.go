@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -83,7 +84,7 @@ func TestLingeringPassMakesWay(t *testing.T) {
 	// Two followers that stay full hold both passes.
 	for i := range readerPasses {
 		reader.add(&stuck{eager{p: w.r.parts[0], position: int64(at[6*i])}})
-		w.eventually(func() bool {
+		testwait.Eventually(w.t, "the pass lingers without followers", func() bool {
 			reader.mu.Lock()
 			defer reader.mu.Unlock()
 			p := reader.passes[i]

@@ -9,6 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // meteredLog counts the reads of a log.
@@ -70,7 +71,7 @@ func TestSmallBacklogNeedsNoLogRead(t *testing.T) {
 		c.wants(text)
 		c.ack(uint64(i + 1))
 	}
-	w.eventually(func() bool { c.pump(); return c.live() })
+	testwait.Eventually(w.t, "the session is live", func() bool { c.pump(); return c.live() })
 	c.wantsNothing()
 	log.wants(t, 0, 0, 0)
 }
@@ -102,7 +103,7 @@ func TestSparseBacklogIsPicked(t *testing.T) {
 	w.clearOfflineCache()
 	c := w.agent("absent", client(0))
 	c.wants(texts...)
-	w.eventually(func() bool { c.pump(); return c.live() })
+	testwait.Eventually(w.t, "the session is live", func() bool { c.pump(); return c.live() })
 	c.wantsNothing()
 	log.wants(t, 0, 1, 5)
 }

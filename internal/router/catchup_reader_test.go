@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -112,12 +113,12 @@ func TestJoinsWithoutItsPump(t *testing.T) {
 	w.hasPosition("b")
 	b := w.agent("b", client(0))
 	b.pump()
-	w.eventually(func() bool { return b.sub.inboxes[0].Fed() == delivery.FedByTail })
+	testwait.Eventually(w.t, "the tail feeds the reader", func() bool { return b.sub.inboxes[0].Fed() == delivery.FedByTail })
 	if w.r.stats.CatchUps.Load() == 0 {
 		t.Fatal("the reader did not serve the inbox")
 	}
 	w.worker("1", client(0))
-	w.eventually(func() bool { return w.poolFeeder() == delivery.FedByTail })
+	testwait.Eventually(w.t, "the tail feeds the reader", func() bool { return w.poolFeeder() == delivery.FedByTail })
 	a.send("ag::w::i::b", "pending", "")
 	b.wants("early", "pending")
 }

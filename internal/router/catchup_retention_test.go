@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // trimTo removes everything below the position of a message.
@@ -60,7 +61,7 @@ func TestGapCoversTheWholeBacklog(t *testing.T) {
 	entries := w.log.Entries(0)
 	w.log.Trim(0, entries[len(entries)-1].Offset)
 	c := w.agent("absent", client(0))
-	w.eventually(func() bool { c.pump(); return c.live() })
+	testwait.Eventually(w.t, "the session is live", func() bool { c.pump(); return c.live() })
 	c.wantsOneGap(store.GapRetention, absent)
 	a.send(absent, "new", "")
 	c.wants("new")
@@ -82,7 +83,7 @@ func TestGapCoversAnUnfinishedMessage(t *testing.T) {
 	entries := w.log.Entries(0)
 	w.log.Trim(0, entries[len(entries)-1].Offset)
 	c = w.agent("absent", client(0))
-	w.eventually(func() bool { c.pump(); return c.live() })
+	testwait.Eventually(w.t, "the session is live", func() bool { c.pump(); return c.live() })
 	c.wantsOneGap(store.GapRetention, absent)
 }
 
@@ -117,7 +118,7 @@ func TestNoGapWithoutALoss(t *testing.T) {
 				w.start(func(o *Options) { o.CacheBytes, o.Now = 500, clock.now })
 			}
 			c = w.agent("absent", client(0))
-			w.eventually(func() bool { c.pump(); return c.live() })
+			testwait.Eventually(w.t, "the session is live", func() bool { c.pump(); return c.live() })
 			if gaps := c.reportedGaps(); len(gaps) != 0 {
 				t.Fatalf("got the gaps %v", gaps)
 			}

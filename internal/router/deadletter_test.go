@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -77,11 +78,11 @@ func TestLastAttemptDeadLetters(t *testing.T) {
 		t.Fatal(err)
 	}
 	last := b.reject("bad")
-	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == 1 })
+	testwait.Eventually(w.t, "the dead letters are stored", func() bool { return w.r.stats.DeadLetters.Load() == 1 })
 	w.settled()
-	w.eventually(func() bool { _, _, open := b.box.PositionOf(last.GetDeliveryId()); return !open })
+	testwait.Eventually(w.t, "the delivery is closed", func() bool { _, _, open := b.box.PositionOf(last.GetDeliveryId()); return !open })
 	at := w.inLog(b.name)[0]
-	w.eventually(func() bool {
+	testwait.Eventually(w.t, "the position is committed", func() bool {
 		w.r.commit(context.Background())
 		row := w.committed(b.name)
 		return row != nil && row.Position >= at
@@ -116,7 +117,7 @@ func TestDeliveryStaysOpenUntilItsDeadLetterIsStored(t *testing.T) {
 	last := b.message()
 	w.log.HoldConfirms(true)
 	b.nack(last.GetDeliveryId())
-	w.eventually(func() bool { return len(w.log.Entries(1)) > 0 })
+	testwait.Eventually(w.t, "the dead-letter queue has an entry", func() bool { return len(w.log.Entries(1)) > 0 })
 	if _, _, open := b.box.PositionOf(last.GetDeliveryId()); !open {
 		t.Fatal("the delivery is done before its dead letter is stored")
 	}
@@ -135,7 +136,7 @@ func TestDeadLetterOfWorkers(t *testing.T) {
 	for range maxAttempts {
 		one.nack(one.message().GetDeliveryId())
 	}
-	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == 1 })
+	testwait.Eventually(w.t, "the dead letters are stored", func() bool { return w.r.stats.DeadLetters.Load() == 1 })
 	if list, _ := w.deadLetters(0, 10); len(list) != 1 || list[0].Reason != deadletter.Unfinished || list[0].Message.GetTopic() != "tb::w::i" {
 		t.Fatalf("the log has %v", list)
 	}
@@ -152,7 +153,7 @@ func TestListReplayAndPurgeDeadLetters(t *testing.T) {
 	for range n * maxAttempts { // all together, because the backoff is long
 		b.nack(b.message().GetDeliveryId())
 	}
-	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n })
+	testwait.Eventually(w.t, "the dead letters are stored", func() bool { return w.r.stats.DeadLetters.Load() == n })
 	var all []deadletter.Record
 	for from, pages := uint64(0), 0; ; pages++ {
 		list, next := w.deadLetters(from, 3)
@@ -209,7 +210,7 @@ func TestListReplayAndPurgeDeadLetters(t *testing.T) {
 		}
 		b.nack(m.GetDeliveryId())
 	}
-	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n+1 })
+	testwait.Eventually(w.t, "the dead letters are stored", func() bool { return w.r.stats.DeadLetters.Load() == n+1 })
 	again, _ := w.deadLetters(all[6].Position+1, 10)
 	if len(again) != 1 || again[0].Message.GetMetadata()[envelope.ReplayOf] != all[3].Message.GetMessageId() {
 		t.Fatalf("replayed and nacked: %v", again)
@@ -227,7 +228,7 @@ func TestListReplayAndPurgeDeadLetters(t *testing.T) {
 	}
 	a.send(b.name, "later", "")
 	b.reject("later")
-	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n+2 })
+	testwait.Eventually(w.t, "the dead letters are stored", func() bool { return w.r.stats.DeadLetters.Load() == n+2 })
 	for filter, want := range map[deadletter.Filter]int{
 		{}: 1, {Prefix: "ag::w"}: 1, {Prefix: "tb::"}: 0, {Reason: deadletter.Rejected}: 1, {Reason: deadletter.Unclaimed}: 0,
 	} {
@@ -254,7 +255,7 @@ func TestReplayOnTwoGateways(t *testing.T) {
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	a.send(b.name, "bad", "")
 	b.reject("bad")
-	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == 1 })
+	testwait.Eventually(w.t, "the dead letters are stored", func() bool { return w.r.stats.DeadLetters.Load() == 1 })
 	list, _ := w.deadLetters(0, 10)
 	if len(list) != 1 {
 		t.Fatalf("the log has %v", list)
@@ -291,7 +292,7 @@ func TestNoDeadLetterLog(t *testing.T) {
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	a.send(b.name, "bad", "")
 	last := b.reject("bad")
-	w.eventually(func() bool { _, _, open := b.box.PositionOf(last.GetDeliveryId()); return !open })
+	testwait.Eventually(w.t, "the delivery is closed", func() bool { _, _, open := b.box.PositionOf(last.GetDeliveryId()); return !open })
 	if _, _, err := w.r.dead.List(context.Background(), 0, 1, deadletter.Filter{}); !errors.Is(err, deadletter.ErrNoQueue) {
 		t.Errorf("got %v", err)
 	}
@@ -333,7 +334,7 @@ func TestDeadLettersOfOneEntryShareItsRead(t *testing.T) {
 	for _, id := range ids {
 		b.nack(id)
 	}
-	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n })
+	testwait.Eventually(w.t, "the dead letters are stored", func() bool { return w.r.stats.DeadLetters.Load() == n })
 	if opened := log.opened.Load() - before; opened == 0 || opened > n/2 {
 		t.Errorf("%d dead letters opened %d consumers", n, opened)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -187,7 +188,7 @@ func TestRedeliveriesAfterACrashAreFlagged(t *testing.T) {
 	one.wants("1", "2")
 	sender.send(a, "3", "3")
 	w.settled()
-	w.eventually(func() bool {
+	testwait.Eventually(w.t, "the watermark has an open delivery", func() bool {
 		b := m.last.Load()
 		if b == nil {
 			return false

@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -196,7 +197,7 @@ func (m *model) run(d time.Duration) {
 	close(m.stop)
 	faults.Wait()
 	senders.Wait()
-	m.w.eventually(func() bool {
+	testwait.Eventually(m.w.t, "the tail has caught up", func() bool {
 		p := m.w.r.parts[0]
 		p.mu.Lock()
 		defer p.mu.Unlock()

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -76,7 +77,7 @@ func (s *session) catchesUp(texts ...string) {
 		}
 		s.ack(m.GetDeliveryId())
 	}
-	s.w.eventually(func() bool { s.pump(); return s.live() })
+	testwait.Eventually(s.w.t, "the session is live", func() bool { s.pump(); return s.live() })
 	s.wantsNothing()
 }
 
@@ -153,7 +154,7 @@ func TestSparseBacklogIsReadDirectly(t *testing.T) {
 	c := w.agent("absent", client(0))
 	rd := &shown{follower: c.sub.inboxes[0].feed.Load()}
 	w.r.parts[0].startCatchUp(rd)
-	w.eventually(c.live)
+	testwait.Eventually(w.t, "the session is live", c.live)
 	if n := rd.entries.Load(); n >= foreign {
 		t.Errorf("the consumer was offered %d entries for 4 messages", n)
 	}
@@ -315,7 +316,7 @@ func TestBacklogsAreCountedWithoutTheLog(t *testing.T) {
 	w.settled()
 	c := w.agent("absent", client(0))
 	c.ack(c.message().GetDeliveryId())
-	w.eventually(func() bool { c.pump(); return c.live() })
+	testwait.Eventually(w.t, "the session is live", func() bool { c.pump(); return c.live() })
 	c.sub.Leave(t.Context(), Leaving{Hurry: true})
 	c.left = true
 

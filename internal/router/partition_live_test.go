@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"sync"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func TestBacklogThenLive(t *testing.T) {
@@ -243,7 +245,7 @@ func TestNoLiveDeliveryUntilTheReopenedTailHasCaughtUp(t *testing.T) {
 	release := sync.OnceFunc(hold.Unlock)
 	defer release()
 	p.tail.Reset()
-	w.eventually(func() (down bool) {
+	testwait.Eventually(w.t, "live delivery is off", func() (down bool) {
 		p.locked(func() { down = !p.liveAllowed })
 		return down
 	})

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // check verifies that every job was acked, and that every redelivery was flagged. It returns their
@@ -40,13 +41,13 @@ func TestRedisLosesItsState(t *testing.T) {
 			for i := range 3 {
 				flood(from, i*n/3, n/3)
 				if i == 1 {
-					a.eventually(func() bool { return y.count() > n/3 })
+					testwait.Eventually(a.t, "the workers have their jobs", func() bool { return y.count() > n/3 })
 					lose(ps)
 				}
 			}
-			a.eventually(func() bool { return y.count() == n })
+			testwait.Eventually(a.t, "the workers have their jobs", func() bool { return y.count() == n })
 			t.Logf("%d were redelivered", y.check(t, n))
-			a.eventually(func() bool { return ps.open() == 0 })
+			testwait.Eventually(a.t, "no job is open", func() bool { return ps.open() == 0 })
 		})
 	}
 }
@@ -62,11 +63,11 @@ func TestPoolSurvivesARecreatedLogOnTwoGateways(t *testing.T) {
 		flood(from, i, 1)
 		a.settled() // an entry each
 	}
-	a.eventually(func() bool { return y.count() == 20 })
-	a.eventually(func() bool { return ps.open() == 0 })
+	testwait.Eventually(a.t, "the workers have their jobs", func() bool { return y.count() == 20 })
+	testwait.Eventually(a.t, "no job is open", func() bool { return ps.open() == 0 })
 	a.log.Lose(0, 0)
 	flood(from, 100, 20)
-	a.eventually(func() bool { return y.count() == 40 })
+	testwait.Eventually(a.t, "the workers have their jobs", func() bool { return y.count() == 40 })
 	y.check(t, 40)
 }
 

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // Each job goes to exactly one worker, and every gateway gets a share (delivery rule T1).
@@ -20,7 +21,7 @@ func TestOneWorkerOfAllGateways(t *testing.T) {
 	const wave = 100
 	for sent := 0; sent < n; sent += wave {
 		flood(from[sent/wave%2], sent, wave)
-		a.eventually(func() bool { return y.count() == sent+wave })
+		testwait.Eventually(a.t, "the workers have their jobs", func() bool { return y.count() == sent+wave })
 	}
 	a.settled()
 	b.settled()
@@ -36,7 +37,7 @@ func TestOneWorkerOfAllGateways(t *testing.T) {
 	if onA < n/5 || onA > n*4/5 {
 		t.Errorf("one gateway's workers got %d of %d messages", onA, n)
 	}
-	a.eventually(func() bool { return ps.open() == 0 })
+	testwait.Eventually(a.t, "no job is open", func() bool { return ps.open() == 0 })
 }
 
 // A job that is sent while no gateway has a worker never reaches a later one (delivery rule T1).
@@ -51,13 +52,13 @@ func TestJobWithoutWorkersIsNotKept(t *testing.T) {
 	y := newTally()
 	one := a.startWorker("1", 4, y)
 	from.send(tasks, "on a", "")
-	a.eventually(func() bool { return y.count() == 1 })
+	testwait.Eventually(a.t, "the workers have their jobs", func() bool { return y.count() == 1 })
 	two := b.startWorker("2", 4, y)
 	one.end(retry.Closed)
 	from.send(tasks, "on b", "")
-	a.eventually(func() bool { return y.count() == 2 })
+	testwait.Eventually(a.t, "the workers have their jobs", func() bool { return y.count() == 2 })
 	two.end(retry.Closed)
-	a.eventually(func() bool { // the other gateway learns of it by a notice
+	testwait.Eventually(a.t, "the pool has no consumers", func() bool { // the other gateway learns of it by a notice
 		from.send(tasks, "probe", "r")
 		return from.answer().GetReceipt().GetNoConsumers()
 	})
@@ -67,7 +68,7 @@ func TestJobWithoutWorkersIsNotKept(t *testing.T) {
 	}
 	three := a.startWorker("3", 4, y)
 	from.send(tasks, "after", "")
-	a.eventually(func() bool { y.mu.Lock(); defer y.mu.Unlock(); return y.acked["after"] > 0 })
+	testwait.Eventually(a.t, "the later job is acknowledged", func() bool { y.mu.Lock(); defer y.mu.Unlock(); return y.acked["after"] > 0 })
 	three.leave()
 	y.mu.Lock()
 	defer y.mu.Unlock()
@@ -96,9 +97,9 @@ func TestBacklogOfAnotherGateway(t *testing.T) {
 	a.settled()
 	y := newTally()
 	b.startWorker("2", 8, y)
-	b.eventually(func() bool { return y.count() == 1999 })
+	testwait.Eventually(b.t, "the workers have their jobs", func() bool { return y.count() == 1999 })
 	one.leave() // it did not acknowledge the first one
-	b.eventually(func() bool { return y.count() == 2000 })
+	testwait.Eventually(b.t, "the workers have their jobs", func() bool { return y.count() == 2000 })
 	y.mu.Lock()
 	defer y.mu.Unlock()
 	for text, times := range y.times {

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -105,7 +106,7 @@ func TestQueueDropsNewestAmongGateways(t *testing.T) {
 		a.send(workersTopic, fmt.Sprint("more ", i), "")
 	}
 	w.settled()
-	w.eventually(func() bool { return w.r.stats.QueueDropped.Load() > 0 })
+	testwait.Eventually(w.t, "the queue drops a job", func() bool { return w.r.stats.QueueDropped.Load() > 0 })
 	got := 1
 	for one.ack(id); ; got++ {
 		if got == 21-int(w.r.stats.QueueDropped.Load()) {
@@ -120,7 +121,7 @@ func TestQueueDropsNewestAmongGateways(t *testing.T) {
 	one.wantsNothing()
 
 	// A later worker on another gateway does not get it.
-	w.eventually(func() bool { return w.openJobs() == 0 })
+	testwait.Eventually(w.t, "no job is open", func() bool { return w.openJobs() == 0 })
 	two := ps.list[1].worker("2", client(0))
 	one.leave()
 	a.send(workersTopic, "new", "")
@@ -134,6 +135,6 @@ func TestMaxAttempts(t *testing.T) {
 	a, one := w.agent("a", client(0)), w.worker("1", client(0))
 	a.send(workersTopic, "1", "")
 	one.nack(one.message().GetDeliveryId())
-	w.eventually(func() bool { return w.r.stats.Exhausted.Load() == 1 })
+	testwait.Eventually(w.t, "the job has used up its attempts", func() bool { return w.r.stats.Exhausted.Load() == 1 })
 	one.wantsNothing()
 }

@@ -7,20 +7,11 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // soon returns a channel that fires shortly, for polling.
 func soon() <-chan time.Time { return time.After(5 * time.Millisecond) }
-
-// eventually polls a condition.
-func (w *world) eventually(cond func() bool) {
-	w.t.Helper()
-	for deadline := time.Now().Add(hangGuard); !cond(); <-soon() {
-		if time.Now().After(deadline) {
-			w.t.Fatal("timed out waiting for a condition")
-		}
-	}
-}
 
 // The next worker gets the job that the last one left unfinished (delivery rule T3).
 func TestLastWorkerLeaves(t *testing.T) {
@@ -37,7 +28,7 @@ func TestLastWorkerLeaves(t *testing.T) {
 	}
 	two.ack(m.GetDeliveryId())
 	two.leave()
-	w.eventually(func() bool {
+	testwait.Eventually(w.t, "the pool is forgotten", func() bool {
 		p := w.r.parts[0]
 		p.mu.Lock()
 		defer p.mu.Unlock()

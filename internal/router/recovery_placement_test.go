@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -66,7 +67,7 @@ func TestGatewayWithAnotherPlacementDoesNotServe(t *testing.T) {
 	if e := r.PlacementError(); e.Log != w.r.readiness.fingerprint || e.Own == e.Log || e.Error() == "" {
 		t.Fatalf("got %v", e)
 	}
-	w.eventually(func() bool { return log.has("another placement wrote") })
+	testwait.Eventually(w.t, "the router logs the other placement", func() bool { return log.has("another placement wrote") })
 	a := w.agent("a", client(0))
 	a.sendAs("ag::w::i::b", "x", "id")
 	a.receipts(1)

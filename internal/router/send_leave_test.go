@@ -5,6 +5,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // Otherwise they could be stored after the sends of the next session (delivery rules P5, M2).
@@ -15,7 +16,7 @@ func TestLeaveDropsQueuedSends(t *testing.T) {
 	w.settled()
 	w.log.Refuse(true)
 	w.log.Drop()
-	w.eventually(func() bool { return !w.r.parts[0].writer.Connected() })
+	testwait.Eventually(w.t, "the writer is disconnected", func() bool { return !w.r.parts[0].writer.Connected() })
 	a.send("ag::w::i::b", "pending", "pending")
 	a.sendAs("ag::w::i::c", "in line", "id")
 	began := time.Now()

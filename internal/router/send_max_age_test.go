@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -65,7 +66,7 @@ func TestTopicRetentionIsReportedOnce(t *testing.T) {
 	a.receipts(1)
 	c.add(2 * time.Hour)
 	b := w.agent("absent", client(0))
-	w.eventually(func() bool { b.pump(); return len(b.reportedGaps()) > 0 })
+	testwait.Eventually(w.t, "a gap is reported", func() bool { b.pump(); return len(b.reportedGaps()) > 0 })
 	b.readToTheEnd()
 	a.sendFor(absent, "ends by its sender's will", time.Minute)
 	a.sendFor(absent, "kept", 0)

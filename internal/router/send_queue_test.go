@@ -9,6 +9,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/validate"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func (s *session) sendAs(to, text, id string) {
@@ -117,7 +118,7 @@ func TestOverdueSendsFailAsUnavailable(t *testing.T) {
 		}
 		<-a.sender.Settled()
 		w.log.Stall(false)
-		w.eventually(func() bool { return w.r.Check(t.Context()) == nil })
+		testwait.Eventually(w.t, "the router is healthy", func() bool { return w.r.Check(t.Context()) == nil })
 		// Retry until the log takes it: a busy machine may need longer than this test's timeout.
 		for a.sendAs("ag::w::i::b", "3", "id"); a.answer().GetReceipt() == nil; {
 			a.sendAs("ag::w::i::b", "3", "id")

@@ -11,6 +11,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // Each send of an unconfirmed entry gets one error. The entry is still stored when the log recovers
@@ -93,7 +94,7 @@ func TestRedeliveriesOfFailedSendsAreFlagged(t *testing.T) {
 		_ = (*driver.producer.Load()).Close()
 		// A writer that has not noticed the fault would store the send later, and there would be no
 		// redelivery.
-		w.eventually(func() bool { return w.r.parts[0].writer.Health() != nil })
+		testwait.Eventually(w.t, "the writer is unhealthy", func() bool { return w.r.parts[0].writer.Health() != nil })
 		if e := once("id").GetError(); !e.GetRetryable() {
 			t.Fatalf("got %v", e)
 		}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // connectOutcomes lets the gateways exchange reports.
@@ -17,7 +18,7 @@ func (ps *peers) connectOutcomes() {
 	}
 	// Each must know the others before the first send.
 	for _, g := range ps.list {
-		g.eventually(func() bool {
+		testwait.Eventually(g.t, "the gateways know each other", func() bool {
 			list, certain := g.presence.Instances()
 			return certain && len(list) == len(ps.list)
 		})

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // sendFor sends a message with a time to live.
@@ -63,7 +64,7 @@ func TestTTL(t *testing.T) {
 			w.settled()
 			c.add(2 * ttl)
 			b.nack(m.GetDeliveryId())
-			w.eventually(func() bool { return w.r.stats.Expired.Load() > 0 })
+			testwait.Eventually(w.t, "the expiry is counted", func() bool { return w.r.stats.Expired.Load() > 0 })
 			a.sendFor(b.name, "new", 10*ttl)
 			b.wants("new")
 			b.ack(2)
@@ -81,7 +82,7 @@ func TestTTL(t *testing.T) {
 			run(w, clock)
 			w.settled()
 			at := w.inLog("ag::w::i::b")
-			w.eventually(func() bool {
+			testwait.Eventually(w.t, "the position is committed", func() bool {
 				w.r.commit(context.Background())
 				row := w.committed("ag::w::i::b")
 				return row != nil && row.Position >= at[len(at)-1]
@@ -110,6 +111,6 @@ func TestTTLOfWorkers(t *testing.T) {
 	one.nack(m.GetDeliveryId()) // too old for a redelivery
 	one.wants("waits")
 	one.ack(2)
-	w.eventually(func() bool { return w.r.stats.Expired.Load() == 2 })
+	testwait.Eventually(w.t, "the expiry is counted", func() bool { return w.r.stats.Expired.Load() == 2 })
 	one.wantsNothing()
 }

@@ -2,6 +2,8 @@ package router
 
 import (
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // A stalled store must not delay barrier records or the reopening of a tail.
@@ -18,7 +20,7 @@ func TestStoreHangs(t *testing.T) {
 	p.mu.Lock()
 	p.liveAllowed, p.openingBarrier = false, 0 // as if the barrier record had been rejected
 	p.mu.Unlock()
-	w.eventually(func() bool {
+	testwait.Eventually(w.t, "live delivery is on", func() bool {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		return p.liveAllowed

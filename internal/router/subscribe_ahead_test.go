@@ -6,6 +6,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // An inbox that joins the tail gets every later message, even if it had read ahead of the tail
@@ -39,7 +40,7 @@ func TestReaderAheadOfTheTail(t *testing.T) {
 	}
 	b.wants("x")
 	worker.wants("y")
-	w.eventually(func() bool {
+	testwait.Eventually(w.t, "the tail feeds both readers", func() bool {
 		b.pump()
 		worker.pump()
 		return b.sub.inboxes[0].Fed() == delivery.FedByTail && w.poolFeeder() == delivery.FedByTail

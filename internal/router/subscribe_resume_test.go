@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // It gets the unfinished messages again (delivery rules C1, S5).
@@ -170,7 +171,7 @@ func TestPositionBeyondTheEndIsAGap(t *testing.T) {
 	w := setup(t)
 	_ = w.store.Commit(context.Background(), []store.Commit{{Identity: "ag::w::i::b", Address: "ag::w::i::b", Position: 1 << 40, Epoch: 1}})
 	b := w.agent("b", client(0))
-	w.eventually(func() bool { return len(b.reportedGaps()) > 0 })
+	testwait.Eventually(w.t, "a gap is reported", func() bool { return len(b.reportedGaps()) > 0 })
 	if gaps := b.reportedGaps(); len(gaps) != 1 || gaps[0].Reason != store.GapRecreated {
 		t.Fatalf("got the gaps %v", gaps)
 	}

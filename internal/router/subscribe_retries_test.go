@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // A nacked live delivery that was never stored cannot be redelivered. It must not block the ledger
@@ -40,7 +41,7 @@ func TestNackedNeverStored(t *testing.T) {
 		}
 		w.r.Nacked(n, retry.Nack{})
 		w.log.HoldConfirms(false)
-		w.eventually(func() bool {
+		testwait.Eventually(w.t, "the delivery is closed", func() bool {
 			// A later message must be stored. Its first attempts may be rejected.
 			_ = a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::c", Payload: []byte("later")})
 			_, _, open := b.box.PositionOf(m.GetDeliveryId())
@@ -106,7 +107,7 @@ func TestUnknownOutcomesAreForgotten(t *testing.T) {
 			t.Fatalf("got %v: the test shows nothing", e)
 		}
 		w.log.HoldConfirms(false)
-		w.eventually(func() bool {
+		testwait.Eventually(w.t, "every entry is stored", func() bool {
 			p.mu.Lock()
 			defer p.mu.Unlock()
 			return p.storedSeq == p.seq && len(p.unknown) == 0

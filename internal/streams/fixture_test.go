@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 const hangGuard = testtier.HangGuard
@@ -23,21 +24,6 @@ type send string
 func follows(failed, later *send) bool { return (*failed)[0] == (*later)[0] }
 
 func senderOf(s *send) uint64 { return uint64((*s)[0]) }
-
-// eventually waits until cond holds.
-func eventually(t testing.TB, what string, cond func() bool) {
-	t.Helper()
-	ticker := time.NewTicker(time.Millisecond)
-	defer ticker.Stop()
-	expired := time.After(hangGuard)
-	for !cond() {
-		select {
-		case <-ticker.C:
-		case <-expired:
-			t.Fatalf("timed out waiting for %s", what)
-		}
-	}
-}
 
 // recorder is a driver that records the entries that are sent.
 type recorder struct {
@@ -149,7 +135,7 @@ func setupOn(t *testing.T, m *streamstest.Memory, change func(*streams.WriterOpt
 // connected waits for the connection.
 func (f *fixture) connected() *fixture {
 	f.t.Helper()
-	eventually(f.t, "the connection", f.Connected)
+	testwait.Eventually(f.t, "the connection", f.Connected)
 	return f
 }
 
@@ -163,7 +149,7 @@ func (f *fixture) reconnect() {
 // awaitReconnect waits until the writer has lost its connection and has a new one.
 func (f *fixture) awaitReconnect() {
 	f.t.Helper()
-	eventually(f.t, "the loss of the connection", func() bool { return !f.Connected() })
+	testwait.Eventually(f.t, "the loss of the connection", func() bool { return !f.Connected() })
 	f.awaitConnection()
 }
 
@@ -216,7 +202,7 @@ func (f *fixture) sendWhole(n int, a, b, c string) {
 
 func (f *fixture) awaitSends(n int) []sentEntry {
 	f.t.Helper()
-	eventually(f.t, fmt.Sprintf("%d sends", n), func() bool { return len(f.recorder.all()) >= n })
+	testwait.Eventually(f.t, fmt.Sprintf("%d sends", n), func() bool { return len(f.recorder.all()) >= n })
 	return f.recorder.all()
 }
 
@@ -242,7 +228,7 @@ func (f *fixture) checkOutcomes(want string) {
 			list = append(list, s+" "+outcome)
 		}
 	}
-	eventually(f.t, want, func() bool { return len(f.outcomes()) >= len(list) })
+	testwait.Eventually(f.t, want, func() bool { return len(f.outcomes()) >= len(list) })
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if !slices.Equal(f.reported, list) {

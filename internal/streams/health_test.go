@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // awaitHealth waits until health returns an error that contains text, or nil if text is empty.
 func awaitHealth(t *testing.T, what string, health func() error, text string) {
 	t.Helper()
-	eventually(t, what+" to report "+text, func() bool {
+	testwait.Eventually(t, what+" to report "+text, func() bool {
 		err := health()
 		if text == "" || err == nil {
 			return text == "" && err == nil

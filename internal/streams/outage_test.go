@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // An entry times out as a whole and stays for a resend. Items that follow its items fail too, and
@@ -75,7 +76,7 @@ func TestWriterLateSendsAfterTimeout(t *testing.T) {
 		f.m.Refuse(true)
 		f.clock.Advance(timeout)
 		f.checkOutcomes("a1 unknown")
-		eventually(t, "the loss of the connection", func() bool { return !f.Connected() })
+		testwait.Eventually(t, "the loss of the connection", func() bool { return !f.Connected() })
 		f.append("a2")
 		f.clock.Advance(timeout / 2)
 		f.m.Refuse(false)
@@ -129,7 +130,7 @@ func TestWriterFindsDeadConnection(t *testing.T) {
 		f.clock.AwaitTimer(t, time.Second)
 		f.clock.Advance(time.Second)
 		f.checkOutcomes("a1 unknown")
-		eventually(t, "the end of the connection", func() bool { return !f.Connected() })
+		testwait.Eventually(t, "the end of the connection", func() bool { return !f.Connected() })
 		f.m.Stall(false)
 		f.awaitConnection()
 		f.flush()
@@ -152,7 +153,7 @@ func TestWriterAbandonsHungDriver(t *testing.T) {
 		f.awaitSends(2) // does not return
 		f.clock.Advance(timeout)
 		f.checkOutcomes("a1 stored, a2 b2 c2 unknown")
-		eventually(t, "the end of the connection", func() bool { return !f.Connected() })
+		testwait.Eventually(t, "the end of the connection", func() bool { return !f.Connected() })
 		f.Remove(func(s *send) bool { return *s == "b2" })
 		begin := f.clock.Now()
 		f.clock.AdvanceUntil(t, timeout, "attempts to open that hang", func() bool { return f.clock.Now().Sub(begin) > 2*timeout })
@@ -175,7 +176,7 @@ func TestWriterClosesOnHungDriver(t *testing.T) {
 		cancel()
 		closed := make(chan error, 1)
 		go func() { closed <- f.Close(over) }()
-		eventually(t, "the end of the connection", func() bool { return !f.Connected() })
+		testwait.Eventually(t, "the end of the connection", func() bool { return !f.Connected() })
 		f.clock.AdvanceUntil(t, time.Second, "Close", func() bool { return len(closed) > 0 })
 		checkError(t, "closing", <-closed, context.Canceled)
 		f.checkOutcomes("a1 unknown, a2 not stored")
@@ -212,7 +213,7 @@ func TestWriterFailsFast(t *testing.T) {
 			f.append(texts...)
 		}
 		f.clock.Advance(timeout)
-		eventually(t, "all outcomes", func() bool { return len(f.outcomes()) == 902+4500 })
+		testwait.Eventually(t, "all outcomes", func() bool { return len(f.outcomes()) == 902+4500 })
 		if compared > 20_000 {
 			t.Errorf("%d comparisons", compared)
 		}

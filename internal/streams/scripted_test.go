@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // scripted is a driver whose confirms the test sends.
@@ -54,7 +55,7 @@ func (p *scriptedProducer) Close() error {
 func (d *scripted) producer(t *testing.T, n, sends int) *scriptedProducer {
 	t.Helper()
 	var p *scriptedProducer
-	eventually(t, "the producer to send", func() bool {
+	testwait.Eventually(t, "the producer to send", func() bool {
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		if len(d.open) < n {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // tailFixture is a tail on an in-memory log. It records the callbacks.
@@ -75,7 +76,7 @@ func (f *tailFixture) all() []string {
 // check waits for the events since the last check, and compares them.
 func (f *tailFixture) check(want ...string) {
 	f.t.Helper()
-	eventually(f.t, fmt.Sprint(want), func() bool { return len(f.all()) >= len(want) })
+	testwait.Eventually(f.t, fmt.Sprint(want), func() bool { return len(f.all()) >= len(want) })
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if !slices.Equal(f.events, want) {
@@ -101,7 +102,7 @@ func (f *tailFixture) store(text string) {
 	if err := f.producer.Send(f.id, encode(text)); err != nil {
 		f.t.Fatal(err)
 	}
-	eventually(f.t, text+" to be stored", func() bool { return len(f.m.Entries(0)) == n+1 })
+	testwait.Eventually(f.t, text+" to be stored", func() bool { return len(f.m.Entries(0)) == n+1 })
 }
 
 // awaitReopen advances the clock through the backoff until the tail opens again.
@@ -336,7 +337,7 @@ func TestTailHandlesEachEntryOnce(t *testing.T) {
 			r.Driver = d
 			return r
 		})
-		eventually(t, "the first attempt", func() bool { return f.opens.Load() == 1 })
+		testwait.Eventually(t, "the first attempt", func() bool { return f.opens.Load() == 1 })
 		r.mu.Lock()
 		r.fail = nil
 		r.mu.Unlock()

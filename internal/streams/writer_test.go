@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func TestWriterStores(t *testing.T) {
@@ -208,10 +209,10 @@ func TestProducerNameIsUsedByAnother(t *testing.T) {
 		f.flush()
 		f.m.HoldConfirms(true)
 		f.entry(2, "a2")
-		eventually(t, "a2 to be stored", func() bool { return len(f.m.Entries(0)) == 2 })
+		testwait.Eventually(t, "a2 to be stored", func() bool { return len(f.m.Entries(0)) == 2 })
 		f.m.Refuse(true)
 		f.m.Drop()
-		eventually(t, "the loss of the connection", func() bool { return !f.Connected() })
+		testwait.Eventually(t, "the loss of the connection", func() bool { return !f.Connected() })
 		f.append("a3")
 
 		f.m.Refuse(false)
@@ -223,7 +224,7 @@ func TestProducerNameIsUsedByAnother(t *testing.T) {
 		if err := thief.Send(9, encode("stolen")); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "the other's entry", func() bool { return len(f.m.Entries(0)) == 3 })
+		testwait.Eventually(t, "the other's entry", func() bool { return len(f.m.Entries(0)) == 3 })
 		f.clock.AdvanceUntil(t, maxBackoff, "the end", func() bool { return f.Err() != nil })
 		f.flush()
 		f.checkOutcomes("a1 stored, a2 unknown, a3 not stored")
@@ -246,7 +247,7 @@ func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 		f.sendWhole(2, "a1", "b1", "a2")
 		f.m.Refuse(true)
 		f.m.Drop()
-		eventually(t, "the loss of the connection", func() bool { return !f.Connected() })
+		testwait.Eventually(t, "the loss of the connection", func() bool { return !f.Connected() })
 		f.append("a3", "b2", "a4")
 		if n := len(f.Remove(ofA)); n != 2 {
 			t.Errorf("%d pending were removed, want 2", n)
@@ -268,7 +269,7 @@ func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 		f.flush()
 		f.m.HoldConfirms(true)
 		f.sendWhole(2, "a1", "b1", "c1")
-		eventually(t, "the first copy", func() bool { return len(f.m.Entries(0)) == 2 })
+		testwait.Eventually(t, "the first copy", func() bool { return len(f.m.Entries(0)) == 2 })
 		f.Remove(ofA)
 		f.reconnect()
 		f.awaitSends(3)
@@ -378,7 +379,7 @@ func TestWriterSettledCallsBack(t *testing.T) {
 		close(ready)
 		f.connected()
 		f.append("a1")
-		eventually(t, "a1", func() bool { return len(f.outcomes()) > 0 })
+		testwait.Eventually(t, "a1", func() bool { return len(f.outcomes()) > 0 })
 		f.clock.AdvanceUntil(t, 2*time.Millisecond, "b1", func() bool { return len(f.outcomes()) == 2 })
 		f.checkOutcomes("a1 b1 stored")
 	})

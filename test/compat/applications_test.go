@@ -10,6 +10,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The handlers of a fixture sleep for an hour, and the upgrade takes two. So their sleep is over, and a
@@ -124,7 +125,7 @@ func leaveCallsOpen(t *testing.T, r *release, g *gateway) any {
 	t.Helper()
 	s := g.startShop(t, r.version, fixtureSleep)
 	open := s.begin(t)
-	eventually(t, "a call and a child of each SDK sleep", func() bool {
+	testwait.Eventually(t, "a call and a child of each SDK sleep", func() bool {
 		return len(g.list(t, "tasks list --status hibernated")) == 2*len(sdks)
 	})
 	time.Sleep(15 * time.Second) // The release packs finished output in the background.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The checks of this file use the calls that testdata/oldclient/populate_calls.go wrote.
@@ -190,7 +191,7 @@ func (o *opened) expectOpenCalls(t *testing.T) {
 		"waiting_dependency":             "partial[waiting_dependency, attempt 1, resumed false]",
 		"hibernated":                     "partial[hibernated, attempt 1, resumed false]",
 	} {
-		eventually(t, "the call "+name+" ends", func() bool { return try(erin.Task(erin.ctx, o.IDs["call "+name])).or(t).Status.Over() })
+		testwait.Eventually(t, "the call "+name+" ends", func() bool { return try(erin.Task(erin.ctx, o.IDs["call "+name])).or(t).Status.Over() })
 		equal(t, "outcome of the call "+name, read(erin, o.attach(t, erin, name)), outcome{Text: want})
 	}
 	equal(t, "history after the second question", history(t, erin, o.IDs["call second question"]),

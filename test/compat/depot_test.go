@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The programs in testdata/depot use what 0.5.0 added: strict handlers with versions, held calls, waits for
@@ -63,7 +65,7 @@ func leaveDepotOpen(t *testing.T, r *release, g *gateway) any {
 	for version := 1; version <= 2; version++ {
 		workers := s.deploy(t, fmt.Sprint(version), version)
 		s.beginDepotCalls(t, open, version)
-		eventually(t, "a call of each SDK waits for a message", func() bool { return len(g.list(t, "tasks list --status hibernated")) == len(sdks) })
+		testwait.Eventually(t, "a call of each SDK waits for a message", func() bool { return len(g.list(t, "tasks list --status hibernated")) == len(sdks) })
 		for _, worker := range workers {
 			worker.Kill()
 		}
@@ -80,7 +82,7 @@ func leaveDepotOpen(t *testing.T, r *release, g *gateway) any {
 			}
 		}
 	}
-	eventually(t, "the handlers hold the calls that they do not fit", func() bool { return len(g.list(t, "calls list --held")) == held })
+	testwait.Eventually(t, "the handlers hold the calls that they do not fit", func() bool { return len(g.list(t, "calls list --held")) == held })
 	s.stopBetweenTries(t, workers)
 	open.Written, open.Effects = time.Now().UTC().Truncate(time.Second), s.effects(t)
 	return open
@@ -93,7 +95,7 @@ func (s *shop) stopBetweenTries(t *testing.T, workers []*process) {
 	for _, sdk := range sdks {
 		s.gateway.operate(t, "agents pause tb::"+workspace+"::"+sdk)
 	}
-	eventually(t, "no held call has a worker", func() bool {
+	testwait.Eventually(t, "no held call has a worker", func() bool {
 		return !slices.ContainsFunc(s.gateway.list(t, "calls list --held"), func(row map[string]any) bool {
 			worker, _ := row["worker"].(string)
 			return worker != ""

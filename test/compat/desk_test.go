@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The programs in testdata/desk use what 0.4.0 added: schedules, callbacks, messages to a call, and the
@@ -51,7 +52,7 @@ func leaveDeskOpen(t *testing.T, r *release, g *gateway) any {
 	purchase := s.chat(t, "aisdk", "purchase", "buy")
 	equal(t, "code of the purchase", read(s.user, purchase).Code, client.CodeNeedsInput)
 	order := s.chat(t, "desk", "order", "a teapot")
-	eventually(t, "the order waits for its callback", func() bool { return len(g.list(t, "tasks list --status hibernated")) == 1 })
+	testwait.Eventually(t, "the order waits for its callback", func() bool { return len(g.list(t, "tasks list --status hibernated")) == 1 })
 	status, _ := g.asCaller(t, "POST", apiPath+"/calls/"+order.ID+"/messages", "", `{"text": "gift wrap"}`)
 	equal(t, "status of the message", status, http.StatusNoContent)
 	return openCalls{
@@ -73,7 +74,7 @@ func TestReleasedSchedulesAndCallbacksContinue(t *testing.T) {
 		equal(t, "status of the callback", response.StatusCode, http.StatusOK)
 		s.expectText(t, "order", s.resume(t, open, "order", ""), "got 10 with ['gift wrap']")
 
-		eventually(t, "the schedule fires", func() bool { return slices.Contains(s.effects(t), "desk: report") })
+		testwait.Eventually(t, "the schedule fires", func() bool { return slices.Contains(s.effects(t), "desk: report") })
 		s.expectEffects(t, open, append([]string{link}, deskEffects...))
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // remedy is the command that each error about an unfinished upgrade must name.
@@ -27,7 +28,7 @@ func TestEventsWaitForTheFinalisation(t *testing.T) {
 
 	early := g.agent(t, "early")
 	try(early.Send(early.ctx, "event::"+workspace, []byte("before the finalisation"))).or(t)
-	eventually(t, "the trigger says what it waits for", func() bool { return strings.Contains(g.operate(t, "triggers list"), remedy) })
+	testwait.Eventually(t, "the trigger says what it waits for", func() bool { return strings.Contains(g.operate(t, "triggers list"), remedy) })
 	_, callErr := early.Call(early.ctx, poolOf("early"), "", client.InConversation("c"), client.WithWhenBusy(client.BusyExclusive))
 	serveErr := early.Serve(early.ctx, func(context.Context, *client.Call) error { return nil }, client.ServeWhenBusy(client.BusyExclusive))
 	for _, err := range []error{callErr, serveErr} {
@@ -40,8 +41,8 @@ func TestEventsWaitForTheFinalisation(t *testing.T) {
 	equal(t, "calls before the finalisation", triggered(), 0)
 
 	try(command(t, program, env, "migrate", "finalize")).or(t)
-	eventually(t, "the trigger makes a call of the earlier event", func() bool { return triggered() == 1 })
-	eventually(t, "call.send works", func() bool { return g.sendFromAHandler(t) == nil })
+	testwait.Eventually(t, "the trigger makes a call of the earlier event", func() bool { return triggered() == 1 })
+	testwait.Eventually(t, "call.send works", func() bool { return g.sendFromAHandler(t) == nil })
 }
 
 func TestSendFromAHandlerOnReleasedGateways(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func TestReleasedDevDirectoryOpensWhole(t *testing.T) {
@@ -159,7 +160,7 @@ func (o *opened) differences(path string, got, want any) (list []string) {
 // expectCounts checks the index that the gateway builds from the release's log and positions.
 func (o *opened) expectCounts(t *testing.T) {
 	counts := map[any]string{}
-	eventually(t, "all backlogs are counted", func() bool {
+	testwait.Eventually(t, "all backlogs are counted", func() bool {
 		exact := true
 		for _, row := range o.list(t, "topics list") {
 			counts[row["topic"]], exact = fmt.Sprint(row["backlog"]), exact && row["backlog_exact"] == true
@@ -272,7 +273,7 @@ func (o *opened) expectTasks(t *testing.T) {
 	takeAndComplete(o.worker(t, "batch"), "queued", 1)
 	takeAndComplete(clerk, "assigned", 1)
 	complete(clerk, "running", 1)
-	eventually(t, "the dependent task resumes", func() bool {
+	testwait.Eventually(t, "the dependent task resumes", func() bool {
 		return try(boss.Task(ctx, o.IDs["waiting_dependency"])).or(t).Status == client.TaskRunning
 	})
 	complete(clerk, "waiting_dependency", 1)
@@ -293,7 +294,7 @@ func (o *opened) expectLaunch(t *testing.T) {
 	equal(t, "launch parameter", try(lazy.Config(lazy.ctx)).or(t).Task["lp.image"], "lazy:1")
 	equal(t, "backlog of the launched agent", string(lazy.next(t).Payload), "wake up")
 	check(t, lazy.Close(lazy.ctx))
-	eventually(t, "the launch is completed", func() bool {
+	testwait.Eventually(t, "the launch is completed", func() bool {
 		return slices.ContainsFunc(o.list(t, "tasks list --status completed"), func(row map[string]any) bool { return row["task_id"] == o.IDs["starting"] })
 	})
 }
@@ -335,5 +336,5 @@ func (o *opened) expectRetries(t *testing.T) {
 		equal(t, "attempts at "+address, attempts, c.attempts)
 		equal(t, "further messages of "+address, c.consumer.backlog(t, boss, address), nil)
 	}
-	eventually(t, "the pool has only its later retry", func() bool { return o.list(t, "pools list "+pool)[0]["retrying"] == 1.0 })
+	testwait.Eventually(t, "the pool has only its later retry", func() bool { return o.list(t, "pools list "+pool)[0]["retrying"] == 1.0 })
 }

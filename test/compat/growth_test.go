@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // site is a deployment that `gateway init` has made of a directory of `dev`.
@@ -97,7 +98,7 @@ func TestPilotGrowsIntoACluster(t *testing.T) {
 		equal(t, "code of the refund", read(s.user, refund).Code, client.CodeNeedsInput)
 		open.IDs["refund "+size], open.Questions["refund "+size] = refund.ID, refund.Question()
 		open.IDs["pay "+size] = s.chat(t, "pilot", fmt.Sprint("pay", i), "pay").ID
-		eventually(t, "the payment waits", func() bool { return len(dev.list(t, "tasks list --status hibernated")) == i+1 })
+		testwait.Eventually(t, "the payment waits", func() bool { return len(dev.list(t, "tasks list --status hibernated")) == i+1 })
 		links[size] = s.effects(t)[2*i+1]
 	}
 	dev.putSchedule(t, "report", `{"every": 60, "call": {"to": "pilot", "text": "report"}}`)
@@ -137,7 +138,7 @@ func TestPilotGrowsIntoACluster(t *testing.T) {
 		s.expectText(t, "the payment on "+size, s.resume(t, open, "pay "+size, ""), "paid 10")
 		check(t, s.user.Close(t.Context()))
 		time.Sleep(testtier.Size(0, 30*time.Second))
-		eventually(t, "the schedule fires on "+size, func() bool { return slices.Contains(s.effects(t), "report") })
+		testwait.Eventually(t, "the schedule fires on "+size, func() bool { return slices.Contains(s.effects(t), "report") })
 		equal(t, "side effects on "+size, slices.Compact(s.effects(t)), []string{"report"})
 
 		check(t, agent.Stop(syscall.SIGTERM))

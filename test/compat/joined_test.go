@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The URLs of the joined servers.
@@ -142,7 +144,7 @@ func (g *gateway) sendToPoet(t *testing.T, taskID, text string) (id string) {
 
 func (g *gateway) awaitPoet(t *testing.T, id, want string) {
 	t.Helper()
-	eventually(t, "an A2A task is "+want, func() bool {
+	testwait.Eventually(t, "an A2A task is "+want, func() bool {
 		got := rpc[a2aTask](t, g, joinedA2A, "GetTask", fmt.Sprintf(`{"id": %q}`, id)).String()
 		if got != want && (strings.HasPrefix(got, "FAILED") || strings.HasPrefix(got, "COMPLETED")) {
 			t.Fatalf("an A2A task is %s, want %s", got, want)

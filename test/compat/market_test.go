@@ -12,6 +12,7 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The programs in testdata/market use what 0.6.0 added: triggers, call.send, joined tools and budgets.
@@ -107,7 +108,7 @@ func (m market) leaveTriggersBehind(t *testing.T) {
 	g := m.gateway
 	try(m.sender.Send(m.sender.ctx, "event::"+workspace, []byte(`{"item": "last"}`), client.WithSubject("order.8"))).or(t)
 	m.addItems(t, "tea", "milk")
-	eventually(t, "each trigger has a dead letter, and a call that waits for a third event", func() bool {
+	testwait.Eventually(t, "each trigger has a dead letter, and a call that waits for a third event", func() bool {
 		return len(m.effects(t)) == 2*len(sdks) && len(g.list(t, "tasks list --status hibernated")) == len(sdks) &&
 			len(g.list(t, "dead-letters list")) == len(sdks)
 	})
@@ -121,7 +122,7 @@ func (m market) leaveTriggersBehind(t *testing.T) {
 // awaitLag waits until each trigger reports at least this lag.
 func (g *gateway) awaitLag(t *testing.T, least time.Duration) {
 	t.Helper()
-	eventually(t, fmt.Sprint("each trigger lags by ", least), func() bool {
+	testwait.Eventually(t, fmt.Sprint("each trigger lags by ", least), func() bool {
 		lagging := slices.DeleteFunc(g.list(t, "triggers list"), func(row map[string]any) bool {
 			lag, _ := row["lag_ms"].(float64)
 			return int64(lag) < least.Milliseconds()
@@ -133,7 +134,7 @@ func (g *gateway) awaitLag(t *testing.T, least time.Duration) {
 // expectStopByBudget waits until a call fails. A budget is soft, so the call may ask a question first.
 func (m market) expectStopByBudget(t *testing.T, id string) {
 	t.Helper()
-	eventually(t, "the budget fails the call", func() bool { return try(m.user.Task(m.user.ctx, id)).or(t).Status == client.TaskFailed })
+	testwait.Eventually(t, "the budget fails the call", func() bool { return try(m.user.Task(m.user.ctx, id)).or(t).Status == client.TaskFailed })
 	equal(t, "reason of the failure", try(m.user.Task(m.user.ctx, id)).or(t).Reason,
 		"ERR_BUDGET_EXCEEDED: the request has used 2000 model tokens; its budget is 1500")
 }
@@ -152,11 +153,11 @@ func TestReleasedTriggersToolsAndBudgetsContinue(t *testing.T) {
 				want = append(want, fmt.Sprintf("%s: order.7: item %d is %s", sdk, n, item))
 			}
 		}
-		eventually(t, "both orders have their last item in each SDK", func() bool {
+		testwait.Eventually(t, "both orders have their last item in each SDK", func() bool {
 			return strings.Count(strings.Join(m.effects(t), "\n"), "is last") >= 2*len(sdks)
 		})
 		m.expectEffects(t, open, want)
-		eventually(t, "all calls have ended", func() bool {
+		testwait.Eventually(t, "all calls have ended", func() bool {
 			return !slices.ContainsFunc(g.list(t, "tasks list"), func(row map[string]any) bool { return row["completed_at"] == 0.0 })
 		})
 		g.expectListed(t, open, "--state failed", nearlySpentCall)
@@ -193,7 +194,7 @@ func (m market) approveRefunds(t *testing.T, open openCalls) {
 	equal(t, "open approvals", approved, len(sdks))
 	for _, sdk := range sdks {
 		id := open.IDs[sdk+": refund"]
-		eventually(t, "the refund completes", func() bool { return try(m.user.Task(m.user.ctx, id)).or(t).Status == client.TaskCompleted })
+		testwait.Eventually(t, "the refund completes", func() bool { return try(m.user.Task(m.user.ctx, id)).or(t).Status == client.TaskCompleted })
 		m.expectText(t, sdk+": refund", try(m.user.Attach(m.user.ctx, id)).or(t), "refunded "+sdk)
 	}
 	ledger := m.gateway.agent(t, "ledger")

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 var plant = flag.String("plant", "", "a statement that TestTwoReleasesSideBySide runs as if it were a part of the migration")
@@ -151,7 +152,7 @@ func (r *rollout) interruptMigration() {
 	try(forgotten.Exec(r.t.Context(), "begin; lock table "+strings.Join(r.tables(), ", ")+" in row exclusive mode")).or(r.t)
 	migration := r.startMigration()
 	// A migration that only adds tables does not wait.
-	eventually(r.t, "the migration names the session that blocks it", func() bool {
+	testwait.Eventually(r.t, "the migration names the session that blocks it", func() bool {
 		return migration.Ended() || strings.Contains(migration.Log(), fmt.Sprint("pid ", forgotten.PgConn().PID()))
 	})
 	r.goOn("a blocked migration")
@@ -162,7 +163,7 @@ func (r *rollout) interruptMigration() {
 
 	for kill := range testtier.Size(1, 5) {
 		migration = r.startMigration()
-		eventually(r.t, "the migration begins", func() bool { return migration.Ended() || strings.Contains(migration.Log(), "applying") })
+		testwait.Eventually(r.t, "the migration begins", func() bool { return migration.Ended() || strings.Contains(migration.Log(), "applying") })
 		time.Sleep(time.Duration(kill) * 100 * time.Millisecond)
 		migration.Kill()
 	}

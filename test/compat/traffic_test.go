@@ -12,6 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // traffic is steady work on a pair of gateways: chats, approvals, messages and schedules. Its clients
@@ -186,7 +187,7 @@ func (tr *traffic) schedule(g *gateway) {
 // await waits for a condition on the counts, and ends the test if a client has failed.
 func (tr *traffic) await(what string, holds func() bool) {
 	tr.t.Helper()
-	eventually(tr.t, what, func() bool {
+	testwait.Eventually(tr.t, what, func() bool {
 		if tr.t.Failed() {
 			tr.t.FailNow()
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/test/eventload"
 )
 
@@ -175,7 +176,7 @@ func (r *eventRun) count(condition string) (n int) {
 func (r *eventRun) await(condition string, want int) {
 	for n := r.count(condition); n < want; n = r.count(condition) {
 		time.Sleep(testtier.Size(0, time.Second))
-		eventually(r.t, fmt.Sprintf("more than %d of %d calls have %s", n, want, condition), func() bool { return r.count(condition) > n })
+		testwait.Eventually(r.t, fmt.Sprintf("more than %d of %d calls have %s", n, want, condition), func() bool { return r.count(condition) > n })
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // expectMigrationRefused checks that both ways to migrate fail with an explanation
@@ -62,7 +63,7 @@ func upgradeWithPendingJobs(t *testing.T, r *release) {
 	killed.Kill()
 	worker.Kill()
 
-	eventually(t, "the migration succeeds", func() bool {
+	testwait.Eventually(t, "the migration succeeds", func() bool {
 		_, err := command(t, program, s.env(), "migrate", "up")
 		return err == nil
 	})

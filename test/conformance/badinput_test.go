@@ -64,7 +64,7 @@ func badOutput(w *world) {
 	}
 	equal(w.T, "the error of the write", result.Code, "ERR_OUTPUT_TOO_LARGE")
 	equal(w.T, "the cancelled handler", agent.next("cancelled").Handle, handle)
-	eventually(w.T, "the call to fail", func() bool { return strings.Contains(caller.do("getTask", call).Reason, "ERR_OUTPUT_TOO_LARGE") })
+	waits.Await(w.T, "the call to fail", func() bool { return strings.Contains(caller.do("getTask", call).Reason, "ERR_OUTPUT_TOO_LARGE") })
 	if testtier.Long() {
 		caller.wantFailure(call, "CLIENT_CALL_FAILED", "ERR_OUTPUT_TOO_LARGE")
 	}

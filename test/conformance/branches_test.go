@@ -65,6 +65,6 @@ func workBesideAQuestion(w *world) {
 	agent.finish(holds["waiting"])
 	agent.finish(holds["holding"])
 
-	eventually(w.T, "the end of the call", func() bool { return caller.do("getTask", call).Status == "completed" })
+	waits.Await(w.T, "the end of the call", func() bool { return caller.do("getTask", call).Status == "completed" })
 	caller.want("read", call, Frame{Text: "bbalast work"})
 }

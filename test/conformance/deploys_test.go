@@ -57,7 +57,7 @@ func (r *rollout) replace(version int64, code []Frame) {
 // wantHeld waits until the caller sees the hold, and checks a part of what the operator sees.
 func (r *rollout) wantHeld(cause string) {
 	r.Helper()
-	eventually(r.T, "the hold", func() bool { return r.caller.do("getTask", r.call).Held })
+	waits.Await(r.T, "the hold", func() bool { return r.caller.do("getTask", r.call).Held })
 	if report := r.deployment.operate(r.T, "calls", "errors", r.call.Task); !strings.Contains(report, cause) {
 		r.Errorf("the report lacks %q:\n%s", cause, report)
 	}
@@ -95,7 +95,7 @@ func typoInTheFirstLine(w *world) {
 func refundedOrderNeverShips(w *world) {
 	failing := Frame{Op: "compensate", Script: []Frame{approveOrder, {Op: "raise", Text: "a bug"}}, Next: []Frame{step("refund")}}
 	r := w.rollOut(shop(step("charge")), []Frame{step("charge"), failing})
-	eventually(w.T, "the failure", func() bool { return r.caller.do("getTask", r.call).Status == "failed" })
+	waits.Await(w.T, "the failure", func() bool { return r.caller.do("getTask", r.call).Status == "failed" })
 	r.replace(1, r.old)
 	w.deployment.operate(w.T, "calls", "retry", r.call.Task)
 	r.wantHeld("not repeated: step:refund#0")
@@ -167,7 +167,7 @@ func waitForAMessage(w *world) {
 	w.release(1, waitForOne, waitForOne)
 	call := caller.start(w.pool())
 	for _, text := range []string{"one", "two"} {
-		eventually(w.T, "the release of the worker", func() bool { return caller.do("getTask", call).Status == "hibernated" })
+		waits.Await(w.T, "the release of the worker", func() bool { return caller.do("getTask", call).Status == "hibernated" })
 		caller.do("sendToCall", Frame{Task: call.Task, Text: text})
 	}
 	caller.want("read", call, Frame{Text: "[one][two]"})
@@ -187,7 +187,7 @@ func deletedChatKeepsItsCleanup(w *world) {
 	}
 	caller.want("conversations", Frame{}, Frame{})
 	cleaner.serveScripts()
-	eventually(w.T, "both clean-ups", func() bool { return cleaner.timesRun("free") == 2 })
+	waits.Await(w.T, "both clean-ups", func() bool { return cleaner.timesRun("free") == 2 })
 }
 
 func continueOnlyDropped(w *world) {
@@ -196,7 +196,7 @@ func continueOnlyDropped(w *world) {
 	keyed.Key = "room"
 	r := w.rollOut(shop(book, step("may"), month, step("june")), shop(keyed, step("may"), month, step("june")))
 	wantRefusal := func(operation string) {
-		eventually(w.T, "the report on "+operation, func() bool {
+		waits.Await(w.T, "the report on "+operation, func() bool {
 			return strings.Contains(w.deployment.operate(w.T, "calls", "list", "--held", "--to", w.pool(), "--output", "json"), operation)
 		})
 		operator := w.deployment.gateways[0].Operator(w.T)
@@ -211,7 +211,7 @@ func continueOnlyDropped(w *world) {
 	wantRefusal("notice-may")
 
 	r.replace(1, shop(book, month, step("june")))
-	eventually(w.T, "the report on the dropped step", func() bool {
+	waits.Await(w.T, "the report on the dropped step", func() bool {
 		return !strings.Contains(w.deployment.operate(w.T, "calls", "errors", r.call.Task), "notice-may")
 	})
 	w.deployment.operate(w.T, "calls", "continue", r.call.Task, "--yes", "--only-dropped")

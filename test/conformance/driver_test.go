@@ -137,5 +137,5 @@ func (d *driver) submit(f Frame) <-chan Frame {
 func (d *driver) exit(t *testing.T) {
 	t.Helper()
 	must(t, d.input.Close())
-	eventually(t, "the driver to exit", d.Ended)
+	waits.Await(t, "the driver to exit", d.Ended)
 }

@@ -60,10 +60,10 @@ func lingeringIsLoad(w *world) {
 		worker.do("serve", Frame{Concurrency: 16})
 	}
 	run := linger(caller, first, first.address, func() {})
-	eventually(w.T, "a call to reach the idle worker", func() bool { // the announcements may be in flight
+	waits.Await(w.T, "a call to reach the idle worker", func() bool { // the announcements may be in flight
 		before := len(first.all("call"))
 		call := caller.do("call", Frame{To: "tb::" + w.ws + "::agent"})
-		eventually(w.T, "the call to start", func() bool { return len(first.all("call"))+len(second.all("call")) > before })
+		waits.Await(w.T, "the call to start", func() bool { return len(first.all("call"))+len(second.all("call")) > before })
 		if runs := first.all("call"); len(runs) > before {
 			first.finish(runs[before])
 			caller.do("read", call)

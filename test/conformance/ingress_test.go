@@ -95,7 +95,7 @@ func rejectedReconnect(w *world) {
 		proxy.Refuse(false)
 	}
 	// The other gateway may accept the token until it learns of the revocation, and then ends the session.
-	eventually(w.T, "the client to end", func() bool {
+	waits.Await(w.T, "the client to end", func() bool {
 		code := p.wait(p.submit("get", Frame{Key: "k"})).Code
 		return code == "ERR_UNAUTHENTICATED" || code == "CLIENT_DISCONNECTED"
 	})

@@ -23,7 +23,7 @@ func (w *world) post(url, body string, status int) {
 
 func (p *peer) awaitHibernation(call Frame) {
 	p.t.Helper()
-	eventually(p.t, "the release", func() bool { return p.do("getTask", call).Status == "hibernated" })
+	waits.Await(p.t, "the release", func() bool { return p.do("getTask", call).Status == "hibernated" })
 }
 
 // listening connects a client that serves scripts, and reads messages.
@@ -66,7 +66,7 @@ func callbackBesideOtherBranches(w *world) {
 	call := caller.start(agent.address, Frame{Op: "all", Script: []Frame{step("pack", hold("pack")), paid}},
 		Frame{Op: "all", Script: []Frame{{Op: "ask", Text: "Sure?"}, {Op: "block", Script: []Frame{receive(0), step("mail")}}}})
 	url, packing := agent.next("callback").Text, agent.held("pack")
-	awaitEffects := func(want string) { eventually(w.T, want, func() bool { return effects(agent) == want }) }
+	awaitEffects := func(want string) { waits.Await(w.T, want, func() bool { return effects(agent) == want }) }
 	w.post(url, "a ", http.StatusOK)
 	awaitEffects("pack ship")
 	agent.finish(packing)

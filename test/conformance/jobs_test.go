@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // settle is how long a scenario watches for something that must not happen.
@@ -22,7 +24,7 @@ func concurrency(w *world) {
 	unordered := w.connect(Frame{Identity: w.agent("b").Identity, Concurrency: 3, Unordered: true})
 	ann.do("sendAll", Frame{To: unordered.address, Texts: numbered("hold", 4)})
 	running := []Frame{unordered.next("message"), unordered.next("message"), unordered.next("message")}
-	if within(settle, func() bool { return len(unordered.all("message")) > 3 }) {
+	if testwait.Within(settle, func() bool { return len(unordered.all("message")) > 3 }) {
 		w.Fatal("four handlers run at once")
 	}
 	unordered.finish(running[1])
@@ -83,7 +85,7 @@ func poisonMessage(w *world) {
 func (p *peer) beginClose() <-chan Frame {
 	p.t.Helper()
 	closed := p.submit("close", Frame{})
-	if within(settle, func() bool { return len(closed) > 0 }) {
+	if testwait.Within(settle, func() bool { return len(closed) > 0 }) {
 		p.t.Fatal("close did not wait for the handler")
 	}
 	return closed
@@ -93,7 +95,7 @@ func (p *peer) beginClose() <-chan Frame {
 func (w *world) wantJobs(jobs []string, workers ...*peer) {
 	w.Helper()
 	var ran []string
-	eventually(w.T, "the jobs", func() bool {
+	waits.Await(w.T, "the jobs", func() bool {
 		ran = nil
 		for _, worker := range workers {
 			for _, m := range worker.all("message") {

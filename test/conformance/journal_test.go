@@ -43,7 +43,7 @@ func (p *peer) failHold(label string) {
 
 func (p *peer) awaitEffect(name string) {
 	p.t.Helper()
-	eventually(p.t, "the step "+name, func() bool { return p.timesRun(name) > 0 })
+	waits.Await(p.t, "the step "+name, func() bool { return p.timesRun(name) > 0 })
 }
 
 func (p *peer) timesRun(step string) int {
@@ -184,7 +184,7 @@ func varyingSleeps(w *world) {
 	random := Frame{Op: "sleep", Kind: "random", DelayMs: 100}
 	call := caller.start(agent.address, random, random, random, Frame{Op: "sleep", DelayMs: -5}, step("awake"), Frame{Op: "sleep", DelayMs: 31 * day})
 	agent.awaitEffect("awake")
-	eventually(w.T, "the long sleep", func() bool { return caller.do("getTask", call).Status == "hibernated" })
+	waits.Await(w.T, "the long sleep", func() bool { return caller.do("getTask", call).Status == "hibernated" })
 	if runs := len(agent.all("run")); runs > 5 {
 		w.Errorf("four sleeps took %d runs", runs)
 	}

@@ -93,9 +93,9 @@ func tokenRenewal(w *world) {
 			p.do("finish", Frame{Handle: p.next("token").Handle, Text: token})
 		}
 	}
-	eventually(w.T, "the first token to expire", func() bool { renew(); return time.Now().After(expires) })
+	waits.Await(w.T, "the first token to expire", func() bool { renew(); return time.Now().After(expires) })
 	w.connect(w.agent("b")).do("send", Frame{To: options.Identity, Text: "after the expiry"})
-	eventually(w.T, "the message", func() bool { renew(); return len(p.all("message")) > 0 })
+	waits.Await(w.T, "the message", func() bool { renew(); return len(p.all("message")) > 0 })
 	p.connected(p.wait(connected))
 	if testtier.Bounds() {
 		equal(w.T, "the number of further sessions", len(p.all("resumed")), 0)

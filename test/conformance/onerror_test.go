@@ -1,6 +1,10 @@
 package conformance
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
+)
 
 // In these scenarios the handler holds its errors.
 
@@ -8,7 +12,7 @@ var typo = Frame{Op: "raise", Text: "a typo"}
 
 func (p *peer) awaitHold(call Frame) {
 	p.t.Helper()
-	eventually(p.t, "the hold", func() bool {
+	waits.Await(p.t, "the hold", func() bool {
 		task := p.do("getTask", call)
 		if task.Status == "failed" || task.Status == "completed" {
 			p.t.Fatalf("the call is not held: %s", show(task))
@@ -36,7 +40,7 @@ func typoAfterTheApproval(w *world) {
 	r := w.rollOutWith("hold", limited(step("ship")), limited(typo))
 	r.caller.awaitHold(r.call)
 	w.deployment.operate(w.T, "calls", "retry", r.call.Task) // the same code holds it again, without a second notice
-	eventually(w.T, "the second try", func() bool { return len(r.workers[1].all("run")) > 1 })
+	waits.Await(w.T, "the second try", func() bool { return len(r.workers[1].all("run")) > 1 })
 	equal(w.T, "the clean-ups during the hold", effects(cleaner), "")
 	r.wantEndAfterRollback("a typo")
 }
@@ -49,18 +53,18 @@ func failedStepWaitsForARetry(w *world) {
 	caller.replyAt(root, approveOrder.Text, "yes")
 	answer := caller.submit("read", root)
 	caller.awaitHold(root)
-	eventually(w.T, "the caller's notice", func() bool { return caller.notices() > 0 })
+	waits.Await(w.T, "the caller's notice", func() bool { return caller.notices() > 0 })
 	held := w.deployment.operate(w.T, "calls", "list", "--held", "--workspace", w.ws)
 	equal(w.T, "the held children and parents", []int{strings.Count(held, w.pool()), strings.Count(held, parent.address)}, []int{1, 0})
 	equal(w.T, "the list advises a retry", strings.Contains(held, "needs `calls retry`"), true)
 
 	r.replace(1, shop(step("charge")))
-	if within(settle, func() bool { return len(r.workers[1].all("run")) > 0 }) {
+	if testwait.Within(settle, func() bool { return len(r.workers[1].all("run")) > 0 }) {
 		w.Fatal("a restart has run the handler")
 	}
 	w.deployment.operate(w.T, "calls", "retry", "--to", w.pool(), "--error", "a typo", "--yes")
 	end := parent.held("end")
-	eventually(w.T, "the end of the hold", func() bool { return !caller.do("getTask", root).Held })
+	waits.Await(w.T, "the end of the hold", func() bool { return !caller.do("getTask", root).Held })
 	parent.finish(end)
 	equal(w.T, "the answer", caller.wait(answer), Frame{Text: "charge yesship "})
 	equal(w.T, "the side effects", effects(r.workers...), "charge ship ship")
@@ -82,7 +86,7 @@ func errorsThatStillFail(w *world) {
 		if strings.HasPrefix(name, "Drop") {
 			agent.do("finish", Frame{Handle: agent.held("drop").Handle, Outcome: "drop", Reason: "sold out"})
 		}
-		eventually(w.T, name, func() bool {
+		waits.Await(w.T, name, func() bool {
 			task := caller.do("getTask", call)
 			equal(w.T, name+" holds the call", task.Held, false)
 			return task.Status == "failed"
@@ -103,11 +107,11 @@ func endOfAnErrorHold(w *world) {
 		},
 	} {
 		call := caller.start(w.pool(), subcall("afterEnd", cleaner.address, step("free")), Frame{Op: "messages", Kind: "wait"}, typo)
-		eventually(w.T, "the wait", func() bool { return caller.do("getTask", call).Status == "hibernated" })
+		waits.Await(w.T, "the wait", func() bool { return caller.do("getTask", call).Status == "hibernated" })
 		caller.do("sendToCall", Frame{Task: call.Task, Text: "Go on."})
 		caller.awaitHold(call)
 		equal(w.T, "the clean-ups so far", cleaner.timesRun("free"), i)
 		end(call)
-		eventually(w.T, "the clean-up", func() bool { return cleaner.timesRun("free") > i })
+		waits.Await(w.T, "the clean-up", func() bool { return cleaner.timesRun("free") > i })
 	}
 }

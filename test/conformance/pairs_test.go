@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // runPairs lets each SDK serve the calls of each SDK. It ends by killing a gateway.
@@ -97,7 +98,7 @@ func (s *stream) write(n int) {
 
 func (s *stream) awaitReader() {
 	want := len(strings.Join(s.tokens[:s.written], ""))
-	eventually(s.world.T, "the reader of "+s.name, func() bool { return len(s.reader.text()) >= want })
+	waits.Await(s.world.T, "the reader of "+s.name, func() bool { return len(s.reader.text()) >= want })
 }
 
 // answersAreExact takes the calls of all pairs through each fault together. It kills gateway 0.
@@ -138,7 +139,7 @@ func answersAreExact(t *testing.T, d *deployment, drivers map[string]*driver) {
 	all(func(s *stream) { s.reader.proxies[1].Refuse(false); s.agent.proxies[0].HoldDown(true) })
 	write(400)
 	all(func(s *stream) {
-		within(settle, func() bool { return strings.Contains(s.reader.text(), s.tokens[800]) })
+		testwait.Within(settle, func() bool { return strings.Contains(s.reader.text(), s.tokens[800]) })
 	})
 	d.gateways[0].Kill()
 	killed := time.Now()

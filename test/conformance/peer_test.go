@@ -63,7 +63,7 @@ func (w *world) connectAt(d *driver, first int, options Frame) *peer {
 	p := w.newPeer(d, first, &options)
 	var result Frame
 	// The gateway may not yet have noticed the end of the identity's last session.
-	eventually(w.T, "the identity", func() bool {
+	waits.Await(w.T, "the identity", func() bool {
 		result = p.wait(p.submit("connect", options))
 		return result.Code != "CLIENT_DUPLICATE_IDENTITY"
 	})
@@ -132,13 +132,13 @@ func (p *peer) submit(op string, f Frame) <-chan Frame {
 
 func (p *peer) wait(result <-chan Frame) Frame {
 	p.t.Helper()
-	for g := newGuard(&driverEvents); !g.expired(); {
+	for wait := waits.Begin(); !wait.Expired(); {
 		select {
 		case f := <-result:
 			return f
 		case <-p.driver.Done():
 			p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.Wait())
-		case <-g.tick():
+		case <-wait.Tick():
 		}
 	}
 	p.t.Fatal("timed out waiting for the result of a command")
@@ -211,19 +211,19 @@ func (p *peer) logEvents() {
 // next waits for the first event of a kind that it has not yet returned.
 func (p *peer) next(kind string) Frame {
 	p.t.Helper()
-	for g := newGuard(&driverEvents); ; {
+	for wait := waits.Begin(); ; {
 		if events := p.all(kind); len(events) > p.taken[kind] {
 			p.taken[kind]++
 			return events[p.taken[kind]-1]
 		}
-		if g.expired() {
+		if wait.Expired() {
 			p.t.Fatalf("%s timed out waiting for %s event %d", p.address, kind, p.taken[kind]+1)
 		}
 		select {
 		case <-p.changed:
 		case <-p.driver.Done():
 			p.t.Fatalf("the %s driver has exited: %v", p.driver.program.sdk, p.driver.Wait())
-		case <-g.tick():
+		case <-wait.Tick():
 		}
 	}
 }

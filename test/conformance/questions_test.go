@@ -113,7 +113,7 @@ func retriedTurn(w *world) {
 func deniedReply(w *world) {
 	agent, caller, call, _ := asked(w, 0)
 	w.deployment.operate(w.T, "rule", "add", "deny", "--principal", strings.TrimSuffix(caller.address, "tab")+"*", "--address", agent.address)
-	eventually(w.T, "the rule", func() bool {
+	waits.Await(w.T, "the rule", func() bool {
 		return caller.wait(caller.submit("send", Frame{To: agent.address, Text: "probe"})).Code == "ERR_PERMISSION_DENIED"
 	})
 	caller.reject("answer", reply(call, 0, "yes"), "ERR_PERMISSION_DENIED")

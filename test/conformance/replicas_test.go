@@ -100,7 +100,7 @@ func (p *peer) wantQueued(call Frame, part string) {
 			p.t.Logf("the task is %s", show(task))
 		}
 	}()
-	eventually(p.t, "the reason "+part, func() bool {
+	waits.Await(p.t, "the reason "+part, func() bool {
 		task = p.do("getTask", call)
 		return task.Status == "queued" && strings.Contains(task.QueueReason, part)
 	})
@@ -134,7 +134,7 @@ func floodOfOneCaller(w *world) {
 		w.Errorf("the command printed %q for %d calls", printed, queued)
 	}
 	ann.reject("read", first, "CLIENT_CALL_CANCELLED")
-	eventually(w.T, "the gateway to count the open calls again", func() bool { return ann.wait(ann.submit("call", mistyped)).Code == "" })
+	waits.Await(w.T, "the gateway to count the open calls again", func() bool { return ann.wait(ann.submit("call", mistyped)).Code == "" })
 	agent.answer(run, "unaffected")
 	bob.want("read", call, Frame{Text: "unaffected"})
 }

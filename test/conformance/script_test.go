@@ -97,5 +97,5 @@ func (p *peer) resets() (n int) {
 // awaitOutput waits until the client has read a text.
 func (p *peer) awaitOutput(part string) {
 	p.t.Helper()
-	eventually(p.t, "the output "+part, func() bool { return strings.Contains(p.text(), part) })
+	waits.Await(p.t, "the output "+part, func() bool { return strings.Contains(p.text(), part) })
 }

@@ -78,7 +78,7 @@ func reportsSurviveCrashes(w *world) {
 	}
 	for shown, label := range []string{"before", "after"} {
 		worker.held(label)
-		eventually(w.T, "the reports so far", func() bool { return len(reports()) == shown })
+		waits.Await(w.T, "the reports so far", func() bool { return len(reports()) == shown })
 		worker.crash()
 		worker = w.strictScripts(w.driver, w.agent("a"))
 		worker.finish(worker.held(label))
@@ -112,7 +112,7 @@ func loopOfEvents(w *world) {
 		}
 		return len(ids)
 	}
-	eventually(w.T, "the dead letter", func() bool {
+	waits.Await(w.T, "the dead letter", func() bool {
 		return calls() > 4 || calls() == 4 && strings.Contains(w.deployment.operate(w.T, "dead-letters", "list", "--output", "json"), "4 hops")
 	})
 	equal(w.T, "the calls, with 0 to 3 hops", calls(), 4)

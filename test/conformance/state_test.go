@@ -18,7 +18,7 @@ func keys(w *world) {
 	// The SDK retries a read whose response is lost, but not a write.
 	a.loseResponses()
 	write, read := a.submit("add", Frame{Key: "count", Number: 3}), a.submit("get", Frame{Key: "k/2"})
-	eventually(w.T, "the write", func() bool { return b.do("get", Frame{Key: "count"}).Text == "1" })
+	waits.Await(w.T, "the write", func() bool { return b.do("get", Frame{Key: "count"}).Text == "1" })
 	a.reconnect()
 	equal(w.T, "the error of the write", a.wait(write).Code, "CLIENT_UNKNOWN_OUTCOME")
 	equal(w.T, "the read", a.wait(read), Frame{Text: "three"})

@@ -3,6 +3,8 @@ package conformance
 import (
 	"strings"
 	"syscall"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // awaitProgress skips progress events up to the one with a state of a task.
@@ -49,7 +51,7 @@ func taskLimit(w *world) {
 	creator, worker := w.connect(w.agent("a")), w.connect(Frame{Identity: w.agent("b").Identity, MaxTasks: 1})
 	first := startTask(creator, worker)
 	second := creator.do("createTask", Frame{To: worker.address})
-	if within(settle, func() bool { return len(worker.all("assigned")) > 1 }) {
+	if testwait.Within(settle, func() bool { return len(worker.all("assigned")) > 1 }) {
 		w.Fatal("the worker holds two tasks")
 	}
 	worker.do("completeTask", first)

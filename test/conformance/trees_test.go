@@ -97,7 +97,7 @@ func poolCallsItself(w *world) {
 	for i, call := range calls {
 		answer := caller.submit("read", call)
 		// A resumable parent whose child stays queued for a second gives up its slot, and holds again in its replay.
-		eventually(w.T, "the answer "+texts[i], func() bool {
+		waits.Await(w.T, "the answer "+texts[i], func() bool {
 			if resumable := workers[1]; len(resumable.all("hold")) > resumable.taken["hold"] {
 				resumable.finish(resumable.held("full"))
 			}

@@ -19,7 +19,7 @@ func triggeredCalls(w *world) {
 	packing := worker.held("pack")
 	send("order.7.sent", "sent")
 	var ids []string // newest first
-	eventually(w.T, "the three calls", func() bool {
+	waits.Await(w.T, "the three calls", func() bool {
 		ids = nil
 		for _, row := range strings.Split(strings.TrimSpace(w.deployment.operate(w.T, "tasks", "list", "--workspace", "shop")), "\n")[1:] {
 			ids = append(ids, strings.Fields(row)[0])

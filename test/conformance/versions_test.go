@@ -28,7 +28,7 @@ func threeVersionsInOnePool(w *world) {
 	}
 	for version := range int64(3) {
 		replicas = append(replicas, w.pinned(version+1))
-		eventually(w.T, "a call of the new version", func() bool {
+		waits.Await(w.T, "a call of the new version", func() bool {
 			begin(1)
 			return len(replicas[version].all("run")) > 0
 		})

@@ -9,6 +9,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func (p *peer) acknowledgeFrame(a *aetherv1.DeliveryAck) {
@@ -146,7 +147,7 @@ func testNack(t *testing.T, g *gateway) {
 	}
 	// A closing session waits only briefly for the broker to store a dead letter.
 	operator := newRuler(t, g)
-	if !eventually(testtier.HangGuard, func() bool {
+	if !testwait.Within(testtier.HangGuard, func() bool {
 		admin, ctx, cancel := operator.call()
 		defer cancel()
 		list, err := admin.ListDeadLetters(ctx, &adminv1.ListDeadLettersRequest{Prefix: to.name})

@@ -10,10 +10,10 @@ import (
 	"sync"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // logsVariable names a directory that keeps the logs of all gateways.
@@ -96,19 +96,7 @@ func (g *gateway) ready() bool { return testservices.Ready(g.HTTP, patience) }
 // awaitReady waits until /readyz reports the given state.
 func (g *gateway) awaitReady(tb testing.TB, ready bool) {
 	tb.Helper()
-	if !eventually(patience, func() bool { return g.ready() == ready }) {
+	if !testwait.Within(patience, func() bool { return g.ready() == ready }) {
 		tb.Fatalf("readiness is still %v after %v", !ready, patience)
 	}
-}
-
-// eventually polls a condition and reports whether it became true in time.
-func eventually(within time.Duration, yes func() bool) bool {
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for deadline := time.Now().Add(patience); !yes(); <-tick.C {
-		if time.Now().After(deadline) {
-			return false
-		}
-	}
-	return true
 }

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // An engine for all workspaces also reads workspaces created later. It shares positions with
@@ -126,7 +127,7 @@ func testHundredSends(t *testing.T, f *faults) {
 	for i := 50; i <= 52; i++ {
 		m := valid[i]
 		attempt := 0
-		if !eventually(patience, func() bool {
+		if !testwait.Within(patience, func() bool {
 			attempt++
 			m.RequestId = fmt.Sprintf("again-%d-%d", i, attempt)
 			check(t, sender.send(m))
@@ -232,7 +233,7 @@ func testGatewayTerminated(t *testing.T, f *faults) {
 		receiver.read()
 	}
 	l := newLoad(t, f.gateway, loaded.name, time.Millisecond, crowd(ws))
-	if !eventually(patience, func() bool { return l.storedCount() > 200 }) {
+	if !testwait.Within(patience, func() bool { return l.storedCount() > 200 }) {
 		t.Fatal("nothing is stored")
 	}
 	receiver.acks(150)

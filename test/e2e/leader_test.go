@@ -7,6 +7,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // A partition's leader, one of three brokers, is killed under load. The others take over, and all
@@ -26,7 +27,7 @@ func TestLeaderKilled(t *testing.T) {
 	was := g.goroutines(t)
 	for round := range testtier.Size(1, 2) {
 		more := receiver.count() + 50
-		if !eventually(patience, func() bool { return receiver.count() > more }) {
+		if !testwait.Within(patience, func() bool { return receiver.count() > more }) {
 			t.Fatalf("round %d: nothing arrives", round)
 		}
 		leader := cluster.Node(cluster.Leader("aether.p0000"))
@@ -38,7 +39,7 @@ func TestLeaderKilled(t *testing.T) {
 	}
 	l.settle(t, sentinel, to.name, receiver)
 	subs.once()
-	if !eventually(patience, func() bool { return g.goroutines(t).lasting() <= was.lasting()+10 }) {
+	if !testwait.Within(patience, func() bool { return g.goroutines(t).lasting() <= was.lasting()+10 }) {
 		now := g.goroutines(t)
 		t.Errorf("there are %d goroutines, before there were %d; more of\n%s", now.lasting(), was.lasting(), now.since(was))
 	}

@@ -10,6 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // load is a set of senders that send numbered texts at a fixed pace and record every response. Each
@@ -158,7 +159,7 @@ func (l *load) settle(t *testing.T, sentinel *peer, to string, receiver *taker) 
 	t.Helper()
 	check(t, l.end())
 	sentinel.insist(chat(to, "last"))
-	if !eventually(patience, func() bool { return receiver.has("last") }) {
+	if !testwait.Within(patience, func() bool { return receiver.has("last") }) {
 		t.Fatal("the last message does not come")
 	}
 	got := receiver.all()

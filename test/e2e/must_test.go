@@ -9,6 +9,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // peer is a [wire] that fails the test on error. Call its methods only from the test's goroutine.
@@ -34,7 +35,7 @@ func reconnect(tb testing.TB, g *gateway, id identity, options ...option) *peer 
 	tb.Helper()
 	var w *wire
 	var err error
-	if !eventually(patience, func() bool {
+	if !testwait.Within(patience, func() bool {
 		w, err = dial(tb, g, id, options...)
 		code := statusOf(err).Code()
 		return err == nil || code != codes.AlreadyExists && code != codes.Unavailable

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // withOps opens the ops port.
@@ -44,7 +45,7 @@ func (g *gateway) reasons(tb testing.TB) string {
 func (g *gateway) awaitReason(tb testing.TB, begins, text string) {
 	tb.Helper()
 	var said string
-	if !eventually(patience, func() bool {
+	if !testwait.Within(patience, func() bool {
 		said = g.reasons(tb)
 		for line := range strings.Lines(said) {
 			if strings.HasPrefix(line, begins) && strings.Contains(line, text) {
@@ -102,7 +103,7 @@ func (f *faults) awaitFootprint(tb testing.TB, was footprint, slack int) {
 	tb.Helper()
 	goroutinesBefore, connectionsBefore := was.complete()
 	var now footprint
-	if !eventually(patience, func() bool {
+	if !testwait.Within(patience, func() bool {
 		now = f.footprint(tb)
 		goroutines, connections := now.complete()
 		return connections <= connectionsBefore && goroutines <= goroutinesBefore+slack

@@ -9,6 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // outage is a temporary broker fault.
@@ -56,7 +57,7 @@ func (o outage) play(t *testing.T, f *faults) {
 	receiver := take(connect(t, f.gateway, to, client(5000)))
 	sentinel := connect(t, f.gateway, user(ws, "sentinel", ws))
 	l := newLoad(t, f.gateway, to.name, 10*time.Millisecond, crowd(ws))
-	if !eventually(patience, func() bool { return receiver.count() > 50 }) {
+	if !testwait.Within(patience, func() bool { return receiver.count() > 50 }) {
 		t.Fatal("nothing arrives")
 	}
 	was := f.footprint(t)
@@ -73,7 +74,7 @@ func (o outage) play(t *testing.T, f *faults) {
 	defer heal() // the broker must be able to shut down
 	f.awaitReady(t, false)
 	f.awaitReason(t, "log partition ", "cannot be written: ")
-	if !eventually(patience, func() bool { return l.failed() > before+50 }) {
+	if !testwait.Within(patience, func() bool { return l.failed() > before+50 }) {
 		t.Error("sends do not fail")
 	}
 	if up := f.metric(t, `aether_dependency_up{dependency="log"}`); up != 0 {
@@ -180,7 +181,7 @@ func TestStreamRecreated(t *testing.T) {
 		sender.stored(to.name, fmt.Sprint("old ", i))
 	}
 	sender.stored(absent.name, "lost")
-	if !eventually(patience, func() bool { return receiver.count() == 300 }) {
+	if !testwait.Within(patience, func() bool { return receiver.count() == 300 }) {
 		t.Fatal("nothing arrives")
 	}
 	was := f.footprint(t)
@@ -193,7 +194,7 @@ func TestStreamRecreated(t *testing.T) {
 	sender.insist(chat(to.name, "first"))
 	f.awaitReady(t, true)
 	sender.stored(to.name, "second")
-	if !eventually(patience, func() bool { return receiver.has("second") }) {
+	if !testwait.Within(patience, func() bool { return receiver.has("second") }) {
 		t.Fatalf("what is stored in the new stream does not come; the stream: %v", receiver.ended())
 	}
 	if got := receiver.all()[300:]; len(got) != 2 || got[0] != "first" {

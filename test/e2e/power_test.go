@@ -6,6 +6,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // In these tests RabbitMQ loses its page cache. Each message that gets a receipt afterwards must
@@ -76,7 +77,7 @@ func TestResendAfterAPowerFailureIsStored(t *testing.T) {
 		defer observer.mu.Unlock()
 		return len(observer.gaps) > 0
 	}
-	if !eventually(patience, noticed) {
+	if !testwait.Within(patience, noticed) {
 		t.Fatal("the gateway reports no gap")
 	}
 

@@ -1,6 +1,10 @@
 package e2e
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
+)
 
 // withRoutes declares what testRoutes needs.
 const withRoutes = `AETHER_ROUTES=[{name: orders, from: 'ag::routed::shop::main', to: 'ag::routed::billing::main', principal: 'sv::router::main'}]`
@@ -14,7 +18,7 @@ func testRoutes(t *testing.T, a, b *gateway) {
 	first := connect(t, b, agent(ws, "i", "first"))
 	first.stored(from, "m 0")
 	first.leaves()
-	if !eventually(patience, func() bool { return forwards(a) || forwards(b) }) {
+	if !testwait.Within(patience, func() bool { return forwards(a) || forwards(b) }) {
 		t.Fatal("nothing is forwarded")
 	}
 	dying, staying := a, b

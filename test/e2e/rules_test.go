@@ -19,6 +19,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // ruler changes rules through the admin API, alternating between the gateways.
@@ -156,7 +157,7 @@ func TestServeRules(t *testing.T) {
 	// gateway.
 	for i, ws := range owns {
 		far := connect(t, gateways[1-i], agent(ws, "far", "1"))
-		if !eventually(patience, func() bool {
+		if !testwait.Within(patience, func() bool {
 			_, refusal := far.ask(chat("us::in-"+ws+"::win", "known?"))
 			return refusal == nil
 		}) {
@@ -177,7 +178,7 @@ func TestServeRules(t *testing.T) {
 		begun := time.Now()
 		rules.add(last)
 		for i, w := range watchers {
-			if !eventually(patience, func() bool {
+			if !testwait.Within(patience, func() bool {
 				_, refusal := w.ask(chat(sign, "come?"))
 				return refusal.GetCode() == policytest.Denied
 			}) {
@@ -229,7 +230,7 @@ func TestServeRulesWithoutDatabase(t *testing.T) {
 	}
 	becomes := func(to, want string) {
 		t.Helper()
-		if !eventually(patience, func() bool { return outcome(to) == want }) {
+		if !testwait.Within(patience, func() bool { return outcome(to) == want }) {
 			t.Fatalf("%q does not come at %s", want, to)
 		}
 	}
@@ -259,7 +260,7 @@ func TestServeRulesWithoutDatabase(t *testing.T) {
 	if got := outcome("gu::wd"); got != "" {
 		t.Errorf("the rule whose addition failed is in force: %q", got)
 	}
-	if !eventually(patience, func() bool {
+	if !testwait.Within(patience, func() bool {
 		_, err := rules.tryAdd(deny("gu::wd"))
 		return err == nil
 	}) {

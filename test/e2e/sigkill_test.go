@@ -12,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // stubborn sends numbered texts sequentially, each with its own message id. It retries each text
@@ -145,7 +146,7 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 	last := connect(t, f.gateway, user(ws, "last", ws))
 	last.insist(chat(to.name, "last"))
 	reader := take(connect(t, f.gateway, to, client(1000)))
-	if !eventually(patience, func() bool { return reader.has("last") }) {
+	if !testwait.Within(patience, func() bool { return reader.has("last") }) {
 		t.Fatalf("the last message does not come; the stream: %v", reader.ended())
 	}
 	reader.once(t)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // One of many broadcast readers stalls. The others get all messages in order, with about the same
@@ -141,7 +142,7 @@ func TestUnreadSessions(t *testing.T) {
 	}
 	// Wait for the garbage collector to release memory.
 	var after float64
-	if !eventually(patience, func() bool { after = heap(); return after-before < float64(sessions*budget) }) {
+	if !testwait.Within(patience, func() bool { after = heap(); return after-before < float64(sessions*budget) }) {
 		t.Errorf("%d sessions that do not read, with %d MB for each, take %.0f KB each, want less than %d KB",
 			sessions, each>>20, (after-before)/float64(sessions)/1024, budget>>10)
 	}

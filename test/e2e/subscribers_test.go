@@ -6,6 +6,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // recovery is the recovery time after a fault that docs/failures.md promises. For a broker
@@ -49,7 +50,7 @@ func (s *subscribers) probe(name string) (last time.Time) {
 		s.prober.insist(m)
 	}
 	for to, taker := range s.takers {
-		if !eventually(patience, func() bool { return taker.has(name + " to " + to) }) {
+		if !testwait.Within(patience, func() bool { return taker.has(name + " to " + to) }) {
 			s.tb.Errorf("%s: what was sent to %s does not come; its stream: %v", name, to, taker.ended())
 			continue
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // two are two gateways of one deployment.
@@ -206,7 +207,7 @@ func testTwoByHand(t *testing.T, d *two) {
 		ended <- r
 	}()
 	w := connect(t, d.b, user("watcher", "w", ws))
-	if !eventually(patience, func() bool {
+	if !testwait.Within(patience, func() bool {
 		check(t, w.stream.Send(&up{Payload: &aetherv1.UpstreamMessage_ConnectionStatusRequest{
 			ConnectionStatusRequest: &aetherv1.ConnectionStatusRequest{
 				RequestId: "1", Principal: &aetherv1.PrincipalRef{PrincipalType: "agent", PrincipalId: to.name},

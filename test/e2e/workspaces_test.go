@@ -7,6 +7,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // TestServeWorkspaces adds and removes workspace members with the command line, on two gateways
@@ -28,7 +29,7 @@ func TestServeWorkspaces(t *testing.T) {
 		t.Errorf("an agent in no workspace: %v", err)
 	}
 	a.operate("workspace", "create", ws)
-	if !eventually(patience, func() bool {
+	if !testwait.Within(patience, func() bool {
 		w, err := dial(t, b, clerk)
 		if err == nil {
 			check(t, w.leave())
@@ -42,7 +43,7 @@ func TestServeWorkspaces(t *testing.T) {
 	// A user who never connected can receive messages once an operator has made them a member.
 	agents[0].refused("ERR_PERMISSION_DENIED", chat("us::bob::1", "too early"))
 	a.operate("workspace", "members", ws, "--add", "bob")
-	if !eventually(patience, func() bool {
+	if !testwait.Within(patience, func() bool {
 		receipt, _ := agents[0].ask(chat("us::bob::1", "welcome"))
 		return receipt != nil
 	}) {

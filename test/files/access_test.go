@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func TestRuleHidesTheFilesOfAnEarlierCall(t *testing.T) {
@@ -42,7 +43,7 @@ func TestErasureKeepsAnApproversReplyWithoutItsFile(t *testing.T) {
 	alice := must(g.Connect(client.Options{Identity: client.User("alice", "1"), Token: g.UserToken("alice", "shop")}))
 	f := must(alice.Upload(g.Ctx, client.Upload{Name: "a.txt", Content: strings.NewReader("a")}))
 	answer := must(ann.Call(g.Ctx, a2atest.Address, "pay"))
-	gatewaytest.Eventually(t, "the reply", func() bool {
+	testwait.Eventually(t, "the reply", func() bool {
 		for q, err := range alice.Questions(g.Ctx, "shop") {
 			return err == nil && q.ReplyFiles(g.Ctx, "agreed", f) == nil
 		}

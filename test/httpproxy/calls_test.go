@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/api/proxy"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
@@ -224,7 +225,7 @@ func TestCloseWaitsForHTTPHandlers(t *testing.T) {
 	response := s.open(caller, "sv::slow::1", "/slow")
 	closed := make(chan error, 1)
 	go func() { closed <- target.Close(s.ctx) }()
-	s.eventually("new calls to be refused", func() bool {
+	testwait.Eventually(s.t, "new calls to be refused", func() bool {
 		_, err := s.get(caller, "sv::slow::1", "/")
 		return client.CodeOf(err) == client.CodeUnavailable
 	})

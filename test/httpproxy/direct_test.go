@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // withPorts gives each gateway a port for direct connections. prepare receives the link to it.
@@ -40,7 +41,7 @@ func connectedGateways(t *testing.T, options ...gatewaytest.Option) *site {
 
 func (s *site) callUntilConnected(caller *client.Client, target string) {
 	s.t.Helper()
-	s.eventually("a direct connection", func() bool {
+	testwait.Eventually(s.t, "a direct connection", func() bool {
 		s.get(caller, target, "/")
 		return s.near.Proxy.Connections() == 1
 	})

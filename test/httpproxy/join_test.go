@@ -23,6 +23,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
@@ -204,7 +205,7 @@ func TestJoinReportsABrokenServer(t *testing.T) {
 	hurried.wantError(t, "1", httpcall.Timeout)
 	server.Close()
 	// A process that another test is starting holds a copy of the listener until its exec.
-	s.eventually("the port to be closed", func() bool {
+	testwait.Eventually(s.t, "the port to be closed", func() bool {
 		conn, err := net.Dial("tcp", server.Listener.Addr().String())
 		if err == nil {
 			conn.Close()
@@ -267,14 +268,14 @@ func TestJoinStartsAndStopsItsCommand(t *testing.T) {
 	for _, stream := range streams {
 		stream.Body.Close()
 	}
-	s.eventually("the idle server to stop", func() bool { return gone(pid) })
+	testwait.Eventually(s.t, "the idle server to stop", func() bool { return gone(pid) })
 
 	stream := s.open(caller, joined, "/hang")
 	pid = s.pid(caller, joined)
 	_, err := s.get(caller, joined, "/crash")
 	wantError(t, err, client.CodeHTTPFailed, "UPSTREAM_RESET")
 	stream.Body.Close()
-	s.eventually("the crashed server to be started again", func() bool {
+	testwait.Eventually(s.t, "the crashed server to be started again", func() bool {
 		got, err := s.get(caller, joined, "/pid")
 		return err == nil && got != strconv.Itoa(pid)
 	})
@@ -312,7 +313,7 @@ func TestALaunchedConnectorExitsWhenIdle(t *testing.T) {
 	if err := c.Wait(); err != nil {
 		t.Errorf("the connector ended with %v", err)
 	}
-	s.eventually("the launch to be completed", func() bool {
+	testwait.Eventually(s.t, "the launch to be completed", func() bool {
 		task, err := s.operator(s.near).GetTask(s.ctx, &adminv1.GetTaskRequest{TaskId: launch.TaskID})
 		must(t, err)
 		return task.GetTask().GetStatus() == "completed"

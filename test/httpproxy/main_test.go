@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"os"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -16,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func TestMain(m *testing.M) {
@@ -50,7 +50,7 @@ func newSite(t *testing.T, near, far *gatewaytest.Gateway) *site {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*testtier.HangGuard)
 	t.Cleanup(cancel)
 	s := &site{t: t, ctx: ctx, near: near, far: far}
-	s.eventually("the gateways to know each other", func() bool {
+	testwait.Eventually(s.t, "the gateways to know each other", func() bool {
 		list, certain := near.Presence.Instances()
 		return near == far || certain && len(list) == 2
 	})
@@ -87,7 +87,7 @@ func cutOff(c *client.Client) {
 
 func (s *site) awaitOnline(address string) {
 	s.t.Helper()
-	s.eventually(address+" to be known", func() bool {
+	testwait.Eventually(s.t, address+" to be known", func() bool {
 		_, ok := s.near.Presence.Lookup(address)
 		return ok
 	})
@@ -152,22 +152,11 @@ func text(response *http.Response, err error) (string, error) {
 // awaitNoCalls waits until neither gateway holds a call or a byte.
 func (s *site) awaitNoCalls() {
 	s.t.Helper()
-	s.eventually("the gateways to forget their calls", func() bool {
+	testwait.Eventually(s.t, "the gateways to forget their calls", func() bool {
 		nearCalls, nearBytes := s.near.Proxy.Load()
 		farCalls, farBytes := s.far.Proxy.Load()
 		return nearCalls+nearBytes+farCalls+farBytes == 0
 	})
-}
-
-func (s *site) eventually(what string, done func() bool) {
-	s.t.Helper()
-	for !done() {
-		select {
-		case <-s.ctx.Done():
-			s.t.Fatalf("gave up waiting for %s", what)
-		case <-time.After(5 * time.Millisecond):
-		}
-	}
 }
 
 func await[T any](s *site, what string, c <-chan T) T {

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/gateway"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func (s *site) user(name string) *client.Client {
@@ -60,7 +61,7 @@ func TestWhoMayCall(t *testing.T) {
 			check(stranger, target, "")
 			check(user, target, "")
 		}
-		s.eventually("the denial in the audit log", func() bool {
+		testwait.Eventually(s.t, "the denial in the audit log", func() bool {
 			list, err := s.operator(s.near).ListAudit(s.ctx, &adminv1.ListAuditRequest{Actor: "ag::other::caller::1"})
 			must(t, err)
 			return slices.ContainsFunc(list.GetRecords(), func(r *adminv1.AuditRecord) bool {
@@ -181,7 +182,7 @@ func TestCallsCountAgainstTheMessageRate(t *testing.T) {
 	s := oneGateway(t, func(o *gateway.Options) { o.Limits = limits.Options{Identity: limits.Rate{Messages: 1}} })
 	s.serve("search", say("ok"))
 	caller := s.agent("shop", "caller")
-	s.eventually("a call to be throttled", func() bool {
+	testwait.Eventually(s.t, "a call to be throttled", func() bool {
 		_, err := s.get(caller, "sv::search::1", "/")
 		return client.CodeOf(err) == client.CodeRateLimited
 	})

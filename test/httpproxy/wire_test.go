@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
@@ -248,7 +249,7 @@ func TestACallerThatNeverReadsLosesOnlyItsCall(t *testing.T) {
 		target.send(&response{RequestId: id, StatusCode: 200, BodyChunked: true})
 		caller.response() // the end of the call would drop a head that is still queued
 		data := make([]byte, 256<<10)
-		s.eventually("the call to end", func() bool {
+		testwait.Eventually(s.t, "the call to end", func() bool {
 			target.send(&chunk{RequestId: id, Data: data})
 			calls, buffered := s.near.Proxy.Load()
 			if buffered > limit {
@@ -277,7 +278,7 @@ func TestABaseCallerThatPausesSlowsTheTarget(t *testing.T) {
 		s.serve("files", func(w http.ResponseWriter, _ *http.Request) { io.Copy(w, bytes.NewReader(want)) })
 		caller := s.base(s.near, "caller")
 		caller.send(get("large", "sv::files::1"))
-		s.eventually("the caller's stream to be full", func() bool {
+		testwait.Eventually(s.t, "the caller's stream to be full", func() bool {
 			_, buffered := s.near.Proxy.Load()
 			return buffered > 0
 		})

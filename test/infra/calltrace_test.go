@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // librarian is the TypeScript agent of the tree. Its first attempt fails after a step.
@@ -74,7 +75,7 @@ func TestTreeIsOneTrace(t *testing.T) {
 	wantText(t, "the metrics", metrics, `aether_agent_tokens_total{agent="tb::w::researcher",type="input"} 120`)
 	_, row, _ := strings.Cut(d.operator(b).run(0, "calls", "list", "--to", "tb::w::librarian"), "\n")
 	wantText(t, "the TypeScript traceback", d.operator(b).run(0, "calls", "errors", strings.Fields(row)[0]), "RangeError", "lookUp")
-	eventually(t, "the root's span", func() bool { return strings.Contains(fmt.Sprint(sink.received()), "invoke_agent planner") })
+	testwait.Eventually(t, "the root's span", func() bool { return strings.Contains(fmt.Sprint(sink.received()), "invoke_agent planner") })
 	a.stop()
 	b.stop()
 

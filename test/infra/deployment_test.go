@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 const workspace = "w"
@@ -107,7 +108,7 @@ func get(url string) (status int, body string) {
 // awaitReadiness waits until /readyz has a status and contains a text.
 func (g *gateway) awaitReadiness(status int, text string) {
 	g.t.Helper()
-	eventually(g.t, "/readyz to say "+text, func() bool {
+	testwait.Eventually(g.t, "/readyz to say "+text, func() bool {
 		if g.Ended() {
 			g.t.Fatalf("the gateway has ended: %v", g.Wait())
 		}
@@ -121,7 +122,7 @@ func (g *gateway) awaitReady() { g.t.Helper(); g.awaitReadiness(http.StatusOK, "
 // awaitExit waits for the end of the process, and returns its output.
 func (g *gateway) awaitExit(success bool) string {
 	g.t.Helper()
-	eventually(g.t, "the gateway to exit", g.Ended)
+	testwait.Eventually(g.t, "the gateway to exit", g.Ended)
 	if err := g.Wait(); (err == nil) != success {
 		g.t.Fatalf("the gateway ended with %v", err)
 	}

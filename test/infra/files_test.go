@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // A fileStore returns files.url, and a function that counts the store's files.
@@ -52,7 +53,7 @@ func seaweedBucket(t *testing.T) (string, func() int) {
 		"s3.json": `{"identities": [{"name": "test", "credentials": [{"accessKey": "key", "secretKey": "password"}], "actions": ["Admin"]}]}`,
 	}})
 	s3 := seaweedClient(t, loopback(port))
-	eventually(t, "the bucket", func() bool { return s3.MakeBucket(t.Context(), "files", minio.MakeBucketOptions{}) == nil })
+	testwait.Eventually(t, "the bucket", func() bool { return s3.MakeBucket(t.Context(), "files", minio.MakeBucketOptions{}) == nil })
 	return "s3://key:password@files/calls?endpoint=http://" + loopback(port), func() (n int) {
 		for object := range s3.ListObjects(bounded(t), "files", minio.ListObjectsOptions{Recursive: true}) {
 			if must(t, object.Err); !strings.HasSuffix(object.Key, "/") {
@@ -151,9 +152,9 @@ func passLargestFile(t *testing.T, store fileStore, tooLarge []byte) {
 			wantText(t, "doctor with "+wrong, d.with("AETHER_FILES_URL="+strings.Replace(url, right, wrong, 1)).run(1, "doctor"), "files.url")
 		}
 	}
-	eventually(t, "only the call's files to remain", func() bool { return count() == 2 })
+	testwait.Eventually(t, "only the call's files to remain", func() bool { return count() == 2 })
 	must(t, caller.DeleteConversation(bounded(t), workspace, "c"))
-	eventually(t, "the files to expire with their call", func() bool { return count() == 0 })
+	testwait.Eventually(t, "the files to expire with their call", func() bool { return count() == 0 })
 
 	dir := t.TempDir()
 	for _, text := range []string{"", "note"} {
@@ -176,7 +177,7 @@ func TestOneServerKeepsItsFilesInABucket(t *testing.T) {
 		caller := d.agent("caller", g.GRPC)
 		_, err := caller.Upload(bounded(t), client.Upload{Name: "desk.png", Content: strings.NewReader("a photo")})
 		must(t, errors.Join(err, caller.Close(bounded(t))))
-		eventually(t, "the file in the bucket", func() bool { return count() == total })
+		testwait.Eventually(t, "the file in the bucket", func() bool { return count() == total })
 		wantText(t, "doctor", d.run(0, "doctor"), "has a sample of the database's files")
 	}
 	upload(1)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // TestHTTPLoadKeepsMemoryBounded combines a workspace's most schedules, all due at once, a webhook endpoint
@@ -88,7 +89,7 @@ func TestHTTPLoadKeepsMemoryBounded(t *testing.T) {
 		before := fired.Load()
 		must(t, sendJSON(t.Context(), http.MethodPost, api+"/calls?wait=60", bob, fmt.Sprintf(`{"to": %q, "text": "hello"}`, repeater)))
 		time.Sleep(500 * time.Millisecond)
-		eventually(t, "further schedules to fire", func() bool { return before >= schedules || fired.Load() > before })
+		testwait.Eventually(t, "further schedules to fire", func() bool { return before >= schedules || fired.Load() > before })
 	}
 	peak := g.memory("VmHWM")
 	t.Logf("the gateway peaked at %d MiB, and served %d other calls", peak>>20, served)

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // TestHungPeersAndLostCommits disturbs the calls of Python workers, on two gateways with the default
@@ -216,7 +217,7 @@ func (s *site) replica(env ...string) *testservices.Daemon {
 
 func (s *site) awaitOutput(worker *testservices.Daemon, text string) {
 	s.t.Helper()
-	eventually(s.t, "a worker to print "+text, func() bool { return strings.Contains(worker.Output(), text) })
+	testwait.Eventually(s.t, "a worker to print "+text, func() bool { return strings.Contains(worker.Output(), text) })
 }
 
 func (s *site) thaw(worker *testservices.Daemon) {
@@ -226,7 +227,7 @@ func (s *site) thaw(worker *testservices.Daemon) {
 
 func (s *site) stop(worker *testservices.Daemon) {
 	worker.Signal(syscall.SIGTERM)
-	eventually(s.t, "a worker to exit", func() bool { ended, _ := worker.Ended(); return ended })
+	testwait.Eventually(s.t, "a worker to exit", func() bool { ended, _ := worker.Ended(); return ended })
 }
 
 func (s *site) call(text string, times int) (answers []*client.Answer) {
@@ -241,7 +242,7 @@ func (s *site) call(text string, times int) (answers []*client.Answer) {
 
 func (s *site) awaitQuestion(text string) (found *client.Question) {
 	s.t.Helper()
-	eventually(s.t, "the question "+text, func() bool {
+	testwait.Eventually(s.t, "the question "+text, func() bool {
 		for question, err := range s.caller.Questions(bounded(s.t), workspace) {
 			if err == nil && question.Text == text {
 				found = question

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 const (
@@ -157,7 +158,7 @@ func (d *deployment) writer(g *gateway, outageFile string) *testservices.Daemon 
 			"AETHER_TOKEN=" + d.token(auth.Claims{Kind: auth.KindTask, Impl: "writer"}),
 		},
 	})
-	eventually(d.t, "a replica to serve", func() bool { return strings.Contains(replica.Output(), "serving") })
+	testwait.Eventually(d.t, "a replica to serve", func() bool { return strings.Contains(replica.Output(), "serving") })
 	return replica
 }
 
@@ -185,7 +186,7 @@ scrape_configs: [{job_name: aether, static_configs: [{targets: [%q, %q]}]}]
 func (p prometheus) await(alert string) (series string) {
 	p.t.Helper()
 	query := url.QueryEscape(fmt.Sprintf(`ALERTS{alertname=%q, alertstate="firing"}`, alert))
-	eventually(p.t, alert, func() bool {
+	testwait.Eventually(p.t, alert, func() bool {
 		_, series = get("http://" + p.addr + "/api/v1/query?query=" + query)
 		return strings.Contains(series, alert)
 	})

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // crashingReplica kills its first process, and answers with a file's text and its environment.
@@ -72,7 +73,7 @@ func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
 	}
 
 	operator.run(0, "key", "revoke", "launcher")
-	eventually(t, "the launcher to exit", func() bool { ended, _ := launcher.Ended(); return ended })
+	testwait.Eventually(t, "the launcher to exit", func() bool { ended, _ := launcher.Ended(); return ended })
 	wantText(t, "the launcher's output", launcher.Output(), "signal: killed", "revoked")
-	eventually(t, "the replica to disconnect", func() bool { return !strings.Contains(operator.run(0, "sessions", "list"), "planner") })
+	testwait.Eventually(t, "the replica to disconnect", func() bool { return !strings.Contains(operator.run(0, "sessions", "list"), "planner") })
 }

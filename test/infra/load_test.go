@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // load is steady traffic through the Go SDK: numbered messages, short calls, and one call that runs
@@ -90,7 +91,7 @@ func (l *load) addHTTPCaller(addr, token string) {
 		}
 		return err
 	})
-	eventually(l.t, "HTTP calls to reach both gateways", func() bool { return l.posts.Load() >= 10 })
+	testwait.Eventually(l.t, "HTTP calls to reach both gateways", func() bool { return l.posts.Load() >= 10 })
 }
 
 func (l *load) check(ctx context.Context, what string, err error) {
@@ -158,7 +159,7 @@ func (l *load) answer(ctx context.Context, call *client.Call) error {
 func (l *load) advance() {
 	l.t.Helper()
 	received, calls := l.sent.Load()+50, l.calls.Load()+10
-	eventually(l.t, "messages and calls to get through", func() bool {
+	testwait.Eventually(l.t, "messages and calls to get through", func() bool {
 		if l.t.Failed() {
 			l.t.FailNow()
 		}
@@ -175,7 +176,7 @@ func (l *load) finish() {
 		l.t.Errorf("the long call: %q, %v", text, err)
 	}
 	l.senders.Wait()
-	eventually(l.t, "the last message", func() bool { return l.received.Load() == l.sent.Load() })
+	testwait.Eventually(l.t, "the last message", func() bool { return l.received.Load() == l.sent.Load() })
 	if runs, calls := l.runs.Load(), l.calls.Load()+l.posts.Load()+1; runs != calls {
 		l.t.Errorf("%d runs of the handler for %d calls", runs, calls)
 	}

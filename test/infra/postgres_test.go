@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // urlAt returns the URL of a database at other hosts.
@@ -68,7 +69,7 @@ func TestSwitchoverBetweenListedHosts(t *testing.T) {
 	g.awaitReady()
 	d.agent("late", g.GRPC)
 	traffic.finish()
-	eventually(t, "the lock to move", func() bool { return strings.Contains(d.run(0, "doctor"), "running gateways: 1") })
+	testwait.Eventually(t, "the lock to move", func() bool { return strings.Contains(d.run(0, "doctor"), "running gateways: 1") })
 }
 
 // pgbouncer starts PgBouncer with its defaults, apart from the given lines, and returns its URL for db.
@@ -114,7 +115,7 @@ func wantPromptRevocation(t *testing.T, d *deployment, at, other *gateway) {
 		c := d.connect(client.Options{Addr: other.GRPC, Identity: client.Agent(workspace, name, "1"), APIKey: key})
 		d.operator(at).run(0, "key", "revoke", name)
 		revoked := time.Now()
-		eventually(t, "the session to end", func() bool { return c.Err() != nil })
+		testwait.Eventually(t, "the session to end", func() bool { return c.Err() != nil })
 		t.Logf("the revocation took %v", time.Since(revoked).Round(time.Millisecond))
 	}
 }
@@ -125,7 +126,7 @@ func wantListeners(t *testing.T, db *testservices.Database, want int) {
 	conn, err := pgx.Connect(bounded(t), db.URL())
 	must(t, err)
 	defer conn.Close(t.Context())
-	eventually(t, "the gateways to listen", func() bool {
+	testwait.Eventually(t, "the gateways to listen", func() bool {
 		var n int
 		must(t, conn.QueryRow(t.Context(), `select count(*) from pg_stat_activity
 			where datname = current_database() and application_name = 'aether-gateway changes'`).Scan(&n))
@@ -177,7 +178,7 @@ func TestOnlyOneGatewayWithoutRedisServesBehindAPooler(t *testing.T) {
 	db := testservices.Postgres(t)
 	d := deploy(t, "AETHER_POSTGRES_URL="+pgbouncer(t, db, "pool_mode = transaction"), "AETHER_POSTGRES_DIRECT_URL="+db.URL())
 	first, second := d.serve(), d.start()
-	eventually(t, "the second gateway to wait", func() bool { return strings.Contains(second.Output(), "another gateway is using this database") })
+	testwait.Eventually(t, "the second gateway to wait", func() bool { return strings.Contains(second.Output(), "another gateway is using this database") })
 	first.stop()
 	second.awaitReady()
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 
@@ -116,7 +117,7 @@ func TestBrowsersOutlastADatabaseOutageBehindHAProxy(t *testing.T) {
 	converse()
 
 	db.Kill()
-	eventually(t, "HAProxy to find no gateway ready", func() bool { return strings.Contains(p.Output(), "backend http has no server available") })
+	testwait.Eventually(t, "HAProxy to find no gateway ready", func() bool { return strings.Contains(p.Output(), "backend http has no server available") })
 	for range 4 { // the frames reach both gateways
 		converse()
 	}

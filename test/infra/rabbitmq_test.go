@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // offline is an agent that is not connected.
@@ -53,7 +54,7 @@ func TestRabbitMQConnectionsNameTheirHost(t *testing.T) {
 		}}).HandshakeContext(t.Context())
 	})
 	deploy(t, fmt.Sprintf("AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream+tls://localhost:%d", l.Addr().(*net.TCPAddr).Port)).start()
-	eventually(t, "three connections", func() bool { return named.Load()+unnamed.Load() >= 3 })
+	testwait.Eventually(t, "three connections", func() bool { return named.Load()+unnamed.Load() >= 3 })
 	if n := unnamed.Load(); n > 0 {
 		t.Errorf("%d connections have no server name", n)
 	}
@@ -93,7 +94,7 @@ func TestBrokerAlarmIsNamed(t *testing.T) {
 	g := d.serve()
 	sender, receiver := d.agent("sender", g.GRPC), d.agent("receiver", g.GRPC)
 	broker.DiskAlarm(true)
-	eventually(t, "a send to fail", func() bool {
+	testwait.Eventually(t, "a send to fail", func() bool {
 		_, err := sender.Send(bounded(t), offline, []byte("x"))
 		return err != nil
 	})

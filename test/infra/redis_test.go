@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // redisNode is a Redis server or a Sentinel.
@@ -63,14 +64,14 @@ func startSentinels(t *testing.T) *sentinelSetup {
 	for range 2 {
 		replica := startRedis(t, fmt.Sprintf("%s\nreplicaof 127.0.0.1 %d", conf, s.servers[0].port))
 		s.servers = append(s.servers, replica)
-		eventually(t, "a replica", func() bool { return strings.Contains(replica.Output(), "Finished with success") })
+		testwait.Eventually(t, "a replica", func() bool { return strings.Contains(replica.Output(), "Finished with success") })
 	}
 	for range 3 {
 		s.sentinels = append(s.sentinels, startRedis(t, fmt.Sprintf("port PORT\nrequirepass %s\nsentinel monitor Main 127.0.0.1 %d 2\n"+
 			"sentinel down-after-milliseconds Main 2000\nsentinel failover-timeout Main 4000", sentinelPassword, s.servers[0].port), "--sentinel"))
 	}
 	for _, sentinel := range s.sentinels {
-		eventually(t, "the Sentinels to meet", func() bool { return strings.Count(sentinel.Output(), "+sentinel ") == 2 })
+		testwait.Eventually(t, "the Sentinels to meet", func() bool { return strings.Count(sentinel.Output(), "+sentinel ") == 2 })
 	}
 	return s
 }
@@ -108,7 +109,7 @@ func TestSentinelFailoverLosesNothing(t *testing.T) {
 			s.sentinels[0].Signal(syscall.SIGSTOP)
 		},
 		"an operator switches over": func(s *sentinelSetup) {
-			eventually(s.t, "the failover to begin", func() bool {
+			testwait.Eventually(s.t, "the failover to begin", func() bool {
 				_, err := s.sentinels[2].do(s.t, sentinelPassword, "sentinel", "failover", "Main")
 				return err == nil
 			})
@@ -121,9 +122,9 @@ func TestSentinelFailoverLosesNothing(t *testing.T) {
 			a, b := d.pair()
 			traffic := d.startLoad(a.GRPC, b.GRPC)
 			fault(s)
-			eventually(t, "a new master", func() bool { return s.master() != s.servers[0] })
+			testwait.Eventually(t, "a new master", func() bool { return s.master() != s.servers[0] })
 			for _, g := range []*gateway{a, b} {
-				eventually(t, "the gateway to follow", func() bool { return strings.Contains(g.Output(), "re-registering leases") })
+				testwait.Eventually(t, "the gateway to follow", func() bool { return strings.Contains(g.Output(), "re-registering leases") })
 				g.awaitReady()
 			}
 			traffic.finish()
@@ -169,7 +170,7 @@ func TestRedisClusterIsRefused(t *testing.T) {
 	must(t, err)
 	d := deploy(t)
 	for _, node := range nodes {
-		eventually(t, "the cluster to form", func() bool { return strings.Contains(node.Output(), "Cluster state changed: ok") })
+		testwait.Eventually(t, "the cluster to form", func() bool { return strings.Contains(node.Output(), "Cluster state changed: ok") })
 		d.with("AETHER_REDIS_URL=redis://" + loopback(node.port)).wantRefusal("Redis Cluster is not supported")
 	}
 }

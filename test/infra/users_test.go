@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // createKey returns a new API key for the workspace.
@@ -42,7 +43,7 @@ func (d *deployment) addUser(g *gateway, agent *client.Client, name string) (api
 		must(t, err)
 		m.Nack("unreadable")
 	}
-	eventually(t, "the dead letters", func() bool { return rowsWith(operator.run(0, "dead-letters", "list"), name) == 2 })
+	testwait.Eventually(t, "the dead letters", func() bool { return rowsWith(operator.run(0, "dead-letters", "list"), name) == 2 })
 	return apiKey
 }
 
@@ -75,7 +76,7 @@ func TestErasureWithS3ContinuesAfterCrashes(t *testing.T) {
 		_, err := db.Exec(bounded(t), "begin; select from "+crash.locked+" for update")
 		must(t, err)
 		erase := testservices.Background(t, d.operator(g).Command("users", "erase", "ann", "--yes"))
-		eventually(t, "the erasure of "+crash.erased, func() bool { return rows(crash.erased) == 0 })
+		testwait.Eventually(t, "the erasure of "+crash.erased, func() bool { return rows(crash.erased) == 0 })
 		g.Signal(syscall.SIGKILL)
 		exit := erase.Wait()
 		wantText(t, "the interrupted command", fmt.Sprint(exit, erase.Log()), "exit status 1", "not erased yet")

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // renewing is an agent whose tokens last for a thousand seconds of the gateway's
@@ -47,17 +48,7 @@ func connectRenewing(t *testing.T, g *gatewaytest.Gateway, clock *gatewaytest.Cl
 	return r
 }
 
-// eventually waits until a condition holds.
-func eventually(t *testing.T, what string, so func() bool) {
-	t.Helper()
-	tick := time.NewTicker(5 * time.Millisecond)
-	defer tick.Stop()
-	for deadline := time.Now().Add(waitLimit); !so(); <-tick.C {
-		if time.Now().After(deadline) {
-			t.Fatalf("%s did not come about", what)
-		}
-	}
-}
+var waits = testwait.Patience{Limit: waitLimit}
 
 // An agent renews its token ten times while it sends 500 messages a second. No message is lost or
 // duplicated, no session ends, and a warning precedes each renewal. Without a new token the stream
@@ -112,14 +103,14 @@ func TestTenTokenRefreshesUnderLoad(t *testing.T) {
 		before := [2]time.Time{from.Session().CredentialExpires, to.Session().CredentialExpires}
 		clock.Forward(tokenLife * 76 / 100)
 		for i, c := range []*renewing{from, to} {
-			eventually(t, "a new credential", func() bool { return c.Session().CredentialExpires.After(before[i]) })
+			waits.Await(t, "a new credential", func() bool { return c.Session().CredentialExpires.After(before[i]) })
 		}
 		at := received.Load()
-		eventually(t, "traffic between two refreshes", func() bool { return received.Load() > at+50 })
+		waits.Await(t, "traffic between two refreshes", func() bool { return received.Load() > at+50 })
 	}
 	close(stop)
 	total := <-sent
-	eventually(t, "the last message", func() bool { return received.Load() == int64(total) })
+	waits.Await(t, "the last message", func() bool { return received.Load() == int64(total) })
 	t.Logf("%d messages", total)
 	for i, c := range []*renewing{from, to} {
 		if c.Session().ID != sessions[i] {

@@ -81,7 +81,7 @@ func TestRepeatedCumulativeAckHasNoEffect(t *testing.T) {
 		producer := d.producer()
 		for i, job := range jobNames("job", 3) {
 			producer.submit(t, address, job)
-			eventually(t, "a repeated ack", func() bool { return int(repeated.Load()) > i })
+			waits.Await(t, "a repeated ack", func() bool { return int(repeated.Load()) > i })
 		}
 		worker.submit(t, producer.Address(), "barrier") // its receipt follows any error about the acks
 		if rejected.Load() > 0 || len(log.all()) != 3 {
@@ -134,7 +134,7 @@ func TestRepeatsAfterSIGTERMAreFlagged(t *testing.T) {
 		}
 		flow := func() {
 			before, _ := counts()
-			eventually(t, "traffic", func() bool { n, _ := counts(); return n > before+100 })
+			waits.Await(t, "traffic", func() bool { n, _ := counts(); return n > before+100 })
 		}
 		for range sized(1, 5) {
 			flow()
@@ -143,6 +143,6 @@ func TestRepeatsAfterSIGTERMAreFlagged(t *testing.T) {
 		flow()
 		stop()
 		senders.Wait()
-		eventually(t, "every stored message", func() bool { n, stored := counts(); return n >= stored })
+		waits.Await(t, "every stored message", func() bool { n, stored := counts(); return n >= stored })
 	})
 }

@@ -237,7 +237,7 @@ func TestCloseFinishesRunningCallsAndLeavesTheOthersQueued(t *testing.T) {
 		queued := call(t, caller, old.Address(), "new")
 		closed := make(chan error, 1)
 		go func() { closed <- old.Close(bounded(t)) }()
-		eventually(t, "Close to begin", func() bool { return client.CodeOf(old.Serve(bounded(t), echoCall)) == client.CodeClosed })
+		waits.Await(t, "Close to begin", func() bool { return client.CodeOf(old.Serve(bounded(t), echoCall)) == client.CodeClosed })
 		close(release)
 		must(t, await(t, "Close", closed))
 		wantAnswer(t, running, "old", "", "")

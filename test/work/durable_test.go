@@ -39,7 +39,7 @@ func TestPoolBacklogSurvivesRestartsOfAllGateways(t *testing.T) {
 // awaitNoConsumers sends jobs named "probe" until a receipt reports no consumers.
 func (p *peer) awaitNoConsumers(tb testing.TB, pool string) {
 	tb.Helper()
-	eventually(tb, "a receipt with NoConsumers", func() bool {
+	waits.Await(tb, "a receipt with NoConsumers", func() bool {
 		receipt, err := p.Send(bounded(tb), pool, []byte("probe"))
 		must(tb, err)
 		return receipt.NoConsumers
@@ -106,7 +106,7 @@ func TestDurablePoolKeepsJobsWithoutAWorker(t *testing.T) {
 		d.producer().submit(t, d.pool(), jobNames("before", 10)...)
 		d.restart(syscall.SIGKILL)
 		d.connect(client.Options{Identity: d.agent("second")}).submit(t, d.pool(), jobNames("after", 10)...)
-		eventually(t, "a backlog of 20", func() bool { return d.poolInfo().GetBacklog() == 20 })
+		waits.Await(t, "a backlog of 20", func() bool { return d.poolInfo().GetBacklog() == 20 })
 		topics, err := d.admin().ListTopics(bounded(d.t), &adminv1.ListTopicsRequest{Prefix: d.pool()})
 		if list := topics.GetTopics(); err != nil || len(list) != 1 || list[0].GetBacklog() != 20 {
 			t.Errorf("topics list gives %v, %v; want the pool with a backlog of 20", list, err)
@@ -147,7 +147,7 @@ func TestDeletingAPoolDropsItsJobsAndItsDurability(t *testing.T) {
 				t.Errorf("%s outlived its pool", run.job)
 			}
 		}
-		eventually(t, "the audit record", func() bool {
+		waits.Await(t, "the audit record", func() bool {
 			for line := range strings.Lines(d.cli("audit", "list", "--limit", "500")) {
 				if strings.Contains(line, "pools delete") && strings.Contains(line, d.pool()+" ") && strings.Contains(line, " ok") {
 					return true
@@ -165,7 +165,7 @@ func TestDurablePoolLaunchesAWorkerOnDemand(t *testing.T) {
 		must(t, d.connect(client.Options{Identity: d.worker(), Durable: true}).Close(bounded(t)))
 		orchestrator := d.connect(client.Options{Identity: client.Orchestrator("local", d.ws, d.ws)})
 		d.producer().submit(t, d.pool(), jobNames("job", 5)...)
-		eventually(t, "a launch", func() bool { return len(noticesOf[client.Assigned](orchestrator)) > 0 })
+		waits.Await(t, "a launch", func() bool { return len(noticesOf[client.Assigned](orchestrator)) > 0 })
 		launch := noticesOf[client.Assigned](orchestrator)[0].Assignment
 		d.connect(client.Options{Identity: client.Task(launch.Workspace, launch.Implementation), TaskToken: launch.Token, Handler: log.handler("launched", nil)})
 		log.await(t, jobNames("job", 5)...)
@@ -180,7 +180,7 @@ func TestReplayToAPoolWithoutConsumersKeepsTheDeadLetter(t *testing.T) {
 			return client.RetryAfter(errors.New("broken"), time.Millisecond)
 		}})
 		producer.submit(t, d.pool(), "job")
-		eventually(t, "the dead letter", func() bool { return len(noticesOf[client.DeadLettered](producer)) > 0 })
+		waits.Await(t, "the dead letter", func() bool { return len(noticesOf[client.DeadLettered](producer)) > 0 })
 		must(t, worker.Close(bounded(t)))
 		producer.awaitNoConsumers(t, d.pool())
 		replay := []string{"dead-letters", "replay", "--all", "--prefix", d.pool()}

@@ -126,7 +126,7 @@ func replyWhileOffline(t *testing.T, d *deployment, meanwhile func()) {
 		t.Fatalf("the request returned %s", got)
 	}
 	must(t, expectNumbers(ctx, busy, backlog))
-	eventually(t, "a notice of the second reply", func() bool { return len(noticesOf[client.LateReply](busy)) > 0 })
+	waits.Await(t, "a notice of the second reply", func() bool { return len(noticesOf[client.LateReply](busy)) > 0 })
 	if late := noticesOf[client.LateReply](busy); len(late) != 1 || string(late[0].Message.Payload) != "second" {
 		t.Errorf("%d late replies, the first is %q", len(late), late[0].Message.Payload)
 	}

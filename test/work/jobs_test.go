@@ -56,7 +56,7 @@ func (l *jobLog) await(tb testing.TB, jobs ...string) {
 			tb.Logf("not done: %v", missing)
 		}
 	}()
-	eventually(tb, fmt.Sprintf("%d jobs to be done", len(jobs)), func() bool {
+	waits.Await(tb, fmt.Sprintf("%d jobs to be done", len(jobs)), func() bool {
 		for _, run := range l.all() {
 			missing = slices.DeleteFunc(missing, func(job string) bool { return job == run.job })
 		}

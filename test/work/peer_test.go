@@ -110,10 +110,10 @@ func (p *peer) reset() {
 // resetAndResume resets the connection and waits for the next session.
 func (p *peer) resetAndResume(tb testing.TB) {
 	tb.Helper()
-	eventually(tb, "a session", func() bool { return len(noticesOf[client.Connected](p)) > len(noticesOf[client.Disconnected](p)) })
+	waits.Await(tb, "a session", func() bool { return len(noticesOf[client.Connected](p)) > len(noticesOf[client.Disconnected](p)) })
 	before := len(noticesOf[client.Connected](p))
 	p.reset()
-	eventually(tb, "the client to reconnect", func() bool { return len(noticesOf[client.Connected](p)) > before })
+	waits.Await(tb, "the client to reconnect", func() bool { return len(noticesOf[client.Connected](p)) > before })
 }
 
 // offline resets the connection and rejects new ones until online is called.

@@ -22,7 +22,7 @@ func TestOnlyThePoisonMessageIsDeadLettered(t *testing.T) {
 		})}
 		worker, producer, jobs := d.connect(options), d.producer(), jobNames("job", 20)
 		producer.submit(t, address, slices.Insert(slices.Clone(jobs), 5, "poison")...)
-		eventually(t, "the sender's notice of the dead letter", func() bool {
+		waits.Await(t, "the sender's notice of the dead letter", func() bool {
 			select {
 			case <-poisoned: // the supervisor
 				worker.crash()
@@ -60,7 +60,7 @@ func TestPoisonMessageOfALaunchedConsumerIsDeadLettered(t *testing.T) {
 		orchestrator, producer := d.connect(client.Options{Identity: client.Orchestrator("local", d.ws, d.ws)}), d.producer()
 		producer.submit(t, "ag::"+d.ws+"::lazy::1", "poison", "job")
 		for launch := range 5 {
-			eventually(t, "a launch", func() bool { return len(noticesOf[client.Assigned](orchestrator)) > launch })
+			waits.Await(t, "a launch", func() bool { return len(noticesOf[client.Assigned](orchestrator)) > launch })
 			options.TaskToken = noticesOf[client.Assigned](orchestrator)[launch].Assignment.Token
 			if agent := d.connect(options); launch < 4 {
 				await(t, "the poison message", poisoned)
@@ -68,6 +68,6 @@ func TestPoisonMessageOfALaunchedConsumerIsDeadLettered(t *testing.T) {
 			}
 		}
 		log.await(t, "job")
-		eventually(t, "the dead letter", func() bool { return len(d.deadLetters()) == 1 })
+		waits.Await(t, "the dead letter", func() bool { return len(d.deadLetters()) == 1 })
 	}, "AETHER_TASKS_GRACE_WINDOW=1s")
 }

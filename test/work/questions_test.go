@@ -95,7 +95,7 @@ func TestOperatorNamesAllWindowsOfAUser(t *testing.T) {
 			}
 		}
 		want([]string{"sessions", "kick", "us::" + ann}, names...)
-		eventually(t, "the audit records of both windows", func() bool {
+		waits.Await(t, "the audit records of both windows", func() bool {
 			out := d.cli("audit", "list", "--actor", "us::"+ann)
 			return strings.Contains(out, names[0]) && strings.Contains(out, names[1])
 		})

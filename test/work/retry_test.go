@@ -29,7 +29,7 @@ func TestJobsOutliveAnOutageOfTheirModel(t *testing.T) {
 		d.producer().submit(t, address, jobs...)
 		// The first release gave up after at most five attempts.
 		outage := time.After(sized(0, 30*time.Second))
-		eventually(t, "a sixth attempt", func() bool { return attempt.Load() >= 6 })
+		waits.Await(t, "a sixth attempt", func() bool { return attempt.Load() >= 6 })
 		<-outage
 		up.Store(true)
 		log.await(t, jobs...)
@@ -73,7 +73,7 @@ func TestDeadLettersKeepTheErrorAndAreReplayedByFilter(t *testing.T) {
 		})})
 		producer := d.producer()
 		producer.submit(t, address, "gpu1", "disk", "gpu2")
-		eventually(t, "three notices", func() bool { return len(noticesOf[client.DeadLettered](producer)) == 3 })
+		waits.Await(t, "three notices", func() bool { return len(noticesOf[client.DeadLettered](producer)) == 3 })
 		for _, n := range noticesOf[client.DeadLettered](producer) {
 			if n.Topic != address || n.Attempts != 20 || !strings.HasPrefix(n.LastError, "no ") || n.FailedBy != worker.Address() {
 				t.Errorf("the notice: %.100v", n)

@@ -29,7 +29,7 @@ func newLauncher(d *deployment, implementation string) *launcher {
 // launch waits for the next assignment and connects its worker.
 func (l *launcher) launch() (*peer, *client.Assignment) {
 	l.d.t.Helper()
-	eventually(l.d.t, "a launch", func() bool { return len(noticesOf[client.Assigned](l.peer)) > l.launched })
+	waits.Await(l.d.t, "a launch", func() bool { return len(noticesOf[client.Assigned](l.peer)) > l.launched })
 	a := noticesOf[client.Assigned](l.peer)[l.launched].Assignment
 	l.launched++
 	identity := client.Agent(a.Workspace, a.Implementation, a.Specifier)

@@ -27,7 +27,7 @@ func taskOf(t *testing.T, p *peer, id string) *client.TaskInfo {
 // awaitAssigned waits until a worker has been assigned an attempt of a task.
 func awaitAssigned(t *testing.T, worker *peer, id string, attempt int) {
 	t.Helper()
-	eventually(t, "the assignment", func() bool {
+	waits.Await(t, "the assignment", func() bool {
 		return slices.ContainsFunc(noticesOf[client.TaskAssigned](worker), func(a client.TaskAssigned) bool { return a.ID == id && a.Attempt == attempt })
 	})
 }
@@ -51,7 +51,7 @@ func taskNotices(p *peer, id string, status client.TaskStatus) []client.Progress
 
 func awaitTaskNotice(t *testing.T, p *peer, id string, status client.TaskStatus) client.Progress {
 	t.Helper()
-	eventually(t, "the notice that the task is "+string(status), func() bool { return len(taskNotices(p, id, status)) > 0 })
+	waits.Await(t, "the notice that the task is "+string(status), func() bool { return len(taskNotices(p, id, status)) > 0 })
 	return taskNotices(p, id, status)[0].Progress
 }
 
@@ -73,7 +73,7 @@ func goOffline(t *testing.T, p *peer) {
 	t.Helper()
 	before := len(noticesOf[client.Disconnected](p))
 	p.offline()
-	eventually(t, "the client to notice the break", func() bool { return len(noticesOf[client.Disconnected](p)) > before })
+	waits.Await(t, "the client to notice the break", func() bool { return len(noticesOf[client.Disconnected](p)) > before })
 }
 
 func TestPoolWorkerKeepsItsAddressAndTaskAcrossRestarts(t *testing.T) {
@@ -136,7 +136,7 @@ func TestRetriedFailTaskDoesNotEndTheNextAttempt(t *testing.T) {
 			_, err := worker.FailTask(ctx, id, "the model is down")
 			failed <- err
 		}()
-		eventually(t, "the second attempt", func() bool { info := taskOf(t, boss, id); return info.Attempt == 2 && info.Worker != "" })
+		waits.Await(t, "the second attempt", func() bool { info := taskOf(t, boss, id); return info.Attempt == 2 && info.Worker != "" })
 		reset()
 		must(t, await(t, "FailTask", failed))
 		awaitAssigned(t, worker, id, 2)
@@ -153,7 +153,7 @@ func TestRetriedCreateTaskCreatesOneTask(t *testing.T) {
 			_, err := boss.CreateTask(ctx, client.TaskSpec{Pool: "worker"})
 			created <- err
 		}()
-		eventually(t, "the assignment", func() bool { return len(noticesOf[client.TaskAssigned](worker)) > 0 })
+		waits.Await(t, "the assignment", func() bool { return len(noticesOf[client.TaskAssigned](worker)) > 0 })
 		id := noticesOf[client.TaskAssigned](worker)[0].ID
 		completeTask(t, worker, id)
 		reset()
@@ -233,7 +233,7 @@ func TestNewProcessGetsANoticeOfEachInheritedTask(t *testing.T) {
 		id := startTask(t, boss, old, client.TaskSpec{For: old.Address(), Payload: []byte("job")})
 		old.crash()
 		next := d.connect(client.Options{Identity: d.agent("worker"), WaitForIdentity: timeout})
-		eventually(t, "the inherited task", func() bool { return len(noticesOf[client.TaskInherited](next)) > 0 })
+		waits.Await(t, "the inherited task", func() bool { return len(noticesOf[client.TaskInherited](next)) > 0 })
 		next.resetAndResume(t)
 		_, err := next.ClaimTask(bounded(t), id)
 		must(t, err)
@@ -262,7 +262,7 @@ func TestDiagnosticTextIsRepairedAndTruncated(t *testing.T) {
 
 		id = startTask(t, boss, worker, client.TaskSpec{Pool: "worker"})
 		must(t, worker.Report(bounded(t), client.Progress{TaskID: id, State: "busy", Summary: huge, Step: client.Step{Detail: huge}}))
-		eventually(t, "the progress", func() bool {
+		waits.Await(t, "the progress", func() bool {
 			return slices.ContainsFunc(noticesOf[client.Progressed](boss), func(n client.Progressed) bool {
 				return cleaned(n.Progress.Summary) && cleaned(n.Progress.Step.Detail)
 			})

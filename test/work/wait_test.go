@@ -5,6 +5,8 @@ import (
 	"os"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // timeout ends a wait for an event that must happen. It is generous, because
@@ -25,17 +27,7 @@ func bounded(tb testing.TB) context.Context {
 	return ctx
 }
 
-// eventually polls until done reports true. It fails the test after the timeout.
-func eventually(tb testing.TB, what string, done func() bool) {
-	tb.Helper()
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
-	for deadline := time.Now().Add(timeout); !done(); <-tick.C {
-		if time.Now().After(deadline) {
-			tb.Fatalf("timed out waiting for %s", what)
-		}
-	}
-}
+var waits = testwait.Patience{Limit: timeout}
 
 // await returns the next value of a channel. It fails the test after the timeout.
 func await[T any](tb testing.TB, what string, c <-chan T) T {

@@ -40,7 +40,7 @@ func TestStatusAndDoctorWarn(t *testing.T) {
 		warns := func(out string) bool {
 			return strings.Contains(out, d.ws+" uses 3.8MiB of its storage quota of 4.8MiB (80%)") && strings.Contains(out, d.ws+" uses 4 of 5 open tasks (80%)")
 		}
-		eventually(t, "the warnings of status", func() bool {
+		waits.Await(t, "the warnings of status", func() bool {
 			out := d.cli("status")
 			return warns(out) && regexp.MustCompile(`webhooks for crm +2 `).MatchString(out)
 		})
@@ -100,7 +100,7 @@ func TestEachRefusalCountsOnce(t *testing.T) {
 			must(t, err)
 			return n
 		}
-		eventually(t, "the refusal of the schedule's call", func() bool { return refusals(client.CodeQuotaExceeded) > 0 })
+		waits.Await(t, "the refusal of the schedule's call", func() bool { return refusals(client.CodeQuotaExceeded) > 0 })
 		d.request(http.MethodDelete, token, rest+"/schedules/s", "")
 
 		message := `{"message": {"messageId": "1", "role": "ROLE_USER", "parts": [{"text": "` + text + `"}]}}`

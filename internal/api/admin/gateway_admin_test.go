@@ -16,6 +16,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // Every method of the admin service denies callers that are not operators.
@@ -113,7 +114,7 @@ func TestKickElsewhere(t *testing.T) {
 		agent := c.Agent(t, c.A, nil)
 		var done *adminv1.KickSessionResponse
 		var err error
-		gatewaytest.Eventually(t, "the other gateway knows of the agent", func() bool {
+		testwait.Eventually(t, "the other gateway knows of the agent", func() bool {
 			done, err = op.KickSession(gatewaytest.Within(t, waitLimit), &adminv1.KickSessionRequest{Target: by(agent), Reason: "lunch"})
 			return status.Code(err) != codes.NotFound
 		})

@@ -15,6 +15,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // mailbox is an offline agent and an operator.
@@ -176,7 +177,7 @@ func TestStatusOfSkippedMessages(t *testing.T) {
 	state := func(id, want string) *adminv1.MessagePlace {
 		t.Helper()
 		var place *adminv1.MessagePlace
-		gatewaytest.Eventually(t, id+" is "+want, func() bool {
+		testwait.Eventually(t, id+" is "+want, func() bool {
 			found, err := m.op.FindMessage(gatewaytest.Within(t, waitLimit), &adminv1.FindMessageRequest{MessageId: id})
 			if err != nil || len(found.GetMessages()) != 1 {
 				return false

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // nackAll nacks messages until each has used all its attempts.
@@ -59,7 +60,7 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 	nackAll(agent, 4)
 	// A dead letter is done for its receiver, but its status must not say that it was acknowledged.
 	gatewaytest.AwaitStatus(t, user, "m1", aetherv1.MessageStatus_STATE_REFUSED)
-	gatewaytest.Eventually(t, "all are dead-lettered", func() bool { return c.A.Router.Stats().DeadLetters.Load() == 4 })
+	testwait.Eventually(t, "all are dead-lettered", func() bool { return c.A.Router.Stats().DeadLetters.Load() == 4 })
 	all := list(opB, 4)
 	at := map[string]*adminv1.DeadLetter{}
 	for _, d := range all {
@@ -93,7 +94,7 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 	if err != nil || len(found.GetMessages()) != 1 || !strings.Contains(found.GetMessages()[0].GetReason(), "a replay gets a new message id") {
 		t.Errorf("the status after the replay: %v, %v", found, err)
 	}
-	gatewaytest.Eventually(t, "the audit log has both ids", func() bool {
+	testwait.Eventually(t, "the audit log has both ids", func() bool {
 		page, err := opB.ListAudit(ctx, &adminv1.ListAuditRequest{Kind: "operator"})
 		return err == nil && slices.ContainsFunc(page.GetRecords(), func(r *adminv1.AuditRecord) bool {
 			return r.GetDetail() == "replayed m1 as "+sent.GetMessageId()
@@ -114,7 +115,7 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 			t.Errorf("got %v, want %q", err, says)
 		}
 	}
-	gatewaytest.Eventually(t, "the rule is known", func() bool { return len(c.B.Router.Rules().Set().Rules()) == 1 })
+	testwait.Eventually(t, "the rule is known", func() bool { return len(c.B.Router.Rules().Set().Rules()) == 1 })
 	refused("rule")
 	if _, err := opA.RemoveRule(ctx, &adminv1.RemoveRuleRequest{Id: rule.GetRule().GetId()}); err != nil {
 		t.Fatal(err)
@@ -122,7 +123,7 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 	if _, err := opA.RuleMember(ctx, &adminv1.RuleMemberRequest{Workspace: "w", User: "u", Ruling: store.OverrideOut.String()}); err != nil {
 		t.Fatal(err)
 	}
-	gatewaytest.Eventually(t, "the override is known", func() bool {
+	testwait.Eventually(t, "the override is known", func() bool {
 		return len(c.B.Router.Rules().Set().Rules()) == 0 && c.B.Router.Members().Barred("u", "w")
 	})
 	refused("no longer a member")

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // TestOperatorsStory follows a new operator on two gateways. The operator creates a workspace, a
@@ -53,7 +54,7 @@ func TestOperatorsStory(t *testing.T) {
 	}})
 	must(err)
 
-	gatewaytest.Eventually(t, "the other gateway knows the workspace", func() bool { _, exists := b.Router.Workspaces().Check("team"); return exists })
+	testwait.Eventually(t, "the other gateway knows the workspace", func() bool { _, exists := b.Router.Workspaces().Check("team"); return exists })
 	// The key is valid at the other gateway, which also knows the members.
 	agent := gatewaytest.MustDial(t, b.Addr, made.GetApiKey(), gatewaytest.AgentInit("team", "billing", "1"))
 	alice := gatewaytest.MustDial(t, b.Addr, b.UserToken("alice", "team"), gatewaytest.UserInit("alice", "1"))

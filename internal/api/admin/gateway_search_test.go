@@ -26,6 +26,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/task/search"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // desk is a gateway with search, and its operator.
@@ -77,7 +78,7 @@ func found(t *testing.T, reader adminv1.AdminClient, query string) (ids []string
 
 func (d desk) finds(query string, want ...string) {
 	d.t.Helper()
-	gatewaytest.Eventually(d.t, "the result for "+query, func() bool { return slices.Equal(found(d.t, d.operator, query), want) })
+	testwait.Eventually(d.t, "the result for "+query, func() bool { return slices.Equal(found(d.t, d.operator, query), want) })
 }
 
 func onBothStores(t *testing.T, test func(*testing.T, desk)) {
@@ -166,7 +167,7 @@ func TestSearchIndexesStoredCallsAndForgetsErasedOnes(t *testing.T) {
 
 	g = gatewaytest.StartIn(t, dir, withSearch, gatewaytest.WithFiles(t))
 	operator := gatewaytest.Operator(t, g.Addr, g.OperatorToken("root"))
-	gatewaytest.Eventually(t, "the stored call is found", func() bool { return len(found(t, operator, "xylophone")) == 1 })
+	testwait.Eventually(t, "the stored call is found", func() bool { return len(found(t, operator, "xylophone")) == 1 })
 	erased, err := operator.EraseUser(t.Context(), &adminv1.EraseUserRequest{User: "ann"})
 	httpapitest.Check(t, err)
 	if strings.Contains(erased.String(), "digests") {

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // An operator sees the size and age of each backlog, and the rate of each address.
@@ -98,7 +99,7 @@ func TestListingTopicsStoresNothing(t *testing.T) {
 	for sent := uint64(1); sent <= polls; sent++ {
 		user.Send(gatewaytest.Chat(gatewaytest.Echo, "x", fmt.Sprint(sent)))
 		user.Receipt()
-		gatewaytest.Eventually(t, "the listing counts the message", func() bool {
+		testwait.Eventually(t, "the listing counts the message", func() bool {
 			page, err := op.ListTopics(gatewaytest.Within(t, waitLimit), &adminv1.ListTopicsRequest{Prefix: gatewaytest.Echo})
 			return err == nil && len(page.GetTopics()) == 1 && page.GetTopics()[0].GetBacklog() == sent
 		})

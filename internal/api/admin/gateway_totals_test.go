@@ -20,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // totalsFixture is a gateway with an operator, and a user in workspace w.
@@ -68,7 +69,7 @@ func (w *totalsFixture) send(to string, n int, options ...client.SendOption) {
 // awaitTotals waits for the numbers of messages, addresses, tasks and dead letters.
 func (w *totalsFixture) awaitTotals(want [4]int64) {
 	w.t.Helper()
-	gatewaytest.Eventually(w.t, fmt.Sprint("the totals are ", want), func() bool {
+	testwait.Eventually(w.t, fmt.Sprint("the totals are ", want), func() bool {
 		r, err := w.op.Totals(w.ctx, &adminv1.TotalsRequest{})
 		w.check(err)
 		return len(r.GetUnavailable()) == 0 && want == [4]int64{r.GetBacklogMessages(), r.GetBacklogAddresses(), r.GetQueuedTasks(), r.GetDeadLetters()}
@@ -103,7 +104,7 @@ func (w *totalsFixture) deadLetters(n int) {
 	for i := range n {
 		_, err := w.user.Send(w.ctx, agent.Address(), fmt.Append(nil, i), client.WithMessageID(fmt.Sprint("dead-", i)))
 		w.check(err)
-		gatewaytest.Eventually(w.t, "it is a dead letter", func() bool { return w.Router.Stats().DeadLetters.Load() == uint64(i+1) })
+		testwait.Eventually(w.t, "it is a dead letter", func() bool { return w.Router.Stats().DeadLetters.Load() == uint64(i+1) })
 	}
 	w.check(agent.Close(w.ctx))
 }
@@ -128,7 +129,7 @@ func TestTotalsAndRankings(t *testing.T) {
 	}
 	// The total is also 9 before the gateway has stored the retry, so the list shows when it has.
 	const bySize = "ag::w::a::large 5/0, ag::w::b::partly 3/1, ag::w::a::old 1/0"
-	gatewaytest.Eventually(t, "the list by size is "+bySize, func() bool { return w.backlogs("", "") == bySize })
+	testwait.Eventually(t, "the list by size is "+bySize, func() bool { return w.backlogs("", "") == bySize })
 	w.awaitTotals([4]int64{9, 3, 3, 0})
 	if got, want := w.backlogs("ag::w::a::", "age"), "ag::w::a::old 1/0, ag::w::a::large 5/0"; got != want {
 		t.Errorf("by age: %s, want %s", got, want)

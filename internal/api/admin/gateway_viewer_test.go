@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi/httpapitest"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func (d desk) viewer(workspaces ...string) adminv1.AdminClient {
@@ -95,7 +96,7 @@ func TestAViewerReadsNoSecretAndIsAudited(t *testing.T) {
 			t.Errorf("%q: the operator reads\n%s\nand the viewer\n%s", text, ofOperator, ofViewer)
 		}
 	}
-	gatewaytest.Eventually(t, "the audit log has the viewer's reads", func() bool {
+	testwait.Eventually(t, "the audit log has the viewer's reads", func() bool {
 		log, err := d.operator.ListAudit(d.Ctx, &adminv1.ListAuditRequest{Actor: "vera"})
 		httpapitest.Check(t, err)
 		text := log.String()

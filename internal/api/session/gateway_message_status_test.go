@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The sender and the receiver, on different gateways, see each status of a message from rejection
@@ -160,7 +161,7 @@ func TestStatusShowsNacks(t *testing.T) {
 	op := gatewaytest.Operator(t, c.B.Addr, c.B.OperatorToken("ops"))
 	shows := func(id, state, reason string) {
 		t.Helper()
-		gatewaytest.Eventually(t, fmt.Sprintf("%s is %s: %s", id, state, reason), func() bool {
+		testwait.Eventually(t, fmt.Sprintf("%s is %s: %s", id, state, reason), func() bool {
 			found, _ := op.FindMessage(gatewaytest.Within(t, waitLimit), &adminv1.FindMessageRequest{MessageId: id})
 			list := found.GetMessages()
 			return len(list) == 1 && list[0].GetState() == state && strings.Contains(list[0].GetReason(), reason)

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func switchTo(peer *gatewaytest.Peer, workspace string) {
@@ -181,7 +182,7 @@ func slow(t *testing.T, r *gatewaytest.Deployment) {
 		other.Receipt()
 	}
 	switchTo(user, "v")
-	gatewaytest.Eventually(t, "the user is in the other workspace", func() bool {
+	testwait.Eventually(t, "the user is in the other workspace", func() bool {
 		list, _ := r.A.Sessions.List(session.Filter{IdentityPrefix: "us::u::slow"}, 1)
 		return len(list) == 1 && list[0].Workspace == "v"
 	})
@@ -297,7 +298,7 @@ func overrides(t *testing.T, r *gatewaytest.Deployment) {
 		if err := r.A.Members.OverrideMembership(context.Background(), "u", workspace, ruling); err != nil {
 			t.Fatal(err)
 		}
-		gatewaytest.Eventually(t, "the override is known", func() bool {
+		testwait.Eventually(t, "the override is known", func() bool {
 			return r.A.Router.Members().Barred("u", workspace) == (ruling == store.OverrideOut) &&
 				r.A.Router.Members().InWorkspace("u", workspace) == (ruling == store.OverrideIn)
 		})

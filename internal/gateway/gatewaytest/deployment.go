@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/gateway"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // Deployment is two gateways whose workspaces an operator must create.
@@ -55,7 +56,7 @@ func (r *Deployment) Create(t *testing.T, name string) {
 	if _, created, err := r.A.Router.Workspaces().Create(context.Background(), name, "test"); err != nil || !created {
 		t.Fatalf("workspace %q was not created: %v", name, err)
 	}
-	Eventually(t, "the other gateway knows of "+name, func() bool {
+	testwait.Eventually(t, "the other gateway knows of "+name, func() bool {
 		_, exists := r.B.Router.Workspaces().Check(name)
 		return exists
 	})

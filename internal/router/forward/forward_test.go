@@ -11,6 +11,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/subject"
@@ -185,7 +186,7 @@ func TestRoutesRetryInOrder(t *testing.T) {
 		want = append(want, fmt.Sprint(i))
 	}
 	a.receipts(20)
-	w.eventually(func() bool { return w.r.Stats().Failed.Load() > 0 })
+	testwait.Eventually(w.t, "a send fails", func() bool { return w.r.Stats().Failed.Load() > 0 })
 	w.store.poolsUnreadable.Store(false)
 	w.count(&w.f.stats.Forwarded, 21)
 	w.worker("2").wants(want...)
@@ -278,7 +279,7 @@ func TestRoutesWaitForCommits(t *testing.T) {
 		}
 		a.send("ga::w", fmt.Sprint(i), "")
 	}
-	w.eventually(func() bool { return w.f.stats.CommitFailures.Load() > 0 })
+	testwait.Eventually(w.t, "a commit fails", func() bool { return w.f.stats.CommitFailures.Load() > 0 })
 	if got := w.f.stats.Forwarded.Load(); got > window {
 		t.Errorf("%d are forwarded and not committed", got)
 	}

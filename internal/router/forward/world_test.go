@@ -8,7 +8,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"go.uber.org/goleak"
 	"google.golang.org/protobuf/proto"
@@ -27,6 +26,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -85,7 +85,7 @@ func setup(t *testing.T, routes ...topology.Route) *world {
 	t.Cleanup(func() { _ = db.Close() })
 	shared := world{t: t, log: streamstest.NewMemory(1), store: &faultyStore{Store: db}, leases: local.New(nil)}
 	w := shared.second(routes...)
-	w.eventually(func() bool { return w.position(routes[0]) > 0 })
+	testwait.Eventually(w.t, "the route has a position", func() bool { return w.position(routes[0]) > 0 })
 	return w
 }
 
@@ -102,7 +102,7 @@ func (w world) second(routes ...topology.Route) *world {
 		_ = w.r.Close(ctx)
 		_ = driver.Close()
 	})
-	w.eventually(func() bool { return w.r.Check(w.t.Context()) == nil })
+	testwait.Eventually(w.t, "the router is healthy", func() bool { return w.r.Check(w.t.Context()) == nil })
 	return &w
 }
 
@@ -113,19 +113,10 @@ func (w *world) position(route topology.Route) uint64 {
 	return position
 }
 
-func (w *world) eventually(cond func() bool) {
-	w.t.Helper()
-	for deadline := time.Now().Add(testtier.HangGuard); !cond(); time.Sleep(time.Millisecond) {
-		if time.Now().After(deadline) {
-			w.t.Fatal("the condition never held")
-		}
-	}
-}
-
 // count waits until a counter reaches a value, which it must not exceed.
 func (w *world) count(counter *atomic.Uint64, want uint64) {
 	w.t.Helper()
-	w.eventually(func() bool { return counter.Load() >= want })
+	testwait.Eventually(w.t, "the counter reaches its value", func() bool { return counter.Load() >= want })
 	if got := counter.Load(); got != want {
 		w.t.Errorf("counted %d, want %d", got, want)
 	}
@@ -190,7 +181,7 @@ func (s *session) pump() {
 
 func (s *session) next() *aetherv1.DownstreamMessage {
 	s.w.t.Helper()
-	s.w.eventually(func() bool { s.pump(); return len(s.frames) > 0 })
+	testwait.Eventually(s.w.t, "a frame arrives", func() bool { s.pump(); return len(s.frames) > 0 })
 	m := s.frames[0]
 	s.frames = s.frames[1:]
 	return m

@@ -353,7 +353,7 @@ func TestHangingDatabase(t *testing.T) {
 		t.Error("Open succeeded")
 	}
 	db.Cont()
-	eventually(t, s)
+	expectRecovery(t, s)
 }
 
 // The same holds if the network silently drops all packets.
@@ -371,12 +371,12 @@ func TestBlackHole(t *testing.T) {
 	}
 	proxy.Blackhole(false)
 	proxy.Cut()
-	eventually(t, s)
+	expectRecovery(t, s)
 }
 
-// eventually retries until every call succeeds. On a busy machine a healthy database can exceed
+// expectRecovery retries until every call succeeds. On a busy machine a healthy database can exceed
 // a short timeout.
-func eventually(t *testing.T, s store.Store) {
+func expectRecovery(t *testing.T, s store.Store) {
 	t.Helper()
 	failed := map[string]error{}
 	for range 60 { // each attempt takes its Timeout at most
@@ -449,5 +449,5 @@ func TestExhaustedPool(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, s)
+	expectRecovery(t, s)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // follow runs the commands under a heading of docs/operate/backup.md.
@@ -79,7 +80,7 @@ func drill(t *testing.T, s *site, backUp, destroyAndRestore func()) {
 	})
 	more := func(n int64) {
 		n += confirmed.Load()
-		eventually(t, func() error {
+		testwait.Succeeds(t, func() error {
 			if confirmed.Load() < n {
 				return fmt.Errorf("the traffic stands at %d", confirmed.Load())
 			}
@@ -105,7 +106,7 @@ func drill(t *testing.T, s *site, backUp, destroyAndRestore func()) {
 	for _, name := range readers {
 		_, err := sender.Send(ctx, "ag::w::a::"+name, fmt.Append(nil, afterwards))
 		check(t, err)
-		eventually(t, func() error {
+		testwait.Succeeds(t, func() error {
 			mu.Lock()
 			defer mu.Unlock()
 			for n := afterwards; n < before; n++ {

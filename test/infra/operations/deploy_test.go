@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func helmTemplate(set string) *exec.Cmd {
@@ -119,7 +120,7 @@ func TestChartStartsAGateway(t *testing.T) {
 	check(t, s.Start())
 	answers := func(path string, want int) {
 		t.Helper()
-		eventually(t, func() error {
+		testwait.Succeeds(t, func() error {
 			response, err := http.Get("http://" + s.ops + path)
 			if err != nil {
 				return err

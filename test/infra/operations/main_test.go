@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testkey"
@@ -45,18 +44,6 @@ func guarded(t *testing.T) context.Context {
 	ctx, cancel := context.WithTimeout(context.Background(), 3*testtier.HangGuard)
 	t.Cleanup(cancel)
 	return ctx
-}
-
-// eventually waits until try returns nil.
-func eventually(t *testing.T, try func() error) {
-	t.Helper()
-	for deadline := time.Now().Add(testtier.HangGuard); ; time.Sleep(100 * time.Millisecond) {
-		if err := try(); err == nil {
-			return
-		} else if time.Now().After(deadline) {
-			t.Fatal(err)
-		}
-	}
 }
 
 // output runs a command that must succeed, and returns its standard output.

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // oneServer runs a test on a started site of `gateway init`, with each store. database is "" for SQLite.
@@ -112,7 +113,7 @@ func TestOneServerSurvivesKillsUnderLoad(t *testing.T) {
 		running.Go(traffic.Wait)
 		for range testtier.Size(1, 10) {
 			goal := answered.Load() + 20 + rand.Int64N(testtier.Size[int64](20, 400))
-			eventually(t, func() error {
+			testwait.Succeeds(t, func() error {
 				if answered.Load() < goal {
 					return fmt.Errorf("the calls stand at %d", answered.Load())
 				}

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/test/infra/overload"
 )
 
@@ -37,7 +38,7 @@ func overloaded(t *testing.T, s *site) {
 	check(t, overload.Fill(ctx, s.GRPC, func(name string) string { return s.agentToken(overload.Workspace, name) }, size))
 	operator := s.gateway("token", "create", "--kind", "operator")
 	op := gatewaytest.Operator(t, s.GRPC, operator)
-	eventually(t, func() error {
+	testwait.Succeeds(t, func() error {
 		r, err := op.Totals(ctx, &adminv1.TotalsRequest{})
 		if err != nil {
 			return err

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 const (
@@ -84,7 +85,7 @@ scrape_configs: [{job_name: aether, static_configs: [{targets: [%q]}]}]
 	}
 	firing := func(want ...string) {
 		t.Helper()
-		eventually(t, func() error {
+		testwait.Succeeds(t, func() error {
 			alerts, err := query(`ALERTS{alertstate="firing"}`)
 			var got []string
 			for _, a := range alerts {
@@ -111,7 +112,7 @@ scrape_configs: [{job_name: aether, static_configs: [{targets: [%q]}]}]
 		}
 	}
 	for _, expression := range queries {
-		eventually(t, func() error { _, err := query(expression); return err })
+		testwait.Succeeds(t, func() error { _, err := query(expression); return err })
 	}
 	if t.Logf("%d queries of the dashboard have a result", len(queries)); len(queries) == 0 {
 		t.Error("the dashboard has no query")

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // joinScripted joins a server that handles the calls of the named tools itself, and returns its URL.
@@ -201,7 +202,7 @@ func TestServerThatAnswersNoProbeTimesOutEarly(t *testing.T) {
 	g := startGateway(t)
 	url, _ := g.join("files", "--mcp", server.URL+"/mcp", "--response-timeout", "150ms")
 	hangs.Store(true)
-	eventually(t, "a probe", func() bool {
+	testwait.Eventually(t, "a probe", func() bool {
 		if r := g.do(g.user("ann", "shop"), g.request(url, toolCall("echo"))); r.cause() != "TIMEOUT" || !strings.Contains(r.body, "within 150ms") {
 			t.Fatalf("%v", r)
 		}

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
@@ -19,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The revisions of MCP.
@@ -47,15 +47,6 @@ func bounded(t *testing.T) context.Context {
 	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
 	t.Cleanup(cancel)
 	return ctx
-}
-
-func eventually(t *testing.T, what string, done func() bool) {
-	t.Helper()
-	for deadline := time.Now().Add(testtier.HangGuard); !done(); time.Sleep(10 * time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatalf("timed out waiting for %s", what)
-		}
-	}
 }
 
 // process is a program that ends with its test.
@@ -110,7 +101,7 @@ func runGateway(t *testing.T, env []string, args ...string) *gateway {
 // awaitURL waits until a URL answers with a status below 500.
 func (g *gateway) awaitURL(url string) {
 	g.t.Helper()
-	eventually(g.t, url, func() bool {
+	testwait.Eventually(g.t, url, func() bool {
 		r, err := g.client("").Get(url)
 		return err == nil && r.Body.Close() == nil && r.StatusCode < http.StatusInternalServerError
 	})

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testgateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // serverKinds are the servers that can join. Each returns the arguments of `gateway join`.
@@ -236,7 +237,7 @@ func testLaunch(t *testing.T, g, remote *gateway) {
 	}
 	ann := (&shop{gateway: g}).customer("ann")
 	answer := ann.send("ag::shop::files::1", `{"name":"whoami"}`)
-	eventually(t, "the launch for a tool call", func() bool { return len(launches) > 0 })
+	testwait.Eventually(t, "the launch for a tool call", func() bool { return len(launches) > 0 })
 	launch(<-launches)
 	wantPrefix(t, ann.read(answer), "us::ann::test")
 }

@@ -15,6 +15,8 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 const wellKnown = "/.well-known/oauth-protected-resource"
@@ -104,7 +106,7 @@ func TestChallengeLeadsToTheIdentityProvider(t *testing.T) {
 		staff.token("agents"):    "200 ",
 	} {
 		var r response
-		eventually(t, "the provider's keys", func() bool {
+		testwait.Eventually(t, "the provider's keys", func() bool {
 			r = g.do(token, g.request(g.url+"/mcp/ws/shop", toolCall("list_agents")))
 			return r.status != http.StatusServiceUnavailable
 		})

@@ -16,6 +16,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // observations are what the steps of stock/host.py must print, directly and through the gateway.
@@ -133,7 +134,7 @@ func testState(t *testing.T, server, host stock) {
 	url, connector := g.joinStdio("idle", "--idle 500ms", command)
 	connector.await(t, "all callers share one process", 1)
 	host.want(t, "visit", g.as("ann"), url)
-	eventually(t, "the saved state", func() bool {
+	testwait.Eventually(t, "the saved state", func() bool {
 		state, _ := os.ReadFile(command[len(command)-1]) // it may not exist yet
 		return len(state) > 0
 	})
@@ -197,7 +198,7 @@ func testKilledConnector(t *testing.T, s stock) {
 			[]string{"--mcp", "http://127.0.0.1:" + port + "/mcp", "--mcp-token-file", serverToken(t), "--", "sh", "-c", `"$@"; true`, "sh"}, s.server(t, "http", port))...)
 		s.want(t, "visit", g.as("ann"), url)
 		connector.stop(syscall.SIGKILL)
-		eventually(t, "the end of the server", func() bool {
+		testwait.Eventually(t, "the end of the server", func() bool {
 			l, err := net.Listen("tcp", "127.0.0.1:"+port)
 			return err == nil && l.Close() == nil
 		})

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func TestToolCallOnEachTransport(t *testing.T) {
@@ -105,7 +106,7 @@ func TestOnlyAnApproverDecides(t *testing.T) {
 	wantPrefix(t, ann.read(outdated), "refused")
 
 	late := ann.send(assistant, "purge {}")
-	eventually(t, "the expiry", func() bool { _, err := late.Text(ann.ctx); return err == nil })
+	testwait.Eventually(t, "the expiry", func() bool { _, err := late.Text(ann.ctx); return err == nil })
 	wantPrefix(t, ann.read(late), "expired")
 	s.wantLedger("purge{}", "purge{}")
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // serveBilling runs an agent that does what its request says. It finishes "slow" when proceed is closed.
@@ -91,7 +92,7 @@ func TestAgentsAreTools(t *testing.T) {
 			begin := func() arguments {
 				task := arguments{"task_id": h.call("ask", arguments{"agent": "billing", "message": "slow", "wait_seconds": 0}).fields["task_id"]}
 				poll := arguments{"task_id": task["task_id"], "wait_seconds": 0.02}
-				eventually(t, "the first output", func() bool { return h.call("get_task", poll).fields["output"] == "first " })
+				testwait.Eventually(t, "the first output", func() bool { return h.call("get_task", poll).fields["output"] == "first " })
 				if r := h.call("get_task", poll).want(t, "working", "first "); !strings.Contains(r.text, "get_task") {
 					t.Errorf("no next step: %s", r.text)
 				}

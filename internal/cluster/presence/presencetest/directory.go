@@ -10,12 +10,13 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func directory(t *testing.T, w World, a, b *Member) {
 	sees := func(g *Member, name, session string) {
 		t.Helper()
-		Eventually(t, fmt.Sprintf("%s is held by %q", name, session), func() bool {
+		testwait.Eventually(t, fmt.Sprintf("%s is held by %q", name, session), func() bool {
 			held, certain := g.Held(name)
 			e, ok := g.Lookup(name)
 			id, held2 := g.Holder(name)
@@ -40,7 +41,7 @@ func directory(t *testing.T, w World, a, b *Member) {
 	a.Activate(t.Context(), one)
 	for _, g := range []*Member{a, b} {
 		for _, name := range []string{"agent::x", "event::ws"} {
-			Eventually(t, name+" is active", func() bool { e, _ := g.Lookup(name); return e.Active })
+			testwait.Eventually(t, name+" is active", func() bool { e, _ := g.Lookup(name); return e.Active })
 		}
 	}
 	two := Take(t, b, resuming("one", "two", "agent::x")).Lease
@@ -71,7 +72,7 @@ func notices(t *testing.T, _ World, a, b *Member) {
 	defer stop()
 	send := func(to, payload string) {
 		t.Helper()
-		Eventually(t, "the notice is queued", func() bool {
+		testwait.Eventually(t, "the notice is queued", func() bool {
 			err := a.Send(to, "test", []byte(payload))
 			if err != nil && !errors.Is(err, presence.ErrOverflow) {
 				t.Fatal(err)
@@ -80,7 +81,7 @@ func notices(t *testing.T, _ World, a, b *Member) {
 		})
 	}
 	// Only a received notice shows that the other gateway has subscribed.
-	Eventually(t, "a notice arrives", func() bool {
+	testwait.Eventually(t, "a notice arrives", func() bool {
 		send(b.Self().ID, "hello")
 		return len(got) > 0
 	})

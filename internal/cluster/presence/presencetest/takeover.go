@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // handOver checks that the old session stops and hands over its exact watermark.
@@ -30,7 +31,7 @@ func handOver(t *testing.T, w World, a, b *Member) {
 	if g.Lease.Epoch <= old.Epoch {
 		t.Fatalf("epoch %d after %d", g.Lease.Epoch, old.Epoch)
 	}
-	Eventually(t, "the old lease is lost", old.Lost)
+	testwait.Eventually(t, "the old lease is lost", old.Lost)
 	if err := a.LostSession("one"); err != nil {
 		t.Errorf("a session that handed over was reported as lost: %v", err)
 	}
@@ -44,7 +45,7 @@ func handOver(t *testing.T, w World, a, b *Member) {
 	if third.Exact || !bytes.Equal(third.Watermark, exact) {
 		t.Fatalf("got %q, exact %v", third.Watermark, third.Exact)
 	}
-	Eventually(t, "two is reported as lost", func() bool { return errors.Is(b.LostSession("two"), presence.ErrSuperseded) })
+	testwait.Eventually(t, "two is reported as lost", func() bool { return errors.Is(b.LostSession("two"), presence.ErrSuperseded) })
 	if !g.Lease.Lost() {
 		t.Error("the lease of two is not lost")
 	}
@@ -67,7 +68,7 @@ func recordedWatermark(t *testing.T, w World, a, b *Member) {
 	if !g.Resumed || g.Exact || string(g.Watermark) != "mark 2" {
 		t.Fatalf("got %+v with watermark %q", g, g.Watermark)
 	}
-	Eventually(t, "one is reported as lost", func() bool { return errors.Is(a.LostSession("one"), presence.ErrSuperseded) })
+	testwait.Eventually(t, "one is reported as lost", func() bool { return errors.Is(a.LostSession("one"), presence.ErrSuperseded) })
 	if !old.Lost() {
 		t.Error("the old lease is not lost")
 	}
@@ -140,14 +141,14 @@ func predecessorUntilConfirmed(t *testing.T, w World, a, b *Member) {
 	// Another attempt of the client has received the id two.
 	four := Take(t, b, resuming("two", "four", "agent::x")).Lease
 	for _, lease := range []presence.Lease{two, three} {
-		Eventually(t, "lost", lease.Lost)
+		testwait.Eventually(t, "lost", lease.Lost)
 	}
 	a.Confirm(three) // too late to have an effect
 	five := Take(t, a, resuming("one", "five", "agent::x")).Lease
-	Eventually(t, "lost", four.Lost)
+	testwait.Eventually(t, "lost", four.Lost)
 	a.Confirm(five)
 	w.Advance(time.Second)
-	Eventually(t, "the predecessors' ids are invalid", func() bool {
+	testwait.Eventually(t, "the predecessors' ids are invalid", func() bool {
 		_, err := b.Find(t.Context(), "one")
 		return errors.Is(err, presence.ErrNotFound)
 	})
@@ -186,7 +187,7 @@ func claimBeforeFrame(t *testing.T, w World, a, b *Member) {
 	if g := Take(t, a, resuming("one", "three", "agent::x")); !g.Exact || string(g.Watermark) != "mark" {
 		t.Fatalf("got %+v", g)
 	}
-	Eventually(t, "lost", two.Lost)
+	testwait.Eventually(t, "lost", two.Lost)
 }
 
 func resumeAfterEnd(t *testing.T, _ World, a, b *Member) {
@@ -275,7 +276,7 @@ func oneResumes(t *testing.T, w World, a, b *Member) {
 		}
 		wg.Wait()
 		w.Advance(time.Second)
-		Eventually(t, "one lease is left", func() bool {
+		testwait.Eventually(t, "one lease is left", func() bool {
 			left := slices.DeleteFunc(slices.Clone(leases), presence.Lease.Lost)
 			return len(left) == 1
 		})

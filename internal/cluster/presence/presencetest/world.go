@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // World is the suite's environment: gateways with shared leases, and their clock.
@@ -85,7 +85,7 @@ func (h *Handler) LostSession(session string) error {
 // loss of the lease, from another goroutine.
 func (h *Handler) AwaitLost(t *testing.T, session string) error {
 	t.Helper()
-	Eventually(t, "the handler has lost "+session, func() bool { return h.LostSession(session) != nil })
+	testwait.Eventually(t, "the handler has lost "+session, func() bool { return h.LostSession(session) != nil })
 	return h.LostSession(session)
 }
 
@@ -94,22 +94,6 @@ func (h *Handler) Asked() []string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return append([]string(nil), h.asked...)
-}
-
-// Eventually waits for a condition.
-func Eventually(t *testing.T, what string, cond func() bool) {
-	t.Helper()
-	tick := time.NewTicker(2 * time.Millisecond)
-	defer tick.Stop()
-	limit := time.NewTimer(testtier.HangGuard)
-	defer limit.Stop()
-	for !cond() {
-		select {
-		case <-tick.C:
-		case <-limit.C:
-			t.Fatalf("timed out waiting until %s", what)
-		}
-	}
 }
 
 // Take makes a claim, and fails the test unless it succeeds.

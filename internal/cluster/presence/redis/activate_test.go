@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // A heartbeat resends an activation that failed, and resends it again after Redis has lost its
@@ -18,7 +19,7 @@ func TestActivationIsResent(t *testing.T) {
 	seenBy := func(name string) {
 		t.Helper()
 		other := w.start(name)
-		presencetest.Eventually(t, name+" sees it active", func() bool {
+		testwait.Eventually(t, name+" sees it active", func() bool {
 			w.Advance(a.p.o.Beat)
 			e, _ := other.Lookup("agent::x")
 			return e.Active

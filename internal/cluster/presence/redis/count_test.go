@@ -7,6 +7,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func (w *world) Counters() (a, b presence.Counters) { return w.members[0].p, w.members[1].p }
@@ -57,7 +58,7 @@ func TestCountersExpire(t *testing.T) {
 	if left, err := w.raw.PTTL(t.Context(), "{aether}:0:c:k").Result(); err != nil || left > 250*time.Millisecond {
 		t.Errorf("the key's TTL is %v, %v", left, err)
 	}
-	presencetest.Eventually(t, "the key expires", func() bool {
+	testwait.Eventually(t, "the key expires", func() bool {
 		n, err := w.raw.Exists(t.Context(), "{aether}:0:c:k").Result()
 		return err == nil && n == 0
 	})

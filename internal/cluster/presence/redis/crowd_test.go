@@ -13,7 +13,7 @@ import (
 	goredis "github.com/redis/go-redis/v9"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // eachCommand is a hook that calls a function before each command.
@@ -104,7 +104,7 @@ func TestABurstOfClaimsWaitsOutsideTheCallsTimeLimit(t *testing.T) {
 					}
 				})
 			}
-			presencetest.Eventually(t, "all claims have begun", func() bool {
+			testwait.Eventually(t, "all claims have begun", func() bool {
 				p.mu.RLock()
 				defer p.mu.RUnlock()
 				return len(p.pending) == claims && calls.Load() >= defaultPool

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // testDirectory returns a directory with a manual clock and the peers b and c.
@@ -229,7 +230,7 @@ func TestDirectoryRecoversAfterAReconnect(t *testing.T) {
 	w.Advance(presence.TTL + time.Second)
 	sees := func(name, session string) {
 		t.Helper()
-		presencetest.Eventually(t, name+" is held by "+session, func() bool {
+		testwait.Eventually(t, name+" is held by "+session, func() bool {
 			a.p.beat(t.Context())
 			held, certain := a.Held(name)
 			e, _ := a.Lookup(name)
@@ -253,7 +254,7 @@ func TestDirectoryRecoversAfterAReconnect(t *testing.T) {
 				t.Fatal(err)
 			}
 			presencetest.Take(t, b, claim(fmt.Sprint("y", i), fmt.Sprint("agent::y", i)))
-			presencetest.Eventually(t, "the heartbeat fails", func() bool {
+			testwait.Eventually(t, "the heartbeat fails", func() bool {
 				return a.p.beat(t.Context()) != nil
 			})
 			proxy.Blackhole(false)
@@ -305,7 +306,7 @@ func TestLargeScan(t *testing.T) {
 	}
 	close(stop)
 	wg.Wait()
-	presencetest.Eventually(t, "all names are known", func() bool {
+	testwait.Eventually(t, "all names are known", func() bool {
 		c.beats(t)
 		_, certain := c.Held("agent::x")
 		return certain && c.p.dir.size() == n/100*100 && b.p.dir.size() == n/100*100
@@ -329,7 +330,7 @@ func TestForgottenLeases(t *testing.T) {
 		t.Error("a counts it as held")
 	}
 	a.p.requestScan()
-	presencetest.Eventually(t, "the name is free", func() bool {
+	testwait.Eventually(t, "the name is free", func() bool {
 		a.beats(t)
 		_, err := b.Claim(t.Context(), claim(newID(), "agent::x"))
 		return err == nil
@@ -352,7 +353,7 @@ func TestMissingLeases(t *testing.T) {
 	}
 	z := presencetest.Take(t, b, claim("three", "agent::y")).Lease
 	a.p.requestScan()
-	presencetest.Eventually(t, "x is registered again, and y is lost", func() bool {
+	testwait.Eventually(t, "x is registered again, and y is lost", func() bool {
 		a.beats(t)
 		h, err := b.Find(t.Context(), "one")
 		return err == nil && h.Epoch == x.Epoch && y.Lost()
@@ -372,7 +373,7 @@ func TestMalformedMessages(t *testing.T) {
 	w, m := settled(t, 2)
 	a, b := m[0], m[1]
 	x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
-	presencetest.Eventually(t, "b sees it", func() bool { held, _ := b.Held("agent::x"); return held })
+	testwait.Eventually(t, "b sees it", func() bool { held, _ := b.Held("agent::x"); return held })
 	for _, channel := range []string{"dir", "all", "to:" + a.Self().ID} {
 		for _, text := range []string{
 			"", "x", "5:hel", strings.Repeat("9", 100),
@@ -389,7 +390,7 @@ func TestMalformedMessages(t *testing.T) {
 		}
 	}
 	presencetest.Take(t, b, claim("two", "agent::y"))
-	presencetest.Eventually(t, "a sees the next change", func() bool { held, _ := a.Held("agent::y"); return held })
+	testwait.Eventually(t, "a sees the next change", func() bool { held, _ := a.Held("agent::y"); return held })
 	if x.Lost() {
 		t.Error("lost")
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // A process is suspended past the TTL, and another gateway takes its lease. After it continues,
@@ -103,7 +104,7 @@ func TestLeasesOfADeadGatewayExpire(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.Advance(time.Second)
-	presencetest.Eventually(t, "b knows the names", func() bool { return b.p.dir.size() == n+2 })
+	testwait.Eventually(t, "b knows the names", func() bool { return b.p.dir.size() == n+2 })
 	gone := make(chan presence.Notice, 1)
 	b.Listen(presence.KindGone, func(n presence.Notice) { gone <- n })
 
@@ -127,7 +128,7 @@ func TestLeasesOfADeadGatewayExpire(t *testing.T) {
 	if !g.Resumed || string(g.Watermark) != "mark" {
 		t.Errorf("got %+v, %q", g, g.Watermark)
 	}
-	presencetest.Eventually(t, "a's leases are deleted", func() bool {
+	testwait.Eventually(t, "a's leases are deleted", func() bool {
 		w.Advance(time.Second)
 		return b.p.dir.size() == 3 && c.p.dir.size() == 3
 	})

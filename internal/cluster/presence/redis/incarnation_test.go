@@ -8,6 +8,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func claim(session string, names ...string) presence.Claim {
@@ -70,7 +71,7 @@ func lostStates() map[string]func(w *world) {
 // beats sends heartbeats until one succeeds, because connections may have broken.
 func (m *member) beats(t *testing.T) {
 	t.Helper()
-	presencetest.Eventually(t, "a heartbeat", func() bool { return m.p.beat(t.Context()) == nil })
+	testwait.Eventually(t, "a heartbeat", func() bool { return m.p.beat(t.Context()) == nil })
 }
 
 // Delivery rule L1.
@@ -87,7 +88,7 @@ func TestIncarnationChange(t *testing.T) {
 			}
 			lose(w)
 			// b is the first to see the emptied Redis, and claims a name that a still holds.
-			presencetest.Eventually(t, "b notices", func() bool {
+			testwait.Eventually(t, "b notices", func() bool {
 				_, err := b.Acquire(t.Context(), "thief", "agent::x")
 				if !errors.Is(err, presence.ErrUnavailable) {
 					t.Fatalf("got %v", err)
@@ -110,7 +111,7 @@ func TestIncarnationChange(t *testing.T) {
 			if y.Epoch <= x.Epoch {
 				t.Errorf("epoch %d after %d", y.Epoch, x.Epoch)
 			}
-			presencetest.Eventually(t, "the directory is certain", func() bool {
+			testwait.Eventually(t, "the directory is certain", func() bool {
 				b.beats(t)
 				held, certain := b.Held("agent::x")
 				return held && certain
@@ -186,7 +187,7 @@ func TestOlderHolderLoses(t *testing.T) {
 			h := a.p.own["one"]
 			a.p.mu.Unlock()
 			now := presencetest.Take(t, b, presence.Claim{SessionID: "two", Names: []string{"agent::x"}, Resume: "one"}).Lease
-			presencetest.Eventually(t, "a has lost the lease", old.Lost)
+			testwait.Eventually(t, "a has lost the lease", old.Lost)
 			a.p.mu.Lock()
 			back := &ownLease{lease: h.lease, registeredIn: h.registeredIn}
 			back.lease.Hold = presence.NewHold(a.p.fence)
@@ -201,11 +202,11 @@ func TestOlderHolderLoses(t *testing.T) {
 			}
 			b.beats(t)
 			w.Advance(2 * time.Second)
-			presencetest.Eventually(t, "the old one is lost", old.Lost)
+			testwait.Eventually(t, "the old one is lost", old.Lost)
 			if now.Lost() {
 				t.Error("the new one is lost")
 			}
-			presencetest.Eventually(t, "a sees the new holder", func() bool {
+			testwait.Eventually(t, "a sees the new holder", func() bool {
 				a.beats(t)
 				e, _ := a.Lookup("agent::x")
 				return e.SessionID == "two"

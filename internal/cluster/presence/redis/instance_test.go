@@ -8,6 +8,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // A second gateway with the same instance id does not start.
@@ -43,7 +44,7 @@ func TestInstanceInUse(t *testing.T) {
 	}
 	b := w.start("gw1")
 	presencetest.Take(t, b, claim("two", "agent::y"))
-	presencetest.Eventually(t, "both know each other", func() bool {
+	testwait.Eventually(t, "both know each other", func() bool {
 		w.Advance(time.Second)
 		la, _ := a.Instances()
 		lb, _ := b.Instances()

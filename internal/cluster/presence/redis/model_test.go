@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // For random operations, two gateways on Redis behave like the in-process implementation.
@@ -117,7 +118,7 @@ func compareWithModel(t *testing.T, r *rand.Rand, m []*member, model *local.Leas
 	}
 	for _, p := range pairs {
 		if p.model.Lost() {
-			presencetest.Eventually(t, p.real.SessionID+" is lost", func() bool {
+			testwait.Eventually(t, p.real.SessionID+" is lost", func() bool {
 				beats()
 				return p.real.Lost()
 			})
@@ -126,7 +127,7 @@ func compareWithModel(t *testing.T, r *rand.Rand, m []*member, model *local.Leas
 	for _, name := range modelNames {
 		want, held := model.Lookup(name)
 		for _, g := range m {
-			presencetest.Eventually(t, "the directory knows "+name, func() bool {
+			testwait.Eventually(t, "the directory knows "+name, func() bool {
 				beats()
 				got, ok := g.Lookup(name)
 				return ok == held && got.SessionID == want.SessionID && got.Epoch == want.Epoch

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // through lets a gateway reach Redis through a proxy.
@@ -80,7 +81,7 @@ func TestOutage(t *testing.T) {
 			}
 			presencetest.WantHeld(t, a, claim("three", "agent::x"))
 			presencetest.Take(t, a, claim("four", "agent::given", "agent::y"))
-			presencetest.Eventually(t, "the directory is certain", func() bool {
+			testwait.Eventually(t, "the directory is certain", func() bool {
 				a.beats(t)
 				_, certain := a.Held("agent::foreign")
 				return certain
@@ -120,7 +121,7 @@ func TestLongOutageEndsTheLeases(t *testing.T) {
 	}
 	y := presencetest.Take(t, b, claim("two", "agent::x")).Lease
 	proxy.Refuse(false)
-	presencetest.Eventually(t, "a is back", func() bool {
+	testwait.Eventually(t, "a is back", func() bool {
 		w.Advance(time.Second)
 		return a.Status() == nil
 	})
@@ -153,7 +154,7 @@ func TestAbandonedClaim(t *testing.T) {
 	w.server.Cont()
 	a.beats(t)
 	b.beats(t)
-	presencetest.Eventually(t, "the names are free", func() bool {
+	testwait.Eventually(t, "the names are free", func() bool {
 		_, err := b.Claim(t.Context(), claim(newID(), "agent::x", "agent::y"))
 		if err != nil && !errors.Is(err, presence.ErrHeld) && !errors.Is(err, presence.ErrUnavailable) {
 			t.Fatal(err)
@@ -204,12 +205,12 @@ func TestOutageLeaksNothing(t *testing.T) {
 		t.Errorf("%d goroutines of the client library", n)
 	}
 	proxy.Blackhole(false)
-	presencetest.Eventually(t, "a is back", func() bool {
+	testwait.Eventually(t, "a is back", func() bool {
 		w.Advance(time.Second)
 		_, err := a.Claim(t.Context(), claim(newID(), "agent::x"))
 		return err == nil
 	})
-	presencetest.Eventually(t, "the dead connections are gone", func() bool { return proxy.Count() <= defaultPool+3 })
+	testwait.Eventually(t, "the dead connections are gone", func() bool { return proxy.Count() <= defaultPool+3 })
 	if n := len(a.p.pending); n > 0 {
 		t.Errorf("%d claims are pending", n)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // childEnv makes the test binary a gateway that holds one lease.
@@ -115,7 +116,7 @@ func TestProcessStopped(t *testing.T) {
 		t.Fatalf("got %q", got)
 	}
 	child.Signal(syscall.SIGSTOP)
-	presencetest.Eventually(t, "the lease is free", func() bool {
+	testwait.Eventually(t, "the lease is free", func() bool {
 		_, err := b.Acquire(t.Context(), newID(), "agent::x")
 		if err != nil && !errors.Is(err, presence.ErrHeld) {
 			t.Fatal(err)

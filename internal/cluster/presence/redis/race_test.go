@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // These tests interleave events with calls that are in flight.
@@ -41,7 +42,7 @@ func TestLostByHeartbeat(t *testing.T) {
 	w.Advance(presence.TTL + time.Second)
 	x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
 	a.OnYield("one", nil)
-	presencetest.Eventually(t, "a listens", func() bool {
+	testwait.Eventually(t, "a listens", func() bool {
 		n, err := w.raw.PubSubNumSub(t.Context(), a.p.channel(a.Self().ID)).Result()
 		return err == nil && n[a.p.channel(a.Self().ID)] == 1
 	})
@@ -99,7 +100,7 @@ func TestFencedMeanwhile(t *testing.T) {
 		_, err := a.Acquire(t.Context(), "one", "agent::x")
 		result <- err
 	}()
-	presencetest.Eventually(t, "the claim has run", func() bool {
+	testwait.Eventually(t, "the claim has run", func() bool {
 		return w.raw.HGet(t.Context(), "{aether}:0:l", "agent::x").Val() == "one"
 	})
 	a.skew.Store(int64(10 * time.Second))
@@ -177,7 +178,7 @@ func TestSilentConnection(t *testing.T) {
 		_, certain := a.Held("agent::x")
 		return certain
 	}
-	presencetest.Eventually(t, "certain", certain)
+	testwait.Eventually(t, "certain", certain)
 	version, err := w.raw.Incr(t.Context(), "{aether}:0:ver").Uint64()
 	if err != nil {
 		t.Fatal(err)
@@ -192,7 +193,7 @@ func TestSilentConnection(t *testing.T) {
 	if _, certain := a.Held("agent::x"); certain && !scanned() {
 		t.Error("certain without the change")
 	}
-	presencetest.Eventually(t, "certain again", certain)
+	testwait.Eventually(t, "certain again", certain)
 	if !scanned() {
 		t.Error("certain again without the change")
 	}
