@@ -18,8 +18,8 @@ const (
 	// nameRelease is the previous release: its gateway and its SDKs. It is also the role of the
 	// process that measures it.
 	nameRelease    = "release"
-	releaseVersion = "0.5.0"
-	releaseCommit  = "f1d728070c65c5026233b80bf7fefc3080d73c07"
+	releaseVersion = "0.6.0"
+	releaseCommit  = "5f081fb814ab2bc77a352f09949b27c7f51ce488"
 )
 
 // release measures the previous release. One program cannot link two versions of the Go SDK, so a

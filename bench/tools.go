@@ -70,7 +70,7 @@ func (d *deployment) useToolInCall(ctx context.Context, uses int) (outcome, erro
 	measured := make(chan outcome, 1)
 	handler := func(ctx context.Context, call *client.Call) error {
 		o, err := timeTool(uses, func(in echoed) (result *mcp.CallToolResult, err error) {
-			encoded, err := useTool(call, ctx, httpTarget(roleTools).String(), toolName, in)
+			encoded, err := call.Tool(ctx, httpTarget(roleTools).String(), toolName, in)
 			if err == nil {
 				err = json.Unmarshal(encoded, &result)
 			}

@@ -131,8 +131,11 @@ func (r *report) visited() []row {
 		w.Target = r.cell(cellVisits).judged(target)
 		return w
 	}
-	figures := func(phase string, rate, cpu goal) []row {
-		return []row{figure(phase, "rate", "/s", throughput, rate), figure(phase, "PostgreSQL's CPU time for each", "µs", perMessage(roleDatabase), cpu)}
+	figures := func(phase string) []row {
+		return []row{
+			figure(phase, "rate", "/s", throughput, atLeast(floorRelease)),
+			figure(phase, "PostgreSQL's CPU time for each", "µs", perMessage(roleDatabase), atMost(1/floorRelease)),
+		}
 	}
-	return slices.Concat(figures(phaseNew, goal{}, atMost(0.8)), figures(phaseLater, atLeast(1.5), atMost(0.55)), figures(phaseLeave, goal{}, atMost(0.55)))
+	return slices.Concat(figures(phaseNew), figures(phaseLater), figures(phaseLeave))
 }
