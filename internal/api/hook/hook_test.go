@@ -106,6 +106,21 @@ func TestGitHubsFormBecomesJSONAndALongIDFits(t *testing.T) {
 	}
 }
 
+// The gateway recognises a repeat by its id, also across an upgrade, so the digest must cover the whole id and never change.
+func TestLongIDBecomesItsDigest(t *testing.T) {
+	t.Parallel()
+	for last, want := range map[string]string{
+		"a": "8123067d1d26d4fe402c3047bebcd7ca38b6ee43aa0122756a0792d3221b977d",
+		"b": "8218dac0df3dc13099320c1db2f8609f327d43395f705b2da7922d885de9c3a5",
+	} {
+		r := fromGitHub
+		r.id = strings.Repeat("x", 64) + last
+		if e, err := r.post(t); err != nil || e.MessageID != want {
+			t.Errorf("the id that ends in %s: got %+v, %v, want %s", last, e, err, want)
+		}
+	}
+}
+
 func FuzzStripeHeaderAcceptsOnlyTheSignedBody(f *testing.F) {
 	f.Add(fromStripe.signature, "{}")
 	f.Add("t=,v1,=,", "")
