@@ -1,10 +1,10 @@
 version: v2
 clean: true
 plugins:
-  - local: [go, tool, -modfile=tools/gen.mod, protoc-gen-go]
+  - local: [scripts/go.sh, tool, -modfile=tools/gen.mod, protoc-gen-go]
     out: gen
     opt: paths=source_relative
-  - local: [go, tool, -modfile=tools/gen.mod, protoc-gen-go-grpc]
+  - local: [scripts/go.sh, tool, -modfile=tools/gen.mod, protoc-gen-go-grpc]
     out: gen
     opt: paths=source_relative
   - local: node_modules/.bin/protoc-gen-es
