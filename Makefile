@@ -103,10 +103,8 @@ test-rabbitmq4:
 	@scripts/rabbitmq4.sh
 
 .PHONY: check
-check: check-sources test test-all test-setups ## Run all checks that a change must pass
-
-.PHONY: check-sources
-check-sources: format-check vet lint python-check generate-check console-check tidy-check darwin-check
+check: ## Run all checks that a change must pass, as CI does
+	@.ci/run
 
 .PHONY: fmt
 fmt: ## Format the Go files
@@ -115,7 +113,6 @@ fmt: ## Format the Go files
 .PHONY: format-check
 format-check:
 	@files=$$(gofmt -l $$(git ls-files '*.go')); [ -z "$$files" ] || { echo "not formatted: run make fmt"; echo "$$files"; exit 1; }
-	$(LINT) fmt --diff
 
 .PHONY: vet
 vet:
@@ -127,6 +124,7 @@ lint: lint-ts lint-go ## Run the Go and TypeScript linters (the first build take
 
 .PHONY: lint-go
 lint-go:
+	$(LINT) fmt --diff
 	$(LINT) run
 	$(LINT_BENCH) run
 

@@ -33,11 +33,8 @@ jobs:
           cache: false
       - run: make test
 
+  # .ci/run has the list of the checks. The other jobs need another machine than its own, or concern only GitHub.
   check:
-    strategy:
-      fail-fast: false
-      matrix:
-        targets: [check-sources workflow-check, test-all, test-setups]
     runs-on: ubuntu-24.04
     timeout-minutes: 75
     # The tests take their servers, Chromium and protoc from the packages of Debian 12.
@@ -50,7 +47,17 @@ jobs:
           fetch-depth: 0 # test/compat builds the earlier releases
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: make deps ${{ matrix.targets }}
+      - run: make check
+
+  workflows:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: make workflow-check
 
   python:
     strategy:
@@ -78,4 +85,4 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: make compose-check test-compose
+      - run: make test-compose
