@@ -39,11 +39,9 @@ func TestNamedTestsExist(t *testing.T) {
 			}
 		}
 	}
-	_, promises, _ := strings.Cut(read(t, "internals/testing.md"), "\n## Promises and their tests\n")
-	promises, _, _ = strings.Cut(promises, "\n## ")
-	named, problems := check(promises, s)
+	named, problems := check(read(t, "../test/promises.md"), s)
 	for _, p := range problems {
-		t.Errorf("testing.md, line of the promises %s", p)
+		t.Errorf("test/promises.md:%s", p)
 	}
 	if named < 50 {
 		t.Errorf("found only %d tests among the promises", named)
