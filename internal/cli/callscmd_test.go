@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // connectTo connects a client to a gateway of dev, with a token of these flags.
@@ -81,7 +81,7 @@ func TestCallsAreListedAndCancelledByUserTargetAndState(t *testing.T) {
 	}
 
 	succeed(t, nil, "workspace", "members", "demo", "--remove", "bob", "--data-dir", dir)
-	gatewaytest.Eventually(t, "the calls of the removed user are cancelled", func() bool {
+	testwait.Eventually(t, "the calls of the removed user are cancelled", func() bool {
 		rows := rowsOf(t, dir, "calls", "list", "--state", "queued")
 		return len(rows) == 1 && rows[0]["caller"] == "us::ann"
 	})
@@ -115,7 +115,7 @@ func TestATreeIsShownWithItsStepsAndCancelledAsAWhole(t *testing.T) {
 		t.Errorf("the steps:\n%s", out)
 	}
 	succeed(t, nil, "calls", "cancel", root, "--data-dir", dir)
-	gatewaytest.Eventually(t, "the child is cancelled", func() bool { return len(rowsOf(t, dir, "calls", "list", "--state", "cancelled")) == 2 })
+	testwait.Eventually(t, "the child is cancelled", func() bool { return len(rowsOf(t, dir, "calls", "list", "--state", "cancelled")) == 2 })
 }
 
 func TestCallShowsAQuestionAndItsApproverReplies(t *testing.T) {

@@ -22,6 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // The test takes the routes, the operations of the HTTP API, the MCP tools and the frames from the gateway. Each
@@ -209,7 +210,7 @@ func TestNoRouteOrFrameReachesAClosedAgent(t *testing.T) {
 				return nil
 			})
 		})
-		gatewaytest.Eventually(t, "a service finds the card", func() bool { return strings.Contains(web.fetch(listingRequests["tool:list_agents"]), name) })
+		testwait.Eventually(t, "a service finds the card", func() bool { return strings.Contains(web.fetch(listingRequests["tool:list_agents"]), name) })
 	}
 
 	for _, name := range ann.entrances() {

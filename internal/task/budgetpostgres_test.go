@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/operator"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 func limitTokens(t *testing.T, g *a2atest.Gateway, pool string, perCall, perDay int64) {
@@ -58,7 +59,7 @@ func TestEndlessAgentsStopAtTheirBudgetOnPostgres(t *testing.T) {
 	answer := a2atest.Must(ann.Call(t.Context(), "tb::shop::ping", "1"))(t)
 	wantStopped := func(want ...int) {
 		t.Helper()
-		gatewaytest.Eventually(t, "all calls have ended", func() bool {
+		testwait.Eventually(t, "all calls have ended", func() bool {
 			open := 0
 			err := g.Tasks.Writer.EachPage(t.Context(), store.TaskFilter{Calls: true, Active: true}, func(calls []store.Task) error {
 				open += len(calls)

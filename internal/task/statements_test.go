@@ -28,6 +28,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // committed follows the last statement of each transaction that writes.
@@ -134,7 +135,7 @@ func (l *statementLog) perCall(t *testing.T, call func()) (statements []string, 
 	l.take()
 	for range calls {
 		call()
-		gatewaytest.Eventually(t, "the gateway has looked up the call's dependents", func() (found bool) { // calls must not share that
+		testwait.Eventually(t, "the gateway has looked up the call's dependents", func() (found bool) { // calls must not share that
 			for _, statement := range l.take() {
 				counts[statement]++
 				found = found || strings.Contains(statement, "from task_waits where awaited = t.id")

@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // counts are the costs of one call, by name.
@@ -114,7 +115,7 @@ func (m *turnMeter) converse(pool, conversation string, turns int) (calls []coun
 		m.ask(pool+" "+conversation, &id, &clientTrips)
 		toFirstToken := m.log.costOf(id, conversation)
 		m.ask("continue", &id)
-		gatewaytest.Eventually(m.t, "the gateway has looked up the call's dependents", m.log.hasLookedUpDependents)
+		testwait.Eventually(m.t, "the gateway has looked up the call's dependents", m.log.hasLookedUpDependents)
 		all := m.log.costOf(id, conversation)
 		calls = append(calls, counts{
 			"statements": all.statements, "commits": all.commits, "database trips": all.trips,

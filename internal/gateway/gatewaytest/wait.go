@@ -24,14 +24,3 @@ func CatchUp(t *testing.T, g *Gateway) {
 		check(t, err)
 	}
 }
-
-// Eventually polls a condition, and fails the test if it does not hold in time.
-func Eventually(t *testing.T, what string, is func() bool) {
-	t.Helper()
-	for deadline := time.Now().Add(testtier.HangGuard); !is(); {
-		if time.Now().After(deadline) {
-			t.Fatal("not so: " + what)
-		}
-		<-time.After(5 * time.Millisecond)
-	}
-}

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -149,7 +150,7 @@ func (c *Cluster) Launches(identity string) []store.Task {
 // AwaitLaunch waits until the newest launch of an identity has a state and an attempt.
 func (c *Cluster) AwaitLaunch(identity string, want store.TaskState, attempt int32) (last store.Task) {
 	c.t.Helper()
-	Eventually(c.t, fmt.Sprintf("%s is %s in attempt %d", identity, want, attempt), func() bool {
+	Waits.Await(c.t, fmt.Sprintf("%s is %s in attempt %d", identity, want, attempt), func() bool {
 		if list := c.Launches(identity); len(list) > 0 {
 			last = list[0]
 		}
@@ -158,17 +159,8 @@ func (c *Cluster) AwaitLaunch(identity string, want store.TaskState, attempt int
 	return last
 }
 
-// Eventually waits in virtual time until a condition holds.
-func Eventually(t *testing.T, what string, holds func() bool) {
-	t.Helper()
-	deadline := time.Now().Add(patience)
-	for synctest.Wait(); !holds(); synctest.Wait() {
-		if time.Now().After(deadline) {
-			t.Fatalf("timed out waiting until: %s", what)
-		}
-		time.Sleep(100 * time.Millisecond)
-	}
-}
+// Waits polls for a condition in virtual time.
+var Waits = testwait.Patience{Limit: patience, Settle: true}
 
 // Virtual runs a test in parallel with others, and in virtual time.
 func Virtual(t *testing.T, test func(*testing.T)) {
