@@ -141,7 +141,7 @@ func (m *meter) workload(t *testing.T) int {
 		}
 		s.chores.Wait()
 	}
-	if err := errors.Join(s.Notices.RenotifyAll(ctx), s.Cascades.SweepDeadlines(ctx), s.Cascades.SweepParents(ctx), s.Cascades.CancelChildren(ctx, "parent"), s.Cascades.EraseTrees(ctx, []string{"parent"}, cascade.EraseCleanups)); err != nil {
+	if err := errors.Join(s.Notices.RenotifyAll(ctx), s.Cascades.SweepDeadlines(ctx), s.Cascades.SweepParents(ctx), s.Cascades.CancelChildren(ctx, "parent"), s.Cascades.EraseChildren(ctx, []string{"parent"}, cascade.EraseCleanups)); err != nil {
 		t.Fatal(err)
 	}
 	runJobs(t, s, deadlinesJob, dispatchJob, reconcileJob)

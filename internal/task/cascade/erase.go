@@ -17,7 +17,7 @@ func (s *Service) EraseTrees(ctx context.Context, ids []string, cleanups Cleanup
 			err = s.CancelForErasure(ctx, open, "it was deleted", cleanups)
 		}
 		if err == nil {
-			err = s.eraseChildren(ctx, part, cleanups)
+			err = s.EraseChildren(ctx, part, cleanups)
 		}
 		if err == nil {
 			err = s.o.Store.DeleteTasks(ctx, part)
@@ -29,7 +29,8 @@ func (s *Service) EraseTrees(ctx context.Context, ids []string, cleanups Cleanup
 	return nil
 }
 
-func (s *Service) eraseChildren(ctx context.Context, parents []string, cleanups CleanupPolicy) error {
+// EraseChildren cancels and deletes the descendants of some calls, except the clean-ups that the policy spares.
+func (s *Service) EraseChildren(ctx context.Context, parents []string, cleanups CleanupPolicy) error {
 	return s.o.Writer.EachPage(ctx, store.TaskFilter{ChildrenOf: parents}, func(children []store.Task) error {
 		var ids []string
 		for i := range children {

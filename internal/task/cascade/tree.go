@@ -10,7 +10,7 @@ import (
 )
 
 // The gateway that stores the end of a call cancels its children. The lookup of the call's dependents
-// (ended.go) also finds whether it has any. A child that is stored after that lookup checks its parent
+// (in package task) also finds whether it has any. A child that is stored after that lookup checks its parent
 // itself, and [Service.SweepParents] repairs what a dead gateway leaves of either.
 
 // parentsPage is the number of open children whose parents one sweep checks.
