@@ -1,8 +1,8 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { clampMs } from "./errors.js";
 import type { DeliveryAckSchema } from "./gen/aether/v1/messaging_pb.js";
-import type { Prefetch } from "./prefetch.js";
-import { diagnostic } from "./text.js";
+import type { Prefetch } from "./connection/prefetch.js";
+import { diagnostic } from "./base/text.js";
 
 type Ack = MessageInitShape<typeof DeliveryAckSchema>;
 

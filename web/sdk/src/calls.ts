@@ -5,7 +5,7 @@ import type { Connection } from "./connection.js";
 import { AetherError, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { flowExtension } from "./extensions.js";
+import { flowExtension } from "./connection/extensions.js";
 import { encodable } from "./frame.js";
 import { UpstreamMessageSchema } from "./gen/aether/v1/gateway_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";

@@ -1,7 +1,7 @@
 import type { Clock } from "./clock.js";
 import { systemClock } from "./clock.js";
-import type { AsyncStorage } from "./context.js";
-import { asyncStorage } from "./context.js";
+import type { AsyncStorage } from "./base/context.js";
+import { asyncStorage } from "./base/context.js";
 
 /** What of a page the SDK uses; each is absent where the platform has none. */
 export interface Environment {

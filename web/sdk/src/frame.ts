@@ -2,7 +2,7 @@ import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/prot
 import { create, toBinary } from "@bufbuild/protobuf";
 import { AetherError, messageOf } from "./errors.js";
 import { invalid } from "./options.js";
-import { wellFormed } from "./text.js";
+import { wellFormed } from "./base/text.js";
 
 /** A call of 4 MiB is cut off by the gateway, as often as it is repeated. */
 const maxFrame = 3 << 20;

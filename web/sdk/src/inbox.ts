@@ -1,16 +1,16 @@
 import type { Verdict } from "./acks.js";
 import type { Clock } from "./clock.js";
 import { messageKey, Remembered } from "./dedupe.js";
-import { jobsExtension } from "./extensions.js";
+import { jobsExtension } from "./connection/extensions.js";
 import type { IncomingMessage } from "./gen/aether/v1/messaging_pb.js";
 import type { Link } from "./link.js";
 import type { MessageHome } from "./message.js";
 import { correlationId, Message, replyTo } from "./message.js";
 import { clampMs, messageOf } from "./errors.js";
-import type { Prefetch } from "./prefetch.js";
-import { Prefetcher } from "./prefetch.js";
-import { chosen, nextAttemptOf } from "./retry.js";
-import { diagnostic } from "./text.js";
+import type { Prefetch } from "./connection/prefetch.js";
+import { Prefetcher } from "./connection/prefetch.js";
+import { chosen, nextAttemptOf } from "./messages/retry.js";
+import { diagnostic } from "./base/text.js";
 import { Turns } from "./turns.js";
 
 /** Processes a message. If it throws, the gateway retries the message with backoff; see {@link retryAfter} and {@link drop}. */

@@ -1,10 +1,10 @@
 // The main function of a program that serves one handler.
-import type { CallHandler } from "./call.js";
 import type { StateChange } from "./connection.js";
 import type { ConnectOptions } from "./options.js";
-import type { ServeOptions } from "./serve.js";
 import type { Session } from "./session.js";
 import { connect } from "./session.js";
+import type { CallHandler } from "./worker/call.js";
+import type { ServeOptions } from "./worker/serve.js";
 
 /** The options of {@link run}. */
 export interface RunOptions extends ServeOptions {

@@ -1,8 +1,8 @@
 import { messageOf } from "./errors.js";
 import type { IncomingMessage } from "./gen/aether/v1/messaging_pb.js";
 import { MessageType } from "./gen/aether/v1/messaging_pb.js";
-import type { Metric } from "./metric.js";
-import { decodeMetric } from "./metric.js";
+import type { Metric } from "./messages/metric.js";
+import { decodeMetric } from "./messages/metric.js";
 import { invalid } from "./options.js";
 import type { Receipt, SendOptions } from "./send.js";
 import type { Verdict } from "./acks.js";

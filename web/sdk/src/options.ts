@@ -1,10 +1,10 @@
 import type { Transport } from "@connectrpc/connect";
-import type { Card } from "./card.js";
+import type { Card } from "./connection/card.js";
 import { AetherError } from "./errors.js";
 import type { Filter } from "./filters.js";
 import { checkFilters } from "./filters.js";
 import { randomId } from "./ids.js";
-import { wellFormed } from "./text.js";
+import { wellFormed } from "./base/text.js";
 
 /** The reason for a call of the token provider. */
 export type TokenReason =

@@ -2,12 +2,12 @@ import type { Clock } from "./clock.js";
 import { AetherError, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { flowExtension } from "./extensions.js";
+import { flowExtension } from "./connection/extensions.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { Link } from "./link.js";
 import type { Outgoing, Receipt } from "./send.js";
 import { receiptOf } from "./send.js";
-import { Throttle, throttledFrom } from "./throttle.js";
+import { Throttle, throttledFrom } from "./messages/throttle.js";
 import { broken } from "./uplink.js";
 
 interface Pending extends Outgoing {

@@ -3,7 +3,7 @@ import { messageKey, Remembered } from "./dedupe.js";
 import { AetherError } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { flowExtension } from "./extensions.js";
+import { flowExtension } from "./connection/extensions.js";
 import { randomId } from "./ids.js";
 import type { Link } from "./link.js";
 import type { Message } from "./message.js";

@@ -6,7 +6,7 @@ import { SendMessageSchema, SendReceipt_Status, TrackingMode } from "./gen/aethe
 import type { MessageKind } from "./message.js";
 import { wireKind } from "./message.js";
 import { invalid } from "./options.js";
-import { byteLength, wellFormed } from "./text.js";
+import { byteLength, wellFormed } from "./base/text.js";
 
 /** The options of one send. */
 export interface SendOptions {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 import type { Message } from "../src/index.js";
 import { AetherError } from "../src/index.js";
-import { decodeMetric, encodeMetric } from "../src/metric.js";
+import { decodeMetric, encodeMetric } from "../src/messages/metric.js";
 import { Outbox } from "../src/outbox.js";
 import { Site } from "./sessions.js";
 

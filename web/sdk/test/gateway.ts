@@ -10,7 +10,7 @@ import type { SendMessage } from "../src/gen/aether/v1/messaging_pb.js";
 import { SendReceipt_Status } from "../src/gen/aether/v1/messaging_pb.js";
 import { FakeClock, settled } from "./clock.js";
 import type { Environment } from "../src/environment.js";
-import { extensions } from "../src/extensions.js";
+import { extensions } from "../src/connection/extensions.js";
 import type { ConnectOptions } from "../src/options.js";
 import type { Session } from "../src/session.js";
 import { connectIn } from "../src/session.js";

@@ -4,16 +4,16 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import type { Interceptor } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
+import { Confirmation } from "../src/calls/confirmation.js";
+import { Transfers } from "../src/calls/transfer.js";
 import type { Clock } from "../src/clock.js";
 import { systemClock } from "../src/clock.js";
-import { Confirmation } from "../src/confirmation.js";
 import { platform } from "../src/environment.js";
 import { deferred } from "../src/events.js";
 import type { BrowserSend } from "../src/gen/aether/v1/browser_pb.js";
 import { Liveness } from "../src/gen/aether/v1/connection_pb.js";
 import type { DownstreamMessage } from "../src/gen/aether/v1/gateway_pb.js";
 import type { Call, ConnectOptions, Session } from "../src/index.js";
-import { Transfers } from "../src/transfer.js";
 import { FakeClock } from "./clock.js";
 import { Log, Site, withInit } from "./sessions.js";
 

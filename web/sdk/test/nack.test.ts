@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AckLog } from "../src/acks.js";
+import { byteLength, diagnostic, maxDiagnostic } from "../src/base/text.js";
 import type { Nack } from "../src/gen/aether/v1/messaging_pb.js";
-import { retryAfter } from "../src/index.js";
 import type { Message, Session } from "../src/index.js";
+import { retryAfter } from "../src/index.js";
 import { connectIn } from "../src/session.js";
-import { byteLength, diagnostic, maxDiagnostic } from "../src/text.js";
 import type { Bench, FakeStream } from "./gateway.js";
 import { extendedBench } from "./gateway.js";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Interceptor } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
-import { Batcher } from "../src/batch.js";
+import { Batcher } from "../src/connection/batch.js";
 import { platform } from "../src/environment.js";
 import type { BrowserReply, BrowserSend } from "../src/gen/aether/v1/browser_pb.js";
 import type { Answer, Call, Session } from "../src/index.js";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { describeFailure } from "../src/calls/traceback.js";
 import { AetherError } from "../src/errors.js";
-import { drop } from "../src/retry.js";
-import { describeFailure } from "../src/traceback.js";
+import { drop } from "../src/messages/retry.js";
 
 function askModel(): Error {
   return new RangeError("x".repeat(100_000));

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { fromJson } from "@bufbuild/protobuf";
+import { encodeQuestion } from "../src/calls/question.js";
 import { JournalEntrySchema } from "../src/gen/aether/v1/journal_pb.js";
 import { crc32, digest, questionKey, stepKey } from "../src/journal/digests.js";
 import { isTimer, Order } from "../src/journal/order.js";
-import { encodeQuestion } from "../src/question.js";
 import { root } from "./server.js";
 
 const vectors = JSON.parse(readFileSync(join(root, "testdata/journal.json"), "utf8"));

@@ -2,7 +2,7 @@ import { standardEventOf, type TaskInfo } from "@aether-gateway/sdk";
 import type { ConversationEntry } from "@aether-gateway/sdk/gen/aether/v1/call_pb";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { eventOf } from "../../../sdk/src/answer.ts";
+import { eventOf } from "../../../sdk/src/calls/answer.ts";
 import type { Operator } from "../admin.ts";
 import { Bubble } from "../calllog.tsx";
 import { agentName } from "../directory.ts";

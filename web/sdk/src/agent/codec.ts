@@ -1,5 +1,5 @@
 // JSON for the values of the AI SDK, which also contain bytes, dates and URLs.
-import { binaryString } from "../content.js";
+import { binaryString } from "../calls/content.js";
 
 const tag = "$aether";
 

@@ -1,9 +1,9 @@
 import { concatBytes } from "@noble/hashes/utils";
 import type { ModelMessage, ToolResultPart } from "ai";
-import type { BoundedCache } from "../boundedcache.js";
-import type { Call } from "../call.js";
-import type { StateEntry } from "../callstate.js";
+import type { BoundedCache } from "../base/boundedcache.js";
 import { digest } from "../journal/digests.js";
+import type { Call } from "../worker/call.js";
+import type { StateEntry } from "../worker/callstate.js";
 import { decode, encode } from "./codec.js";
 import { whileOpen } from "./messages.js";
 import { validMessages } from "./thinking.js";

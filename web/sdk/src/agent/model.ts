@@ -1,11 +1,11 @@
 import type { AssistantContent, LanguageModel, ModelMessage } from "ai";
 import { APICallError, gateway, wrapLanguageModel } from "ai";
-import type { Call } from "../call.js";
 import { reasonOf } from "../errors.js";
 import { HoldCall } from "../journal/hold.js";
-import { drop } from "../retry.js";
-import type { StepRun } from "../steprun.js";
-import type { Step } from "../steps.js";
+import type { StepRun } from "../journal/steprun.js";
+import type { Step } from "../journal/steps.js";
+import { drop } from "../messages/retry.js";
+import type { Call } from "../worker/call.js";
 import { decode, encode } from "./codec.js";
 import type { Memory } from "./memory.js";
 import { closeToolCalls, outcomeUnknown } from "./messages.js";

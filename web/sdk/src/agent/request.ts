@@ -1,9 +1,9 @@
 // Turns a call's request into a user message.
 import type { FilePart, TextPart, UserContent } from "ai";
-import type { Call } from "../call.js";
-import { textOf } from "../content.js";
-import type { StoredFile } from "../files.js";
-import { drop } from "../retry.js";
+import { textOf } from "../calls/content.js";
+import type { StoredFile } from "../calls/files.js";
+import { drop } from "../messages/retry.js";
+import type { Call } from "../worker/call.js";
 
 /** The bytes of one request's files. They become part of the state, which holds 64 MiB. */
 const maxAttached: number = 32 << 20;

@@ -1,17 +1,17 @@
 import type { ModelMessage, ToolApprovalRequestOutput, ToolApprovalResponse, ToolSet, UserContent } from "ai";
 // A named import would fail on an old version, before serveAgent can name it.
 import * as ai from "ai";
-import { BoundedCache } from "../boundedcache.js";
-import type { Call } from "../call.js";
-import { jsonType } from "../content.js";
-import type { ChatMessage } from "../history.js";
+import { BoundedCache } from "../base/boundedcache.js";
+import { jsonType } from "../calls/content.js";
+import type { ChatMessage } from "../calls/history.js";
+import { encodeQuestion } from "../calls/question.js";
+import type { ToolInvocation } from "../calls/toolevents.js";
 import { digest } from "../journal/digests.js";
+import { drop } from "../messages/retry.js";
 import { invalid, milliseconds } from "../options.js";
-import { encodeQuestion } from "../question.js";
-import { drop } from "../retry.js";
-import type { CallServer, ServeOptions } from "../serve.js";
 import type { Session } from "../session.js";
-import type { ToolInvocation } from "../toolevents.js";
+import type { Call } from "../worker/call.js";
+import type { CallServer, ServeOptions } from "../worker/serve.js";
 import { decode, encode } from "./codec.js";
 import type { MemoryCache } from "./memory.js";
 import { Memory } from "./memory.js";

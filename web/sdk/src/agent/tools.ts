@@ -1,9 +1,9 @@
 import type { ModelMessage, ToolApprovalConfiguration, ToolApprovalStatus, ToolResultPart, ToolSet } from "ai";
-import type { Call } from "../call.js";
+import { diagnostic } from "../base/text.js";
 import { reasonOf } from "../errors.js";
-import type { StepRun } from "../steprun.js";
-import type { Step } from "../steps.js";
-import { diagnostic } from "../text.js";
+import type { StepRun } from "../journal/steprun.js";
+import type { Step } from "../journal/steps.js";
+import type { Call } from "../worker/call.js";
 import { decode, encode } from "./codec.js";
 import type { Memory } from "./memory.js";
 import { partsOf } from "./messages.js";

@@ -1,9 +1,9 @@
 // The messages that the caller has seen, and that no call has stored.
 import type { ModelMessage, UserContent } from "ai";
-import { Call } from "../call.js";
+import type { CallRecord, ChatMessage } from "../calls/history.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
-import type { CallRecord, ChatMessage } from "../history.js";
-import { drop } from "../retry.js";
+import { drop } from "../messages/retry.js";
+import { Call } from "../worker/call.js";
 import type { Exchange, Memory } from "./memory.js";
 import { partsOf } from "./messages.js";
 import { readRequest } from "./request.js";

@@ -1,7 +1,7 @@
 import type { UIMessageChunk } from "ai";
-import type { Answer, AnswerEvent } from "../answer.js";
+import type { Answer, AnswerEvent } from "../calls/answer.js";
+import { InputRequired } from "../calls/question.js";
 import { AetherError } from "../errors.js";
-import { InputRequired } from "../question.js";
 import { linked } from "./fileparts.js";
 import { StreamFold } from "./fold.js";
 import type { CallMetadata } from "./parts.js";

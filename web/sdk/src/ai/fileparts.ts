@@ -1,6 +1,6 @@
 import type { FileUIPart, TextUIPart, UIMessage } from "ai";
-import type { AnswerEvent } from "../answer.js";
-import { isGone, type StoredFile } from "../files.js";
+import type { AnswerEvent } from "../calls/answer.js";
+import { isGone, type StoredFile } from "../calls/files.js";
 import { invalid } from "../options.js";
 import type { Session } from "../session.js";
 

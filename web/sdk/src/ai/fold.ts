@@ -1,9 +1,9 @@
 import type { ToolUIPart } from "ai";
-import { mayReply } from "../approvals.js";
-import { textOf } from "../content.js";
-import type { Question } from "../question.js";
-import type { CallReport, StandardEvent, ToolInvocation } from "../toolevents.js";
-import { reportOf, standardEventOf, toolApprovalOf } from "../toolevents.js";
+import { mayReply } from "../calls/approvals.js";
+import { textOf } from "../calls/content.js";
+import type { Question } from "../calls/question.js";
+import type { CallReport, StandardEvent, ToolInvocation } from "../calls/toolevents.js";
+import { reportOf, standardEventOf, toolApprovalOf } from "../calls/toolevents.js";
 import type { LinkedEvent } from "./fileparts.js";
 import type { CallMessage, CallMetadata, Part } from "./parts.js";
 import { dataPart, isTool, messageId, questionMetadata, reasoning } from "./parts.js";

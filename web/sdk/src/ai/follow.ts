@@ -1,5 +1,5 @@
 import type { ChatStatus, UIMessage } from "ai";
-import type { CallRecord } from "../history.js";
+import type { CallRecord } from "../calls/history.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
 import { metadataOf } from "./parts.js";
 import type { StoredChats } from "./stored.js";

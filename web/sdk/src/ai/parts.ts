@@ -1,10 +1,10 @@
 import type { ToolUIPart, UIMessage } from "ai";
-import type { AnswerEvent } from "../answer.js";
-import { binaryString, bytesType, textOf } from "../content.js";
+import type { AnswerEvent } from "../calls/answer.js";
+import { binaryString, bytesType, textOf } from "../calls/content.js";
+import type { CallRecord, ChatMessage } from "../calls/history.js";
+import type { Question } from "../calls/question.js";
+import { parsed } from "../calls/toolevents.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
-import type { CallRecord, ChatMessage } from "../history.js";
-import type { Question } from "../question.js";
-import { parsed } from "../toolevents.js";
 
 /** The metadata of an assistant message. */
 export interface CallMetadata {

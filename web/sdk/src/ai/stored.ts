@@ -1,7 +1,7 @@
-import type { Answer } from "../answer.js";
 import type { CallOptions } from "../calls.js";
-import type { EndUserOptions } from "../create.js";
-import type { CallRecord, ConversationPage } from "../history.js";
+import type { Answer } from "../calls/answer.js";
+import type { EndUserOptions } from "../calls/create.js";
+import type { CallRecord, ConversationPage } from "../calls/history.js";
 import type { Session } from "../session.js";
 import { linked } from "./fileparts.js";
 import { Fold } from "./fold.js";

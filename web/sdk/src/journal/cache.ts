@@ -1,4 +1,4 @@
-import { BoundedCache } from "../boundedcache.js";
+import { BoundedCache } from "../base/boundedcache.js";
 import type { CallStep } from "../gen/aether/v1/application_pb.js";
 
 const maxCacheBytes: number = 32 << 20;

@@ -1,16 +1,16 @@
 // The changes of a conversation's state.
 import { concatBytes } from "@noble/hashes/utils";
-import { bytesType, sameBytes } from "../content.js";
+import { bytesType, sameBytes } from "../calls/content.js";
+import type { RpcOptions } from "../calls/rpc.js";
+import { appsExtension, journalExtension } from "../connection/extensions.js";
 import { AetherError } from "../errors.js";
-import { appsExtension, journalExtension } from "../extensions.js";
 import { CallStateOperation_OpType as Op } from "../gen/aether/v1/application_pb.js";
 import { invalid } from "../options.js";
-import type { RpcOptions } from "../rpc.js";
-import type { Run } from "../run.js";
-import type { StepRun } from "../steprun.js";
+import type { Run } from "../worker/run.js";
 import { Accesses } from "./accesses.js";
 import type { Entry, Order } from "./order.js";
 import { Kind, newEntry } from "./order.js";
+import type { StepRun } from "./steprun.js";
 
 const maxKeys: number = 10_000;
 const maxBytes: number = 64 << 20;

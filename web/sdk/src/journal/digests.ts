@@ -3,8 +3,8 @@
 import { sha1 } from "@noble/hashes/legacy";
 import { sha256 } from "@noble/hashes/sha2";
 import { bytesToHex, hexToBytes, toBytes } from "@noble/hashes/utils";
-import { binaryString, decodeValue, jsonType, textOf } from "../content.js";
-import type { Asking } from "../question.js";
+import { binaryString, decodeValue, jsonType, textOf } from "../calls/content.js";
+import type { Asking } from "../calls/question.js";
 
 const keyNamespace: string = "5e7c1b0a8f0d4c579a436b1de2a7c934";
 

@@ -1,11 +1,11 @@
+import { never } from "../base/lifetime.js";
+import { diagnostic } from "../base/text.js";
+import { tracebackOf } from "../calls/traceback.js";
 import type { Clock } from "../clock.js";
 import { messageOf, reasonOf } from "../errors.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
-import { never } from "../lifetime.js";
-import { nextAttemptOf } from "../retry.js";
-import type { Outcome, Run } from "../run.js";
-import { diagnostic } from "../text.js";
-import { tracebackOf } from "../traceback.js";
+import { nextAttemptOf } from "../messages/retry.js";
+import type { Outcome, Run } from "../worker/run.js";
 import { Changes } from "./changes.js";
 import { crc32 } from "./digests.js";
 import { Fit } from "./fit.js";

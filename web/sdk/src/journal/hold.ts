@@ -1,7 +1,7 @@
 // The operation with which a call waits for code that fits its journal.
+import { diagnostic } from "../base/text.js";
+import type { Operation as TaskOperation } from "../calls/rpc.js";
 import { TaskOperation_OpType as Op, WaitReason } from "../gen/aether/v1/task_pb.js";
-import type { Operation as TaskOperation } from "../rpc.js";
-import { diagnostic } from "../text.js";
 
 /** Callers read it, so it has no details. */
 const notice: string = "The call waits for a fix of the agent, and will then continue.";

@@ -1,7 +1,7 @@
 // Decides whether a handler's error holds its call, instead of failing it.
+import { tracebackOf } from "../calls/traceback.js";
 import { AetherError, is, reasonOf } from "../errors.js";
-import { causesOf, nextAttemptOf } from "../retry.js";
-import { tracebackOf } from "../traceback.js";
+import { causesOf, nextAttemptOf } from "../messages/retry.js";
 import type { Engine } from "./engine.js";
 import { HoldCall } from "./hold.js";
 import type { Entry, Order } from "./order.js";

@@ -1,7 +1,7 @@
+import { diagnostic } from "../base/text.js";
 import { AetherError, is, messageOf } from "../errors.js";
 import type { Deferred } from "../events.js";
 import { deferred } from "../events.js";
-import { diagnostic } from "../text.js";
 import type { Entry, Result } from "./order.js";
 import { Kind, newEntry, newResult } from "./order.js";
 

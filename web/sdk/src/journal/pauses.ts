@@ -1,14 +1,14 @@
 // Questions, sleeps and time limits, as operations.
 import { fromBinary } from "@bufbuild/protobuf";
+import { never } from "../base/lifetime.js";
+import { checkLabel } from "../calls/output.js";
+import type { Asking, QuestionOptions, WaitOptions } from "../calls/question.js";
+import { encodeQuestion, Reply } from "../calls/question.js";
 import { AetherError } from "../errors.js";
 import type { EndedWait } from "../gen/aether/v1/application_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import { StoredEventSchema, WaitReason } from "../gen/aether/v1/task_pb.js";
-import { never } from "../lifetime.js";
 import { invalid, milliseconds } from "../options.js";
-import { checkLabel } from "../output.js";
-import type { Asking, QuestionOptions, WaitOptions } from "../question.js";
-import { encodeQuestion, Reply } from "../question.js";
 import { dataLabel, digest, questionKey, releasedQuestionKey } from "./digests.js";
 import type { Engine } from "./engine.js";
 import { Operation } from "./operation.js";

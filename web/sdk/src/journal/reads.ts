@@ -1,13 +1,13 @@
 // How a resumable parent reads a child: as one operation for each batch of events.
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
-import { eventOf } from "../answer.js";
-import type { Child } from "../children.js";
+import { eventOf } from "../calls/answer.js";
+import type { Cursor } from "../calls/feeds.js";
 import { AetherError } from "../errors.js";
-import type { Cursor } from "../feeds.js";
 import type { TaskEventBatch } from "../gen/aether/v1/call_pb.js";
 import { TaskEventBatch_End as End, TaskEventBatchSchema } from "../gen/aether/v1/call_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import { TaskStatus, WaitReason } from "../gen/aether/v1/task_pb.js";
+import type { Child } from "../worker/children.js";
 import type { Engine } from "./engine.js";
 import { Operation } from "./operation.js";
 import type { Result } from "./order.js";

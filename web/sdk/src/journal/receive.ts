@@ -1,7 +1,7 @@
+import { never } from "../base/lifetime.js";
 import { sleep } from "../clock.js";
-import { journalExtension } from "../extensions.js";
+import { journalExtension } from "../connection/extensions.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
-import { never } from "../lifetime.js";
 import type { Engine } from "./engine.js";
 import type { Action, Operation } from "./operation.js";
 import type { Result } from "./order.js";

@@ -2,11 +2,11 @@
 import { create } from "@bufbuild/protobuf";
 import { sha256 } from "@noble/hashes/sha2";
 import { concatBytes, toBytes } from "@noble/hashes/utils";
-import { sameBytes } from "../content.js";
+import { sameBytes } from "../calls/content.js";
+import type { Output, OutputFilter, Piece } from "../calls/output.js";
 import type { CallJournal } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage, OutputMark, OutputSource, OwnOutput } from "../gen/aether/v1/journal_pb.js";
 import { OutputMarkSchema, OwnOutputSchema } from "../gen/aether/v1/journal_pb.js";
-import type { Output, OutputFilter, Piece } from "../output.js";
 import { crc32 } from "./digests.js";
 import type { Engine } from "./engine.js";
 

@@ -1,13 +1,13 @@
 // Releases the worker of a resumable call: for a question, a timer, a callback, a child, a hold or a shutdown.
 import { toBinary } from "@bufbuild/protobuf";
+import type { Operation as TaskOperation } from "../calls/rpc.js";
 import { sleep } from "../clock.js";
+import { lostTurn, turnEnded } from "../connection/responses.js";
 import { reasonOf } from "../errors.js";
 import type { CallJournal, EndedWait } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as EventKind, TaskOperation_OpType as Op, StoredEventSchema, WaitReason } from "../gen/aether/v1/task_pb.js";
-import { lostTurn, turnEnded } from "../responses.js";
-import type { Operation as TaskOperation } from "../rpc.js";
 import type { Engine } from "./engine.js";
 import type { Misfit } from "./hold.js";
 import { holdOperation } from "./hold.js";

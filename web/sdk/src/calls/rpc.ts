@@ -1,0 +1,111 @@
+import type { MessageInitShape } from "@bufbuild/protobuf";
+import { diagnostic } from "../base/text.js";
+import type { CallOptions, Calls } from "../calls.js";
+import { requestPrefix } from "../calls.js";
+import type { Clock } from "../clock.js";
+import { Backoff, sleep } from "../clock.js";
+import type { Extension } from "../connection/extensions.js";
+import { appsExtension, callsExtension, deploysExtension, filesExtension, journalExtension } from "../connection/extensions.js";
+import type { ResponseKind, ResponseOf } from "../connection/responses.js";
+import { rejection, responseOf } from "../connection/responses.js";
+import { AetherError } from "../errors.js";
+import type { TaskOperationSchema } from "../gen/aether/v1/task_pb.js";
+import { randomId } from "../ids.js";
+import type { Link } from "../link.js";
+import type { Frame } from "../uplink.js";
+import { Pieces } from "./live.js";
+
+/** The fields of a task operation. */
+export type Operation = Exclude<MessageInitShape<typeof TaskOperationSchema>, { $typeName: string }>;
+
+/** The options of a request. */
+export interface RpcOptions extends CallOptions {
+  /** Retries until `signal` aborts or the session closes, whatever the timeout and `failFast`. */
+  patient?: boolean;
+  /** Is called with the session and the frame of each try, and returns whether the request may be sent again; default true. */
+  repeat?: (link: Link, frame: Frame) => boolean;
+  /** The extension that the request needs; default urn:aether:calls. */
+  extension?: Extension;
+}
+
+/** The error for a gateway that lacks an extension. */
+export function unsupported(extension: Extension): AetherError {
+  return new AetherError("ERR_NOT_IMPLEMENTED", `the gateway does not support ${extension}`);
+}
+
+/** Sends the requests of the extensions urn:aether:calls and urn:aether:apps. All of them are idempotent. */
+export class Rpc {
+  /** The largest payload of the last session. */
+  maxPayload: number = 1_000_000;
+  /** The last session has the extension urn:aether:apps. */
+  apps: boolean = false;
+  /** It has urn:aether:journal. */
+  journal: boolean = false;
+  /** It has urn:aether:deploys. */
+  deploys: boolean = false;
+  /** It knows agent-scoped message ids. */
+  agentScopedIds: boolean = false;
+  /** The size above which the SDK rejects content. The gateway limits a file. */
+  maxContent: number = this.maxPayload;
+  /** The URL of the last session. */
+  url: string = "";
+  /** The live output of the last session. */
+  pieces: Pieces | undefined;
+  #requests: number = 0;
+
+  constructor(
+    readonly clock: Clock,
+    private readonly calls: Calls,
+  ) {}
+
+  /** A session has begun. */
+  begin(link: Link): void {
+    this.maxPayload = Number(link.ack.maxPayloadBytes) || this.maxPayload;
+    this.pieces = new Pieces(link);
+    this.apps = link.supports(appsExtension);
+    this.journal = link.supports(journalExtension);
+    this.deploys = link.supports(deploysExtension);
+    this.agentScopedIds = link.ack.agentScopedIds;
+    this.maxContent = link.supports(filesExtension) ? Number.POSITIVE_INFINITY : this.maxPayload;
+    this.url = link.url;
+  }
+
+  /** Sends a frame with a new request id, and returns its response. */
+  async request<K extends ResponseKind>(frame: Frame, response: K, o: RpcOptions): Promise<ResponseOf<K>> {
+    const { extension = callsExtension } = o;
+    const repeat = (link: Link, sent: Frame): boolean => {
+      if (!link.supports(extension)) throw unsupported(extension);
+      return o.repeat?.(link, sent) ?? true;
+    };
+    const send = async (options: CallOptions): Promise<ResponseOf<K>> => {
+      const replies = await this.calls.execute({ ...frame, value: { ...frame.value, requestId: requestPrefix + ++this.#requests } } as Frame, { ...options, repeat });
+      return responseOf(replies, response);
+    };
+    return o.patient ? this.persist(send, o.signal) : send(o);
+  }
+
+  /** Applies a task operation once. A rejection by the gateway has the detail `rejected`. */
+  async operate(operation: Operation, o: RpcOptions): Promise<void> {
+    const frame: Frame = { case: "taskOp", value: { ...operation, operationId: randomId(), omitTask: true, reason: diagnostic(operation.reason ?? "") } };
+    const send = async (options: CallOptions): Promise<void> => {
+      const { success, error } = await this.request(frame, "taskOp", options);
+      if (!success) throw rejection(error);
+    };
+    return o.patient ? this.persist(send, o.signal) : send(o);
+  }
+
+  /** Repeats `send` after each retryable error, until `signal` aborts. */
+  async persist<T>(send: (options: CallOptions) => Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+    const pauses: Backoff = new Backoff(this.clock, 100, 2000);
+    for (;;) {
+      signal?.throwIfAborted();
+      try {
+        return await send(signal ? { signal } : {});
+      } catch (e) {
+        signal?.throwIfAborted();
+        if (!(e instanceof AetherError && e.retryable) || this.calls.closed) throw e;
+        await sleep(this.clock, pauses.next(e.retryAfterMs), signal);
+      }
+    }
+  }
+}

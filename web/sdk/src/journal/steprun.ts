@@ -1,0 +1,85 @@
+import { ActivityWriter } from "../calls/activity.js";
+import type { Attachment, FileOptions } from "../calls/files.js";
+import type { Output } from "../calls/output.js";
+import type { Deferred } from "../events.js";
+import { deferred } from "../events.js";
+import { invalid } from "../options.js";
+
+/** A running step, as its function sees it. */
+export interface Step extends ActivityWriter {
+  /** An idempotency key for other systems. It is the same in every run of this step, also in a new attempt. */
+  readonly key: string;
+  /** Aborts with the handler's signal, and at a time limit. Writes then fail. A release does not abort it while the step runs. */
+  readonly signal: AbortSignal;
+  /** As `call.write`. The output is valid only if the step's result is stored. */
+  write(text: string, options?: { name?: string }): Promise<void>;
+  /** As `call.writeFile`. */
+  writeFile(file: Attachment, options?: FileOptions): Promise<void>;
+  /** As `call.writeData`. */
+  writeData(mediaType: string, data: Uint8Array | string, options?: { name?: string }): Promise<void>;
+}
+
+/** One try of a step's function. */
+export class StepRun extends ActivityWriter implements Step {
+  /** The function has returned or thrown. */
+  ended: boolean = false;
+  wrote: boolean = false;
+  /** It has written after its signal aborted, so its output or its state is incomplete. */
+  refused: boolean = false;
+  /** False once it has used a key of the state that another step owns. */
+  mayRetry: boolean = true;
+  /** The keys of its `call.send`. */
+  readonly sent: Set<string> = new Set();
+  readonly #output: Output;
+  #held: (() => Promise<void>)[] | undefined;
+
+  constructor(
+    output: Output,
+    readonly name: string,
+    readonly key: string,
+    readonly signal: AbortSignal,
+    /** Whether the call has ended, and may still take the step's result. Its writes then fail, but count if it succeeds. */
+    readonly isLate: () => boolean,
+  ) {
+    super();
+    this.#output = output;
+  }
+
+  readonly write = (text: string, options: { name?: string } = {}): Promise<void> => this.#write(() => this.#output.text(options.name ?? "", text, this.name));
+
+  readonly writeData = (mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> =>
+    this.#write(() => this.#output.data(options.name ?? "", mediaType, data, this.name));
+
+  readonly writeFile = (file: Attachment, options: FileOptions = {}): Promise<void> => this.#write(() => this.#output.file(file, options, this.name));
+
+  /** Keeps further writes for the request that stores the step, so a reader sees them only if it is stored. */
+  holdOutput(): void {
+    this.#held ??= [];
+  }
+
+  /** Buffers the held writes, in the pass in which the step is stored. */
+  async releaseOutput(): Promise<void> {
+    for (const write of this.#held?.splice(0) ?? []) await write();
+  }
+
+  get holdsOutput(): boolean {
+    return this.#held !== undefined;
+  }
+
+  /** Rejects a write. A program need not await one, so the rejection may go unheard. */
+  refuse(): Promise<void> {
+    const refusal: Deferred<void> = deferred();
+    this.refused ||= !this.isLate();
+    refusal.reject(this.signal.reason);
+    return refusal.promise;
+  }
+
+  #write(write: () => Promise<void>): Promise<void> {
+    if (this.ended) throw invalid(`the step "${this.name}" has ended, and cannot write`);
+    if (this.signal.aborted && !this.isLate()) return this.refuse();
+    this.wrote = true;
+    if (!this.#held) return write();
+    this.#held.push(write);
+    return Promise.resolve();
+  }
+}

@@ -1,0 +1,218 @@
+import type { Clock } from "../clock.js";
+import { sleep } from "../clock.js";
+import { tasksExtension } from "../connection/extensions.js";
+import { Remembered } from "../dedupe.js";
+import type { DownstreamMessage } from "../gen/aether/v1/gateway_pb.js";
+import type { ProgressUpdate } from "../gen/aether/v1/progress_pb.js";
+import { ProgressKind } from "../gen/aether/v1/progress_pb.js";
+import type { TaskAssignment, TaskInfo, TaskQueryResponse } from "../gen/aether/v1/task_pb.js";
+import { TaskOperation_OpType as Op, TaskStatus } from "../gen/aether/v1/task_pb.js";
+import type { Link } from "../link.js";
+import type { Progress } from "../notices.js";
+import type { Frame } from "../uplink.js";
+
+/** Bounds the tracked tasks; the oldest is forgotten. */
+const maxTracked: number = 65_536;
+/** How many ended attempts are remembered, because a notice and an answer about one task can overtake each other. */
+const maxEnded: number = 1024;
+/** The number of tasks that one query covers. */
+const pageSize: number = 200;
+const retryMs: number = 1000;
+
+const finalStates: readonly string[] = ["completed", "failed", "cancelled", "rejected"];
+/** The operations that belong to one attempt, and end it. */
+const attemptEnds: readonly Op[] = [Op.COMPLETE, Op.FAIL, Op.REJECT];
+
+/** The state of a task that the program last learned. An update replaces the whole value. */
+interface Known {
+  readonly attempt: number;
+  readonly state: string;
+  /** The program works on this attempt. */
+  readonly held: boolean;
+  readonly created: boolean;
+}
+
+/** What a task tracker needs of its session. */
+export interface TaskParts {
+  clock: Clock;
+  /** This principal's address. */
+  self(): string;
+  list(filter: { taskIds: string[]; limit: number; pageToken: string }): Promise<TaskQueryResponse>;
+  /** Gives the program a notice that it missed. */
+  missed(progress: Progress): void;
+}
+
+/**
+ * The open tasks that the program holds or created. It supplies the attempt of an operation, and
+ * after a reconnect it reports the changes that the program missed while it was offline.
+ */
+export class TaskTracker {
+  readonly #open = new Map<string, Known>(); // by task id, oldest first
+  readonly #ended: Remembered = new Remembered(maxEnded);
+  readonly #reported: Remembered = new Remembered(maxEnded); // the ended attempts that a reconciliation found
+  readonly #operating = new Set<{ taskId: string }>(); // operations in flight
+  #link: Link | undefined;
+  #incomplete: boolean = false; // the tracker has forgotten an open task
+
+  constructor(private readonly parts: TaskParts) {}
+
+  /** A session has begun. */
+  begin(link: Link): void {
+    this.#link = link;
+    void this.reconcile([...this.#open.keys()]);
+  }
+
+  /** Records an assignment; false if the program already has it. */
+  assigned(a: TaskAssignment): boolean {
+    if (a.attempt === 0) return true; // the gateway does not have the extension
+    const known: Known | undefined = this.#open.get(a.taskId);
+    if (known?.held && known.attempt === a.attempt && (a.inherited || a.status !== TaskStatus.QUEUED)) return false;
+    this.record(a.taskId, a.attempt, stateOf(a.status), { held: true });
+    return true;
+  }
+
+  /** Whether the program still holds this attempt of a task. */
+  holds(id: string, attempt: number): boolean {
+    const known: Known | undefined = this.#open.get(id);
+    return known?.held === true && known.attempt === attempt;
+  }
+
+  /** Whether the program may be working on a task. */
+  mayHold(id: string): boolean {
+    return this.#incomplete || this.#open.get(id)?.held === true;
+  }
+
+  /** Records the gateway's notice about a task; false if a reconciliation has reported it. */
+  heard(u: ProgressUpdate): boolean {
+    const attempt: number = Number(u.metadata["attempt"]);
+    if (u.kind !== ProgressKind.TASK || u.recipient === "" || !Number.isInteger(attempt)) return true;
+    if (this.#reported.has(`${u.taskId} ${attempt}`)) return false;
+    this.record(u.taskId, attempt, u.state);
+    return true;
+  }
+
+  /** Executes a frame, and records its effect on a task. */
+  async call(frame: Frame, execute: (frame: Frame) => Promise<DownstreamMessage[]>): Promise<DownstreamMessage[]> {
+    if (frame.case !== "taskOp" && frame.case !== "createTask") return execute(frame);
+    const link: Link | undefined = this.#link;
+    const operation = { taskId: "" };
+    let attempt: number = 0;
+    const op: Op = frame.case === "taskOp" ? (frame.value.op ?? Op.RETRY) : Op.RETRY;
+    if (frame.case === "taskOp") {
+      operation.taskId = frame.value.taskId ?? "";
+      const known: Known | undefined = this.#open.get(operation.taskId);
+      attempt = frame.value.attempt || (known?.held && attemptEnds.includes(op) ? known.attempt : 0);
+      frame = { ...frame, value: { ...frame.value, attempt } };
+    }
+    this.#operating.add(operation);
+    try {
+      const replies: DownstreamMessage[] = await execute(frame);
+      for (const { payload } of replies) {
+        if (payload.case === "taskOp" && payload.value.success && payload.value.task) this.operated(op, attempt, payload.value.task);
+        if (payload.case !== "createTask" || !payload.value.success) continue;
+        operation.taskId = payload.value.taskId;
+        const known: Known | undefined = this.#open.get(operation.taskId);
+        this.record(operation.taskId, known?.attempt ?? 1, known?.state ?? "queued", { created: true });
+      }
+      return replies;
+    } finally {
+      this.#operating.delete(operation);
+      // The reconciliation of a session that began meanwhile has skipped this task.
+      if (this.#link !== link && this.#open.has(operation.taskId)) void this.reconcile([operation.taskId]);
+    }
+  }
+
+  /** Records the answer to an operation. `ended` is the attempt that the operation named. */
+  private operated(op: Op, ended: number, task: TaskInfo): void {
+    const known: Known | undefined = this.#open.get(task.taskId);
+    let role: Partial<Known> = { held: task.assignedTo === this.parts.self() };
+    if (op === Op.RETRY) role = { created: true };
+    // The assignment of the next attempt may have overtaken this answer.
+    if (attemptEnds.includes(op)) role = { held: known?.held === true && known.attempt > ended };
+    this.record(task.taskId, task.attempt, stateOf(task.status), role);
+  }
+
+  /** Stores the state of a task, unless a later one is known. It forgets a task that no longer concerns the program. */
+  private record(id: string, attempt: number, state: string, role: Partial<Known> = {}): void {
+    const known: Known | undefined = this.#open.get(id);
+    if (this.#ended.has(`${id} ${attempt}`) || (known && known.attempt > attempt)) return;
+    const next: Known = { attempt, state, held: known?.attempt === attempt && known.held, created: known?.created ?? false, ...role };
+    if (finalStates.includes(state)) this.#ended.add(`${id} ${attempt}`);
+    if (finalStates.includes(state) || (!next.held && !next.created)) return void this.#open.delete(id);
+    this.#open.set(id, next);
+    const [oldest] = this.#open.keys();
+    if (oldest === undefined || this.#open.size <= maxTracked) return;
+    this.#open.delete(oldest);
+    this.#incomplete = true;
+  }
+
+  /** Compares tasks with the gateway. It retries until the session ends; the next one starts again. */
+  private async reconcile(ids: string[]): Promise<void> {
+    const link: Link | undefined = this.#link;
+    if (!link?.supports(tasksExtension)) return;
+    while (ids.length > 0 && link.alive) {
+      const page: string[] = ids.slice(0, pageSize);
+      const before: (Known | undefined)[] = page.map((id: string) => this.#open.get(id));
+      let found: Map<string, TaskInfo>;
+      try {
+        found = await this.list(page);
+      } catch {
+        if (link.alive) await sleep(this.parts.clock, retryMs);
+        continue;
+      }
+      // A task that changed meanwhile is compared again, because the answer may be older than the change.
+      const changed: string[] = page.filter((id: string, i: number): boolean => this.#open.has(id) && this.#open.get(id) !== before[i]);
+      for (const id of page) if (!changed.includes(id)) this.compare(id, found.get(id));
+      ids = [...ids.slice(pageSize), ...changed];
+    }
+  }
+
+  private async list(taskIds: string[]): Promise<Map<string, TaskInfo>> {
+    const found = new Map<string, TaskInfo>();
+    let pageToken: string = "";
+    do {
+      const answer: TaskQueryResponse = await this.parts.list({ taskIds, limit: pageSize, pageToken });
+      for (const task of answer.tasks) found.set(task.taskId, task);
+      pageToken = answer.nextPageToken;
+    } while (pageToken !== "");
+    return found;
+  }
+
+  /** Reports a change that the program missed. `task` is undefined if this principal can no longer see it. */
+  private compare(id: string, task: TaskInfo | undefined): void {
+    const known: Known | undefined = this.#open.get(id);
+    // The answer to an operation in flight gives the program the state.
+    if (!known || [...this.#operating].some((o): boolean => o.taskId === id)) return;
+    if (!task) {
+      this.#open.delete(id);
+      if (known.held) this.parts.missed(missedNotice(id, task));
+      return;
+    }
+    const state: string = stateOf(task.status);
+    const held: boolean = known.held && known.attempt === task.attempt && task.assignedTo === this.parts.self();
+    this.record(id, task.attempt, state, { held });
+    if (finalStates.includes(state)) this.#reported.add(`${id} ${task.attempt}`);
+    if (state !== known.state || task.attempt !== known.attempt || held !== known.held) this.parts.missed(missedNotice(id, task));
+  }
+}
+
+function stateOf(status: TaskStatus): string {
+  return (TaskStatus[status] ?? "").toLowerCase();
+}
+
+/** A notice in the form of the gateway's notices about a task. */
+function missedNotice(taskId: string, task: TaskInfo | undefined): Progress {
+  const state: string = task ? stateOf(task.status) : "queued";
+  return {
+    source: task ? task.assignedTo || task.creatorActorId : "",
+    taskId,
+    state,
+    completion: state === "completed" ? 1 : 0,
+    summary: task ? task.error : "the task is no longer assigned to this worker",
+    step: undefined,
+    kind: "task",
+    metadata: { status: state, ...(task && { task_type: task.taskType, attempt: String(task.attempt), started_at_ms: String(task.startedAt * 1000n) }) },
+    workspace: task?.workspace ?? "",
+    timestamp: new Date(),
+  };
+}
