@@ -1,36 +1,12 @@
 import { messageOf } from "./errors.js";
 import type { IncomingMessage } from "./gen/aether/v1/messaging_pb.js";
-import { MessageType } from "./gen/aether/v1/messaging_pb.js";
+import type { MessageKind } from "./messages/kind.js";
+import { kindOf } from "./messages/kind.js";
 import type { Metric } from "./messages/metric.js";
 import { decodeMetric } from "./messages/metric.js";
 import { invalid } from "./options.js";
 import type { Receipt, SendOptions } from "./send.js";
 import type { Verdict } from "./acks.js";
-
-/** The type of a payload. */
-export type MessageKind = "chat" | "control" | "toolCall" | "event" | "metric" | "opaque";
-
-const kinds: Record<MessageKind, MessageType> = {
-  chat: MessageType.CHAT,
-  control: MessageType.CONTROL,
-  toolCall: MessageType.TOOL_CALL,
-  event: MessageType.EVENT,
-  metric: MessageType.METRIC,
-  opaque: MessageType.OPAQUE,
-};
-
-/** Its number, undefined for what is none. */
-export function wireKind(kind: MessageKind): MessageType | undefined {
-  return Object.hasOwn(kinds, kind) ? kinds[kind] : undefined;
-}
-
-/** Its name; kinds that this package does not know are opaque. */
-export function kindOf(type: MessageType): MessageKind {
-  for (const [kind, number] of Object.entries(kinds)) {
-    if (number === type) return kind as MessageKind;
-  }
-  return "opaque";
-}
 
 /** The metadata by which answers find their requests. */
 export const correlationId = "correlation-id";

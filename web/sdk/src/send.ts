@@ -3,8 +3,8 @@ import { AetherError } from "./errors.js";
 import { encodable } from "./frame.js";
 import type { SendMessage, SendReceipt } from "./gen/aether/v1/messaging_pb.js";
 import { SendMessageSchema, SendReceipt_Status, TrackingMode } from "./gen/aether/v1/messaging_pb.js";
-import type { MessageKind } from "./message.js";
-import { wireKind } from "./message.js";
+import type { MessageKind } from "./messages/kind.js";
+import { wireKind } from "./messages/kind.js";
 import { invalid } from "./options.js";
 import { byteLength, wellFormed } from "./base/text.js";
 
