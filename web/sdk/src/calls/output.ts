@@ -12,9 +12,10 @@ import { bytesOf, textOf } from "./content.js";
 import type { Attachment, FileOptions } from "./files.js";
 import { Files } from "./files.js";
 import { LiveWriter } from "./live.js";
+import type { Buffered, Part } from "./part.js";
+import { partOf } from "./part.js";
 import type { Rpc } from "./rpc.js";
 import type { StepCopy } from "./stepcopy.js";
-import { partOf } from "./stepcopy.js";
 import type { Destination } from "./transfer.js";
 
 /** The least time between two appends of a call that keeps up. */
@@ -27,15 +28,6 @@ const maxBuffered: number = 1 << 20;
 const maxAppended: number = 256;
 /** What an event counts against the buffer beside its data. */
 const eventCost: number = 64;
-
-/** An event as a worker writes it. */
-export type Part = Pick<StoredEvent, "kind" | "name" | "mediaType" | "data" | "step" | "childId" | "childSeq"> & { originSeq?: bigint; files?: FileRef[] };
-
-/** A buffered event. Text stays a string until it is sent, so that joining is cheap. */
-export interface Buffered extends Omit<Part, "kind" | "data"> {
-  content: string | Uint8Array;
-  size: number;
-}
 
 /** The step or the child from which output comes. */
 type Source = { step: string } | { childId: string };

@@ -1,14 +1,10 @@
 import type { FileRef } from "../gen/aether/v1/file_pb.js";
-import { StoredEvent_Kind as Kind } from "../gen/aether/v1/task_pb.js";
-import type { Buffered, Part } from "./output.js";
+import type { Buffered, Part } from "./part.js";
+import { partOf } from "./part.js";
 
 /** The gateway's limit of a call's output. */
 const maxBytes: number = 16 << 20;
 const partBytes: number = 64;
-
-export function partOf({ content, size: _, ...fields }: Buffered): Part {
-  return { ...fields, ...(typeof content === "string" ? { kind: Kind.TEXT, data: new TextEncoder().encode(content) } : { kind: Kind.DATA, data: content }) };
-}
 
 /**
  * All that one try of a step has written, because Stop may end the call before that is stored. It also has the writes

@@ -2,7 +2,7 @@
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { sha256 } from "@noble/hashes/sha2";
 import { concatBytes } from "@noble/hashes/utils";
-import type { Part } from "../calls/output.js";
+import type { Part } from "../calls/part.js";
 import type { RpcOptions } from "../calls/rpc.js";
 import { afterPass } from "../connection/batch.js";
 import { journalExtension } from "../connection/extensions.js";

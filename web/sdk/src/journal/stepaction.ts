@@ -3,7 +3,7 @@ import type { Branch, Lifetime } from "../base/lifetime.js";
 import { diagnostic, maxDiagnostic } from "../base/text.js";
 import { bytesOf, bytesType, jsonType, textOf } from "../calls/content.js";
 import type { WireContent } from "../calls/files.js";
-import type { Part } from "../calls/output.js";
+import type { Part } from "../calls/part.js";
 import { StepCopy } from "../calls/stepcopy.js";
 import { sleep } from "../clock.js";
 import { lostTurn } from "../connection/responses.js";

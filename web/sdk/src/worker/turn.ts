@@ -1,5 +1,5 @@
 import { Confirmation } from "../calls/confirmation.js";
-import type { Part } from "../calls/output.js";
+import type { Part } from "../calls/part.js";
 import type { Operation } from "../calls/rpc.js";
 import { describeFailure } from "../calls/traceback.js";
 import { lostTurn, turnEnded } from "../connection/responses.js";
