@@ -25,13 +25,32 @@ import type { Result } from "./order.js";
 import { Kind, newEntry, newResult, stepCodes } from "./order.js";
 import type { Step } from "./steprun.js";
 import { StepRun } from "./steprun.js";
-import type { AnyStepOptions } from "./steps.js";
 import { graceMs } from "./work.js";
 
 export const maxBackoffMs: number = 60_000;
 /** The shortest wait after a strict step's `retryAfter`, and the shortest that frees the worker. */
 const minPostponeMs: number = 10;
 const minSleepMs: number = 1000;
+
+/** A step's name with its options. */
+export interface StepOptions {
+  /** Unique in the call. */
+  name: string;
+  /** The tries before the handler sees a failure; at most 100. The default is 1, or with `strict` the `attempts` of `serve`. They share one key, and none starts before the last has returned. */
+  attempts?: number;
+  /** After this time the signal of a try aborts with CLIENT_TIMEOUT. The last try then fails at once. */
+  timeoutMs?: number;
+  /** About the time before the second try; default 500. It doubles, up to a minute. */
+  backoffMs?: number;
+}
+
+/** The options of a step whose result is more than JSON. */
+export interface TypedStepOptions<S, R> extends StepOptions {
+  /** Converts the stored result, alike in each run. For example, it is the `parse` of a zod schema. */
+  parse: (stored: S) => R;
+}
+
+export type AnyStepOptions = StepOptions & Partial<TypedStepOptions<never, unknown>>;
 
 type Encoded = Omit<WireContent, "files">;
 

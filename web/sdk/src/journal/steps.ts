@@ -9,36 +9,17 @@ import type { Engine } from "./engine.js";
 import { Operation } from "./operation.js";
 import type { Result } from "./order.js";
 import { Kind, nameOf, newEntry, stepCodes, typeOf } from "./order.js";
+import type { AnyStepOptions, StepOptions, TypedStepOptions } from "./stepaction.js";
 import { maxBackoffMs, StepAction } from "./stepaction.js";
 import type { Step } from "./steprun.js";
 import { hibernation } from "./waits.js";
 
-export type { Step };
+export type { AnyStepOptions, Step, StepOptions, TypedStepOptions };
 
 /** The limit of steps in a call, if the gateway names none. */
 const defaultMaxSteps: number = 1000;
 /** Without `strict`: how often a step's `retryAfter` makes the call sleep, before it costs an attempt. */
 const maxRepeats: number = 10;
-
-/** A step's name with its options. */
-export interface StepOptions {
-  /** Unique in the call. */
-  name: string;
-  /** The tries before the handler sees a failure; at most 100. The default is 1, or with `strict` the `attempts` of `serve`. They share one key, and none starts before the last has returned. */
-  attempts?: number;
-  /** After this time the signal of a try aborts with CLIENT_TIMEOUT. The last try then fails at once. */
-  timeoutMs?: number;
-  /** About the time before the second try; default 500. It doubles, up to a minute. */
-  backoffMs?: number;
-}
-
-/** The options of a step whose result is more than JSON. */
-export interface TypedStepOptions<S, R> extends StepOptions {
-  /** Converts the stored result, alike in each run. For example, it is the `parse` of a zod schema. */
-  parse: (stored: S) => R;
-}
-
-export type AnyStepOptions = StepOptions & Partial<TypedStepOptions<never, unknown>>;
 
 type Json<T> = T extends { toJSON(): infer J } ? J : T extends object ? { [K in keyof T]: Json<T[K]> } : T;
 
