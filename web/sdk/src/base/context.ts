@@ -1,18 +1,14 @@
-import type { StepRun } from "../journal/steprun.js";
-import type { Run } from "../worker/run.js";
+import type { Lifetime } from "./lifetime.js";
 
-/** The run of a handler, and the step, to which running code belongs. */
+/** The run of a handler to which running code belongs. */
 export interface Place {
-  run: Run;
-  step?: StepRun;
-  /** The signal of the enclosing `call.timeout`. */
-  limit?: AbortSignal;
+  run: { readonly over: boolean; readonly life: Lifetime };
 }
 
 /** The part of AsyncLocalStorage that the SDK uses. */
-export interface AsyncStorage {
-  run<T>(place: Place, f: () => T): T;
-  getStore(): Place | undefined;
+export interface AsyncStorage<P extends Place = Place> {
+  run<T>(place: P, f: () => T): T;
+  getStore(): P | undefined;
 }
 
 interface AsyncHooks {

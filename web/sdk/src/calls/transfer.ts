@@ -1,4 +1,5 @@
 import { fromJsonString } from "@bufbuild/protobuf";
+import type { Place } from "../base/context.js";
 import { asyncStorage } from "../base/context.js";
 import { Backoff, sleep } from "../clock.js";
 import { filesExtension } from "../connection/extensions.js";
@@ -6,7 +7,6 @@ import { rejection } from "../connection/responses.js";
 import { AetherError, messageOf } from "../errors.js";
 import type { FileRef, FileResponse } from "../gen/aether/v1/file_pb.js";
 import { FileRequest_OpType as Op, UploadResponseSchema } from "../gen/aether/v1/file_pb.js";
-import type { Run } from "../worker/run.js";
 import type { Rpc, RpcOptions } from "./rpc.js";
 
 /** The failures in a row that end a transfer. */
@@ -109,7 +109,7 @@ class ProxyRejection extends Error {}
 
 /** Whether the running code belongs to a handler that holds its call. A browser cannot tell. */
 async function inActiveHandler(): Promise<boolean> {
-  const run: Run | undefined = (await asyncStorage())?.getStore()?.run;
+  const run: Place["run"] | undefined = (await asyncStorage())?.getStore()?.run;
   return run !== undefined && !run.over && !run.life.signal.aborted;
 }
 

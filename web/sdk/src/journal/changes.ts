@@ -6,10 +6,10 @@ import { appsExtension, journalExtension } from "../connection/extensions.js";
 import { AetherError } from "../errors.js";
 import { CallStateOperation_OpType as Op } from "../gen/aether/v1/application_pb.js";
 import { invalid } from "../options.js";
-import type { Run } from "../worker/run.js";
 import { Accesses } from "./accesses.js";
 import type { Entry, Order } from "./order.js";
 import { Kind, newEntry } from "./order.js";
+import type { RunState } from "./runstate.js";
 import type { StepRun } from "./steprun.js";
 
 const maxKeys: number = 10_000;
@@ -26,7 +26,7 @@ export interface StateChange {
 }
 
 /** Stores one change by itself. A large value travels as a file. */
-export async function storeChange(run: Run, change: StateChange, options: RpcOptions): Promise<void> {
+export async function storeChange(run: RunState, change: StateChange, options: RpcOptions): Promise<void> {
   const destination = { taskId: run.fence.taskId, signal: options.signal ?? run.life.signal, patient: true };
   await run.output.files.attach({ mediaType: bytesType, data: change.value }, destination, ({ data, files: [file] }) => {
     const value = { ...run.fence, op: change.delete ? Op.DELETE : Op.PUT, key: change.key, value: data, ...(file && { file }) };

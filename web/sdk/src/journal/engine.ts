@@ -5,7 +5,6 @@ import type { Clock } from "../clock.js";
 import { messageOf, reasonOf } from "../errors.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
 import { nextAttemptOf } from "../messages/retry.js";
-import type { Outcome, Run } from "../worker/run.js";
 import { Changes } from "./changes.js";
 import { crc32 } from "./digests.js";
 import { Fit } from "./fit.js";
@@ -17,6 +16,7 @@ import type { Entry, Order, Result } from "./order.js";
 import { forgiveness, isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
 import { Receive } from "./receive.js";
 import { marginMs, Replay } from "./replay.js";
+import type { Outcome, RunState } from "./runstate.js";
 import { Transcript } from "./transcript.js";
 import { missedSleep, swapTimeouts } from "./twins.js";
 import { varies, Waits } from "./waits.js";
@@ -66,7 +66,7 @@ export class Engine {
   #alarm: { due: number; clear: () => void } | undefined;
 
   constructor(
-    readonly run: Run,
+    readonly run: RunState,
     wantsOrder: boolean,
   ) {
     this.seed = run.assignment.call?.keySeed ?? "";

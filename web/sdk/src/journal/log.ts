@@ -10,12 +10,12 @@ import { AetherError } from "../errors.js";
 import type { CallJournal, CallStep } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
 import { JournalChangeSchema, JournalRecordSchema } from "../gen/aether/v1/journal_pb.js";
-import type { Run } from "../worker/run.js";
 import { Confirmed, overhead } from "./cache.js";
 import type { StateChange } from "./changes.js";
 import { storeChange } from "./changes.js";
 import type { Entry, Result } from "./order.js";
 import { Kind, nameOf, newEntry, Order, typeOf, versionEntry } from "./order.js";
+import type { RunState } from "./runstate.js";
 
 const batchBytes: number = 1 << 20;
 /** The gateway's limit of names in one ReadSteps. */
@@ -60,7 +60,7 @@ export class Log {
 
   /** It calls `onDetached` if the session has moved to a gateway without the extension. It then stores only the steps, which leaves the call without an order. */
   constructor(
-    private readonly run: Run,
+    private readonly run: RunState,
     private readonly onDetached: () => void,
   ) {}
 

@@ -1,101 +1,26 @@
-import type { AsyncStorage, Place } from "../base/context.js";
-import { Lifetime, never } from "../base/lifetime.js";
-import type { Feeds } from "../calls/feeds.js";
-import type { WireContent } from "../calls/files.js";
-import { Output } from "../calls/output.js";
-import type { Operation, Rpc, RpcOptions } from "../calls/rpc.js";
-import { appsExtension } from "../connection/extensions.js";
-import type { ResponseKind, ResponseOf } from "../connection/responses.js";
-import { AetherError } from "../errors.js";
+import type { Operation } from "../calls/rpc.js";
 import type { Deferred } from "../events.js";
 import { deferred } from "../events.js";
 import type { TaskAssignment } from "../gen/aether/v1/task_pb.js";
-import type { JournalCache } from "../journal/cache.js";
 import { Engine } from "../journal/engine.js";
 import { holdError } from "../journal/onerror.js";
-import type { StepRun } from "../journal/steprun.js";
+import type { Holder, Host, Mode, Outcome } from "../journal/runstate.js";
+import { RunState } from "../journal/runstate.js";
 import { Steps } from "../journal/steps.js";
 import { invalid } from "../options.js";
-import type { Receipt, SendOptions } from "../send.js";
-import type { Frame } from "../uplink.js";
 
-/** The parts of a session that its handlers use. */
-export interface Host {
-  rpc: Rpc;
-  feeds: Feeds;
-  context: AsyncStorage;
-  journals: JournalCache;
-  send(to: string, payload: Uint8Array | string, options: SendOptions): Promise<Receipt>;
-}
-
-/** The turn to which a run belongs. */
-export interface Holder {
-  /** Rejects if the turn has ended. Await it before code that may have a side effect. */
-  confirm(): Promise<void>;
-  operate(operation: Operation): Promise<void>;
-  /** Fails the attempt, whatever the handler does. */
-  reject(error: unknown): void;
-}
-
-/** How a server runs its handler. */
-export interface Mode {
-  /** The option of `serve`. The call itself is not resumable if a plain handler has begun it. */
-  resumable: boolean;
-  /** False for a handler that names each operation, and so needs no order. */
-  ordered: boolean;
-  /** The option of `serve`. */
-  messages?: boolean;
-  /** 0 without `strict`. */
-  version?: number;
-  oldest?: number;
-  holdsErrors?: boolean;
-  /** In a strict call, the tries of each step that sets none. */
-  attempts?: number;
-}
-
-/** How a handler has ended. It has no field if the handler returned. */
-export interface Outcome {
-  thrown?: { error: unknown };
-  /** No further attempt could succeed. */
-  final?: boolean;
-  /** The sleep before a step runs again. */
-  sleep?: Operation;
-}
-
-/**
- * One run of a handler.
- *
- * A release aborts the handler's signal. The operations of a released handler never settle, because a
- * rejection would let a `catch` continue past a question that has no reply.
- */
-export class Run {
-  readonly output: Output;
-  /** Identifies the turn in a request. */
-  readonly fence: { taskId: string; turn: bigint };
+/** One run of a handler. It gives a resumable call its engine, and decides the outcome when the handler has ended. */
+export class Run extends RunState {
   readonly resumable: boolean;
   readonly readsMessages: boolean;
   /** Only a resumable call has these two. */
   readonly engine: Engine | undefined;
   readonly steps: Steps | undefined;
-  runningSteps: number = 0;
-  /** The gateway may have accepted a release, and given the slot to another call. */
-  leaving: boolean = false;
-  /** The turn has ended only to wait. */
-  released: boolean = false;
-  /** The handler has ended, or was released. */
-  over: boolean = false;
-  readonly life: Lifetime = new Lifetime();
   readonly #givenUp: Deferred<Outcome> | undefined;
 
-  constructor(
-    readonly host: Host,
-    readonly assignment: TaskAssignment,
-    readonly mode: Mode,
-    readonly holder: Holder,
-  ) {
+  constructor(host: Host, assignment: TaskAssignment, mode: Mode, holder: Holder) {
+    super(host, assignment, mode, holder);
     const { resumable, ordered, messages = false } = mode;
-    this.fence = { taskId: assignment.taskId, turn: assignment.turn };
-    this.output = new Output(host.rpc, assignment.taskId, assignment.turn);
     this.resumable = resumable;
     this.readsMessages = messages;
     if (resumable && assignment.call?.resumable) {
@@ -105,31 +30,9 @@ export class Run {
     }
   }
 
-  /** The place of the running code, if it is known to belong to this run. */
-  get place(): Place | undefined {
-    const place: Place | undefined = this.host.context.getStore();
-    return place?.run === this ? place : undefined;
-  }
-
-  /** The step to which the running code belongs. It may have ended. */
-  get step(): StepRun | undefined {
-    return this.place?.step;
-  }
-
-  /** Steps run, and the runtime cannot tell whether the running code belongs to one. */
-  get ambiguous(): boolean {
-    return this.runningSteps > 0 && !this.place;
-  }
-
   /** The engine, unless the running code belongs to a running step or has outlived the handler. */
   get engineOutsideSteps(): Engine | undefined {
     return this.engine?.closed || this.step?.ended === false ? undefined : this.engine;
-  }
-
-  /** Throws if the running code belongs to a running step. */
-  outsideStep(what: string): void {
-    const { step } = this;
-    if (step && !step.ended) throw invalid(`${what} cannot be used inside the step "${step.name}"`);
   }
 
   /** Throws if `what` cannot be used here. */
@@ -170,56 +73,11 @@ export class Run {
     return sleep ? { sleep } : { thrown, final: steps.isFinal(thrown.error) };
   }
 
-  /** Ends the turn with a wait, or returns the call to its queue. If the gateway rejects that, it throws, and the handler continues. */
-  async release(operation: Operation): Promise<void> {
-    this.leaving = true;
-    try {
-      await this.holder.operate({ ...operation, offset: this.output.offset });
-      this.interrupt(undefined);
-    } catch (e) {
-      this.leaving = this.released;
-      throw e;
-    }
-  }
-
-  /** Stops waiting for a handler that will never return. */
-  giveUp(): void {
+  override giveUp(): void {
     this.#givenUp?.resolve({});
   }
 
-  /** Rejects further output, and aborts the handler's signal. During a release, the turn's end can arrive before the response, and confirms it. */
-  interrupt(cause: unknown): void {
-    if (this.life.signal.aborted) return;
-    this.released = this.leaving;
-    const reason: unknown = this.released ? new AetherError("CLIENT_RELEASED", "the worker has released the call, which continues in a new run of the handler") : cause;
-    this.output.close(reason);
-    this.life.abort(reason);
+  protected override abortOperations(): void {
     this.engine?.abort();
-    if (this.released) this.giveUp();
-  }
-
-  /** Runs an operation of the handler. Its signal aborts with the handler's, or with `signal`. */
-  async guard<T>(work: (signal: AbortSignal) => Promise<T>, signal?: AbortSignal): Promise<T> {
-    const branch = this.life.branch(signal);
-    try {
-      branch.signal.throwIfAborted();
-      return await work(branch.signal);
-    } catch (e) {
-      if (this.released) await never();
-      throw e;
-    } finally {
-      branch.done();
-    }
-  }
-
-  /** Completes content that has travelled as a file. */
-  fetch<T extends WireContent>(content: T): T | Promise<T> {
-    return content.files.length === 0 ? content : this.guard((signal: AbortSignal) => this.output.files.fetch(content, { signal, patient: true }));
-  }
-
-  /** Sends a request, by default of urn:aether:apps. Without `timeoutMs` it retries as long as the handler may run. */
-  request<K extends ResponseKind>(frame: Frame, response: K, o: RpcOptions = {}): Promise<ResponseOf<K>> {
-    const patient: boolean = o.timeoutMs === undefined;
-    return this.guard((signal: AbortSignal) => this.host.rpc.request(frame, response, { extension: appsExtension, ...o, signal, patient }), o.signal);
   }
 }

@@ -8,9 +8,10 @@ import type { TurnEnded } from "../gen/aether/v1/call_pb.js";
 import type { RunningTasks, TaskAssignment, WhenBusy as WireWhenBusy } from "../gen/aether/v1/task_pb.js";
 import { CallParent_Link as Link, TaskOperation_OpType as Op } from "../gen/aether/v1/task_pb.js";
 import { randomId } from "../ids.js";
+import type { Host, Mode } from "../journal/runstate.js";
 import { invalid } from "../options.js";
 import type { CallHandler } from "./call.js";
-import type { Host, Mode, Run } from "./run.js";
+import { Run } from "./run.js";
 import { Turn } from "./turn.js";
 
 const maxVersion: number = 2 ** 31 - 1;
@@ -156,8 +157,8 @@ export class Serving {
    * the handler's own context id also names an ended one, so that the gateway keeps users with the same id apart.
    */
   parent(contextId: string | undefined): Parent | undefined {
-    const run: Run | undefined = this.host.context.getStore()?.run;
-    if (run?.host !== this.host || !this.host.rpc.apps) return undefined;
+    const run: unknown = this.host.context.getStore()?.run;
+    if (!(run instanceof Run) || run.host !== this.host || !this.host.rpc.apps) return undefined;
     const forwardsContext: boolean = Boolean(contextId) && contextId === run.assignment.call?.contextId;
     return forwardsContext || !run.over ? { ...run.fence, link: Link.UNSPECIFIED } : undefined;
   }

@@ -6,12 +6,12 @@ import { lostTurn, turnEnded } from "../connection/responses.js";
 import { AetherError, is } from "../errors.js";
 import type { TaskAssignment } from "../gen/aether/v1/task_pb.js";
 import { TaskOperation_OpType as Op, WaitReason } from "../gen/aether/v1/task_pb.js";
+import type { Holder, Host, Mode } from "../journal/runstate.js";
 import type { NextAttempt } from "../messages/retry.js";
 import { chosen, nextAttemptOf } from "../messages/retry.js";
 import { invalid } from "../options.js";
 import type { CallHandler } from "./call.js";
 import { Call, NeedsInput } from "./call.js";
-import type { Holder, Host, Mode } from "./run.js";
 import { Run } from "./run.js";
 
 /** The reason of a call whose handler was cut off. */
