@@ -7,7 +7,7 @@ import type { TaskEventBatch } from "../gen/aether/v1/call_pb.js";
 import { TaskEventBatch_End as End, TaskEventBatchSchema } from "../gen/aether/v1/call_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import { TaskStatus, WaitReason } from "../gen/aether/v1/task_pb.js";
-import type { Child } from "../worker/children.js";
+import type { Child } from "./child.js";
 import type { Engine } from "./engine.js";
 import { Operation } from "./operation.js";
 import type { Result } from "./order.js";

@@ -13,11 +13,11 @@ import type { TaskEventBatch } from "../gen/aether/v1/call_pb.js";
 import { TaskEventBatchSchema } from "../gen/aether/v1/call_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind } from "../gen/aether/v1/task_pb.js";
+import type { Child } from "../journal/child.js";
 import { digest } from "../journal/digests.js";
 import type { Engine } from "../journal/engine.js";
 import { Reads } from "../journal/reads.js";
 import { invalid } from "../options.js";
-import type { Child } from "./children.js";
 import type { Run } from "./run.js";
 
 /** Reads a child. It relays the output, and passes a question up if the parent is resumable. After the handler has returned, it is like any other answer. */

@@ -5,10 +5,10 @@ import { bytesType, encodeContent, textOf } from "../calls/content.js";
 import type { AskOptions, Parent } from "../calls/create.js";
 import { createCall } from "../calls/create.js";
 import type { Attachment } from "../calls/files.js";
-import { isGone, StoredFile } from "../calls/files.js";
+import { StoredFile } from "../calls/files.js";
 import { checkLabel } from "../calls/output.js";
-import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
-import { StoredEvent_Kind as Kind, CallParent_Link as Link, TaskStatus } from "../gen/aether/v1/task_pb.js";
+import { CallParent_Link as Link } from "../gen/aether/v1/task_pb.js";
+import { Child } from "../journal/child.js";
 import { digest } from "../journal/digests.js";
 import type { Engine } from "../journal/engine.js";
 import { Numbers } from "../journal/numbers.js";
@@ -27,59 +27,6 @@ export interface ChildOptions extends AskOptions {
   detached?: boolean;
   /** A detached child that starts once, when this call has ended in any way, and sees `call.parentStatus`. This call cannot read it. */
   afterEnd?: boolean;
-}
-
-const working: readonly TaskStatus[] = [TaskStatus.QUEUED, TaskStatus.RUNNING, TaskStatus.HIBERNATED, TaskStatus.WAITING_DEPENDENCY];
-
-/** What the readers of one child share. */
-export class Child {
-  readonly endUser: string;
-  readonly detached: boolean;
-  readonly afterEnd: boolean;
-  relay: boolean = false;
-  /** The handler has seen the outcome, or has cancelled the child. */
-  settled: boolean = false;
-  /** An earlier run may have made the child, and this one has not looked at it. */
-  inherited: boolean = false;
-  /** The end or the question that the child had reached at that look. */
-  stop: StoredEvent | undefined;
-
-  /** `creation` is the id of the operation that has made it. */
-  constructor(
-    private readonly run: Run,
-    public id: string,
-    readonly to: string,
-    readonly creation: string,
-    { endUser = "", detached = false, afterEnd = false }: ChildOptions,
-  ) {
-    this.endUser = endUser;
-    this.detached = detached;
-    this.afterEnd = afterEnd;
-  }
-
-  /** Finds out how far a child of an earlier run is. A relay skips the output that the child has voided, which would cost the readers a reset. */
-  async look(signal: AbortSignal): Promise<void> {
-    if (!this.inherited) return;
-    let reset: bigint = 0n;
-    try {
-      for await (const event of this.run.host.feeds.stored(this.id, this.endUser, { afterSeq: 0n, skipOutput: true }, signal)) {
-        if (event.kind === Kind.RESET) reset = event.seq;
-        if (event.kind === Kind.STATUS) this.stop = working.includes(event.status) ? undefined : event;
-      }
-    } catch (e) {
-      if (!isGone(e)) throw e; // the journal may have all that the handler reads
-    }
-    if (this.relay && reset > (this.run.output.relayed.get(this.id) ?? 0n)) this.voidRelayed(this.id, reset);
-    this.inherited = false;
-  }
-
-  /** Withdraws what was relayed from a call, which has a reset at `seq`. */
-  voidRelayed(childId: string, seq: bigint): void {
-    const { output, engine } = this.run;
-    if (output.relayed.has(childId)) void output.withdraw({ childId });
-    engine?.transcript.forgetChild(childId);
-    output.relayed.set(childId, seq);
-  }
 }
 
 /** The children of one run. The gateway's limit on a tree bounds them. */
@@ -110,7 +57,7 @@ export class Children {
     let answer: ChildAnswer | undefined;
     const restarted = (callId: string): void => answer?.restart(callId);
     const id: string = await (run.engine ? createOnce(run.engine, creation, { send, restarted }, options.signal) : run.guard(send, options.signal));
-    const child: Child = this.#children.get(id) ?? new Child(run, id, to, creation, options);
+    const child: Child = this.#children.get(id) ?? new Child(run, run.engine?.transcript, id, to, creation, options);
     child.relay ||= relay;
     child.inherited = run.assignment.call?.replay === true && (relay || !isNew);
     this.#children.set(id, child);
