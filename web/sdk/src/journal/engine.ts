@@ -1,25 +1,25 @@
 import { never } from "../base/lifetime.js";
 import { diagnostic } from "../base/text.js";
 import { tracebackOf } from "../calls/traceback.js";
-import type { Clock } from "../clock.js";
 import { messageOf, reasonOf } from "../errors.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
 import { nextAttemptOf } from "../messages/retry.js";
 import { Changes } from "./changes.js";
 import { crc32 } from "./digests.js";
+import { EngineState } from "./enginestate.js";
 import { Fit } from "./fit.js";
-import { Log } from "./log.js";
-import type { Reaction } from "./numbers.js";
 import { Numbers } from "./numbers.js";
 import { Operation } from "./operation.js";
-import type { Entry, Order, Result } from "./order.js";
+import type { Entry, Result } from "./order.js";
 import { forgiveness, isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
 import { Receive } from "./receive.js";
 import { marginMs, Replay } from "./replay.js";
 import type { Outcome, RunState } from "./runstate.js";
-import { Transcript } from "./transcript.js";
+import type { TranscriptListener } from "./transcript.js";
 import { missedSleep, swapTimeouts } from "./twins.js";
+import type { WaitsScheduler } from "./waits.js";
 import { varies, Waits } from "./waits.js";
+import type { WorkScheduler } from "./work.js";
 import { Work } from "./work.js";
 
 /** Runs a function once no promise callback is left, so the handler is quiet. In Node, nothing else comes between two that are queued together. */
@@ -31,32 +31,15 @@ const whenQuiet: (run: () => void) => unknown = (globalThis as { setImmediate?: 
  * During a replay, outcomes come from the stored order. Afterwards they come from `work`, and extend
  * the order. A call without an order gets each outcome at once, and stores no entries.
  */
-export class Engine {
-  ordered: boolean;
-  /** The source of the step keys; "" if an SDK or a gateway before 0.4.0 has begun the call. */
-  readonly seed: string;
-  /** The handler has returned or thrown. */
-  closed: boolean = false;
-  /** The handler has begun a question, a sleep, or a wait for input. */
-  hasWait: boolean = false;
-  replay: Replay | undefined;
-  /** Set while a strict run has not repeated its journal. */
-  fit: Fit | undefined;
-  readonly clock: Clock;
-  readonly open = new Map<string, Operation>();
-  lastBeginTurn: bigint = 0n;
-  readonly reaction: Reaction = { cause: 0, prompt: false };
-  readonly numbers: Numbers = new Numbers(this.reaction);
-  readonly waits: Waits = new Waits(this);
-  readonly work: Work = new Work(this);
-  readonly log: Log;
-  readonly order: Order;
+export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler {
+  readonly state: EngineState;
+  readonly numbers: Numbers;
   readonly changes: Changes;
-  readonly transcript: Transcript;
+  readonly work: Work;
+  readonly waits: Waits;
   /** The signals that a release does not lose: the handler's, and those of `call.timeout`. */
   readonly durableSignals = new WeakSet<AbortSignal>();
   readonly #listening = new WeakMap<AbortSignal, { operations: Set<Operation>; cancel: () => void }>();
-  readonly #clockOffset: number;
   #startedAt: number | undefined;
   #nudged: boolean = false;
   #holds: number = 0;
@@ -69,84 +52,59 @@ export class Engine {
     readonly run: RunState,
     wantsOrder: boolean,
   ) {
-    this.seed = run.assignment.call?.keySeed ?? "";
-    this.ordered = wantsOrder && this.seed !== "";
-    this.clock = run.host.rpc.clock;
-    this.#clockOffset = (Number(run.assignment.call?.nowMs) || Date.now()) - this.clock.now();
-    this.log = new Log(run, () => this.waits.drain());
-    this.order = this.log.order;
-    this.changes = new Changes(this.order);
-    this.transcript = new Transcript(run.output, this);
+    this.state = new EngineState(run, wantsOrder, this, () => this.waits.drain());
+    this.numbers = new Numbers(this.state.reaction);
+    this.changes = new Changes(this.state.order);
+    this.work = new Work(this.state, this);
+    this.waits = new Waits(this.state, this.work, this);
     this.durableSignals.add(run.life.signal);
-    run.output.filter = this.transcript;
-  }
-
-  /** The turn has ended under the handler. That abandons nothing. */
-  get over(): boolean {
-    return this.run.life.signal.aborted;
-  }
-
-  /** Outcomes take turns, and extend the order. */
-  get records(): boolean {
-    return this.ordered && !this.closed;
-  }
-
-  /** A handler without `strict` runs a strict call as version 1. */
-  get handlerVersion(): number {
-    return this.run.mode.version || 1;
-  }
-
-  /** That of the call. An adapter's journal has none, so it comes from the gateway. */
-  get version(): number {
-    return this.run.mode.ordered ? this.order.version : (this.run.assignment.call?.version ?? 0);
-  }
-
-  /** Returns the time by the gateway's clock. */
-  nowMs(): bigint {
-    return BigInt(Math.floor(this.#clockOffset + this.clock.now()));
+    run.output.filter = this.state.transcript;
   }
 
   /** Reads what the earlier turns have stored. If that is nothing, the call takes the handler's version. */
   async prepare(): Promise<void> {
+    const { state } = this;
     if (this.run.assignment.call?.replay) await this.#restore();
-    if (this.ordered && this.log.isEmpty) this.order.version = this.run.mode.version ?? 0;
+    if (state.ordered && state.log.isEmpty) state.order.version = this.run.mode.version ?? 0;
   }
 
   async #restore(): Promise<void> {
-    const page: JournalPage | undefined = this.ordered ? await this.log.open() : undefined;
+    const { state } = this;
+    const page: JournalPage | undefined = state.ordered ? await state.log.open() : undefined;
     if (!page) {
-      this.ordered = false;
-      for await (const unordered of this.log.openUnordered()) {
+      state.ordered = false;
+      for await (const unordered of state.log.openUnordered()) {
         this.waits.restoreUnordered(unordered);
-        this.transcript.restoreUnordered(unordered);
+        state.transcript.restoreUnordered(unordered);
       }
       return;
     }
     const { attempt } = this.run.assignment;
     this.waits.restore(page);
-    this.transcript.restore(page);
-    if (attempt > this.order.attempt) this.log.append(newEntry({ kind: Kind.RETRY, attempt, atMs: this.nowMs() }));
-    this.numbers.restore(this.order);
-    this.replay = new Replay(this.order, this.transcript, this.clock);
-    if (!this.order.strict) return;
-    this.fit = new Fit(this);
-    this.lastBeginTurn = this.order.entries.findLast(({ kind }) => kind === Kind.BEGIN)?.turn ?? 0n;
+    state.transcript.restore(page);
+    if (attempt > state.order.attempt) state.log.append(newEntry({ kind: Kind.RETRY, attempt, atMs: state.nowMs() }));
+    this.numbers.restore(state.order);
+    state.replay = new Replay(state.order, state.transcript, state.clock);
+    if (!state.order.strict) return;
+    state.fit = new Fit(state);
+    state.lastBeginTurn = state.order.entries.findLast(({ kind }) => kind === Kind.BEGIN)?.turn ?? 0n;
     this.work.block();
     this.run.output.withhold();
   }
 
   /** Release 0.5.0 can have routed a call without its version. A strict run replays a newer call, to report what it leaves out. */
   #requireVersion(): void {
+    const { state } = this;
     const { oldest = 0 } = this.run.mode;
-    if (this.version >= oldest && (this.fit || this.version <= this.handlerVersion)) return;
-    this.waits.holdCall({ description: `the call has version ${this.version}, and the handler takes ${oldest} to ${this.handlerVersion}` });
+    if (state.version >= oldest && (state.fit || state.version <= state.handlerVersion)) return;
+    this.waits.holdCall({ description: `the call has version ${state.version}, and the handler takes ${oldest} to ${state.handlerVersion}` });
   }
 
   /** Resolves when the handler may run its first line, and never if the call is held for its version. */
   start(): Promise<void> {
     return new Promise((resolve) => {
       this.#react((): void => {
-        this.#startedAt = this.clock.now();
+        this.#startedAt = this.state.clock.now();
         this.nudge();
         this.#requireVersion();
         if (!this.waits.misfit) resolve();
@@ -157,13 +115,13 @@ export class Engine {
 
   /** Holds a strict call that this handler cannot continue, and fails the attempt of any other. */
   refuse(error: unknown): void {
-    if (this.order.strict && !this.closed) this.waits.holdCall({ description: messageOf(error) });
+    if (this.state.order.strict && !this.state.closed) this.waits.holdCall({ description: messageOf(error) });
     else this.run.holder.reject(error);
   }
 
   /** Follows the handler's end, and holds a strict call if that has come before the journal's end. */
   requireFit({ thrown }: Outcome): void {
-    const { fit } = this;
+    const { fit } = this.state;
     fit?.noteEnd();
     if (!fit || this.#startedAt === undefined) return;
     if (!fit.isTooOld && (fit.isComplete || nextAttemptOf(thrown?.error).dropped)) return;
@@ -175,8 +133,8 @@ export class Engine {
    * A cancellation takes effect in its turn: if an earlier run has seen the result, the handler gets that.
    */
   execute(operation: Operation, signal?: AbortSignal): Promise<Result> {
-    if (this.closed || this.run.released) return never();
-    if (this.over) return Promise.reject(this.run.life.signal.reason);
+    if (this.state.closed || this.run.released) return never();
+    if (this.state.over) return Promise.reject(this.run.life.signal.reason);
     if (this.waits.misfit) return this.run.life.ended().then(() => this.execute(operation)); // the order ends at a hold
     operation.hasNativeSignal = signal !== undefined && !this.durableSignals.has(signal);
     for (const source of [signal, this.run.place?.limit]) {
@@ -201,27 +159,30 @@ export class Engine {
 
   /** Notes that the handler has stopped waiting. */
   cancel(operation: Operation, reason: unknown): void {
-    if (operation.cancelled || this.over || !this.open.has(operation.id)) return;
+    const { state } = this;
+    if (operation.cancelled || state.over || !state.open.has(operation.id)) return;
     operation.cancellation.abort(reason);
     this.nudge();
-    if (!this.replay) this.work.cancel(operation);
+    if (!state.replay) this.work.cancel(operation);
   }
 
   /** Extends the order, after the output that the handler has written so far. */
   record(entry: Entry): void {
-    if (!this.ordered) return;
-    if (this.transcript.size > this.#marked) {
-      this.#marked = this.transcript.size;
-      this.log.append(newEntry({ kind: Kind.WRITE, output: { size: this.#marked }, waitMs: this.#writeWaitMs }));
+    const { state } = this;
+    if (!state.ordered) return;
+    if (state.transcript.size > this.#marked) {
+      this.#marked = state.transcript.size;
+      state.log.append(newEntry({ kind: Kind.WRITE, output: { size: this.#marked }, waitMs: this.#writeWaitMs }));
       this.#writeWaitMs = 0n;
     }
-    this.log.append(entry);
+    state.log.append(entry);
   }
 
   wrote(content: Uint8Array): void {
-    this.reaction.cause = crc32(content, this.reaction.cause);
+    const { state } = this;
+    state.reaction.cause = crc32(content, state.reaction.cause);
     this.#writeWaitMs = this.#waitMs() || this.#writeWaitMs;
-    if (this.replay) this.nudge();
+    if (state.replay) this.nudge();
   }
 
   /** Hands out nothing while a branch waits for the SDK's own I/O, so that no other branch overtakes it. */
@@ -245,28 +206,31 @@ export class Engine {
   }
 
   wakeIn(ms: number): void {
-    const due: number = this.clock.now() + ms;
-    if (this.over || (this.#alarm && this.#alarm.due <= due)) return;
+    const { state } = this;
+    const due: number = state.clock.now() + ms;
+    if (state.over || (this.#alarm && this.#alarm.due <= due)) return;
     this.#clearAlarm();
-    this.#alarm = { due, clear: this.clock.after(ms, () => this.nudge()) };
+    this.#alarm = { due, clear: state.clock.after(ms, () => this.nudge()) };
   }
 
   /** Gives the handler an outcome. Without a result, the operation is abandoned. */
   hand(operation: Operation, result: Result | undefined): void {
+    const { state } = this;
     const { id } = operation;
-    if (this.replay) this.replay.step();
-    else if (this.records && !result) this.record(newEntry({ kind: Kind.ABANDON, id, waitMs: this.#elapsedMs() }));
-    else if (this.records) this.record(newEntry({ kind: Kind.END, id, ...(!this.order.results.has(id) && { result }) }));
+    if (state.replay) state.replay.step();
+    else if (state.records && !result) this.record(newEntry({ kind: Kind.ABANDON, id, waitMs: this.#elapsedMs() }));
+    else if (state.records) this.record(newEntry({ kind: Kind.END, id, ...(!state.order.results.has(id) && { result }) }));
     this.#deliver(operation, result);
   }
 
   #deliver(operation: Operation, result: Result | undefined): void {
+    const { state } = this;
     const { id } = operation;
-    this.replay?.noteOutcome(id, { wakes: typeOf(id) === "sleep" && result !== undefined });
-    this.fit?.noteOutcome(id);
+    state.replay?.noteOutcome(id, { wakes: typeOf(id) === "sleep" && result !== undefined });
+    state.fit?.noteOutcome(id);
     this.#forget(operation);
     this.#outcomes++;
-    this.reaction.cause = crc32(id);
+    state.reaction.cause = crc32(id);
     if (result) operation.outcome.resolve(result);
     else operation.outcome.reject(operation.cancellation.signal.reason);
     this.nudge();
@@ -275,7 +239,7 @@ export class Engine {
   /** Ends the operations after the turn's end. Those that are running follow when their work has ended. */
   abort(): void {
     this.#clearAlarm();
-    for (const operation of this.open.values()) if (!operation.running) this.interrupt(operation);
+    for (const operation of this.state.open.values()) if (!operation.running) this.interrupt(operation);
   }
 
   /** Rejects an operation of a turn that has ended. A question or a sleep never settles, because a `catch` would continue past it. */
@@ -288,33 +252,34 @@ export class Engine {
 
   /** Waits for the work that the handler has left, so that a new attempt repeats no step. */
   async close({ completing }: { completing: boolean }): Promise<void> {
-    this.closed = true;
+    const { state } = this;
+    state.closed = true;
     this.#clearAlarm();
-    await this.waits.releasing;
+    await state.releasing;
     // A run that does not fit leaves the journal and the output as they are.
-    if (this.run.released || this.fit?.isComplete === false || this.fit?.isTooOld) return;
-    if (!this.over) {
-      if (this.replay && !this.replay.expected({ quiet: true })) this.#goLive(this.replay);
+    if (this.run.released || state.fit?.isComplete === false || state.fit?.isTooOld) return;
+    if (!state.over) {
+      if (state.replay && !state.replay.expected({ quiet: true })) this.#goLive(state.replay);
       // An error amid a replay must not cost the order.
-      else if (this.replay && completing) this.#diverge(this.replay, "returns early");
-      if (this.fit) await this.#accept(this.fit);
+      else if (state.replay && completing) this.#diverge(state.replay, "returns early");
+      if (state.fit) await this.#accept(state.fit);
       this.work.admit(completing || !this.waits.draining);
-      for (const operation of this.open.values()) if (operation.action.childId && operation.result && !this.replay) this.hand(operation, operation.result);
+      for (const operation of state.open.values()) if (operation.action.childId && operation.result && !state.replay) this.hand(operation, operation.result);
     }
     await this.work.idle();
-    if (this.over) return this.log.storeLate();
-    if (!this.replay || this.#outcomes > 0) this.transcript.settle();
-    if (!completing || this.transcript.diverged || this.log.owesEvents) await this.log.flush();
+    if (state.over) return state.log.storeLate();
+    if (!state.replay || this.#outcomes > 0) state.transcript.settle();
+    if (!completing || state.transcript.diverged || state.log.owesEvents) await state.log.flush();
   }
 
   /** Runs a function when the handler is quiet. What the handler does until it is quiet again is prompt. */
   #react(act: () => void): void {
     whenQuiet((): void => {
-      this.reaction.prompt = true;
+      this.state.reaction.prompt = true;
       act();
     });
     whenQuiet((): void => {
-      this.reaction.prompt = false;
+      this.state.reaction.prompt = false;
     });
   }
 
@@ -340,25 +305,26 @@ export class Engine {
   }
 
   #forget(operation: Operation): void {
-    this.open.delete(operation.id);
+    this.state.open.delete(operation.id);
     this.work.remove(operation);
     for (const cleanUp of operation.cleanUps) cleanUp();
   }
 
   #begin(operation: Operation): void {
-    const entry: Entry = Object.assign(operation.begin, this.reaction, { waitMs: this.#waitMs(), turn: this.run.fence.turn });
-    operation.isNew = !this.order.begins.has(operation.id);
+    const { state } = this;
+    const entry: Entry = Object.assign(operation.begin, state.reaction, { waitMs: this.#waitMs(), turn: this.run.fence.turn });
+    operation.isNew = !state.order.begins.has(operation.id);
     if (typeOf(operation.id) === "ask") {
       entry.position = this.#outcomes;
-      entry.output = this.transcript.mark();
-      if (this.replay?.isMisplaced(entry)) this.#diverge(this.replay, "asks a question at another point");
+      entry.output = state.transcript.mark();
+      if (state.replay?.isMisplaced(entry)) this.#diverge(state.replay, "asks a question at another point");
     }
-    this.open.set(operation.id, operation);
-    this.hasWait ||= ["ask", "sleep"].includes(typeOf(operation.id)) || operation.action instanceof Receive;
-    this.fit?.noteBegin(operation);
+    state.open.set(operation.id, operation);
+    state.hasWait ||= ["ask", "sleep"].includes(typeOf(operation.id)) || operation.action instanceof Receive;
+    state.fit?.noteBegin(operation);
     this.nudge();
-    if (this.replay) {
-      this.replay.early.set(operation.id, entry);
+    if (state.replay) {
+      state.replay.early.set(operation.id, entry);
     } else {
       this.#recordBegin(entry);
       this.work.add(operation);
@@ -366,12 +332,12 @@ export class Engine {
   }
 
   #elapsedMs(): bigint {
-    return BigInt(Math.ceil(this.clock.now() - (this.#startedAt ?? 0)));
+    return BigInt(Math.ceil(this.state.clock.now() - (this.#startedAt ?? 0)));
   }
 
   /** How long a replay must wait for what the handler does now. A branch that is not prompt may have waited since the start. */
   #waitMs(): bigint {
-    return this.reaction.prompt ? 0n : this.#elapsedMs();
+    return this.state.reaction.prompt ? 0n : this.#elapsedMs();
   }
 
   #clearAlarm(): void {
@@ -380,12 +346,13 @@ export class Engine {
   }
 
   #advance(): void {
-    if (this.#startedAt === undefined || this.closed || this.over || this.#holds > 0 || this.waits.releasing !== undefined) return;
+    const { state } = this;
+    if (this.#startedAt === undefined || state.closed || state.over || this.#holds > 0 || state.releasing !== undefined) return;
     this.#clearAlarm();
-    if (!this.replay && !this.fit && !this.waits.misfit) this.#advanceLive();
+    if (!state.replay && !state.fit && !this.waits.misfit) this.#advanceLive();
     else if (this.waits.draining) this.waits.consider();
-    else if (this.replay) this.#advanceReplay(this.replay);
-    else if (this.fit) this.#advanceUnfit(this.fit);
+    else if (state.replay) this.#advanceReplay(state.replay);
+    else if (state.fit) this.#advanceUnfit(state.fit);
   }
 
   #advanceLive(): void {
@@ -398,17 +365,17 @@ export class Engine {
 
   #advanceReplay(replay: Replay): void {
     const expected: Entry | undefined = replay.expected({ quiet: true });
-    const operation: Operation | undefined = this.open.get(expected?.id ?? "");
+    const operation: Operation | undefined = this.state.open.get(expected?.id ?? "");
     if (!expected) this.#goLive(replay);
     else if (operation && expected.kind === Kind.END) this.#handResult(operation);
     else if (operation?.cancelled && expected.kind === Kind.ABANDON) this.hand(operation, undefined);
     // If no branch waits for the SDK, the handler may take its time.
-    else if (this.open.size > 0) this.#awaitEntry(replay, expected);
+    else if (this.state.open.size > 0) this.#awaitEntry(replay, expected);
   }
 
   /** Gives a strict run that has left the order its stored outcomes, and nothing else. */
   #advanceUnfit(fit: Fit): void {
-    const { loose } = this.order;
+    const { loose } = this.state.order;
     const abandoned: Operation | undefined = this.work.nextAbandoned();
     let ended: Operation | undefined = this.work.nextEnded();
     if (ended && !loose.has(ended.id) && this.waits.hasMissedTimer()) ended = undefined; // the timer may have come first
@@ -418,7 +385,7 @@ export class Engine {
     else if (abandoned) this.hand(abandoned, undefined);
     else if (ended && !overtakes) this.#handResult(ended);
     else if (!ended && fit.needsOnlyAQuestion()) void this.#accept(fit);
-    else if (this.open.size > 0) this.#awaitFit(fit, ended);
+    else if (this.state.open.size > 0) this.#awaitFit(fit, ended);
   }
 
   #awaitFit(fit: Fit, firedLimit: Operation | undefined): void {
@@ -430,10 +397,11 @@ export class Engine {
 
   /** Lets a strict run store, show and start things. */
   async #accept(fit: Fit): Promise<void> {
+    const { state } = this;
     if (fit.isTooOld) return this.waits.holdCall(fit.describe());
-    if (!this.closed && fit.questions().some(({ id }) => this.waits.hasStruckOut(id))) return this.refuse(varies("a question"));
-    for (const id of fit.missing()) this.log.append(forgiveness(id));
-    this.fit = undefined;
+    if (!state.closed && fit.questions().some(({ id }) => this.waits.hasStruckOut(id))) return this.refuse(varies("a question"));
+    for (const id of fit.missing()) state.log.append(forgiveness(id));
+    state.fit = undefined;
     this.run.output.publish();
     const starting: Promise<void> = this.work.during(this.#startWork(fit));
     this.hold(starting);
@@ -442,19 +410,19 @@ export class Engine {
 
   async #startWork({ restarts }: Fit): Promise<void> {
     for (const restart of restarts) await restart();
-    if (!this.closed && this.waits.hasMissedTimer()) this.work.admit(false);
+    if (!this.state.closed && this.waits.hasMissedTimer()) this.work.admit(false);
     this.work.unblock();
   }
 
   /** If only time limits are open, no branch waits for the SDK, and the handler may use up the shortest. */
   #ownTimeMs(): number {
-    return Math.min(...[...this.open.values()].map(({ id, begin }) => (typeOf(id) === "timeout" ? Number(begin.durationMs) : 0)));
+    return Math.min(...[...this.state.open.values()].map(({ id, begin }) => (typeOf(id) === "timeout" ? Number(begin.durationMs) : 0)));
   }
 
   #awaitEntry(replay: Replay, expected: Entry): void {
-    const missed: Operation | undefined = missedSleep(this, replay);
+    const missed: Operation | undefined = missedSleep(this.state, replay);
     const patienceMs: number = replay.patienceMs(expected, { brief: missed !== undefined }) + this.#ownTimeMs();
-    if (swapTimeouts(this, expected)) this.nudge();
+    if (swapTimeouts(this.state, expected)) this.nudge();
     // A sleep may become due meanwhile.
     else if (patienceMs > 0 && !replay.contradicts(expected)) this.wakeIn(Math.min(patienceMs, marginMs));
     else if (missed) this.#wakeAhead(replay, missed);
@@ -464,31 +432,32 @@ export class Engine {
   #wakeAhead(replay: Replay, sleep: Operation): void {
     replay.woken.set(sleep.id, { ahead: true });
     replay.restartPatience();
-    sleep.result = newResult({ atMs: this.nowMs() });
+    sleep.result = newResult({ atMs: this.state.nowMs() });
     this.#deliver(sleep, sleep.result);
   }
 
   #handResult(operation: Operation): void {
     let loading: Promise<void> | undefined;
     if (!operation.result) {
-      operation.result = this.order.results.get(operation.id) ?? newResult();
+      operation.result = this.state.order.results.get(operation.id) ?? newResult();
       loading = operation.result.error ? undefined : operation.action.load?.(operation.result);
     }
     if (loading === undefined) this.hand(operation, operation.result);
-    else this.hold(loading.catch((e: unknown): void => (this.fit || this.waits.misfit ? this.refuse(e) : this.run.holder.reject(e))));
+    else this.hold(loading.catch((e: unknown): void => (this.state.fit || this.waits.misfit ? this.refuse(e) : this.run.holder.reject(e))));
   }
 
   #recordBegin(entry: Entry): void {
-    const stored: Entry | undefined = isTimer(entry.id) ? this.order.begins.get(entry.id) : undefined;
+    const stored: Entry | undefined = isTimer(entry.id) ? this.state.order.begins.get(entry.id) : undefined;
     if (stored) Object.assign(entry, { atMs: stored.atMs, durationMs: stored.durationMs });
     this.record(entry);
   }
 
   #goLive({ early, woken }: Replay): void {
-    this.replay = undefined;
-    this.#marked = this.order.entries.findLast(({ kind }) => kind === Kind.WRITE)?.output?.size ?? 0n;
+    const { state } = this;
+    state.replay = undefined;
+    this.#marked = state.order.entries.findLast(({ kind }) => kind === Kind.WRITE)?.output?.size ?? 0n;
     const recordEnd = (id: string): void => {
-      if (woken.get(id)?.ahead) this.record(newEntry({ kind: Kind.END, id, result: { atMs: this.nowMs() } }));
+      if (woken.get(id)?.ahead) this.record(newEntry({ kind: Kind.END, id, result: { atMs: state.nowMs() } }));
     };
     for (const id of woken.keys()) if (!early.has(id)) recordEnd(id);
     for (const entry of early.values()) {
@@ -496,16 +465,17 @@ export class Engine {
       recordEnd(entry.id);
     }
     if (this.waits.hasMissedTimer()) this.work.admit(false);
-    for (const operation of this.open.values()) this.work.add(operation);
+    for (const operation of state.open.values()) this.work.add(operation);
     this.nudge();
   }
 
   #diverge(replay: Replay, how: string): void {
+    const { state } = this;
     console.warn(`aether: call ${this.run.fence.taskId} differs from its journal: the handler ${how}`);
     const id: string = replay.expected({ quiet: false })?.id ?? "";
-    this.log.append(newEntry({ kind: Kind.CUT, id, label: diagnostic(how, 128), position: replay.position, atMs: this.nowMs() }));
-    this.transcript.diverged = true;
-    this.fit?.noteCut();
+    state.log.append(newEntry({ kind: Kind.CUT, id, label: diagnostic(how, 128), position: replay.position, atMs: state.nowMs() }));
+    state.transcript.diverged = true;
+    state.fit?.noteCut();
     this.#goLive(replay);
   }
 }

@@ -1,8 +1,8 @@
 // Decides whether a strict run fits its journal, and describes one that does not.
-import type { Engine } from "./engine.js";
+import type { Clock } from "../clock.js";
 import type { Misfit } from "./hold.js";
 import type { Operation } from "./operation.js";
-import type { Entry } from "./order.js";
+import type { Entry, Order } from "./order.js";
 import { isTimer, Kind, nameOf, typeOf } from "./order.js";
 import { longMarginMs, marginMs } from "./replay.js";
 
@@ -20,6 +20,14 @@ const descriptions: Readonly<Record<string, string>> = {
   put: "a change of the state",
 };
 
+/** The stored order, and the run that is compared with it. */
+interface ComparedState {
+  readonly order: Order;
+  readonly open: ReadonlyMap<string, Operation>;
+  readonly clock: Clock;
+  readonly handlerVersion: number;
+}
+
 /** What a run must still repeat before it starts, stores or shows anything. */
 export class Fit {
   /** They restart the failed children of an earlier attempt, once the run fits. */
@@ -33,15 +41,15 @@ export class Fit {
   #last: string | undefined;
   #inserted: string = "";
 
-  constructor(private readonly engine: Pick<Engine, "order" | "open" | "clock" | "handlerVersion">) {
-    this.#pending = new Set(engine.order.required);
+  constructor(private readonly state: ComparedState) {
+    this.#pending = new Set(state.order.required);
     this.#last = [...this.#pending].at(-1);
-    this.#outcomes = engine.order.outcomes();
+    this.#outcomes = state.order.outcomes();
   }
 
   /** The call has a higher version, so the run never fits. It only finds out what an operator would have to forgive. */
   get isTooOld(): boolean {
-    return this.engine.order.version > this.engine.handlerVersion;
+    return this.state.order.version > this.state.handlerVersion;
   }
 
   get isComplete(): boolean {
@@ -60,7 +68,7 @@ export class Fit {
 
   /** A CUT drops some outcomes, such as the reply to a question without a key. */
   noteCut(): void {
-    this.#outcomes = this.engine.order.outcomes();
+    this.#outcomes = this.state.order.outcomes();
   }
 
   /** A handler that has ended does not wait for the ABANDON of what it has cancelled. */
@@ -71,7 +79,7 @@ export class Fit {
   /** Yields the operations that the run has not repeated, in the journal's order. */
   *missing(): Generator<string, void> {
     for (const id of this.#pending) {
-      const [operation, outcome] = [this.engine.open.get(id), this.#outcomes.get(id)];
+      const [operation, outcome] = [this.state.open.get(id), this.#outcomes.get(id)];
       const isGivenUp: boolean = this.#handlerEnded && operation?.cancelled === true && outcome?.kind === Kind.ABANDON;
       if (!operation || (outcome && !isGivenUp)) yield id;
     }
@@ -90,7 +98,7 @@ export class Fit {
 
   /** Returns the time that a quiet handler has left to repeat the next operation. */
   patienceMs(): number {
-    const { open, order, clock } = this.engine;
+    const { open, order, clock } = this.state;
     const [id = ""] = this.missing();
     const entry: Entry | undefined = (open.has(id) ? this.#outcomes : order.begins).get(id);
     const waitMs: number = entry && !entry.prompt ? Number(entry.waitMs) : 0;
@@ -103,7 +111,7 @@ export class Fit {
   describe(action: string = this.#describeNeed()): Misfit {
     const missing: string[] = [...this.missing()];
     const causes: string[] = [];
-    if (this.isTooOld) causes.push(`the call has version ${this.engine.order.version}, and the handler version ${this.engine.handlerVersion}`);
+    if (this.isTooOld) causes.push(`the call has version ${this.state.order.version}, and the handler version ${this.state.handlerVersion}`);
     if (missing.length > 0) causes.push(`the handler has not repeated ${this.#names(missing)}, and ${action}`);
     missing.splice(maxMissing);
     const keys: Record<string, string> = Object.fromEntries(missing.filter((id) => this.#keyOf(id)).map((id) => [id, this.#keyOf(id)]));
@@ -111,17 +119,17 @@ export class Fit {
   }
 
   #describeNeed(): string {
-    const { open } = this.engine;
+    const { open } = this.state;
     const added: string[] = [...open.values()].filter(({ isNew }) => isNew).map(({ id }) => id);
     return added.length > 0 ? `needs ${this.#names(added)}` : `waits for ${this.#names([...open.keys()])}`;
   }
 
   #waiting(): Operation[] {
-    return [...this.engine.open.values()].filter(({ id }) => !this.engine.order.results.has(id));
+    return [...this.state.open.values()].filter(({ id }) => !this.state.order.results.has(id));
   }
 
   #keyOf(id: string): string {
-    return this.engine.order.begins.get(id)?.key ?? "";
+    return this.state.order.begins.get(id)?.key ?? "";
   }
 
   #names(ids: string[]): string {

@@ -11,7 +11,7 @@ import { Kind, stepCodes, typeOf } from "./order.js";
 const outcomes: readonly string[] = ["CLIENT_QUESTION_EXPIRED", "CLIENT_TIMEOUT", "CLIENT_CALL_FAILED", "CLIENT_CALL_CANCELLED"];
 
 /** Holds the call if its handler asks for that. `failedSteps` are the ids of the steps whose failure has caused the error. */
-export function holdError({ run, order, waits, hasWait }: Engine, error: unknown, failedSteps: string[]): void {
+export function holdError({ run, waits, state: { order, hasWait } }: Engine, error: unknown, failedSteps: string[]): void {
   const causes: unknown[] = causesOf(error);
   const wanted: HoldCall | undefined = causes.find((cause) => is(cause, HoldCall));
   if (wanted) waits.holdCall({ description: wanted.message, traceback: tracebackOf(error), untilRetry: wanted.untilRetry });

@@ -22,7 +22,7 @@ export async function ask(engine: Engine, text: string, options: QuestionOptions
   const name: string = keyOf(options);
   const shared: string = name ? digest(name, questionKey(text, question)) : questionKey(text, question);
   const released: string = name ? shared : releasedQuestionKey(text, question);
-  const spec: WaitSpec = { reason: WaitReason.INPUT, question, timeoutMs, key: engine.seed ? shared : released };
+  const spec: WaitSpec = { reason: WaitReason.INPUT, question, timeoutMs, key: engine.state.seed ? shared : released };
   let reply: StoredEvent | undefined;
   const operation: Operation = new Operation(engine.numbers.take(`ask:${shared}`), {
     passive: true,
@@ -44,7 +44,7 @@ export async function ask(engine: Engine, text: string, options: QuestionOptions
 
 export async function sleep(engine: Engine, ms: number, options: WaitOptions): Promise<void> {
   const [durationMs, name] = [durationOf("a sleep", ms), keyOf(options)];
-  const operation: Operation | undefined = engine.ordered ? timer(engine, `sleep:${name}`, durationMs) : unorderedSleep(engine, name, durationMs);
+  const operation: Operation | undefined = engine.state.ordered ? timer(engine, `sleep:${name}`, durationMs) : unorderedSleep(engine, name, durationMs);
   if (!operation) return;
   await engine.execute(operation, options.signal);
   operation.throwIfRejected();
@@ -75,7 +75,7 @@ export async function timeout<T>(engine: Engine, ms: number, work: (signal: Abor
     if (ended) return never();
     scope.abort(new AetherError("CLIENT_TIMEOUT", `the time limit of ${ms} ms has passed`));
     // The handler continues after the operations that it has abandoned.
-    await Promise.allSettled([...engine.open.values()].filter((operation) => operation.cancelled).map((operation) => operation.outcome.promise));
+    await Promise.allSettled([...engine.state.open.values()].filter((operation) => operation.cancelled).map((operation) => operation.outcome.promise));
     throw scope.signal.reason;
   };
   try {
@@ -90,7 +90,7 @@ export async function timeout<T>(engine: Engine, ms: number, work: (signal: Abor
 /** Its first begin fixes when a timer is due. */
 function timer(engine: Engine, prefix: string, durationMs: bigint): Operation {
   const operation: Operation = new Operation(engine.numbers.take(prefix, durationMs));
-  Object.assign(operation.begin, { atMs: engine.nowMs(), durationMs });
+  Object.assign(operation.begin, { atMs: engine.state.nowMs(), durationMs });
   return operation;
 }
 

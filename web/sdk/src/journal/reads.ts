@@ -67,7 +67,7 @@ export class Reads {
       if (this.#question) await this.#passUp(read, this.#question, signal);
       this.#batch = await this.#receive();
     } while (this.#batch.events.length === 0 && !this.#batch.status);
-    return this.engine.ordered ? this.#encode(firstSeq) : newResult();
+    return this.engine.state.ordered ? this.#encode(firstSeq) : newResult();
   }
 
   async #receive(): Promise<TaskEventBatch> {
@@ -75,7 +75,7 @@ export class Reads {
     this.#subscription ??= this.#subscribe();
     const batch = (await this.#subscription.next()).value as TaskEventBatch;
     if (batch.queueReason) this.onQueued?.(batch.queueReason);
-    this.#question = batch.status && isQuestion(batch.status) && !engine.closed ? batch.status : undefined;
+    this.#question = batch.status && isQuestion(batch.status) && !engine.state.closed ? batch.status : undefined;
     const ending = batch.status && !this.#question && { end: batch.end, status: batch.status };
     return create(TaskEventBatchSchema, { taskId: child.id, events: batch.events, ...ending });
   }

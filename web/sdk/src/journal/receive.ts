@@ -2,10 +2,11 @@ import { never } from "../base/lifetime.js";
 import { sleep } from "../clock.js";
 import { journalExtension } from "../connection/extensions.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
-import type { Engine } from "./engine.js";
+import type { EngineState, InputWait } from "./enginestate.js";
 import type { Action, Operation } from "./operation.js";
 import type { Result } from "./order.js";
 import { newResult } from "./order.js";
+import type { Work } from "./work.js";
 
 /** The time between two reads while other branches keep the call on its worker. */
 const pollMs: number = 1000;
@@ -19,14 +20,15 @@ export interface InputCodec extends Pick<Action, "load"> {
 }
 
 /** Waits for the body of a callback at one position, or under the empty name for messages. That consumes nothing, so a cancellation loses no body. */
-export class Receive implements Action {
+export class Receive implements Action, InputWait {
   readonly passive: boolean = true;
   /** It has missed no body that came before this time. */
   #readMs: bigint = 0n;
   #readAgain: (() => void) | undefined;
 
   constructor(
-    private readonly engine: Engine,
+    private readonly state: EngineState,
+    private readonly work: Work,
     readonly callback: string,
     readonly position: number,
     private readonly codec: InputCodec,
@@ -45,12 +47,12 @@ export class Receive implements Action {
   }
 
   async perform(signal: AbortSignal, operation: Operation): Promise<Result> {
-    const { engine } = this;
-    const { run, work } = engine;
-    engine.waits.receives.set(operation, this);
+    const { state, work } = this;
+    const { run } = state;
+    state.receives.set(operation, this);
     work.occupy(operation); // until the first read: a body that is there needs no release
     do {
-      const beganMs: bigint = engine.nowMs();
+      const beganMs: bigint = state.nowMs();
       const value = { ...run.fence, callback: this.callback, after: this.position, joins: true };
       const [body, ...more] = (await run.request({ case: "readInput", value }, "inputPage", { extension: journalExtension, signal })).inputs;
       if (body) {
@@ -62,14 +64,14 @@ export class Receive implements Action {
       this.#readMs = beganMs;
       work.vacate(operation);
       await this.#pause(signal);
-    } while (!engine.closed && engine.open.has(operation.id));
+    } while (!state.closed && state.open.has(operation.id));
     return never();
   }
 
   async #pause(signal: AbortSignal): Promise<void> {
-    const pause = this.engine.run.life.branch(signal);
+    const pause = this.state.run.life.branch(signal);
     this.#readAgain = (): void => pause.abort(null);
-    await sleep(this.engine.clock, pollMs, pause.signal);
+    await sleep(this.state.clock, pollMs, pause.signal);
     pause.done();
     signal.throwIfAborted();
   }

@@ -71,11 +71,11 @@ export class StepAction implements Action {
   ) {}
 
   async load(): Promise<void> {
-    await this.#restore(await this.engine.log.takeStep(this.options.name));
+    await this.#restore(await this.engine.state.log.takeStep(this.options.name));
   }
 
   async restoreUnordered(): Promise<Result> {
-    const stored: CallStep = await this.engine.log.takeStep(this.options.name);
+    const stored: CallStep = await this.engine.state.log.takeStep(this.options.name);
     if (stored.failed) return newResult({ failed: true, error: { code: stepCodes.failed, message: `Error: ${textOf("", stored.data)}` } });
     await this.engine.work.during(this.#restore(stored));
     return newResult();
@@ -92,7 +92,8 @@ export class StepAction implements Action {
   }
 
   async perform(signal: AbortSignal, operation: Operation): Promise<Result> {
-    const { run, clock, seed, order, work } = this.engine;
+    const { work } = this.engine;
+    const { run, clock, seed, order } = this.engine.state;
     const { name, backoffMs = 500 } = this.options;
     const attempts: number = this.options.attempts ?? (order.strict ? run.mode.attempts : undefined) ?? 1;
     const key: string = seed ? stepKey(seed, name) : releasedStepKey(run.fence.taskId, name);
@@ -100,7 +101,7 @@ export class StepAction implements Action {
     const earlier = order.tries.get(operation.id);
     if (earlier) {
       this.#tries = earlier.position;
-      const leftMs: number = Math.max(Number(earlier.atMs - this.engine.nowMs()), 0);
+      const leftMs: number = Math.max(Number(earlier.atMs - this.engine.state.nowMs()), 0);
       if (earlier.label !== stepCodes.retryAfter) await work.rest(operation, leftMs, signal);
       else if (leftMs > 0) await work.postpone(operation, { dueMs: earlier.atMs, sleeps: leftMs >= minSleepMs }, signal);
     }
@@ -109,8 +110,8 @@ export class StepAction implements Action {
       signal.throwIfAborted();
       const isLast: boolean = ++this.#tries >= attempts;
       const scope: Branch = run.life.branch(signal);
-      const step: StepRun = new StepRun(run.output, name, key, scope.signal, (): boolean => this.engine.ordered && this.engine.over);
-      if (this.engine.ordered) run.output.copies.set(name, new StepCopy(run.host.rpc.maxPayload));
+      const step: StepRun = new StepRun(run.output, name, key, scope.signal, (): boolean => this.engine.state.ordered && this.engine.state.over);
+      if (this.engine.state.ordered) run.output.copies.set(name, new StepCopy(run.host.rpc.maxPayload));
       const tried = await this.#try(step, scope, operation, isLast).then((value) => ({ value }), (error: unknown) => ({ error }));
       const copy: StepCopy | undefined = run.output.copies.get(name);
       run.output.copies.delete(name);
@@ -135,22 +136,23 @@ export class StepAction implements Action {
   /** Follows a strict step's `retryAfter`, which costs no try. */
   async #postpone(operation: Operation, delayMs: number, signal: AbortSignal): Promise<void> {
     const sleeps: boolean = delayMs >= minSleepMs;
-    const dueMs: bigint = this.engine.nowMs() + BigInt(delayMs);
+    const dueMs: bigint = this.engine.state.nowMs() + BigInt(delayMs);
     this.#tries--;
     if (sleeps) await this.#storeTry(operation, delayMs, stepCodes.retryAfter);
     await this.engine.work.postpone(operation, { dueMs, sleeps }, signal);
   }
 
   async #storeTry({ id }: Operation, pauseMs: number, label: string = ""): Promise<void> {
-    const { engine } = this;
-    if (!engine.ordered) return;
-    engine.log.append(newEntry({ kind: Kind.TRY, id, label, position: this.#tries, atMs: engine.nowMs() + BigInt(pauseMs) }));
-    await engine.log.flush();
+    const { state } = this.engine;
+    if (!state.ordered) return;
+    state.log.append(newEntry({ kind: Kind.TRY, id, label, position: this.#tries, atMs: state.nowMs() + BigInt(pauseMs) }));
+    await state.log.flush();
   }
 
   /** Waits for the function, unless the step must end without it. */
   async #try(step: StepRun, scope: Branch, { cancellation }: Operation, isLast: boolean): Promise<unknown> {
-    const { clock, work } = this.engine;
+    const { work } = this.engine;
+    const { clock } = this.engine.state;
     const { timeoutMs } = this.options;
     const leftBehind: Deferred<never> = deferred();
     const waiting: Branch = this.patience.branch();
@@ -191,21 +193,23 @@ export class StepAction implements Action {
 
   /** Withdraws the output and the changes of the state that a try has made. */
   async #discard(step: StepRun): Promise<void> {
-    const { changes, run, over } = this.engine;
+    const { changes } = this.engine;
+    const { run, over } = this.engine.state;
     if (over) return; // a step that still succeeds may have built on the changes
     changes.drop(step);
     if (step.wrote) await run.output.withdraw({ step: step.name });
   }
 
   async #storeValue(operation: Operation, step: StepRun, value: unknown, copy: StepCopy | undefined): Promise<Result> {
-    const { run, changes, seed, log } = this.engine;
+    const { changes } = this.engine;
+    const { run, seed, log } = this.engine.state;
     let content: WireContent | undefined;
     let committed: { state: StateChange[]; included: Uint8Array } | undefined;
     const keepIfLate = (): void => {
       if (!content || !copy || !step.isLate()) return;
       const events: Part[] = copy.parts();
       const { state, included } = committed ?? changes.commit(step);
-      const result: Result = newResult({ wrote: events.length > 0, atMs: this.engine.nowMs(), included });
+      const result: Result = newResult({ wrote: events.length > 0, atMs: this.engine.state.nowMs(), included });
       log.late.push({ id: operation.id, result, step: this.#stepOf(content, false), state, events });
     };
     try {
@@ -223,7 +227,7 @@ export class StepAction implements Action {
     const store = async (events: Part[]): Promise<void> => {
       committed = changes.commit(step);
       result.wrote = run.output.writers.has(step.name);
-      if (this.engine.ordered) result.included = committed.included;
+      if (this.engine.state.ordered) result.included = committed.included;
       await this.#store(operation, result, content, { events, state: committed.state });
     };
     try {
@@ -242,7 +246,7 @@ export class StepAction implements Action {
   }
 
   #storeFailure(operation: Operation, code: string, error: unknown): Promise<Result> {
-    const { run, ordered } = this.engine;
+    const { run, ordered } = this.engine.state;
     const reason: string = diagnostic(reasonOf(error), Math.min(maxDiagnostic, run.host.rpc.maxPayload));
     this.#thrown = { error };
     if (code === stepCodes.retryAfter || code === stepCodes.drop) {
@@ -254,14 +258,14 @@ export class StepAction implements Action {
   }
 
   #stepOf(content: WireContent, failed: boolean): CallStep {
-    const durationMs: bigint = BigInt(Math.ceil(this.engine.clock.now() - this.#startedAt));
+    const durationMs: bigint = BigInt(Math.ceil(this.engine.state.clock.now() - this.#startedAt));
     return create(CallStepSchema, { ...content, name: this.options.name, failed, tries: this.#tries, durationMs });
   }
 
   async #store({ id }: Operation, result: Result, content: WireContent | undefined, attached: Attached = {}): Promise<Result> {
-    const { log, ordered, seed } = this.engine;
+    const { log, ordered, seed } = this.engine.state;
     const step: CallStep | undefined = content && this.#stepOf(content, result.failed);
-    result.atMs = this.engine.nowMs();
+    result.atMs = this.engine.state.nowMs();
     if (ordered || (seed && step)) {
       log.append(newEntry({ kind: Kind.RESULT, id, result }), { ...attached, step });
       await log.flush();

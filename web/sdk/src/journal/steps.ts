@@ -42,13 +42,13 @@ export class Steps {
     const options: AnyStepOptions = checked(typeof named === "object" ? { ...named } : { name: named });
     const { name } = options;
     if (typeof work !== "function") throw invalid(`the step "${name}" has no function`);
-    if (engine.closed || engine.run.released) return never();
+    if (engine.state.closed || engine.run.released) return never();
     engine.run.life.signal.throwIfAborted();
     this.#claim(name);
     const action: StepAction = new StepAction(engine, options, work, this.patience);
     const operation: Operation = new Operation(engine.numbers.takeNext(`step:${name}`), action);
-    if (engine.order.results.get(operation.id)?.wrote) engine.transcript.reachStep(name);
-    const { error: stored }: Result = await (!engine.ordered && engine.log.steps.has(name) ? action.restoreUnordered() : engine.execute(operation));
+    if (engine.state.order.results.get(operation.id)?.wrote) engine.state.transcript.reachStep(name);
+    const { error: stored }: Result = await (!engine.state.ordered && engine.state.log.steps.has(name) ? action.restoreUnordered() : engine.execute(operation));
     if (!stored) return action.value;
     if (!Object.values<string>(stepCodes).includes(stored.code)) operation.throwIfRejected();
     if (stored.code === stepCodes.retryAfter) this.#used.delete(name); // the handler may wait, and try the step again
@@ -69,19 +69,19 @@ export class Steps {
 
   /** Whether a handler has thrown the failure of a step in an earlier attempt. */
   isReplayed(error: unknown): boolean {
-    return this.#causes(error).some(({ id }) => this.engine.order.inherited.has(id));
+    return this.#causes(error).some(({ id }) => this.engine.state.order.inherited.has(id));
   }
 
   /** Returns the sleep before a step runs again, if its `retryAfter` has left the handler. */
   async repeat(error: unknown): Promise<TaskOperation | undefined> {
-    const { engine } = this;
+    const { state } = this.engine;
     const [causes, next] = [this.#causes(error), nextAttemptOf(error)];
-    const first: string | undefined = engine.order.tail().find((entry) => causes.some(({ id }) => id === entry.id))?.id;
-    if (!first || engine.order.strict || engine.replay || engine.over || next.dropped || causes.some(({ stored }) => stored.code !== stepCodes.retryAfter)) return undefined;
-    if ((engine.order.repeats.get(first) ?? 0) >= maxRepeats) return undefined;
-    engine.log.append(newEntry({ kind: Kind.RETRY, id: first, atMs: engine.nowMs() }));
-    await engine.log.flush();
-    engine.log.remember();
+    const first: string | undefined = state.order.tail().find((entry) => causes.some(({ id }) => id === entry.id))?.id;
+    if (!first || state.order.strict || state.replay || state.over || next.dropped || causes.some(({ stored }) => stored.code !== stepCodes.retryAfter)) return undefined;
+    if ((state.order.repeats.get(first) ?? 0) >= maxRepeats) return undefined;
+    state.log.append(newEntry({ kind: Kind.RETRY, id: first, atMs: state.nowMs() }));
+    await state.log.flush();
+    state.log.remember();
     return hibernation(BigInt(Math.max(next.delayMs, ...causes.map(({ stored }) => Number(stored.retryAfterMs)))));
   }
 
@@ -90,7 +90,7 @@ export class Steps {
   }
 
   #claim(name: string): void {
-    const { order, log, run } = this.engine;
+    const { order, log, run } = this.engine.state;
     const maxSteps: number = run.assignment.call?.maxSteps || defaultMaxSteps;
     if (this.#used.has(name)) throw invalid(`the call already has a step "${name}"; in a loop, put the item's id into the name`);
     this.#counted ??= new Set([...order.results.keys()].filter((id) => typeOf(id) === "step").map(nameOf).concat([...log.steps.keys()]));

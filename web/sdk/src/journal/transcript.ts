@@ -8,7 +8,15 @@ import type { CallJournal } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage, OutputMark, OutputSource, OwnOutput } from "../gen/aether/v1/journal_pb.js";
 import { OutputMarkSchema, OwnOutputSchema } from "../gen/aether/v1/journal_pb.js";
 import { crc32 } from "./digests.js";
-import type { Engine } from "./engine.js";
+import type { Reaction } from "./numbers.js";
+
+/** What a transcript reports to the engine above it. */
+export interface TranscriptListener {
+  /** The handler has written outside steps. */
+  wrote(content: Uint8Array): void;
+  /** A write waits for the gateway, so the handler must get no outcome until then. */
+  hold(until: Promise<unknown>): void;
+}
 
 /** Whether two runs have written the same. Concurrent writers may interleave differently. */
 export function sameOutput(a: OutputMark | undefined, b: OutputMark | undefined): boolean {
@@ -73,7 +81,8 @@ export class Transcript implements OutputFilter {
 
   constructor(
     private readonly output: Output,
-    private readonly engine: Pick<Engine, "reaction" | "wrote" | "hold">,
+    private readonly reaction: Reaction,
+    private readonly listener: TranscriptListener,
   ) {}
 
   restore({ own, sources }: JournalPage): void {
@@ -104,7 +113,7 @@ export class Transcript implements OutputFilter {
   }
 
   blocked(until: Promise<void>): void {
-    this.engine.hold(until);
+    this.listener.hold(until);
   }
 
   /** Accounts for the output of a stored step, which returns if a repair has voided it. */
@@ -165,7 +174,7 @@ export class Transcript implements OutputFilter {
     this.#hash.update(content);
     this.#pieces = (this.#pieces + crc32(content, crc32(name))) >>> 0;
     this.size += text === undefined ? 1n : BigInt(content.length);
-    this.#interleaved ||= !this.engine.reaction.prompt;
-    this.engine.wrote(content);
+    this.#interleaved ||= !this.reaction.prompt;
+    this.listener.wrote(content);
   }
 }

@@ -8,13 +8,14 @@ import type { CallJournal, EndedWait } from "../gen/aether/v1/application_pb.js"
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
 import type { StoredEvent } from "../gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as EventKind, TaskOperation_OpType as Op, StoredEventSchema, WaitReason } from "../gen/aether/v1/task_pb.js";
-import type { Engine } from "./engine.js";
+import type { EngineState, InputWait, Scheduler } from "./enginestate.js";
 import type { Misfit } from "./hold.js";
 import { holdOperation } from "./hold.js";
 import type { Operation } from "./operation.js";
 import { diverged, failure } from "./operation.js";
+import type { Entry } from "./order.js";
 import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
-import type { Receive } from "./receive.js";
+import type { Work } from "./work.js";
 
 export const maxWaitMs: number = 365 * 86_400_000;
 /** How long other branches may start new work while a question waits to be shown. */
@@ -36,6 +37,14 @@ interface Wait {
   reject(reason: unknown): void;
 }
 
+/** What the waits ask of the engine above them. */
+export interface WaitsScheduler extends Scheduler {
+  /** Extends the order. */
+  record(entry: Entry): void;
+  /** Holds a strict call, and fails the attempt of any other. */
+  refuse(error: unknown): void;
+}
+
 /** Returns the operation with which an ordered call sleeps. */
 export function hibernation(delayMs: bigint, key: string = "timer", callbacks: Record<string, number> = {}): TaskOperation {
   return { op: Op.WAIT_FOR, waitSpec: { reason: WaitReason.HIBERNATION, key, ordered: true, timeoutMs: delayMs || 1n, callbacks } };
@@ -51,24 +60,25 @@ export function varies(question: string): Error {
  * only after the gateway has accepted the release, so it can catch the rejection of a question.
  */
 export class Waits {
-  readonly timers = new Set<Operation>();
-  readonly receives = new Map<Operation, Receive>();
   /** The reads of children that may have ended while the call had no worker. */
   readonly catchingUp = new Set<Operation>();
   draining: boolean = false;
   /** Why the turn ends with a hold. */
   misfit: Misfit | undefined;
-  releasing: Promise<void> | undefined;
   readonly #ended = new Map<string, EndedWait[]>(); // of a call without an order: by key, oldest first
   readonly #pending = new Map<string, Wait>();
   #yielding: boolean = false;
   #deadlock: boolean = false;
 
-  constructor(private readonly engine: Engine) {}
+  constructor(
+    private readonly state: EngineState,
+    private readonly work: Work,
+    private readonly scheduler: WaitsScheduler,
+  ) {}
 
   /** Adds the replies that the call has got, or its question's expiry, to the journal. */
   restore({ closing, missedReply, missedShowing }: JournalPage): void {
-    const { order } = this.engine;
+    const { order } = this.state;
     for (const [id, label] of order.unanswered) {
       if (missedReply && label === missedShowing) this.#closeQuestion(id, missedReply);
     }
@@ -77,7 +87,7 @@ export class Waits {
 
   #closeQuestion(id: string, event: StoredEvent): void {
     const outcome = event.kind === EventKind.INPUT ? { data: toBinary(StoredEventSchema, event) } : { failed: true };
-    this.engine.log.append(newEntry({ kind: Kind.RESULT, id, result: { atMs: event.atMs, ...outcome } }));
+    this.state.log.append(newEntry({ kind: Kind.RESULT, id, result: { atMs: event.atMs, ...outcome } }));
   }
 
   restoreUnordered({ waits }: CallJournal): void {
@@ -99,30 +109,30 @@ export class Waits {
     return new Promise<never>((_, reject) => {
       signal.throwIfAborted();
       signal.addEventListener("abort", () => reject(signal.reason));
-      this.#pending.set(id, { id, spec, text, since: this.engine.clock.now(), reject });
-      this.engine.nudge();
+      this.#pending.set(id, { id, spec, text, since: this.state.clock.now(), reject });
+      this.scheduler.nudge();
     }).finally(() => this.#pending.delete(id));
   }
 
   /** Returns the call to its queue, as soon as no step runs. */
   drain(): void {
     this.draining = true;
-    this.engine.work.admit(false);
-    this.engine.nudge();
+    this.work.admit(false);
+    this.scheduler.nudge();
   }
 
   /** Lets the call wait for other code, as soon as no step runs. */
   holdCall(misfit: Misfit): void {
-    if (this.misfit || this.engine.over) return;
+    if (this.misfit || this.state.over) return;
     const until: string = misfit.untilRetry ? "`gateway calls retry`" : "a handler fits it";
-    console.warn(`aether: call ${this.engine.run.fence.taskId} is held until ${until}: ${misfit.description}\n${misfit.traceback ?? ""}`.trimEnd());
+    console.warn(`aether: call ${this.state.run.fence.taskId} is held until ${until}: ${misfit.description}\n${misfit.traceback ?? ""}`.trimEnd());
     this.misfit = misfit;
     this.drain();
   }
 
   /** Whether a question would probably lose its reply once more. */
   hasStruckOut(id: string): boolean {
-    const { order } = this.engine;
+    const { order } = this.state;
     return order.strikes >= maxStrikes && !(order.strict && order.isDistinct(id));
   }
 
@@ -130,43 +140,39 @@ export class Waits {
   yieldSlot(deadlock: boolean): void {
     this.#deadlock = deadlock || (this.#yielding && this.#deadlock);
     this.#yielding = true;
-    this.engine.nudge();
+    this.scheduler.nudge();
   }
 
   /** Ends the first timer if it is due, and otherwise sets the alarm for it. */
   fireTimer(): void {
     this.#resumeSteps();
-    const [engine, timer] = [this.engine, this.#firstTimer()];
+    const [state, timer] = [this.state, this.#firstTimer()];
     if (!timer) return;
-    const due: bigint = this.#due(timer);
+    const due: bigint = state.due(timer);
     // Even the shortest sleep releases the worker.
     const releases: boolean = timer.isNew && typeOf(timer.id) === "sleep" && timer.begin.durationMs > 0n && this.#onlySleeps();
-    if (due > engine.nowMs() || timer.postponed) {
-      engine.wakeIn(Number(due - engine.nowMs()));
+    if (due > state.nowMs() || timer.postponed) {
+      this.scheduler.wakeIn(Number(due - state.nowMs()));
       return;
     }
     // A callback may have come in time.
-    const caughtUp: boolean[] = [...this.receives].map(([operation, receive]) => receive.catchUp(operation, timer, due));
-    if (!releases && !caughtUp.includes(false) && (timer.isNew || this.catchingUp.size === 0)) engine.work.end(timer, newResult({ atMs: due, failed: typeOf(timer.id) === "timeout" }));
+    const caughtUp: boolean[] = [...state.receives].map(([operation, receive]) => receive.catchUp(operation, timer, due));
+    if (!releases && !caughtUp.includes(false) && (timer.isNew || this.catchingUp.size === 0)) this.work.end(timer, newResult({ atMs: due, failed: typeOf(timer.id) === "timeout" }));
   }
 
   /** Whether a timer of an earlier run is due, and the handler has not got it. Work that it would have prevented must not start. */
   hasMissedTimer(): boolean {
-    return [...this.engine.open.values()].some((operation) => isTimer(operation.id) && !operation.isNew && this.#due(operation) <= this.engine.nowMs());
-  }
-
-  /** Returns the time until the first `call.timeout` passes. */
-  msToLimit(): number {
-    const limits: Operation[] = [...this.timers].filter(({ id }) => typeOf(id) === "timeout");
-    return Math.max(Math.min(...limits.map((limit) => Number(this.#due(limit) - this.engine.nowMs()))), 0);
+    const { state } = this;
+    return [...state.open.values()].some((operation) => isTimer(operation.id) && !operation.isNew && state.due(operation) <= state.nowMs());
   }
 
   /** Starts a release if the handler can only wait. */
   consider(): void {
-    const { work, open, ordered, clock } = this.engine;
+    const { work } = this;
+    const { open, ordered, clock } = this.state;
     const wait: Wait | undefined = this.#nextWait();
     const overdue: boolean = wait !== undefined && (!ordered || clock.now() > wait.since + patienceMs);
-    const missed: boolean = this.catchingUp.size + this.receives.size > 0 && this.hasMissedTimer();
+    const missed: boolean = this.catchingUp.size + this.state.receives.size > 0 && this.hasMissedTimer();
     work.admit(!this.draining && !overdue && !missed);
     if (!missed) work.admitState();
     if (work.busy && !(this.draining && work.rests)) return;
@@ -178,105 +184,102 @@ export class Waits {
     this.#yielding &&= this.#children().length > 0 && (this.#deadlock || ![...open.values()].some((o) => o.action.childId && o.hasNativeSignal));
     if (!this.draining && !wait && !this.#yielding && !this.#onlySleeps()) return;
     work.admit(false);
-    this.releasing = this.#release(this.draining ? undefined : wait).finally((): void => {
-      this.releasing = undefined;
-      this.engine.nudge();
+    this.state.releasing = this.#release(this.draining ? undefined : wait).finally((): void => {
+      this.state.releasing = undefined;
+      this.scheduler.nudge();
     });
   }
 
   /** The end of the turn stores no entries, because the run may not fit the journal. */
   get #withholds(): boolean {
-    return this.engine.fit !== undefined || this.misfit !== undefined;
+    return this.state.fit !== undefined || this.misfit !== undefined;
   }
 
   /** `consider` then starts the postponed steps that are due, unless a timer cancels them first. */
   #resumeSteps(): void {
-    const { engine } = this;
-    for (const step of this.timers) {
-      if (!step.postponed || step.postponed.dueMs > engine.nowMs()) continue;
+    const { state } = this;
+    for (const step of state.timers) {
+      if (!step.postponed || step.postponed.dueMs > state.nowMs()) continue;
       step.postponed = undefined;
-      this.timers.delete(step);
-      engine.work.admit(false);
-      engine.work.add(step);
+      state.timers.delete(step);
+      this.work.admit(false);
+      this.work.add(step);
     }
   }
 
-  #due(timer: Operation): bigint {
-    const { atMs, durationMs } = this.engine.order.begins.get(timer.id) ?? timer.begin;
-    return timer.postponed?.dueMs ?? atMs + durationMs;
-  }
-
   #firstTimer(): Operation | undefined {
+    const { state } = this;
     let first: Operation | undefined;
-    for (const timer of this.timers) if (!first || this.#due(timer) < this.#due(first)) first = timer;
+    for (const timer of state.timers) if (!first || state.due(timer) < state.due(first)) first = timer;
     return first;
   }
 
   /** Returns the operations for which a call hibernates. */
   #sleeps(): Operation[] {
-    return [...this.timers].filter((timer) => typeOf(timer.id) === "sleep" || timer.postponed?.sleeps).concat([...this.receives.keys()]);
+    return [...this.state.timers].filter((timer) => typeOf(timer.id) === "sleep" || timer.postponed?.sleeps).concat([...this.state.receives.keys()]);
   }
 
   #onlySleeps(): boolean {
-    return !this.engine.work.busy && this.timers.size + this.receives.size === this.engine.open.size && this.#sleeps().length > 0;
+    const { state } = this;
+    return !this.work.busy && state.timers.size + state.receives.size === state.open.size && this.#sleeps().length > 0;
   }
 
   /** Returns the children that the handler is reading, except those that ask. */
   #children(): string[] {
-    const children = new Set([...this.engine.open.values()].flatMap(({ action }) => action.childId ?? []));
+    const children = new Set([...this.state.open.values()].flatMap(({ action }) => action.childId ?? []));
     for (const { spec } of this.#pending.values()) children.delete(spec.childId ?? "");
     return [...children];
   }
 
   #nextWait(): Wait | undefined {
     const [oldest] = this.#pending.values();
-    return this.#pending.get(this.engine.order.showing?.id ?? "") ?? oldest;
+    return this.#pending.get(this.state.order.showing?.id ?? "") ?? oldest;
   }
 
   async #release(wait: Wait | undefined): Promise<void> {
-    const { engine, draining } = this;
-    const waiting: Operation[] = [...engine.open.values()];
-    if (!draining) engine.transcript.settle();
-    if (wait && engine.ordered && !wait.spec.childId) this.#show(wait);
-    const pause = engine.run.output.pause();
+    const { state, draining } = this;
+    const waiting: Operation[] = [...state.open.values()];
+    if (!draining) state.transcript.settle();
+    if (wait && state.ordered && !wait.spec.childId) this.#show(wait);
+    const pause = state.run.output.pause();
     try {
       await pause.flushed;
       // Without the entries of a failure, each try of the held call would run an interrupted step.
-      if (!this.#withholds || (this.misfit?.hasFailure && !engine.fit)) await engine.log.flush();
-      const moved: boolean = engine.open.size !== waiting.length || waiting.some((o) => o.cancelled || o.result);
-      if (engine.closed || engine.over || (!draining && (moved || this.draining))) return;
-      engine.log.remember();
-      await engine.run.release(draining ? this.#leave() : this.#propose(wait));
+      if (!this.#withholds || (this.misfit?.hasFailure && !state.fit)) await state.log.flush();
+      const moved: boolean = state.open.size !== waiting.length || waiting.some((o) => o.cancelled || o.result);
+      if (state.closed || state.over || (!draining && (moved || this.draining))) return;
+      state.log.remember();
+      await state.run.release(draining ? this.#leave() : this.#propose(wait));
     } catch (e) {
-      if (!engine.over) await this.#rejected(wait, e);
+      if (!state.over) await this.#rejected(wait, e);
     } finally {
-      if (!engine.run.released) pause.resume();
+      if (!state.run.released) pause.resume();
     }
   }
 
   #leave(): TaskOperation {
-    const { handlerVersion, lastBeginTurn, run } = this.engine;
+    const { handlerVersion, lastBeginTurn, run } = this.state;
     return this.misfit ? holdOperation(this.misfit, handlerVersion, run.fence.turn - lastBeginTurn) : { op: Op.REJECT };
   }
 
   #show({ id, text }: Wait): void {
-    const { engine } = this;
-    const { order, run } = engine;
+    const { state } = this;
+    const { order, run } = state;
     if (order.showing?.id === id) return;
     if (this.hasStruckOut(id)) {
-      engine.refuse(varies(`the question "${text.slice(0, 256)}"`));
+      this.scheduler.refuse(varies(`the question "${text.slice(0, 256)}"`));
       return;
     }
-    const label: string = `${run.fence.turn}.${order.entries.length}.${engine.nowMs()}`;
-    engine.record(newEntry({ kind: Kind.SHOW, id, label, output: engine.transcript.mark(), atMs: engine.nowMs() }));
+    const label: string = `${run.fence.turn}.${order.entries.length}.${state.nowMs()}`;
+    this.scheduler.record(newEntry({ kind: Kind.SHOW, id, label, output: state.transcript.mark(), atMs: state.nowMs() }));
   }
 
   #propose(wait: Wait | undefined): TaskOperation {
-    const { ordered, order, run, work } = this.engine;
+    const { ordered, order, run } = this.state;
     const [timer, children] = [this.#firstTimer(), this.#children()];
-    const delayMs: bigint = timer && ordered ? BigInt(Math.min(Math.max(Number(this.#due(timer) - this.engine.nowMs()), 1), maxWaitMs)) : 0n;
+    const delayMs: bigint = timer && ordered ? BigInt(Math.min(Math.max(Number(this.state.due(timer) - this.state.nowMs()), 1), maxWaitMs)) : 0n;
     // Of two waits for one callback, the lower position counts.
-    const receives: Receive[] = [...this.receives.values()].sort((a, b) => b.position - a.position);
+    const receives: InputWait[] = [...this.state.receives.values()].sort((a, b) => b.position - a.position);
     const callbacks: Record<string, number> = Object.fromEntries(receives.map(({ callback, position }) => [callback, position]));
     // With this key, a worker without the order knows that the sleep is over.
     if (!wait && timer && children.length === 0) return hibernation(delayMs, `${typeOf(timer.id)}:${timer.begin.durationMs || 1n}`, callbacks);
@@ -285,13 +288,13 @@ export class Waits {
     // The parents above a call cannot pass a reply down to it while it is awake.
     const mayWake: boolean = showing !== "" && !run.assignment.call?.parentId;
     const childWakes: boolean = children.length > 0 && (!wait || mayWake);
-    const pauses: boolean = mayWake && work.holdsBack && (delayMs === 0n || delayMs > pauseMs);
+    const pauses: boolean = mayWake && this.work.holdsBack && (delayMs === 0n || delayMs > pauseMs);
     const waitSpec: WaitSpec = { reason: WaitReason.DEPENDENCY, ...wait?.spec, ordered, wakeAfterMs: pauses ? pauseMs : delayMs, showing, callbacks, ...(childWakes && { dependsOn: children, wakeOnAny: true }) };
     return { op: Op.WAIT_FOR, reason: wait?.text ?? "", waitSpec };
   }
 
   async #rejected(wait: Wait | undefined, error: unknown): Promise<void> {
-    const { run, clock, work } = this.engine;
+    const { run, clock } = this.state;
     if (lostTurn(error)) {
       run.holder.reject(turnEnded());
     } else if (this.#withholds) {
@@ -303,7 +306,7 @@ export class Waits {
       this.draining = false;
       this.#yielding = false;
     } else {
-      for (const sleeper of this.#sleeps()) work.end(sleeper, failure(error));
+      for (const sleeper of this.#sleeps()) this.work.end(sleeper, failure(error));
     }
   }
 }

@@ -2,7 +2,7 @@ import { sleep } from "../clock.js";
 import { AetherError, is } from "../errors.js";
 import type { Deferred } from "../events.js";
 import { deferred } from "../events.js";
-import type { Engine } from "./engine.js";
+import type { EngineState, Scheduler } from "./enginestate.js";
 import type { Operation } from "./operation.js";
 import { diverged, failure } from "./operation.js";
 import type { Entry, Result } from "./order.js";
@@ -25,6 +25,14 @@ interface Ended {
   key: number;
 }
 
+/** What the work asks of the engine above it. */
+export interface WorkScheduler extends Scheduler {
+  /** Gives the handler an outcome. Without a result, the operation is abandoned. */
+  hand(operation: Operation, result: Result | undefined): void;
+  /** Ends an operation whose turn has ended. */
+  interrupt(operation: Operation): void;
+}
+
 /** Performs the operations of a run that has caught up, and selects the next outcome. */
 export class Work {
   /** What an earlier run has abandoned, with the time by which this one must do so. */
@@ -42,7 +50,10 @@ export class Work {
   readonly #ended: Ended[] = [];
   #looseRanks: Map<string, number> | undefined;
 
-  constructor(private readonly engine: Engine) {}
+  constructor(
+    private readonly state: EngineState,
+    private readonly scheduler: WorkScheduler,
+  ) {}
 
   /** Some work keeps the call on its worker. */
   get busy(): boolean {
@@ -60,7 +71,7 @@ export class Work {
   }
 
   add(operation: Operation): void {
-    const { order, waits, clock } = this.engine;
+    const { order, timers, clock } = this.state;
     const { id } = operation;
     const loose: Entry | undefined = order.loose.get(id);
     const stored: Result | undefined = order.results.get(id);
@@ -76,7 +87,7 @@ export class Work {
     } else if (this.#blocked) {
       this.#blocked.add(operation);
     } else if (isTimer(id)) {
-      waits.timers.add(operation);
+      timers.add(operation);
     } else {
       if (order.loose.size > 0 && operation.isNew && typeOf(id) === "step") this.#inserted.add(operation);
       if (this.#admitting || operation.action.passive) this.#start(operation);
@@ -95,15 +106,15 @@ export class Work {
   }
 
   cancel(operation: Operation): void {
-    const { engine } = this;
-    if (engine.order.loose.get(operation.id)?.kind === Kind.END) return; // an earlier run has seen its end
+    const { state } = this;
+    if (state.order.loose.get(operation.id)?.kind === Kind.END) return; // an earlier run has seen its end
     this.remove(operation);
-    if (engine.records) this.#abandoned.add(operation);
-    else engine.hand(operation, undefined);
+    if (state.records) this.#abandoned.add(operation);
+    else this.scheduler.hand(operation, undefined);
   }
 
   remove(operation: Operation): void {
-    for (const waiting of [this.#inserted, this.#held, this.#abandoned, this.stalled, this.engine.waits.timers, this.engine.waits.receives]) waiting.delete(operation);
+    for (const waiting of [this.#inserted, this.#held, this.#abandoned, this.stalled, this.state.timers, this.state.receives]) waiting.delete(operation);
     this.#blocked?.delete(operation);
     const index: number = this.#ended.findIndex((ended) => ended.operation === operation);
     if (index >= 0) this.#ended.splice(index, 1);
@@ -119,7 +130,7 @@ export class Work {
 
   /** Starts the held accesses to the state while a step runs, which may need their lock. */
   admitState(): void {
-    if (this.#held.size === 0 || ![...this.engine.open.values()].some(({ id, running }) => running && typeOf(id) === "step")) return;
+    if (this.#held.size === 0 || ![...this.state.open.values()].some(({ id, running }) => running && typeOf(id) === "step")) return;
     for (const operation of this.#held) {
       if (["get", "put"].includes(typeOf(operation.id)) && this.#held.delete(operation)) this.#start(operation);
     }
@@ -132,7 +143,7 @@ export class Work {
 
   vacate(work: object): void {
     this.#busy.delete(work);
-    this.engine.nudge();
+    this.scheduler.nudge();
     if (this.busy) return;
     this.#idle?.resolve();
     this.#idle = undefined;
@@ -146,11 +157,11 @@ export class Work {
 
   /** Waits between two tries of a step. */
   async rest(operation: Operation, ms: number, signal: AbortSignal): Promise<void> {
-    const { engine } = this;
-    if (engine.ordered) this.#resting.add(operation); // only the order stores the tries
-    engine.nudge();
-    await sleep(engine.clock, ms, signal);
-    await engine.waits.releasing;
+    const { state } = this;
+    if (state.ordered) this.#resting.add(operation); // only the order stores the tries
+    this.scheduler.nudge();
+    await sleep(state.clock, ms, signal);
+    await state.releasing;
     this.#resting.delete(operation);
   }
 
@@ -160,7 +171,7 @@ export class Work {
     step.postponed = until;
     step.running = false;
     step.admission = deferred();
-    this.engine.waits.timers.add(step);
+    this.state.timers.add(step);
     this.vacate(step);
     return step.admission.promise;
   }
@@ -174,9 +185,9 @@ export class Work {
 
   /** It leaves an operation half of the time until the next time limit. */
   async #awaitOverruns(signal: AbortSignal): Promise<void> {
-    const { run, clock, waits } = this.engine;
+    const { run, clock } = this.state;
     const waiting = run.life.branch(signal);
-    await Promise.race([Promise.all(this.#overrunning), sleep(clock, Math.min(waits.msToLimit() / 2, graceMs), waiting.signal)]);
+    await Promise.race([Promise.all(this.#overrunning), sleep(clock, Math.min(this.state.msToLimit() / 2, graceMs), waiting.signal)]);
     waiting.abort(null);
     waiting.done();
   }
@@ -189,19 +200,20 @@ export class Work {
 
   /** Performs an operation once it is admitted. The caller's asynchronous context, such as a trace, stays that of the work. */
   async performWhenAdmitted(operation: Operation): Promise<void> {
+    const { state } = this;
     await operation.admission.promise;
     const { action, cancellation } = operation;
-    const branch = this.engine.run.life.branch(cancellation.signal);
+    const branch = state.run.life.branch(cancellation.signal);
     let result: Result;
     let clearTimer: (() => void) | undefined;
     try {
-      if (action.hasEffect && !this.#isImplied(operation)) await this.engine.log.flush();
-      else if (action.hasEffect && this.engine.order.strict) clearTimer = this.engine.clock.after(unstoredBeginMs, () => this.#storeBegin());
+      if (action.hasEffect && !this.#isImplied(operation)) await state.log.flush();
+      else if (action.hasEffect && state.order.strict) clearTimer = state.clock.after(unstoredBeginMs, () => this.#storeBegin());
       if (this.#overrunning.size > 0 && ["step", "child"].includes(typeOf(operation.id))) await this.#awaitOverruns(branch.signal);
       branch.signal.throwIfAborted();
       result = (await action.perform?.(branch.signal, operation)) ?? newResult();
     } catch (e) {
-      if (is(e, AetherError) && e.code === "ERR_TURN_ENDED") this.engine.run.holder.reject(e);
+      if (is(e, AetherError) && e.code === "ERR_TURN_ENDED") state.run.holder.reject(e);
       operation.error = e;
       result = failure(e);
     }
@@ -213,22 +225,22 @@ export class Work {
   }
 
   end(operation: Operation, result: Result): void {
-    const { engine } = this;
-    if (!engine.open.has(operation.id)) return;
-    if (engine.over) {
-      engine.interrupt(operation);
+    const { state } = this;
+    if (!state.open.has(operation.id)) return;
+    if (state.over) {
+      this.scheduler.interrupt(operation);
       return;
     }
     if (operation.cancelled) return;
     operation.result = result;
-    engine.waits.timers.delete(operation);
-    if (!engine.records) {
-      engine.hand(operation, result);
+    state.timers.delete(operation);
+    if (!state.records) {
+      this.scheduler.hand(operation, result);
     } else if (this.#inserted.has(operation) && this.#ended.some(({ rank }) => rank === ranks.loose)) {
       this.#push({ operation, rank: ranks.inserted, key: 0 });
     } else {
       this.#inserted.delete(operation);
-      this.#push({ operation, rank: ranks.new, key: Number(result.atMs || engine.nowMs()) });
+      this.#push({ operation, rank: ranks.new, key: Number(result.atMs || state.nowMs()) });
     }
   }
 
@@ -245,30 +257,30 @@ export class Work {
 
   /** Fails a call whose new code would use what its old code has given up. A strict run gets here only if that is forgiven. */
   checkStalled(): void {
-    const { engine } = this;
+    const { state } = this;
     for (const [operation, due] of this.stalled) {
-      const patienceMs: number = due - engine.clock.now();
-      if (patienceMs > 0) engine.wakeIn(patienceMs);
-      else if (engine.order.strict) this.#startForgiven(operation);
-      else engine.run.holder.reject(diverged(`an earlier run gave up "${operation.id}", but the handler now waits for it`));
+      const patienceMs: number = due - state.clock.now();
+      if (patienceMs > 0) this.scheduler.wakeIn(patienceMs);
+      else if (state.order.strict) this.#startForgiven(operation);
+      else state.run.holder.reject(diverged(`an earlier run gave up "${operation.id}", but the handler now waits for it`));
     }
   }
 
   #startForgiven(operation: Operation): void {
     this.stalled.delete(operation);
-    this.engine.log.append(forgiveness(operation.id));
+    this.state.log.append(forgiveness(operation.id));
     this.add(operation);
-    this.engine.nudge();
+    this.scheduler.nudge();
   }
 
   #storeBegin(): void {
-    if (!this.engine.over) this.engine.log.flush().catch((): void => undefined); // the log fails the attempt itself
+    if (!this.state.over) this.state.log.flush().catch((): void => undefined); // the log fails the attempt itself
   }
 
   #push(ended: Ended): void {
     const before: number = this.#ended.findLastIndex(({ rank, key }) => rank < ended.rank || (rank === ended.rank && key <= ended.key));
     this.#ended.splice(before + 1, 0, ended);
-    this.engine.nudge();
+    this.scheduler.nudge();
   }
 
   #start(operation: Operation): void {
@@ -282,7 +294,7 @@ export class Work {
    * A lone operation after a stored success is implied, so a sequential step costs one write.
    */
   #isImplied(operation: Operation): boolean {
-    const { open, order, log } = this.engine;
+    const { open, order, log } = this.state;
     // Other code might not begin it, and only a step is stored soon.
     if (order.strict && typeOf(operation.id) !== "step") return false;
     if (open.size > 1 || order.entries.at(-1) !== operation.begin) return false;

@@ -95,7 +95,7 @@ export class Call extends ActivityWriter {
     this.caller = a.call?.caller ?? "";
     this.contextId = a.call?.contextId ?? "";
     this.attempt = a.attempt;
-    this.version = run.engine ? Math.min(run.engine.version, run.engine.handlerVersion) : 0;
+    this.version = run.engine ? Math.min(run.engine.state.version, run.engine.state.handlerVersion) : 0;
     this.metadata = a.metadata;
     this.resumed = a.call?.input !== undefined;
     this.data = content.data;

@@ -94,9 +94,9 @@ export class CallState {
     }
     await this.#operate("put", [change.delete ? "delete" : "put", change.key], options, async (own): Promise<Uint8Array> => {
       const included = engine?.changes.overwrite(change.key);
-      if (engine?.records && included) {
-        engine.log.append(included);
-        await engine.log.flush();
+      if (engine?.state.records && included) {
+        engine.state.log.append(included);
+        await engine.state.log.flush();
       }
       await storeChange(this.#run, change, own);
       return new Uint8Array();
@@ -113,7 +113,7 @@ export class CallState {
   #operate(type: "get" | "put", name: string[], options: CallOptions, send: (options: CallOptions) => Promise<Uint8Array>): Promise<Uint8Array> {
     const engine: Engine | undefined = this.#run.engineOutsideSteps;
     // A replay also skips what a step has left behind, or does in a callback that has lost its context.
-    if (!engine?.ordered || this.#run.step || this.#run.ambiguous) return this.#run.guard((signal) => send({ ...options, signal }), options.signal);
+    if (!engine?.state.ordered || this.#run.step || this.#run.ambiguous) return this.#run.guard((signal) => send({ ...options, signal }), options.signal);
     return engine.request(engine.numbers.take(`${type}:${digest(...name)}`), (signal) => send({ ...options, signal }), options.signal);
   }
 
@@ -121,7 +121,7 @@ export class CallState {
   async #readWithChanges(query: Query, options: CallOptions): Promise<CallStateResponse> {
     const covers = (key: string): boolean => (query.op === Op.GET ? key === query.key : key.startsWith(query.key) && byCodePoint(key, query.after) > 0);
     const { engine } = this.#run;
-    const step: StepRun | undefined = engine?.ordered ? this.#run.step : undefined;
+    const step: StepRun | undefined = engine?.state.ordered ? this.#run.step : undefined;
     const visible = (): StateChange[] => {
       const reader: StepRun | undefined = step?.ended ? undefined : step;
       if (query.op === Op.GET) engine?.changes.requireFree(query.key, reader);
@@ -141,8 +141,8 @@ export class CallState {
       const keys: string[] = query.op === Op.GET ? [query.key] : [...values.keys(), ...changes.map(({ key }) => key)];
       for (const key of new Set(keys)) engine?.changes.noteRead(step, key, values.get(key));
     }
-    const seen = engine?.records && query.op === Op.GET && engine.changes.noteSeen(step, query.key);
-    if (seen) engine.log.append(seen);
+    const seen = engine?.state.records && query.op === Op.GET && engine.changes.noteSeen(step, query.key);
+    if (seen) engine.state.log.append(seen);
     return create(CallStateResponseSchema, { entries: [...values].sort(([a], [b]) => byCodePoint(a, b)).map(([key, value]) => ({ key, value })), more });
   }
 

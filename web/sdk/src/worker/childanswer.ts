@@ -57,7 +57,7 @@ export class ChildAnswer extends Answer {
     const branch: Branch = run.life.branch(engine ? undefined : options.signal);
     // A timer may fire at another event in a replay, so it takes effect only at the next read.
     const stop = (): void => {
-      if (!engine?.records || engine.reaction.prompt) branch.abort(options.signal?.reason);
+      if (!engine?.state.records || engine.state.reaction.prompt) branch.abort(options.signal?.reason);
     };
     options.signal?.addEventListener("abort", stop);
     this.#reach();
@@ -77,7 +77,7 @@ export class ChildAnswer extends Answer {
     const cursorOf = (callId: string): Cursor => (callId === this.#source ? this.cursor : { afterSeq: 0n, live: this.cursor.live ?? false });
     const reads: Reads = new Reads(engine, this.#child, cursorOf, onQueued);
     try {
-      while (!engine.closed || engine.over) {
+      while (!engine.state.closed || engine.state.over) {
         const batch: TaskEventBatch = await reads.next(signal);
         if (batch.taskId !== this.#source) {
           if (this.cursor.afterSeq > 0n) yield create(TaskEventBatchSchema, { events: [{ kind: Kind.RESET, seq: this.cursor.afterSeq + 1n }] });
@@ -94,7 +94,7 @@ export class ChildAnswer extends Answer {
   }
 
   #reach(): void {
-    if (this.#child.relay) this.#run.engine?.transcript.reachChild(this.#source);
+    if (this.#child.relay) this.#run.engine?.state.transcript.reachChild(this.#source);
   }
 
   /** Adds the child's id and address to the error of its outcome. */
@@ -131,7 +131,7 @@ export class ChildAnswer extends Answer {
   override async send(content: Content, options: Parameters<Answer["send"]>[1] = {}): Promise<void> {
     if (this.#run.released) return never();
     const engine: Engine | undefined = this.#run.engineOutsideSteps;
-    if (!engine?.ordered || engine.over) return super.send(content, options);
+    if (!engine?.state.ordered || engine.state.over) return super.send(content, options);
     const encoded = encodeContent(content, this.#run.host.rpc.maxContent);
     const id: string = engine.numbers.take(`send:${digest(this.#child.creation, encoded.mediaType, encoded.data)}`);
     // With this key, a run that repeats the request after a crash adds no second message.
@@ -148,7 +148,7 @@ export class ChildAnswer extends Answer {
     if (this.#run.released) return never();
     const engine: Engine | undefined = this.#run.engineOutsideSteps;
     this.#child.stop = undefined;
-    if (!engine?.ordered || engine.over) return send(options);
+    if (!engine?.state.ordered || engine.state.over) return send(options);
     await engine.request(engine.numbers.takeNext(`${type}:${this.#child.creation}`), (signal) => send({ ...options, signal }), options.signal);
   }
 }

@@ -50,14 +50,14 @@ export class Children {
     const described: (string | Uint8Array)[] = files.length > 0 ? await this.#describe([...files]) : [];
     const byContent: string = this.#numbers.take(`child:${digest(to, content.mediaType, content.data, ...described)}`);
     const creation: string = key ? this.#numbers.take(`child:key ${key}`) : byContent;
-    const isNew: boolean = run.engine?.order.begins.has(creation) !== true;
+    const isNew: boolean = run.engine?.state.order.begins.has(creation) !== true;
     const parent: Parent = { ...run.fence, link: detached || afterEnd ? Link.DETACHED : Link.CHILD, ordinal: numberOf(byContent), afterEnd };
     const patient: boolean = options.timeoutMs === undefined;
     const send = async (signal: AbortSignal): Promise<string> => (await createCall(run.host.rpc, run.host.feeds, to, content, { ...options, signal, patient }, parent)).id;
     let answer: ChildAnswer | undefined;
     const restarted = (callId: string): void => answer?.restart(callId);
     const id: string = await (run.engine ? createOnce(run.engine, creation, { send, restarted }, options.signal) : run.guard(send, options.signal));
-    const child: Child = this.#children.get(id) ?? new Child(run, run.engine?.transcript, id, to, creation, options);
+    const child: Child = this.#children.get(id) ?? new Child(run, run.engine?.state.transcript, id, to, creation, options);
     child.relay ||= relay;
     child.inherited = run.assignment.call?.replay === true && (relay || !isNew);
     this.#children.set(id, child);
@@ -103,8 +103,8 @@ async function createOnce(engine: Engine, creation: string, { send, restarted }:
     },
     async load({ data }: Result): Promise<void> {
       id = textOf("", data);
-      if (!engine.order.staleChildren.has(creation)) return;
-      if (engine.fit) engine.fit.restarts.push(restart);
+      if (!engine.state.order.staleChildren.has(creation)) return;
+      if (engine.state.fit) engine.state.fit.restarts.push(restart);
       else await restart();
     },
   });

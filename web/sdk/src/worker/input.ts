@@ -71,7 +71,7 @@ export class Inputs {
     const { engine } = run.durable("callback");
     checkLabel("the callback's name", name);
     if (!name) throw invalid("the callback has no name");
-    if (!engine.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "callback does not work in a framework adapter or a browser, nor in a call that an SDK or a gateway before 0.4.0 has begun");
+    if (!engine.state.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "callback does not work in a framework adapter or a browser, nor in a call that an SDK or a gateway before 0.4.0 has begun");
     const perform = async (signal: AbortSignal): Promise<Result> => {
       const { url, repeats: confirmed } = await run.request({ case: "openCallback", value: { ...run.fence, name, repeats } }, "callbackAddress", { extension: journalExtension, signal });
       if (repeats && !confirmed) throw new AetherError("ERR_NOT_IMPLEMENTED", "repeats needs a gateway of release 0.5.0 or later");
@@ -88,8 +88,8 @@ export class Inputs {
     const { engine } = run.durable("messages");
     if (!run.readsMessages) throw invalid("messages needs the option messages of serve");
     if (wait && !run.assignment.call?.wakesForMessages) throw new AetherError("ERR_NOT_IMPLEMENTED", "a wait for messages needs a gateway of release 0.5.0 or later, and `gateway migrate finalize`");
-    if (wait && !engine.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "a wait for messages does not work in a browser, nor in a call that an SDK or a gateway before 0.4.0 has begun");
-    if (!engine.ordered) return []; // an older SDK or gateway has begun the call, so it takes no messages
+    if (wait && !engine.state.ordered) throw new AetherError("ERR_NOT_IMPLEMENTED", "a wait for messages does not work in a browser, nor in a call that an SDK or a gateway before 0.4.0 has begun");
+    if (!engine.state.ordered) return []; // an older SDK or gateway has begun the call, so it takes no messages
     for (;;) {
       const messages: Reply[] = await this.#nextMessages(engine, wait, signal);
       if (!wait || messages.length > 0) return messages;
@@ -109,7 +109,7 @@ export class Inputs {
       await load(result);
       return result;
     };
-    const operation: Operation = new Operation(engine.numbers.take(`messages:${position}`), wait ? new Receive(engine, "", position, { encode: encodePage, load }) : { perform, load });
+    const operation: Operation = new Operation(engine.numbers.take(`messages:${position}`), wait ? new Receive(engine.state, engine.work, "", position, { encode: encodePage, load }) : { perform, load });
     await engine.execute(operation, withdrawal);
     operation.throwIfRejected();
     const unseen: StoredEvent[] = events.slice(this.#messages - position); // another branch may have got some
@@ -126,7 +126,7 @@ export class Inputs {
   async #nextBody(engine: Engine, name: string, signal: AbortSignal | undefined): Promise<CallbackBody> {
     for (;;) {
       const position: number = this.#bodies.get(name) ?? 0;
-      const operation: Operation = new Operation(engine.numbers.take(`receive:${position} ${name}`), new Receive(engine, name, position, firstBody));
+      const operation: Operation = new Operation(engine.numbers.take(`receive:${position} ${name}`), new Receive(engine.state, engine.work, name, position, firstBody));
       const result: Result = await engine.execute(operation, signal);
       operation.throwIfRejected();
       if ((this.#bodies.get(name) ?? 0) !== position) continue; // another branch has got it

@@ -32,7 +32,7 @@ export class Run extends RunState {
 
   /** The engine, unless the running code belongs to a running step or has outlived the handler. */
   get engineOutsideSteps(): Engine | undefined {
-    return this.engine?.closed || this.step?.ended === false ? undefined : this.engine;
+    return this.engine?.state.closed || this.step?.ended === false ? undefined : this.engine;
   }
 
   /** Throws if `what` cannot be used here. */
