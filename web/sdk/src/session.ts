@@ -625,7 +625,7 @@ export class Session {
       case "releaseCall":
         return this.#serving.releaseCall(payload.value);
       case "runningTasks":
-        return void this.#serving.failUnknown(payload.value, (id: string): boolean => this.#tasks.mayHold(id));
+        return void this.#serving.failUnknown(payload.value, (id: string): boolean => this.#tasks.mayBeAssigned(id));
       case "taskEventBatch":
         if (!this.#feeds.deliver(link, payload.value)) this.#emitter.emit("frame", frame);
         return;
@@ -650,7 +650,7 @@ export class Session {
 
   /** Emits the assignments, or keeps them until there is a listener. */
   private offerTasks(...assigned: AssignedTask[]): void {
-    const earlier = this.#unheard.filter((t) => this.#tasks.holds(t.id, t.attempt) && t.id !== assigned[0]?.id);
+    const earlier = this.#unheard.filter((t) => this.#tasks.isAssigned(t.id, t.attempt) && t.id !== assigned[0]?.id);
     this.#unheard = [...earlier, ...assigned];
     if (this.#emitter.has("task")) for (const task of this.#unheard.splice(0)) this.#emitter.emit("task", task);
   }

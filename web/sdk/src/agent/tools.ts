@@ -82,7 +82,7 @@ export class ToolSteps {
       // The AI SDK reports an error of toModelOutput when it calls that itself.
       const output = await modelOutput(tool, id, input, outcome).catch((): undefined => undefined);
       if (output) await this.memory.saveResult({ type: "tool-result", toolCallId: id, toolName: name, output });
-      (step as StepRun).holdOutput(); // Stop may follow the report, and the next call must then know the result.
+      (step as StepRun).withholdOutput(); // Stop may follow the report, and the next call must then know the result.
       await step.toolResult(id, "output" in outcome ? excerpt(outcome.output) : new Error(outcome.reason));
       return encoded;
     };

@@ -1,6 +1,6 @@
 import type { Clock } from "../clock.js";
 
-/** How long a worker acts on the gateway's word that it holds a turn. */
+/** How long a worker acts on the gateway's word that it owns a turn. */
 const trustForMs: number = 1000;
 /** Multiplies the time that each further request may take, so that a slow gateway does not stop the call. */
 const patienceGrowth: number = 4;

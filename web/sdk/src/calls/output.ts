@@ -264,7 +264,7 @@ export class Output {
     });
   }
 
-  /** Stores the output so far, and holds later output back until `resume`. */
+  /** Stores the output so far, and delays later output until `resume`. */
   pause(): { flushed: Promise<void>; resume: () => void } {
     const [flushed, resumed] = [this.flush(), deferred<void>()];
     void this.barrier(() => resumed.promise);
@@ -290,7 +290,7 @@ export class Output {
     return passed.promise;
   }
 
-  /** Makes the sender ask the gateway whether the turn still holds. */
+  /** Makes the sender ask the gateway whether this worker still owns the turn. */
   recheck(): void {
     this.#check = true;
     this.readerJoined();

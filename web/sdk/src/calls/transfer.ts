@@ -107,7 +107,7 @@ export class Transfers {
 /** A failure that waiting does not repair. */
 class ProxyRejection extends Error {}
 
-/** Whether the running code belongs to a handler that holds its call. A browser cannot tell. */
+/** Whether the running code belongs to a handler whose worker still owns the turn. A browser cannot tell. */
 async function inActiveHandler(): Promise<boolean> {
   const run: Place["run"] | undefined = (await asyncStorage())?.getStore()?.run;
   return run !== undefined && !run.over && !run.life.signal.aborted;

@@ -32,7 +32,7 @@ export function turnEnded(): AetherError {
   return new AetherError("ERR_TURN_ENDED", "the call was cancelled, or this worker no longer holds it");
 }
 
-/** Whether an error says that this worker no longer holds the turn. */
+/** Whether an error says that this worker no longer owns the turn. */
 export function lostTurn(e: unknown): boolean {
   return e instanceof AetherError && (e.code === "ERR_TURN_ENDED" || e.code === "ERR_NOT_FOUND");
 }

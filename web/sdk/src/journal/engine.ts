@@ -42,7 +42,7 @@ export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler
   readonly #listening = new WeakMap<AbortSignal, { operations: Set<Operation>; cancel: () => void }>();
   #startedAt: number | undefined;
   #nudged: boolean = false;
-  #holds: number = 0;
+  #suspensions: number = 0;
   #outcomes: number = 0;
   #marked: bigint = 0n; // the size of the output at the last WRITE
   #writeWaitMs: bigint = 0n;
@@ -116,7 +116,7 @@ export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler
   /** Holds a strict call that this handler cannot continue, and fails the attempt of any other. */
   refuse(error: unknown): void {
     if (this.state.order.strict && !this.state.closed) this.waits.holdCall({ description: messageOf(error) });
-    else this.run.holder.reject(error);
+    else this.run.turn.reject(error);
   }
 
   /** Follows the handler's end, and holds a strict call if that has come before the journal's end. */
@@ -186,12 +186,12 @@ export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler
   }
 
   /** Hands out nothing while a branch waits for the SDK's own I/O, so that no other branch overtakes it. */
-  hold(until: Promise<unknown>): void {
+  suspend(until: Promise<unknown>): void {
     const done = (): void => {
-      this.#holds--;
+      this.#suspensions--;
       this.nudge();
     };
-    this.#holds++;
+    this.#suspensions++;
     until.then(done, done);
   }
 
@@ -347,7 +347,7 @@ export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler
 
   #advance(): void {
     const { state } = this;
-    if (this.#startedAt === undefined || state.closed || state.over || this.#holds > 0 || state.releasing !== undefined) return;
+    if (this.#startedAt === undefined || state.closed || state.over || this.#suspensions > 0 || state.releasing !== undefined) return;
     this.#clearAlarm();
     if (!state.replay && !state.fit && !this.waits.misfit) this.#advanceLive();
     else if (this.waits.draining) this.waits.consider();
@@ -404,7 +404,7 @@ export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler
     state.fit = undefined;
     this.run.output.publish();
     const starting: Promise<void> = this.work.during(this.#startWork(fit));
-    this.hold(starting);
+    this.suspend(starting);
     await starting;
   }
 
@@ -443,7 +443,7 @@ export class Engine implements TranscriptListener, WaitsScheduler, WorkScheduler
       loading = operation.result.error ? undefined : operation.action.load?.(operation.result);
     }
     if (loading === undefined) this.hand(operation, operation.result);
-    else this.hold(loading.catch((e: unknown): void => (this.state.fit || this.waits.misfit ? this.refuse(e) : this.run.holder.reject(e))));
+    else this.suspend(loading.catch((e: unknown): void => (this.state.fit || this.waits.misfit ? this.refuse(e) : this.run.turn.reject(e))));
   }
 
   #recordBegin(entry: Entry): void {

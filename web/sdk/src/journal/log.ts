@@ -193,7 +193,7 @@ export class Log {
       if (!this.#detached) await this.#send(batch);
       if (this.#detached) for (const item of batch) await this.saveSeparately(item);
     } catch (e) {
-      this.run.holder.reject(e);
+      this.run.turn.reject(e);
       throw e;
     }
     this.unstored.splice(0, batch.length);

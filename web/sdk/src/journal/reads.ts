@@ -98,7 +98,7 @@ export class Reads {
     }
   }
 
-  /** Holds back releases and old timers while the child has news from before this run. */
+  /** Delays releases and old timers while the child has news from before this run. */
   #setBehind(read: Operation, behind: boolean): void {
     const { waits, work } = this.engine;
     if (behind) {

@@ -24,7 +24,7 @@ export interface Host {
 }
 
 /** The turn to which a run belongs. */
-export interface Holder {
+export interface OwnedTurn {
   /** Rejects if the turn has ended. Await it before code that may have a side effect. */
   confirm(): Promise<void>;
   operate(operation: Operation): Promise<void>;
@@ -87,7 +87,7 @@ export abstract class RunState {
     readonly host: Host,
     readonly assignment: TaskAssignment,
     readonly mode: Mode,
-    readonly holder: Holder,
+    readonly turn: OwnedTurn,
   ) {
     this.fence = { taskId: assignment.taskId, turn: assignment.turn };
     this.output = new Output(host.rpc, assignment.taskId, assignment.turn);
@@ -125,7 +125,7 @@ export abstract class RunState {
   async release(operation: Operation): Promise<void> {
     this.leaving = true;
     try {
-      await this.holder.operate({ ...operation, offset: this.output.offset });
+      await this.turn.operate({ ...operation, offset: this.output.offset });
       this.interrupt(undefined);
     } catch (e) {
       this.leaving = this.released;

@@ -106,7 +106,7 @@ export class StepAction implements Action {
       else if (leftMs > 0) await work.postpone(operation, { dueMs: earlier.atMs, sleeps: leftMs >= minSleepMs }, signal);
     }
     for (;;) {
-      await run.holder.confirm();
+      await run.turn.confirm();
       signal.throwIfAborted();
       const isLast: boolean = ++this.#tries >= attempts;
       const scope: Branch = run.life.branch(signal);
@@ -231,12 +231,12 @@ export class StepAction implements Action {
       await this.#store(operation, result, content, { events, state: committed.state });
     };
     try {
-      if (step.holdsOutput) await step.releaseOutput();
+      if (step.withholdsOutput) await step.releaseOutput();
       if (step.wrote && !seed) await run.output.flush();
       await (step.wrote && seed ? run.output.flushWith(store) : store([]));
       return result;
     } catch (error) {
-      if (lostTurn(error)) run.holder.reject(error);
+      if (lostTurn(error)) run.turn.reject(error);
       keepIfLate();
       await this.#discard(step);
       throw error;

@@ -31,7 +31,7 @@ export class StepRun extends ActivityWriter implements Step {
   /** The keys of its `call.send`. */
   readonly sent: Set<string> = new Set();
   readonly #output: Output;
-  #held: (() => Promise<void>)[] | undefined;
+  #withheld: (() => Promise<void>)[] | undefined;
 
   constructor(
     output: Output,
@@ -53,17 +53,17 @@ export class StepRun extends ActivityWriter implements Step {
   readonly writeFile = (file: Attachment, options: FileOptions = {}): Promise<void> => this.#write(() => this.#output.file(file, options, this.name));
 
   /** Keeps further writes for the request that stores the step, so a reader sees them only if it is stored. */
-  holdOutput(): void {
-    this.#held ??= [];
+  withholdOutput(): void {
+    this.#withheld ??= [];
   }
 
-  /** Buffers the held writes, in the pass in which the step is stored. */
+  /** Buffers the withheld writes, in the pass in which the step is stored. */
   async releaseOutput(): Promise<void> {
-    for (const write of this.#held?.splice(0) ?? []) await write();
+    for (const write of this.#withheld?.splice(0) ?? []) await write();
   }
 
-  get holdsOutput(): boolean {
-    return this.#held !== undefined;
+  get withholdsOutput(): boolean {
+    return this.#withheld !== undefined;
   }
 
   /** Rejects a write. A program need not await one, so the rejection may go unheard. */
@@ -78,8 +78,8 @@ export class StepRun extends ActivityWriter implements Step {
     if (this.ended) throw invalid(`the step "${this.name}" has ended, and cannot write`);
     if (this.signal.aborted && !this.isLate()) return this.refuse();
     this.wrote = true;
-    if (!this.#held) return write();
-    this.#held.push(write);
+    if (!this.#withheld) return write();
+    this.#withheld.push(write);
     return Promise.resolve();
   }
 }

@@ -15,7 +15,7 @@ export interface TranscriptListener {
   /** The handler has written outside steps. */
   wrote(content: Uint8Array): void;
   /** A write waits for the gateway, so the handler must get no outcome until then. */
-  hold(until: Promise<unknown>): void;
+  suspend(until: Promise<unknown>): void;
 }
 
 /** Whether two runs have written the same. Concurrent writers may interleave differently. */
@@ -113,7 +113,7 @@ export class Transcript implements OutputFilter {
   }
 
   blocked(until: Promise<void>): void {
-    this.listener.hold(until);
+    this.listener.suspend(until);
   }
 
   /** Accounts for the output of a stored step, which returns if a repair has voided it. */

@@ -288,7 +288,7 @@ export class Waits {
     // The parents above a call cannot pass a reply down to it while it is awake.
     const mayWake: boolean = showing !== "" && !run.assignment.call?.parentId;
     const childWakes: boolean = children.length > 0 && (!wait || mayWake);
-    const pauses: boolean = mayWake && this.work.holdsBack && (delayMs === 0n || delayMs > pauseMs);
+    const pauses: boolean = mayWake && this.work.hasUnadmitted && (delayMs === 0n || delayMs > pauseMs);
     const waitSpec: WaitSpec = { reason: WaitReason.DEPENDENCY, ...wait?.spec, ordered, wakeAfterMs: pauses ? pauseMs : delayMs, showing, callbacks, ...(childWakes && { dependsOn: children, wakeOnAny: true }) };
     return { op: Op.WAIT_FOR, reason: wait?.text ?? "", waitSpec };
   }
@@ -296,7 +296,7 @@ export class Waits {
   async #rejected(wait: Wait | undefined, error: unknown): Promise<void> {
     const { run, clock } = this.state;
     if (lostTurn(error)) {
-      run.holder.reject(turnEnded());
+      run.turn.reject(turnEnded());
     } else if (this.#withholds) {
       console.warn(`aether: call ${run.fence.taskId} keeps its worker: ${reasonOf(error)}`);
       await sleep(clock, holdAgainMs, run.life.signal);

@@ -42,7 +42,7 @@ export class Work {
   readonly #overrunning = new Set<Promise<void>>();
   #idle: Deferred<void> | undefined;
   #admitting: boolean = true;
-  readonly #held = new Set<Operation>();
+  readonly #unadmitted = new Set<Operation>();
   /** Set while nothing starts and no timer runs, because the run may not fit its journal. */
   #blocked: Set<Operation> | undefined;
   readonly #inserted = new Set<Operation>();
@@ -66,8 +66,8 @@ export class Work {
   }
 
   /** Some work waits only for a release. */
-  get holdsBack(): boolean {
-    return this.#held.size > 0;
+  get hasUnadmitted(): boolean {
+    return this.#unadmitted.size > 0;
   }
 
   add(operation: Operation): void {
@@ -91,7 +91,7 @@ export class Work {
     } else {
       if (order.loose.size > 0 && operation.isNew && typeOf(id) === "step") this.#inserted.add(operation);
       if (this.#admitting || operation.action.passive) this.#start(operation);
-      else this.#held.add(operation);
+      else this.#unadmitted.add(operation);
     }
   }
 
@@ -114,25 +114,25 @@ export class Work {
   }
 
   remove(operation: Operation): void {
-    for (const waiting of [this.#inserted, this.#held, this.#abandoned, this.stalled, this.state.timers, this.state.receives]) waiting.delete(operation);
+    for (const waiting of [this.#inserted, this.#unadmitted, this.#abandoned, this.stalled, this.state.timers, this.state.receives]) waiting.delete(operation);
     this.#blocked?.delete(operation);
     const index: number = this.#ended.findIndex((ended) => ended.operation === operation);
     if (index >= 0) this.#ended.splice(index, 1);
   }
 
-  /** Lets new work start, or holds it back while the call prepares to release its worker. */
+  /** Lets new work start, or delays it while the call prepares to release its worker. */
   admit(admitting: boolean): void {
     this.#admitting = admitting;
     if (!admitting) return;
-    for (const operation of this.#held) this.#start(operation);
-    this.#held.clear();
+    for (const operation of this.#unadmitted) this.#start(operation);
+    this.#unadmitted.clear();
   }
 
-  /** Starts the held accesses to the state while a step runs, which may need their lock. */
+  /** Starts the delayed accesses to the state while a step runs, which may need their lock. */
   admitState(): void {
-    if (this.#held.size === 0 || ![...this.state.open.values()].some(({ id, running }) => running && typeOf(id) === "step")) return;
-    for (const operation of this.#held) {
-      if (["get", "put"].includes(typeOf(operation.id)) && this.#held.delete(operation)) this.#start(operation);
+    if (this.#unadmitted.size === 0 || ![...this.state.open.values()].some(({ id, running }) => running && typeOf(id) === "step")) return;
+    for (const operation of this.#unadmitted) {
+      if (["get", "put"].includes(typeOf(operation.id)) && this.#unadmitted.delete(operation)) this.#start(operation);
     }
   }
 
@@ -176,7 +176,7 @@ export class Work {
     return step.admission.promise;
   }
 
-  /** Holds back new steps and children until `ended`, so that no compensation overtakes a function that ignores its time limit. */
+  /** Delays new steps and children until `ended`, so that no compensation overtakes a function that ignores its time limit. */
   async overrun(ended: Promise<void>): Promise<void> {
     this.#overrunning.add(ended);
     await ended;
@@ -213,7 +213,7 @@ export class Work {
       branch.signal.throwIfAborted();
       result = (await action.perform?.(branch.signal, operation)) ?? newResult();
     } catch (e) {
-      if (is(e, AetherError) && e.code === "ERR_TURN_ENDED") state.run.holder.reject(e);
+      if (is(e, AetherError) && e.code === "ERR_TURN_ENDED") state.run.turn.reject(e);
       operation.error = e;
       result = failure(e);
     }
@@ -262,7 +262,7 @@ export class Work {
       const patienceMs: number = due - state.clock.now();
       if (patienceMs > 0) this.scheduler.wakeIn(patienceMs);
       else if (state.order.strict) this.#startForgiven(operation);
-      else state.run.holder.reject(diverged(`an earlier run gave up "${operation.id}", but the handler now waits for it`));
+      else state.run.turn.reject(diverged(`an earlier run gave up "${operation.id}", but the handler now waits for it`));
     }
   }
 

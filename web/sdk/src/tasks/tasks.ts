@@ -28,7 +28,7 @@ interface Known {
   readonly attempt: number;
   readonly state: string;
   /** The program works on this attempt. */
-  readonly held: boolean;
+  readonly assigned: boolean;
   readonly created: boolean;
 }
 
@@ -43,7 +43,7 @@ export interface TaskParts {
 }
 
 /**
- * The open tasks that the program holds or created. It supplies the attempt of an operation, and
+ * The open tasks that the program has been assigned or has created. It supplies the attempt of an operation, and
  * after a reconnect it reports the changes that the program missed while it was offline.
  */
 export class TaskTracker {
@@ -66,20 +66,20 @@ export class TaskTracker {
   assigned(a: TaskAssignment): boolean {
     if (a.attempt === 0) return true; // the gateway does not have the extension
     const known: Known | undefined = this.#open.get(a.taskId);
-    if (known?.held && known.attempt === a.attempt && (a.inherited || a.status !== TaskStatus.QUEUED)) return false;
-    this.record(a.taskId, a.attempt, stateOf(a.status), { held: true });
+    if (known?.assigned && known.attempt === a.attempt && (a.inherited || a.status !== TaskStatus.QUEUED)) return false;
+    this.record(a.taskId, a.attempt, stateOf(a.status), { assigned: true });
     return true;
   }
 
-  /** Whether the program still holds this attempt of a task. */
-  holds(id: string, attempt: number): boolean {
+  /** Whether this attempt of a task is still assigned to the program. */
+  isAssigned(id: string, attempt: number): boolean {
     const known: Known | undefined = this.#open.get(id);
-    return known?.held === true && known.attempt === attempt;
+    return known?.assigned === true && known.attempt === attempt;
   }
 
   /** Whether the program may be working on a task. */
-  mayHold(id: string): boolean {
-    return this.#incomplete || this.#open.get(id)?.held === true;
+  mayBeAssigned(id: string): boolean {
+    return this.#incomplete || this.#open.get(id)?.assigned === true;
   }
 
   /** Records the gateway's notice about a task; false if a reconciliation has reported it. */
@@ -101,7 +101,7 @@ export class TaskTracker {
     if (frame.case === "taskOp") {
       operation.taskId = frame.value.taskId ?? "";
       const known: Known | undefined = this.#open.get(operation.taskId);
-      attempt = frame.value.attempt || (known?.held && attemptEnds.includes(op) ? known.attempt : 0);
+      attempt = frame.value.attempt || (known?.assigned && attemptEnds.includes(op) ? known.attempt : 0);
       frame = { ...frame, value: { ...frame.value, attempt } };
     }
     this.#operating.add(operation);
@@ -125,10 +125,10 @@ export class TaskTracker {
   /** Records the answer to an operation. `ended` is the attempt that the operation named. */
   private operated(op: Op, ended: number, task: TaskInfo): void {
     const known: Known | undefined = this.#open.get(task.taskId);
-    let role: Partial<Known> = { held: task.assignedTo === this.parts.self() };
+    let role: Partial<Known> = { assigned: task.assignedTo === this.parts.self() };
     if (op === Op.RETRY) role = { created: true };
     // The assignment of the next attempt may have overtaken this answer.
-    if (attemptEnds.includes(op)) role = { held: known?.held === true && known.attempt > ended };
+    if (attemptEnds.includes(op)) role = { assigned: known?.assigned === true && known.attempt > ended };
     this.record(task.taskId, task.attempt, stateOf(task.status), role);
   }
 
@@ -136,9 +136,9 @@ export class TaskTracker {
   private record(id: string, attempt: number, state: string, role: Partial<Known> = {}): void {
     const known: Known | undefined = this.#open.get(id);
     if (this.#ended.has(`${id} ${attempt}`) || (known && known.attempt > attempt)) return;
-    const next: Known = { attempt, state, held: known?.attempt === attempt && known.held, created: known?.created ?? false, ...role };
+    const next: Known = { attempt, state, assigned: known?.attempt === attempt && known.assigned, created: known?.created ?? false, ...role };
     if (finalStates.includes(state)) this.#ended.add(`${id} ${attempt}`);
-    if (finalStates.includes(state) || (!next.held && !next.created)) return void this.#open.delete(id);
+    if (finalStates.includes(state) || (!next.assigned && !next.created)) return void this.#open.delete(id);
     this.#open.set(id, next);
     const [oldest] = this.#open.keys();
     if (oldest === undefined || this.#open.size <= maxTracked) return;
@@ -185,14 +185,14 @@ export class TaskTracker {
     if (!known || [...this.#operating].some((o): boolean => o.taskId === id)) return;
     if (!task) {
       this.#open.delete(id);
-      if (known.held) this.parts.missed(missedNotice(id, task));
+      if (known.assigned) this.parts.missed(missedNotice(id, task));
       return;
     }
     const state: string = stateOf(task.status);
-    const held: boolean = known.held && known.attempt === task.attempt && task.assignedTo === this.parts.self();
-    this.record(id, task.attempt, state, { held });
+    const assigned: boolean = known.assigned && known.attempt === task.attempt && task.assignedTo === this.parts.self();
+    this.record(id, task.attempt, state, { assigned });
     if (finalStates.includes(state)) this.#reported.add(`${id} ${task.attempt}`);
-    if (state !== known.state || task.attempt !== known.attempt || held !== known.held) this.parts.missed(missedNotice(id, task));
+    if (state !== known.state || task.attempt !== known.attempt || assigned !== known.assigned) this.parts.missed(missedNotice(id, task));
   }
 }
 

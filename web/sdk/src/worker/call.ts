@@ -249,7 +249,7 @@ export class Call extends ActivityWriter {
     const { call: assigned, payload } = run.assignment;
     const content: WireContent = assigned?.input ?? { mediaType: assigned?.mediaType ?? "", data: payload, files: assigned?.files ?? [] };
     const call: Call = new Call(run, content.files.length > 0 ? await run.fetch(content) : content);
-    await run.holder.confirm();
+    await run.turn.confirm();
     if (run.engine) await run.engine.start();
     await handler(call);
     if (call.#children) await call.#children.finish();
@@ -258,7 +258,7 @@ export class Call extends ActivityWriter {
   /** Reads something that is the same in each run. */
   #read<T>(read: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const reading: Promise<T> = this.#run.guard(read);
-    this.#run.engineOutsideSteps?.hold(reading);
+    this.#run.engineOutsideSteps?.suspend(reading);
     return reading;
   }
 

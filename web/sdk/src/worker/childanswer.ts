@@ -110,7 +110,7 @@ export class ChildAnswer extends Answer {
 
   protected override complete(event: StoredEvent, batch: TaskEventBatch, options: ReadOptions): Promise<StoredEvent> {
     const completed: Promise<StoredEvent> = this.#relay(event, batch).then(() => super.complete(event, batch, options));
-    this.#run.engineOutsideSteps?.hold(completed);
+    this.#run.engineOutsideSteps?.suspend(completed);
     return completed;
   }
 

@@ -75,7 +75,7 @@ export class Children {
   #describe(files: Attachment[]): Promise<(string | Uint8Array)[]> {
     const described = this.#describing.then(async () => (await Promise.all(files.map(describeFile))).flat());
     this.#describing = described.catch((): void => undefined);
-    this.run.engine?.hold(described);
+    this.run.engine?.suspend(described);
     return described;
   }
 }

@@ -4,7 +4,7 @@ import { deferred } from "../events.js";
 import type { TaskAssignment } from "../gen/aether/v1/task_pb.js";
 import { Engine } from "../journal/engine.js";
 import { holdError } from "../journal/onerror.js";
-import type { Holder, Host, Mode, Outcome } from "../journal/runstate.js";
+import type { OwnedTurn, Host, Mode, Outcome } from "../journal/runstate.js";
 import { RunState } from "../journal/runstate.js";
 import { Steps } from "../journal/steps.js";
 import { invalid } from "../options.js";
@@ -18,8 +18,8 @@ export class Run extends RunState {
   readonly steps: Steps | undefined;
   readonly #givenUp: Deferred<Outcome> | undefined;
 
-  constructor(host: Host, assignment: TaskAssignment, mode: Mode, holder: Holder) {
-    super(host, assignment, mode, holder);
+  constructor(host: Host, assignment: TaskAssignment, mode: Mode, turn: OwnedTurn) {
+    super(host, assignment, mode, turn);
     const { resumable, ordered, messages = false } = mode;
     this.resumable = resumable;
     this.readsMessages = messages;

@@ -170,8 +170,8 @@ export class Serving {
 
   /** Gives up the calls whose handlers run. Resolves when the gateway has confirmed that, or `signal` aborts. */
   async abandon(signal: AbortSignal): Promise<void> {
-    const held: Turn[] = [...this.#busy].filter((turn: Turn): boolean => !turn.ended);
-    await Promise.allSettled(held.map((turn: Turn): Promise<void> => turn.abandon(signal)));
+    const owned: Turn[] = [...this.#busy].filter((turn: Turn): boolean => !turn.ended);
+    await Promise.allSettled(owned.map((turn: Turn): Promise<void> => turn.abandon(signal)));
   }
 
   /** A session has begun. A call may have ended meanwhile, so each running turn checks itself. */
@@ -202,16 +202,16 @@ export class Serving {
   }
 
   /** Fails the listed attempts that are neither a turn here nor among the program's tasks. The gateway lists a lost one again. */
-  async failUnknown({ turns }: RunningTasks, mayHold: (taskId: string) => boolean): Promise<void> {
-    const unknown: [string, bigint][] = Object.entries(turns).filter(([id]: [string, bigint]): boolean => !this.#latest.has(id) && !mayHold(id));
+  async failUnknown({ turns }: RunningTasks, mayBeAssigned: (taskId: string) => boolean): Promise<void> {
+    const unknown: [string, bigint][] = Object.entries(turns).filter(([id]: [string, bigint]): boolean => !this.#latest.has(id) && !mayBeAssigned(id));
     for (const [taskId, turn] of unknown) {
       await this.host.rpc.operate({ op: Op.FAIL, taskId, turn, reason: "its worker no longer runs it" }, {}).catch((): undefined => undefined);
     }
   }
 
   turnEnded({ taskId, turn }: TurnEnded): void {
-    const held: Turn | undefined = this.#latest.get(taskId);
-    if (held && held.assignment.turn <= turn) held.end(turnEnded());
+    const owned: Turn | undefined = this.#latest.get(taskId);
+    if (owned && owned.assignment.turn <= turn) owned.end(turnEnded());
   }
 
   readerJoined(taskId: string): void {
@@ -219,9 +219,9 @@ export class Serving {
   }
 
   releaseCall({ taskId, turn, optionalTurn, parkedTurn }: ReleaseCall): void {
-    const held: Turn | undefined = this.#latest.get(taskId);
+    const owned: Turn | undefined = this.#latest.get(taskId);
     const deadlock: boolean = turn !== 0n;
-    if (held?.assignment.turn === (turn || optionalTurn || parkedTurn)) held.run.engine?.waits.yieldSlot(deadlock);
+    if (owned?.assignment.turn === (turn || optionalTurn || parkedTurn)) owned.run.engine?.waits.yieldSlot(deadlock);
   }
 
   /** Runs a turn, or returns it to the queue if it gets no slot. */

@@ -6,7 +6,7 @@ import { lostTurn, turnEnded } from "../connection/responses.js";
 import { AetherError, is } from "../errors.js";
 import type { TaskAssignment } from "../gen/aether/v1/task_pb.js";
 import { TaskOperation_OpType as Op, WaitReason } from "../gen/aether/v1/task_pb.js";
-import type { Holder, Host, Mode } from "../journal/runstate.js";
+import type { OwnedTurn, Host, Mode } from "../journal/runstate.js";
 import type { NextAttempt } from "../messages/retry.js";
 import { chosen, nextAttemptOf } from "../messages/retry.js";
 import { invalid } from "../options.js";
@@ -18,7 +18,7 @@ import { Run } from "./run.js";
 const workerStopped: string = "the worker stopped";
 
 /** One assignment of a call, from its claim to its last operation. */
-export class Turn implements Holder {
+export class Turn implements OwnedTurn {
   readonly run: Run;
   readonly #life: AbortController = new AbortController();
   readonly #confirmation: Confirmation;
@@ -29,7 +29,7 @@ export class Turn implements Holder {
     readonly assignment: TaskAssignment,
     mode: Mode,
   ) {
-    this.#confirmation = new Confirmation(host.rpc.clock, (): Promise<void> => this.#askWhetherHeld());
+    this.#confirmation = new Confirmation(host.rpc.clock, (): Promise<void> => this.#askWhetherOwned());
     this.run = new Run(host, assignment, mode, this);
   }
 
@@ -44,7 +44,7 @@ export class Turn implements Holder {
   }
 
   /** Appends no events, for which the gateway checks the turn in its store. */
-  async #askWhetherHeld(): Promise<void> {
+  async #askWhetherOwned(): Promise<void> {
     try {
       await this.run.host.rpc.request({ case: "appendTaskEvents", value: this.run.fence }, "appendTaskEvents", { patient: true, signal: this.signal });
     } catch (e) {
