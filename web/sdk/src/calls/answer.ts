@@ -208,7 +208,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     return task?.queueReason ?? "";
   }
 
-  /** Reads the remaining events, and returns the whole valid main output. It throws as {@link events}. */
+  /** Reads the remaining events, and returns the whole valid main output. It throws if the call fails, is cancelled or asks a question; see {@link events}. */
   async text(options: ReadOptions = {}): Promise<string> {
     const events: AsyncGenerator<AnswerEvent, void> = this.events(options);
     while (!(await events.next()).done);

@@ -30,7 +30,7 @@ export interface OpenQuestion extends Question {
   /** "" unless this principal made the call. */
   readonly contextId: string;
   readonly askedAt: Date;
-  /** Answers this question and no other. It throws as `Answer.reply` does. */
+  /** Answers this question and no other. It throws if the question is closed or the reply is not among its choices; `Answer.reply` lists the codes. */
   reply(content: Content, options?: CallOptions & FilesOptions): Promise<void>;
 }
 

@@ -14,7 +14,7 @@ import type { Rpc, RpcOptions } from "./rpc.js";
 export type WhenBusy =
   /** It waits for the earlier calls. */
   | "queue"
-  /** As "queue", but the later calls also wait while it sleeps, asks or is held. */
+  /** It waits for the earlier calls, and the later calls wait for it even while it sleeps, asks or is held. */
   | "exclusive"
   /** The earlier calls are cancelled. */
   | "interrupt"

@@ -19,7 +19,7 @@ const feedBytes: bigint = 1n << 20n;
 const prefix: string = "sdk-";
 /** With this many subscriptions, a new call gets none before it is read. */
 const maxEarly: number = 256;
-/** Replaces feedBytes for a subscription that begins with its call. */
+/** How much a subscription that begins with its call may send before the program has read it. */
 const earlyBytes: bigint = 64n << 10n;
 /** How long such a subscription waits for its reader. */
 const keepEarlyMs: number = 1000;

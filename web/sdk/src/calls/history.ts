@@ -43,7 +43,7 @@ export interface CallRecord {
   task: TaskInfo;
   /** They begin with the request, and omit the output of a turn that ran again. */
   messages: ChatMessage[];
-  /** The same content as events in their order, beginning with the request. The SDK always sets it. */
+  /** The call's content as events in their order, beginning with the request. The SDK always sets it. */
   events?: readonly AnswerEvent[];
   /** The call exceeds about 2 MiB; `attach` reads all of it. */
   truncated: boolean;

@@ -10,7 +10,7 @@ const budget: number = 16 << 10;
 const pieceCost: number = 128;
 /** The most pieces that wait for the next frame. Further ones are dropped. */
 const maxPieces: number = 256;
-/** The same in bytes. */
+/** The most bytes that wait for the next frame. */
 const maxBytes: number = 256 << 10;
 
 type Piece = Omit<LivePiece, "$typeName">;

@@ -20,7 +20,7 @@ import type { Destination } from "./transfer.js";
 
 /** The least time between two appends of a call that keeps up. */
 const coalesceMs: number = 50;
-/** The same while {@link LiveWriter.relaxed} holds. */
+/** The least time between two appends while all readers get the text live, and so need no append. */
 const relaxedMs: number = 500;
 /** Beyond this many buffered bytes a write waits. */
 const maxBuffered: number = 1 << 20;
@@ -89,7 +89,7 @@ export class Output {
   readonly relayed = new Map<string, bigint>();
   /** The steps that have valid output from this turn. An empty text or a failed upload is none. */
   readonly writers = new Set<string>();
-  /** Of the steps that are running, in a call with an order. */
+  /** What each running step has written, in a call with an order. */
   readonly copies = new Map<string, StepCopy>();
   readonly #events: (Buffered | Barrier)[] = [];
   readonly #partial = new Map<string, string>(); // by step and output: a high surrogate whose pair is to come
@@ -241,7 +241,7 @@ export class Output {
     return this.enqueue({});
   }
 
-  /** Like {@link flush}, but `carry` gets the last events, and stores them together with something else. No append is in flight meanwhile. */
+  /** Resolves when the output so far is stored. To save a request, `carry` stores the last events together with its own data. No append is in flight meanwhile. */
   flushWith(carry: (events: Part[]) => Promise<void>): Promise<void> {
     return this.enqueue({ carry });
   }

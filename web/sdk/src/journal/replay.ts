@@ -6,7 +6,7 @@ import { sameOutput } from "./transcript.js";
 
 /** The time by which a run may be later than the one that made an entry. */
 export const marginMs: number = 2000;
-/** The same, if a branch probably waits for I/O, and a divergence would ask the user again. */
+/** The time by which a run may be late if a branch probably waits for I/O, and a divergence would ask the user again. */
 export const longMarginMs: number = 60_000;
 
 /** Follows a run along the stored order, and decides whether it has left that. */

@@ -34,11 +34,11 @@ export interface OwnedTurn {
 
 /** How a server runs its handler. */
 export interface Mode {
-  /** The option of `serve`. The call itself is not resumable if a plain handler has begun it. */
+  /** The handler may use steps and waits. The call itself is not resumable if a plain handler has begun it. */
   resumable: boolean;
   /** False for a handler that names each operation, and so needs no order. */
   ordered: boolean;
-  /** The option of `serve`. */
+  /** The handler reads `call.messages()`. */
   messages?: boolean;
   /** 0 without `strict`. */
   version?: number;

@@ -11,11 +11,11 @@ export interface Step extends ActivityWriter {
   readonly key: string;
   /** Aborts with the handler's signal, and at a time limit. Writes then fail. A release does not abort it while the step runs. */
   readonly signal: AbortSignal;
-  /** As `call.write`. The output is valid only if the step's result is stored. */
+  /** Appends text to the main output, or to a named one. A step's output is valid only if its result is stored. */
   write(text: string, options?: { name?: string }): Promise<void>;
-  /** As `call.writeFile`. */
+  /** Adds a file to the output. A StoredFile is not copied. */
   writeFile(file: Attachment, options?: FileOptions): Promise<void>;
-  /** As `call.writeData`. */
+  /** Adds a whole part to the output, such as JSON or an image. */
   writeData(mediaType: string, data: Uint8Array | string, options?: { name?: string }): Promise<void>;
 }
 

@@ -192,7 +192,7 @@ export class Call extends ActivityWriter {
     return ask(this.#run.durable("ask").engine, text, options);
   }
 
-  /** Waits for up to 365 days without a worker, which it releases as {@link ask} does. The first run fixes when the sleep ends. A negative time is 0. */
+  /** Waits for up to 365 days without a worker: `signal` aborts, and a new run of the handler continues. The first run fixes when the sleep ends. A negative time is 0. */
   async sleep(ms: number, options: WaitOptions = {}): Promise<void> {
     return sleep(this.#run.durable("sleep").engine, ms, options);
   }

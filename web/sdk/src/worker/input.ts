@@ -44,13 +44,13 @@ export interface Callback {
   readonly name: string;
   /** It takes a POST. It is the only credential, so keep it from the caller and out of logs. */
   readonly url: string;
-  /** Resolves with the next body. Until there is one, the worker releases the call, as for `call.ask`. */
+  /** Resolves with the next body. Until there is one, the worker releases the call, and a new run of the handler continues. */
   wait(options?: CallbackWaitOptions): Promise<CallbackBody>;
 }
 
 /** The options of `call.messages`. */
 export interface MessagesOptions {
-  /** Waits for at least one message. Until then the worker releases the call, as for `call.ask`. */
+  /** Waits for at least one message. Until then the worker releases the call, and a new run of the handler continues. */
   wait?: boolean;
   /** Withdraws the wait. One that merely loses a `Promise.race` still takes the next messages. */
   signal?: AbortSignal;
