@@ -262,12 +262,14 @@ func (a *Answer) Reply(ctx context.Context, text string) error {
 	return a.ReplyData(ctx, "", []byte(text))
 }
 
-// ReplyData is [Answer.Reply] with data of a media type.
+// ReplyData answers a question with data of a media type. [Answer.Reply] says which question, and lists the
+// errors.
 func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) error {
 	return a.replyToLast(ctx, mediaType, data)
 }
 
-// ReplyFiles is [Answer.ReplyTo] with attachments. The question 0 is that of [Answer.Reply].
+// ReplyFiles answers the question that has this id with a text and attachments. The id 0 selects the last question
+// that was read, or the open one if none was. [Answer.ReplyTo] lists the errors.
 func (a *Answer) ReplyFiles(ctx context.Context, question uint64, text string, files ...*File) error {
 	if question == 0 {
 		return a.replyToLast(ctx, "", []byte(text), files...)
@@ -297,7 +299,7 @@ func (a *Answer) ReplyTo(ctx context.Context, question uint64, text string) erro
 	return a.ReplyDataTo(ctx, question, "", []byte(text))
 }
 
-// ReplyDataTo is [Answer.ReplyTo] with data of a media type.
+// ReplyDataTo answers the question that has this id with data of a media type. [Answer.ReplyTo] lists the errors.
 func (a *Answer) ReplyDataTo(ctx context.Context, question uint64, mediaType string, data []byte) error {
 	if question == 0 || question > math.MaxInt64 {
 		return refused(CodeInvalidArgument, "%d is not the id of a question", question)

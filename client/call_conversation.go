@@ -105,7 +105,7 @@ func (call *Call) History(ctx context.Context) ([]ChatMessage, error) {
 	return history[:current], nil
 }
 
-// FinishedHistory is [Call.History] as a strict model accepts it: the roles alternate. It leaves
+// FinishedHistory returns the earlier messages with alternating roles, as a strict model needs them. It leaves
 // out the earlier calls that failed, are unfinished or gave no output, and a reply after which its
 // call wrote nothing, and unread messages. It joins adjacent messages of one role, such as output and a question.
 func (call *Call) FinishedHistory(ctx context.Context) ([]ChatMessage, error) {

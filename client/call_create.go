@@ -64,7 +64,8 @@ type WhenBusy string
 const (
 	// BusyQueue starts the call when the earlier ones have ended or wait.
 	BusyQueue WhenBusy = "queue"
-	// BusyExclusive is BusyQueue, but the later calls also wait while this one sleeps, asks or is held.
+	// BusyExclusive waits for the earlier calls. The later calls wait for this one even while it sleeps, asks or is
+	// held.
 	BusyExclusive WhenBusy = "exclusive"
 	// BusyInterrupt cancels the earlier calls.
 	BusyInterrupt WhenBusy = "interrupt"

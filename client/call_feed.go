@@ -40,7 +40,7 @@ func (fs *feeds) open(l *link) *feed {
 	return fs.add(l)
 }
 
-// add needs the lock.
+// add registers a feed. The caller holds the lock.
 func (fs *feeds) add(l *link) *feed {
 	if fs.by == nil {
 		fs.by = map[string]*feed{}

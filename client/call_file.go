@@ -188,7 +188,8 @@ func (x transfers) spill(ctx context.Context, mediaType *string, data *[]byte) (
 	return []*aetherv1.FileRef{ref}, nil
 }
 
-// spillRequest is spill for a new call. The caller calls done after the creation.
+// spillRequest uploads the content of a new call if that exceeds the payload limit. The caller calls done after
+// the creation.
 func (c *Client) spillRequest(ctx context.Context, r *aetherv1.CreateTaskRequest, parent string) (done func(), err error) {
 	x := transfers{c: c, endUser: r.GetCall().GetEndUser(), workspace: r.GetWorkspace(), call: parent}
 	content, err := x.spill(ctx, &r.Call.MediaType, &r.Payload)

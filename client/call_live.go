@@ -14,7 +14,8 @@ func WithLiveOutput() CallOption {
 	return func(r *aetherv1.CreateTaskRequest) { r.Call.Subscribe = &aetherv1.CallSubscription{Live: true} }
 }
 
-// AttachLive is [WithLiveOutput] for [Client.Attach].
+// AttachLive makes the answer of [Client.Attach] yield text before it is stored, with Seq 0. If such text is never
+// stored, an EventReset and the stored output follow.
 func AttachLive() AttachOption { return func(a *Answer) { a.live = true } }
 
 const (

@@ -211,7 +211,7 @@ func newQuestion(a *Answer, status *aetherv1.StoredEvent) *Question {
 	}
 }
 
-// listedQuestion returns nil for nil.
+// listedQuestion converts a question of a list. It returns nil if there is none.
 func (c *Client) listedQuestion(open *aetherv1.OpenQuestion, endUser string) *Question {
 	if open == nil {
 		return nil
@@ -228,12 +228,12 @@ func (q *Question) Reply(ctx context.Context, text string) error {
 	return q.ReplyData(ctx, "", []byte(text))
 }
 
-// ReplyData is [Question.Reply] with data of a media type.
+// ReplyData answers the question with data of a media type; see [Question.Reply].
 func (q *Question) ReplyData(ctx context.Context, mediaType string, data []byte) error {
 	return q.reply(ctx, mediaType, data)
 }
 
-// ReplyFiles is [Question.Reply] with attachments.
+// ReplyFiles answers the question with a text and attachments; see [Question.Reply].
 func (q *Question) ReplyFiles(ctx context.Context, text string, files ...*File) error {
 	return q.reply(ctx, "", []byte(text), files...)
 }

@@ -41,8 +41,9 @@ func (u *usersByAddress) add(addr string, change int) int {
 	return n
 }
 
-// reopen is [Client.open] after a break. Beyond maxReconnects, a user waits for a place, but only as
-// long as an attempt may take, because the address may hang. Other clients never wait, because they may hold work.
+// reopen makes a new connection after a break. Beyond maxReconnects, a user waits for a place, but only as long as
+// an attempt may take, because the address may hang. Other clients never wait, because work may be assigned to
+// them.
 func (c *Client) reopen(ctx context.Context, resume string) (*link, error) {
 	if c.opts.Identity.kind != kindUser {
 		return c.open(ctx, resume)

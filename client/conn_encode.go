@@ -25,7 +25,7 @@ const (
 	sendSequence  = 107
 )
 
-// frameSize is [proto.Size], with a quarter of its cost for plain sends.
+// frameSize returns the encoded size of a frame. It measures a plain send itself, at a quarter of protobuf's cost.
 func frameSize(frame *aetherv1.UpstreamMessage) int {
 	if m := plainSend(frame); m != nil {
 		return protowire.SizeTag(upSend) + protowire.SizeBytes(sendSize(m))

@@ -13,7 +13,7 @@ func checkFrame(frame proto.Message) *Error {
 	return e
 }
 
-// encodeChecked is [checkFrame], and returns the encoded frame.
+// encodeChecked encodes a frame, or rejects it if gRPC could not send it.
 func encodeChecked(frame proto.Message) ([]byte, *Error) {
 	size := proto.Size(frame)
 	if size > maxFrame {

@@ -147,7 +147,7 @@ func (id Identity) String() string {
 	return id.Address()
 }
 
-// address is Address, with the id that the gateway assigned.
+// address returns the identity's address. That of a pool worker contains the id that the gateway assigned.
 func (id Identity) address(assigned string) string {
 	if id.kind == kindTask && assigned != "" {
 		return id.String() + "::" + assigned

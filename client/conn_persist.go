@@ -13,7 +13,7 @@ import (
 type query struct {
 	// frame returns a new frame with the given request id.
 	frame func(id string) *aetherv1.UpstreamMessage
-	// failed is as for [link.call]; it may be nil.
+	// failed reports whether an error frame with the reason follows a response; it may be nil.
 	failed func(*aetherv1.DownstreamMessage) bool
 	// rejection returns the error that an answer holds, or nil; it may be nil.
 	rejection func(*aetherv1.DownstreamMessage) *Error

@@ -75,7 +75,7 @@ func (cs *calls) answered(id string, frame *aetherv1.DownstreamMessage) bool {
 	return true
 }
 
-// refused is answered for an error.
+// refused hands an error to the request that waits for a response, and reports whether there is one.
 func (cs *calls) refused(id string, e *Error) bool {
 	w := cs.find(id)
 	if w == nil {
@@ -106,7 +106,7 @@ func (cs *calls) detach(l *link) {
 // follow on it.
 const explainFor = time.Second
 
-// call is [link.call] on the current session. It fails between two sessions.
+// call sends a request in the current session, and waits for its response. It fails between two sessions.
 func (c *Client) call(ctx context.Context, make func(id string) *aetherv1.UpstreamMessage, failed func(*aetherv1.DownstreamMessage) bool) (*aetherv1.DownstreamMessage, error) {
 	l, err := c.connected()
 	if err != nil {

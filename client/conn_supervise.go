@@ -196,7 +196,8 @@ func (p *policy) lost(after time.Duration) {
 	p.refusals, p.heldSince = 0, time.Time{}
 }
 
-// mayRenew: a fresh token may be accepted where an old one was not.
+// mayRenew reports whether to try again with a fresh token, which the gateway may accept although it denied the
+// old one.
 func (p *policy) mayRenew(e *Error) bool {
 	return e.Code == CodeUnauthenticated && p.c.opts.TokenSource != nil
 }

@@ -62,3 +62,12 @@
 // configured logger. It does not send a credential unencrypted to a remote host unless
 // [Options.AllowPlaintext] is set.
 package client
+
+// A file's prefix names its subject:
+//
+//	conn_     the session with a gateway: handshake, frames, requests and reconnects
+//	message_  sending, receiving and acknowledging messages
+//	call_     making calls, and what callers and handlers share: answers, files and questions
+//	worker_   serving calls: turns, output, steps, children and waits
+//	task_     tasks that a program creates, claims and follows by itself
+//	service_  keys, checkpoints, grants and HTTP calls

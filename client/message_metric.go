@@ -23,7 +23,7 @@ type MetricEntry struct {
 	Qty        float64
 }
 
-// SendMetric is [Client.Send] for a metric of the sender's workspace, which all connected metrics bridges get.
+// SendMetric sends a metric of the sender's workspace to all connected metrics bridges, and waits for the receipt.
 func (c *Client) SendMetric(ctx context.Context, data MetricData, opts ...SendOption) (Receipt, error) {
 	metric := &aetherv1.Metric{Metadata: data.Metadata, TraceId: data.TraceID}
 	for _, e := range data.Entries {

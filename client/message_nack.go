@@ -29,8 +29,8 @@ type retryError struct {
 
 func (r *retryError) Unwrap() error { return r.error }
 
-// NackAfter is [Message.Nack] with the delay before the next attempt, as for
-// [RetryAfter].
+// NackAfter reports a failed attempt, and sets the delay before the next one. [RetryAfter] gives the delay's
+// limits.
 func (m *Message) NackAfter(reason string, delay time.Duration) {
 	m.settle(failure(requeued, reason, delay))
 }

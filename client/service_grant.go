@@ -119,8 +119,8 @@ func (c *Client) IssueGrant(ctx context.Context, delegate string, t GrantTerms) 
 	return c.exchange(ctx, typeOf(delegate), delegate, t)
 }
 
-// IssueSessionGrant is IssueGrant for the holder of a session id; "" means this
-// session.
+// IssueSessionGrant lets the holder of a session id act on behalf of this principal; "" means this session.
+// [Client.IssueGrant] describes the permissions.
 func (c *Client) IssueSessionGrant(ctx context.Context, sessionID string, t GrantTerms) (Grant, error) {
 	return c.exchange(ctx, "session", sessionID, t)
 }

@@ -290,7 +290,7 @@ func (c *Client) queryTasks(ctx context.Context, q *aetherv1.TaskQuery) (*aether
 // ClaimTask reports that this client is working on an assigned task, or takes a task
 // that is queued for it or its pool. Only one of several concurrent claims succeeds.
 // An orchestrator calls it before it launches the worker of an [Assignment], to
-// confirm that it still holds the launch; the deadline does not change.
+// confirm that the launch is still assigned to it; the deadline does not change.
 func (c *Client) ClaimTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_CLAIM, id, "")
 }
@@ -368,7 +368,7 @@ func (c *Client) moveTask(ctx context.Context, op aetherv1.TaskOperation_OpType,
 		}
 	case aetherv1.TaskOperation_OP_TYPE_CLAIM, aetherv1.TaskOperation_OP_TYPE_PAUSE, aetherv1.TaskOperation_OP_TYPE_RESUME:
 		if info.GetAssignedTo() == session.Address && session.Address != "" {
-			c.tasks.hold(info)
+			c.tasks.recordOperation(info)
 			c.recheckTasks(session.ID)
 		}
 	}

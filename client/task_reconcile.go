@@ -21,7 +21,7 @@ func (l *link) taskAssignment(a *aetherv1.TaskAssignment) {
 		c.notices.put(Assigned{Assignment: newAssignment(a)})
 	case a.GetCall() != nil:
 		c.callAssigned(a)
-	case !c.tasks.assigned(a):
+	case !c.tasks.recordAssignment(a):
 	case a.GetInherited():
 		c.notices.put(TaskInherited{Task: newTaskAssigned(a), Status: statusOf(a.GetStatus())})
 	default:
@@ -40,7 +40,7 @@ func (l *link) progressUpdate(u *aetherv1.ProgressUpdate) {
 // not have. The gateway lists a task again if the operation is lost.
 func (l *link) failUnknown(running *aetherv1.RunningTasks) {
 	c, unknown := l.c, running.GetTurns()
-	maps.DeleteFunc(unknown, func(id string, _ uint64) bool { return c.serving.has(id) || c.tasks.mayHold(id) })
+	maps.DeleteFunc(unknown, func(id string, _ uint64) bool { return c.serving.has(id) || c.tasks.mayBeAssigned(id) })
 	l.tasks.Go(func() {
 		for id, turn := range unknown {
 			_ = c.operateCall(l.ctx, false, &aetherv1.TaskOperation{
@@ -107,14 +107,13 @@ func (l *link) reconcile(ids []string) bool {
 	return true
 }
 
-// open returns the ids of the tasks that the program holds, then of those that it
-// created.
+// open returns the ids of the tasks that are assigned to the program, then of those that it created.
 func (tr *taskTracker) open() []string {
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
-	ids := slices.Sorted(maps.Keys(tr.held))
+	ids := slices.Sorted(maps.Keys(tr.assigned))
 	for _, id := range slices.Sorted(maps.Keys(tr.created)) {
-		if tr.held[id] == nil {
+		if tr.assigned[id] == nil {
 			ids = append(ids, id)
 		}
 	}
@@ -136,13 +135,13 @@ func (tr *taskTracker) compare(id string, info *aetherv1.TaskInfo, self string, 
 	status, attempt, workspace := statusOf(info.GetStatus()), info.GetAttempt(), info.GetWorkspace()
 	p = missedNotice(id, info, self)
 	// The answer to an operation in flight will give the worker the outcome.
-	if t := tr.held[id]; t != nil && t.ending == 0 && (t.version <= asOf || status.Over() && t.attempt <= attempt) {
+	if t := tr.assigned[id]; t != nil && t.ending == 0 && (t.version <= asOf || status.Over() && t.attempt <= attempt) {
 		if status.Over() || info.GetAssignedTo() != self || attempt != t.attempt {
-			delete(tr.held, id)
+			delete(tr.assigned, id)
 			missed, p.Workspace = true, t.workspace
 		} else {
 			missed = status.waits() != t.status.waits()
-			tr.put(tr.held, id, workspace, attempt, status)
+			tr.put(tr.assigned, id, workspace, attempt, status)
 		}
 	}
 	switch t := tr.created[id]; {

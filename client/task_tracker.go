@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	// maxTracked bounds the held tasks and the created tasks. Beyond it, the
+	// maxTracked bounds the assigned tasks and the created tasks. Beyond it, the
 	// tracker forgets an arbitrary task.
 	maxTracked = 1 << 16
 	// maxEnded is the number of ended tasks that the tracker remembers, because a
@@ -21,13 +21,13 @@ const (
 type taskTracker struct {
 	stale chan struct{} // capacity 1: a task was added after the session began
 
-	mu            sync.Mutex
-	secret        string // of the last ConnectionAck
-	held, created trackedTasks
-	clock         uint64
-	ended         map[string]outcomeOfTask
-	endedOrder    []string // the keys of ended, the oldest first
-	incomplete    bool     // the program may hold tasks that are not tracked
+	mu                sync.Mutex
+	secret            string // of the last ConnectionAck
+	assigned, created trackedTasks
+	clock             uint64
+	ended             map[string]outcomeOfTask
+	endedOrder        []string // the keys of ended, the oldest first
+	incomplete        bool     // the program may work on tasks that are not tracked
 }
 
 // trackedTask is the state of a task that the program last learned.
@@ -47,7 +47,7 @@ type outcomeOfTask struct {
 type trackedTasks map[string]*trackedTask
 
 func newTaskTracker() *taskTracker {
-	return &taskTracker{stale: make(chan struct{}, 1), held: trackedTasks{}, created: trackedTasks{}, ended: map[string]outcomeOfTask{}}
+	return &taskTracker{stale: make(chan struct{}, 1), assigned: trackedTasks{}, created: trackedTasks{}, ended: map[string]outcomeOfTask{}}
 }
 
 func (tr *taskTracker) resumeSecret() string {
@@ -85,7 +85,7 @@ func (tr *taskTracker) put(tasks trackedTasks, id, workspace string, attempt int
 
 // end forgets a task that has ended. The lock is held.
 func (tr *taskTracker) end(id string, outcome outcomeOfTask) {
-	for _, tasks := range []trackedTasks{tr.held, tr.created} {
+	for _, tasks := range []trackedTasks{tr.assigned, tr.created} {
 		if t := tasks[id]; t != nil && t.attempt <= outcome.attempt {
 			delete(tasks, id)
 		}
@@ -100,18 +100,18 @@ func (tr *taskTracker) end(id string, outcome outcomeOfTask) {
 	tr.ended[id] = outcome
 }
 
-// assigned records an assignment, and reports whether it is new to the program.
-func (tr *taskTracker) assigned(a *aetherv1.TaskAssignment) bool {
+// recordAssignment records an assignment, and reports whether it is new to the program.
+func (tr *taskTracker) recordAssignment(a *aetherv1.TaskAssignment) bool {
 	if a.GetAttempt() == 0 {
 		return true // the gateway does not have the extension
 	}
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
 	status := statusOf(a.GetStatus())
-	if t := tr.held[a.GetTaskId()]; t != nil && t.attempt == a.GetAttempt() && (a.GetInherited() || status != TaskQueued) {
+	if t := tr.assigned[a.GetTaskId()]; t != nil && t.attempt == a.GetAttempt() && (a.GetInherited() || status != TaskQueued) {
 		return false
 	}
-	tr.put(tr.held, a.GetTaskId(), a.GetWorkspace(), a.GetAttempt(), status)
+	tr.put(tr.assigned, a.GetTaskId(), a.GetWorkspace(), a.GetAttempt(), status)
 	return true
 }
 
@@ -124,18 +124,18 @@ func (tr *taskTracker) create(id string, attempt int32) {
 	}
 }
 
-// hold records the answer to an operation on a task that the program works on.
-func (tr *taskTracker) hold(info *aetherv1.TaskInfo) {
+// recordOperation records the answer to an operation on a task that the program works on.
+func (tr *taskTracker) recordOperation(info *aetherv1.TaskInfo) {
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
-	tr.put(tr.held, info.GetTaskId(), info.GetWorkspace(), info.GetAttempt(), statusOf(info.GetStatus()))
+	tr.put(tr.assigned, info.GetTaskId(), info.GetWorkspace(), info.GetAttempt(), statusOf(info.GetStatus()))
 }
 
-// mayHold reports whether the program may be working on a task.
-func (tr *taskTracker) mayHold(id string) bool {
+// mayBeAssigned reports whether the program may be working on a task.
+func (tr *taskTracker) mayBeAssigned(id string) bool {
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
-	return tr.incomplete || tr.held[id] != nil
+	return tr.incomplete || tr.assigned[id] != nil
 }
 
 // bypassed records that the program operates on tasks with raw frames.
@@ -150,7 +150,7 @@ func (tr *taskTracker) bypassed() {
 func (tr *taskTracker) ending(id string) (attempt int32, done func(ended bool)) {
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
-	t := tr.held[id]
+	t := tr.assigned[id]
 	if t == nil {
 		return 0, func(bool) {}
 	}
@@ -159,8 +159,8 @@ func (tr *taskTracker) ending(id string) (attempt int32, done func(ended bool)) 
 		tr.mu.Lock()
 		defer tr.mu.Unlock()
 		t.ending--
-		if ended && tr.held[id] == t {
-			delete(tr.held, id)
+		if ended && tr.assigned[id] == t {
+			delete(tr.assigned, id)
 		}
 	}
 }
@@ -185,10 +185,10 @@ func (tr *taskTracker) heard(u *aetherv1.ProgressUpdate) bool {
 	if tr.created[id] != nil {
 		tr.put(tr.created, id, u.GetWorkspace(), attempt, status)
 	}
-	if t := tr.held[id]; t != nil && t.attempt < attempt {
-		delete(tr.held, id)
+	if t := tr.assigned[id]; t != nil && t.attempt < attempt {
+		delete(tr.assigned, id)
 	} else if t != nil {
-		tr.put(tr.held, id, u.GetWorkspace(), attempt, status)
+		tr.put(tr.assigned, id, u.GetWorkspace(), attempt, status)
 	}
 	return true
 }

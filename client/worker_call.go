@@ -110,7 +110,7 @@ func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 // writes. CodeInvalidArgument: p is not valid UTF-8, and nothing was written.
 func (call *Call) Write(p []byte) (int, error) { return call.writeText("", p) }
 
-// WriteString is [Call.Write] for a string.
+// WriteString appends text to the main output. [Call.Write] describes the buffering and the errors.
 func (call *Call) WriteString(s string) (int, error) { return call.writeText("", []byte(s)) }
 
 // Output returns a writer for a further text output, such as "reasoning".

@@ -41,7 +41,8 @@ func (call *Call) Callback(ctx context.Context, name string) (*Callback, error) 
 	return call.callback(ctx, name, false)
 }
 
-// RepeatingCallback is [Call.Callback] with a URL that also stores a body that equals an earlier one.
+// RepeatingCallback returns a URL to which another system can POST, and which stores every body, even one that
+// equals an earlier one. [Call.Callback] describes the name and the errors.
 func (call *Call) RepeatingCallback(ctx context.Context, name string) (*Callback, error) {
 	return call.callback(ctx, name, true)
 }
@@ -100,8 +101,8 @@ func (cb *Callback) Wait(ctx context.Context) (CallbackBody, error) {
 	}
 }
 
-// WaitTimeout is [Callback.Wait] with a time limit that survives a release. After that time, the error
-// wraps [context.DeadlineExceeded].
+// WaitTimeout waits up to d for the next body; see [Callback.Wait]. The time limit survives a release. After that
+// time, the error wraps [context.DeadlineExceeded].
 func (cb *Callback) WaitTimeout(ctx context.Context, d time.Duration) (body CallbackBody, err error) {
 	r, misuse := cb.call.resumable(ctx, "Callback.WaitTimeout")
 	if e := cmp.Or(misuse, checkTimer(cb.Name, d)); e != nil {
@@ -111,7 +112,7 @@ func (cb *Callback) WaitTimeout(ctx context.Context, d time.Duration) (body Call
 	return body, err
 }
 
-// read returns no result if the callback has no body at a position.
+// read returns the callback's body at a position as a result, or no result if there is none.
 func (cb *Callback) read(ctx context.Context, position uint32) (*journal.Result, error) {
 	bodies, err := cb.call.readInput(ctx, cb.Name, position)
 	if err != nil {

@@ -39,7 +39,7 @@ func (call *Call) Call(ctx context.Context, to, text string, opts ...CallOption)
 	return call.callChild(ctx, to, text, false, opts)
 }
 
-// Relay is [Call.Call], and also copies the child's output into this call's while the handler reads
+// Relay makes a child call (see [Call.Call]), and copies its output into this call's while the handler reads
 // the answer. If the child starts again, its earlier output is withdrawn. When the handler returns
 // nil, the client reads the rest of each relayed child that is not detached, and the attempt fails
 // if such a child does.
@@ -183,7 +183,8 @@ func (ch *child) change(ctx context.Context, kind journal.Type, send func(contex
 	return ch.request(ctx, &journal.Operation{Type: kind, Name: ch.creation}, send)
 }
 
-// request is change for any operation. That gets an id only if the journal has it.
+// request sends a request about a child. Outside steps, a parent with an order records it as op, so that a replay
+// does not send it again. Only then does op get an id. ch may be nil.
 func (ch *child) request(ctx context.Context, op *journal.Operation, send func(context.Context) error) error {
 	if ch == nil || !ch.parent.turn.resumption.ordered() || ch.parent.currentStep(ctx) != nil {
 		return send(ctx)

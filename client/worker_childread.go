@@ -29,7 +29,7 @@ type childReader struct {
 	op     *journal.Operation
 }
 
-// read is [Answer.read] for a child. It relays the output, and passes a question up.
+// read yields a child's next events, and returns its outcome. It relays the output, and passes a question up.
 func (ch *child) read(ctx context.Context, a *Answer, yield func(AnswerEvent) bool) error {
 	if ch.afterEnd {
 		return refused(CodeInvalidArgument, "a child with AfterEnd starts only when this call has ended")
@@ -130,8 +130,8 @@ func (cr *childReader) perform(ctx context.Context) (*journal.Result, error) {
 		if err == nil {
 			err = cr.fetch(ctx)
 		}
-		if CodeOf(err) == CodeNotFound { // only the holder of the parent may read a child
-			err = cmp.Or(r.turn.askWhetherHeld(ctx), err)
+		if CodeOf(err) == CodeNotFound { // only the worker that owns the parent's turn may read a child
+			err = cmp.Or(r.turn.askWhetherOwned(ctx), err)
 		}
 		if err != nil {
 			return r.failed(ctx, err)

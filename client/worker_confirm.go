@@ -8,14 +8,14 @@ import (
 )
 
 const (
-	// trustTurnFor is how long a worker acts on the gateway's word that it holds a turn.
+	// trustTurnFor is how long a worker acts on the gateway's word that it owns a turn.
 	trustTurnFor = time.Second
 	// patienceGrowth multiplies the time that each further confirmation may take, so that a slow
 	// gateway does not stop the call.
 	patienceGrowth = 4
 )
 
-// confirmation records when a worker last knew that it holds a turn.
+// confirmation records when a worker last knew that it owns a turn.
 type confirmation struct {
 	asking chan struct{} // a lock, so that concurrent steps share one request; it guards at
 	at     time.Time
@@ -26,7 +26,7 @@ func newConfirmation() confirmation {
 	return confirmation{asking: make(chan struct{}, 1), at: time.Now()}
 }
 
-// confirm returns nil if the worker still holds the turn. Call it before any code of the program
+// confirm returns nil if the worker still owns the turn. Call it before any code of the program
 // that may have a side effect.
 //
 // The notice that a turn has ended is not enough. A process that was frozen, suspended or cut off
@@ -48,7 +48,7 @@ func (t *callTurn) confirm(ctx context.Context) error {
 	// A late response proves nothing, because it may have waited in a buffer during a freeze.
 	for patience := trustTurnFor; ; patience *= patienceGrowth {
 		asked := time.Now()
-		err := t.askWhetherHeld(ctx)
+		err := t.askWhetherOwned(ctx)
 		if err != nil {
 			return err
 		}
@@ -59,8 +59,9 @@ func (t *callTurn) confirm(ctx context.Context) error {
 	}
 }
 
-// askWhetherHeld appends no events, for which the gateway checks the turn in its store.
-func (t *callTurn) askWhetherHeld(ctx context.Context) error {
+// askWhetherOwned asks the gateway whether this worker still owns the turn. It sends an empty append, which makes
+// the gateway check the turn in its store.
+func (t *callTurn) askWhetherOwned(ctx context.Context) error {
 	_, err := t.call.c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			request := &aetherv1.AppendTaskEvents{RequestId: id, TaskId: t.call.ID, Turn: t.call.Turn()}

@@ -22,7 +22,8 @@ func (call *Call) Sleep(ctx context.Context, d time.Duration) error {
 	return call.SleepWithKey(ctx, "", d)
 }
 
-// SleepWithKey is [Call.Sleep] with a name, by which changed code and concurrent goroutines find their sleep.
+// SleepWithKey waits for d without a worker. Changed code and concurrent goroutines find their sleep by its key.
+// [Call.Sleep] describes the release.
 func (call *Call) SleepWithKey(ctx context.Context, key string, d time.Duration) (err error) {
 	r, e := call.resumable(ctx, "Sleep")
 	if e := cmp.Or(e, checkTimer(key, d)); e != nil {
@@ -234,7 +235,8 @@ func (call *Call) namedStep(ctx context.Context) *stepOutput {
 	return call.step
 }
 
-// currentStep also finds a step whose function uses the handler's own Call and context.
+// currentStep returns the step in which the code runs, or nil. It finds the step even if its function uses the
+// handler's own Call and context.
 func (call *Call) currentStep(ctx context.Context) *stepOutput {
 	step := call.namedStep(ctx)
 	if r := call.turn.resumption; step == nil && r != nil {

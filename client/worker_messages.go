@@ -44,8 +44,9 @@ func (call *Call) Messages(ctx context.Context) (messages []Reply, err error) {
 	return read.take(), nil
 }
 
-// WaitForMessages is [Call.Messages], but returns at least one. Until there is one, it releases the worker as [Call.Ask]
-// does, and returns CodeReleased. [Call.Timeout] bounds the wait. CodeNotImplemented: the gateway cannot wake the call.
+// WaitForMessages returns the caller's unread messages, and waits until there is one; see [Call.Messages]. To
+// wait, it releases the worker and returns CodeReleased. [Call.Timeout] bounds the wait. CodeNotImplemented: the
+// gateway cannot wake the call.
 func (call *Call) WaitForMessages(ctx context.Context) (messages []Reply, err error) {
 	r, misuse := call.readsMessages(ctx, "WaitForMessages")
 	switch {
@@ -90,7 +91,7 @@ type messageRead struct {
 	messages []Reply
 }
 
-// fetch returns no result if there is no message.
+// fetch returns the caller's next messages as a result, or no result if there are none.
 func (m *messageRead) fetch(ctx context.Context) (*journal.Result, error) {
 	inputs, err := m.call.readInput(ctx, callerMessages, m.position)
 	if err != nil || len(inputs) == 0 {
@@ -141,7 +142,7 @@ func (a *Answer) Send(ctx context.Context, text string, files ...*File) error {
 	return a.SendData(ctx, "", []byte(text), files...)
 }
 
-// SendData is [Answer.Send] with data of a media type.
+// SendData adds a message with data of a media type to the open call. [Answer.Send] lists the errors.
 func (a *Answer) SendData(ctx context.Context, mediaType string, data []byte, files ...*File) error {
 	if e := a.c.checkContent(mediaType, data); e != nil {
 		return e

@@ -284,7 +284,7 @@ func (o *output) add(e *aetherv1.StoredEvent) {
 	signalOnce(o.wake)
 }
 
-// recheck makes the sender ask the gateway whether the turn still holds.
+// recheck makes the sender ask the gateway whether this worker still owns the turn.
 func (o *output) recheck() {
 	o.mu.Lock()
 	defer o.mu.Unlock()

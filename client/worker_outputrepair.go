@@ -23,7 +23,7 @@ func (o *output) addRepair(request *aetherv1.RepairOutput) {
 	signalOnce(o.wake)
 }
 
-// endsWithRepair needs the lock.
+// endsWithRepair reports whether a repair follows the last buffered event. The caller holds the lock.
 func (o *output) endsWithRepair() bool {
 	return len(o.repairs) > 0 && o.repairs[len(o.repairs)-1].GetOffset() == o.added
 }

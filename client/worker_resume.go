@@ -154,8 +154,8 @@ func (r *resumption) do(ctx context.Context, op *journal.Operation) (*journal.Re
 	return result, err
 }
 
-// request is do for a request that is safe to repeat. Once it has started, only the end of the run stops
-// it, because the handler must learn whether it took effect.
+// request sends a request that is safe to repeat, or finds its outcome in the journal. Once it has started, only
+// the end of the run stops it, because the handler must learn whether it took effect.
 func (r *resumption) request(ctx context.Context, op *journal.Operation, send func(context.Context) ([]byte, error)) ([]byte, error) {
 	op.Perform = func(context.Context) (*journal.Result, error) {
 		data, err := send(context.WithValue(r.ctx, handlerKey{r.turn.call.c}, r.turn.call))

@@ -80,7 +80,7 @@ func (m callMessage) sendInStep(ctx context.Context, step *stepOutput, key strin
 	}
 }
 
-// try returns a refusal, or an error of [RetryAfter] for an outage.
+// try sends the message once. It returns the gateway's refusal, or an error of [RetryAfter] for an outage.
 func (m callMessage) try(ctx context.Context, id string) error {
 	ctx, cancel := context.WithTimeout(ctx, sendRetry)
 	defer cancel()

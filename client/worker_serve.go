@@ -261,7 +261,7 @@ func (c *Client) announceCalls(ctx context.Context) error {
 	return c.announceWith(ctx, c.serving.extension())
 }
 
-// announceWith is announceCalls for a gateway that must have an extension.
+// announceWith gives the gateway the current capacity, and fails if the gateway lacks the extension.
 func (c *Client) announceWith(ctx context.Context, extension string) error {
 	select {
 	case c.serving.announcing <- struct{}{}:

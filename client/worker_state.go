@@ -145,7 +145,8 @@ func (s State) read(ctx context.Context, verb string, request *aetherv1.CallStat
 	return page, proto.Unmarshal(data, page)
 }
 
-// fetchWithChanges also shows what running steps have changed. step is nil outside the steps.
+// fetchWithChanges returns a page of the state, with the unstored changes of running steps. step is nil outside
+// the steps.
 func (s State) fetchWithChanges(ctx context.Context, step *stepOutput, request *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, error) {
 	pending := &s.call.turn.resumption.changes
 	for {

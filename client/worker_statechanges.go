@@ -46,7 +46,8 @@ type stepState struct {
 
 func (step *stepOutput) made(c stepChange) bool { return c.step == step }
 
-// prepare precedes each access of a try. It takes those to repeat, for the keys that the try has not used yet.
+// prepare must precede each access of a try to the state. For the keys that the try has not used yet, it notes
+// which accesses of earlier tries it has to repeat.
 func (cs *stateChanges) prepare(step *stepOutput, earlier map[string]*journal.Accesses) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()

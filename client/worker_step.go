@@ -64,7 +64,8 @@ func RunStep[T any](ctx context.Context, call *Call, name string, fn func(ctx co
 	return RunStepWith(ctx, call, StepOptions{Name: name}, fn)
 }
 
-// RunStepWith is [RunStep] with retries and a timeout.
+// RunStepWith runs fn as a step with the retries and the timeout of o, and stores its result. [RunStep] gives the
+// rules for steps.
 func RunStepWith[T any](ctx context.Context, call *Call, o StepOptions, fn func(ctx context.Context, call *Call) (T, error)) (T, error) {
 	var zero, value T
 	r, e := call.resumable(ctx, "RunStep")

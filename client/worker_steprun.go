@@ -49,7 +49,7 @@ func tryOf(scope any) *stepOutput {
 	return nil
 }
 
-// execute returns nil once decode has got the step's value.
+// execute runs the step or finds it in the journal. It returns nil once decode has got the step's value.
 func (s *stepRun) execute(ctx context.Context) error {
 	r := s.run
 	if e := r.useStep(s.Name); e != nil {
@@ -218,7 +218,7 @@ func (s *stepRun) discard() {
 	}
 }
 
-// storeValue follows the side effect, so only the end of the turn stops it.
+// storeValue stores a step's result. The side effect has already happened, so only the end of the turn stops it.
 func (s *stepRun) storeValue(value *aetherv1.CallStep) (_ *journal.Result, err error) {
 	t, step := s.run.turn, s.newStep(value.GetMediaType(), value.GetData())
 	if s.run.stopped() {
@@ -311,7 +311,8 @@ func typeName(err error) string {
 	return name
 }
 
-// errorOf undoes classify. CodeStepFailed has no cause, because errors.Is would find that only in the first run.
+// errorOf returns the error that the handler gets for a step's stored failure. CodeStepFailed has no cause,
+// because errors.Is would find that only in the first run.
 func (s *stepRun) errorOf(stored *aetherv1.JournalError) error {
 	text := stored.GetMessage()
 	switch end := stored.GetDetails()[detailEnd]; {

@@ -72,7 +72,8 @@ func (s *callServer) checkStrict() *Error {
 
 func (s *callServer) needsDeploys() bool { return s.oldest > 0 || s.onError == HoldOnError }
 
-// extensionAtStart may ask for more than a reconnect does, so that the server outlasts a rollback of the gateway.
+// extensionAtStart returns the extension that the gateway needs when the server starts. A reconnect may ask for
+// less, so that the server outlasts a rollback of the gateway.
 func (s *callServer) extensionAtStart(later string) string {
 	if s.needsDeploys() {
 		return extensionDeploys
