@@ -11,15 +11,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// watchAgentScoped polls the schema until it is final. It returns the router's check of agent-scoped ids.
+// watchAgentScoped returns the check with which the router admits a send that has an agent-scoped id. All replicas
+// of an agent share such an id, so a call that moves to another replica does not send its message twice.
+//
+// A gateway of release 0.5.0 does not respect that scope. The check therefore rejects these sends until the schema is
+// final, after which that release cannot use the database. A send must not wait for the database, so a periodic job
+// reads the schema's version, and the check reads only that job's last result.
 func (g *Gateway) watchAgentScoped(o Options) func() *wireerr.Error {
 	var final store.FinalSchema
-	var notFinal atomic.Pointer[store.NotFinalError]
+	var notFinal atomic.Pointer[store.NotFinalError] // the reason for the sender; nil until a poll has found one
 	poll := func(ctx context.Context) error {
 		err := final.Require(ctx, o.Store.RequireFinal, store.EventsAndPermissionsSchema, "call.send, like any send with an agent-scoped id,")
 		if notYet, ok := errors.AsType[*store.NotFinalError](err); ok {
 			notFinal.Store(notYet)
-			return nil
+			return nil // this is normal during an upgrade, and no failure of the job
 		}
 		return err
 	}

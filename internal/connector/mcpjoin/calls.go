@@ -19,17 +19,19 @@ import (
 const (
 	// callConcurrency is how many calls the connector works on at once; further ones stay queued.
 	callConcurrency = 256
-	// markTimeout is how long a connector that stops waits for the marks that it is storing.
+	// markTimeout is how long a stopping connector waits for the calls that are about to start their tool.
 	markTimeout = 5 * time.Second
 )
 
-// toolRequest is the request of a call. The SDKs send it, so its form must not change.
+// toolRequest is the content of a call to the connector. It either asks for the list of tools, or names one to
+// run. Released SDKs send it, so its form must not change.
 type toolRequest struct {
 	List      bool            `json:"list"`
 	Name      string          `json:"name"`
 	Arguments json.RawMessage `json:"arguments"`
 }
 
+// parseToolRequest validates a request. Missing arguments become an empty object. The caller of the tool reads the error.
 func parseToolRequest(data []byte) (r toolRequest, err error) {
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	decoder.DisallowUnknownFields()
@@ -37,8 +39,12 @@ func parseToolRequest(data []byte) (r toolRequest, err error) {
 	if r.Arguments == nil || string(r.Arguments) == "null" {
 		r.Arguments = encode(object{})
 	}
+	// The decoder alone would accept invalid UTF-8, and further data after the object.
+	wellFormed := err == nil && json.Valid(data) && utf8.Valid(data)
+	namesTool := r.Name != ""
+	asksOneThing := r.List != namesTool
 	switch {
-	case err != nil, !json.Valid(data), !utf8.Valid(data), r.List == (r.Name != ""):
+	case !wellFormed, !asksOneThing:
 		return r, errors.New(`this is an MCP server: use call.tool, or send {"name": TOOL, "arguments": {...}} or {"list": true}`)
 	case len(r.Name) > maxName || strings.ContainsFunc(r.Name, unicode.IsControl):
 		return r, fmt.Errorf("a tool's name has at most %d bytes, and no control characters", maxName)
@@ -50,6 +56,8 @@ func parseToolRequest(data []byte) (r toolRequest, err error) {
 
 // serve answers calls until ctx ends. The running tools continue until the client is closed.
 func (t *toolbox) serve(ctx context.Context, c *client.Client, ready func()) error {
+	// So that no tool runs twice, a call stores a step "mark" before the step that runs the tool; see [toolUse.runOnce].
+	// The call takes one unit of marking from before the first step until the second has begun.
 	marking := semaphore.NewWeighted(callConcurrency)
 	answer := func(ctx context.Context, call *client.Call) error { return t.answer(ctx, call, marking) }
 	go func() { // it ends with the client
@@ -61,15 +69,18 @@ func (t *toolbox) serve(ctx context.Context, c *client.Client, ready func()) err
 	}()
 	ready()
 	<-ctx.Done()
-	// Closing the client releases each call that is between two steps. After a mark, its outcome would be unknown.
+	// Closing the client releases each call that is between two steps. The next connector would find the mark without
+	// a result, and report an unknown outcome for a tool that never ran. Taking all units waits for those calls.
 	patience, cancel := context.WithTimeout(context.WithoutCancel(ctx), markTimeout)
 	defer cancel()
 	_ = marking.Acquire(patience, callConcurrency) // it fails if the gateway is unavailable
 	return nil
 }
 
+// answer handles one call: it lists the tools or runs one, and writes the result as JSON.
 func (t *toolbox) answer(ctx context.Context, call *client.Call, marking *semaphore.Weighted) error {
-	defer t.server.Hold()()
+	release := t.server.Hold() // the server must not stop as idle meanwhile
+	defer release()
 	request, invalid := parseToolRequest(call.Data)
 	h, unknown := hostOf(call)
 	if err := errors.Join(invalid, unknown); err != nil {
@@ -87,7 +98,8 @@ func (t *toolbox) answer(ctx context.Context, call *client.Call, marking *semaph
 	return call.WriteData("", "application/json", bytes.ToValidUTF8(encode(result), []byte("\uFFFD")))
 }
 
-// hostOf returns for whom a call uses the server. The root's caller owns the process or the session.
+// hostOf returns on whose behalf a call uses the MCP server. An agent may call the tool for someone else, so the
+// server's process or session belongs to the principal that made the first call of the tree.
 func hostOf(call *client.Call) (host, error) {
 	h := host{owner: call.RootCaller, caller: call.Caller}
 	switch {
@@ -98,7 +110,8 @@ func hostOf(call *client.Call) (host, error) {
 	case isEndUser(call.RootCaller):
 		h.person = call.RootCaller
 	}
-	if h.person != strings.TrimSpace(h.person) || strings.ContainsFunc(h.person, unicode.IsControl) {
+	fitsHeader := h.person == strings.TrimSpace(h.person) && !strings.ContainsFunc(h.person, unicode.IsControl)
+	if !fitsHeader {
 		return h, errors.New("the end user's name ends with white space or has a control character, so a header cannot carry it")
 	}
 	return h, nil

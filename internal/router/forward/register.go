@@ -10,15 +10,18 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
-// register stores the first position of a new trigger. It needs no lease, so that no gateway waits for
-// another one before it is ready.
+// register stores the position at which a new trigger begins to read: the end of the log, or an earlier position
+// if Since is set. It leaves a stored position as it is. It takes no lease, so that no gateway waits for another
+// one before it is ready.
 //
-// Several gateways may store one, and the highest counts. But each has found the end of the log before it saw
-// that there was no position, and so before any of them was ready.
+// Gateways that start together may therefore each store a position, and the store keeps the highest. That skips no
+// event that was sent after one of them was ready. Each gateway finds the end of the log first, and only then sees
+// that there is no position, so no gateway was ready when it found that end.
 func (t *Trigger) register(ctx context.Context) error {
 	partition := t.o.Placement.Of(t.From.String())
 	key := backlog.RouteKey(partition, t.Name)
-	for { // the store ignores a commit if the log has changed meanwhile
+	// The store ignores a commit if the log has changed meanwhile, so the loop ends only when it reads a position back.
+	for {
 		log, err := t.o.Router.Log(ctx, partition)
 		if err != nil {
 			return err
@@ -44,11 +47,13 @@ func (t *Trigger) register(ctx context.Context) error {
 	}
 }
 
-// positionBefore returns the position that precedes the first envelope from a time on. It is at most end.
+// positionBefore searches the log for the first envelope that is not older than since, and returns the position
+// before it. If there is none up to end, it returns end.
 func (t *Trigger) positionBefore(ctx context.Context, partition int, since time.Time, end int64) (int64, error) {
-	// The log's clock may be behind, and the consumer must at least get the barrier that has found the end.
+	// The log seeks by its own clock, which may be behind the gateway's, so the search begins early. Otherwise it
+	// could miss envelopes, or even the barrier at end, and then wait for an entry that never comes.
 	const clockSkew = time.Minute
-	found := make(chan int64, 1)
+	found := make(chan int64, 1) // the first result counts
 	consumer, err := t.o.Driver.OpenConsumer(ctx, partition, streams.Since(since.Add(-clockSkew)), func(e streams.Entry) {
 		var v envelope.View
 		for it := streams.Open(e.Data); len(found) == 0 && it.Next(); {
@@ -56,7 +61,8 @@ func (t *Trigger) positionBefore(ctx context.Context, partition int, since time.
 				found <- min(int64(streams.At(e.Offset, it.Index()))-1, end)
 			}
 		}
-		if len(found) == 0 && e.Offset >= streams.Position(end).Offset() {
+		reachedEnd := e.Offset >= streams.Position(end).Offset()
+		if len(found) == 0 && reachedEnd {
 			found <- end
 		}
 	})
