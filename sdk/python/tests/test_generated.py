@@ -59,7 +59,7 @@ def report_holds(monkeypatch: pytest.MonkeyPatch) -> None:
 
     def reporting(waits: Waits, report: pb.HoldReport) -> None:
         if waits.report is None:
-            trials[waits._run.hold.call_id].on_hold(report)
+            trials[waits._run.turn.call_id].on_hold(report)
         hold_call(waits, report)
 
     monkeypatch.setattr(Waits, "hold_call", reporting)

@@ -93,7 +93,7 @@ async def test_parent_warns_once_and_leaves_when_its_timer_is_gone(world, reques
 
 
 def test_loop_that_hides_its_timers_may_have_one():
-    assert may_have_timer(asyncio.AbstractEventLoop(), hold=None)
+    assert may_have_timer(asyncio.AbstractEventLoop(), turn=None)
 
 
 async def test_children_keep_their_order_and_only_the_handlers_timers_count(world):

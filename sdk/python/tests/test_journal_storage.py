@@ -143,16 +143,16 @@ async def test_bad_write_is_a_typed_error_that_ends_no_session(world):
     huge = pb.JournalRecord(entries=[pb.JournalEntry(kind="KIND_WRITE")] * 5000)
 
     async def handle(call):
-        link = call._hold.connection.link
+        link = call._turn.connection.link
         for change, error in [
             (b"\xff", aether.InvalidArgument),
             (pb.JournalChange(record=huge).SerializeToString(), aether.TooLarge),
         ]:
             request = pb.WriteJournal(seq=1, digest=bytes(16), change=change)
             with pytest.raises(error):
-                await call._hold.request(pb.UpstreamMessage(write_journal=request))
+                await call._turn.request(pb.UpstreamMessage(write_journal=request))
         await call.step("first record", list)
-        assert call._hold.connection.link is link
+        assert call._turn.connection.link is link
 
     await (await start(world, handle)).text()
 

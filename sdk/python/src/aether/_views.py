@@ -14,7 +14,7 @@ from ._calls import answer as _answer
 from ._calls import files as _files
 from ._calls.conversation import CallRecord, ChatMessage
 from ._calls.event import Content, Event
-from ._calls.hold import Hold
+from ._calls.ownedturn import OwnedTurn
 from ._calls.question import Reply
 from ._calls.taskinfo import TaskStatus
 from ._journal import identity, pauses
@@ -162,9 +162,9 @@ class CallState(View[_state.CallState]):
 class _TurnBridge(Bridge):
     """Raises the end of a turn in the thread that waits."""
 
-    def __init__(self, loop: asyncio.AbstractEventLoop, hold: Hold, run: Run | None) -> None:
+    def __init__(self, loop: asyncio.AbstractEventLoop, turn: OwnedTurn, run: Run | None) -> None:
         super().__init__(loop)
-        self._hold = hold
+        self._turn = turn
         self._run = run
         self._threads = threading.local()
 
@@ -180,7 +180,7 @@ class _TurnBridge(Bridge):
             identity.thread.reset(caller)
 
     def cancellation(self) -> BaseException:
-        return self._hold.interruption() if self._hold.lost else super().cancellation()
+        return self._turn.interruption() if self._turn.lost else super().cancellation()
 
 
 class Callback(View[_inputs.Callback]):
@@ -205,8 +205,8 @@ class Call(_call.CallFields, View[_call.Call]):
     """
 
     def __init__(self, call: _call.Call, bridge: Bridge) -> None:
-        _call.CallFields.__init__(self, call._assignment, call._hold)
-        View.__init__(self, call, _TurnBridge(bridge.loop, call._hold, call._run))
+        _call.CallFields.__init__(self, call._assignment, call._turn)
+        View.__init__(self, call, _TurnBridge(bridge.loop, call._turn, call._run))
         self.state = CallState(call.state, self._bridge)
         self.media_type, self.data, self.text = call.media_type, call.data, call.text
         self.files = [StoredFile(file, self._bridge) for file in call.files]
@@ -224,7 +224,7 @@ class Call(_call.CallFields, View[_call.Call]):
 
     @property
     def cancelled(self) -> bool:
-        """The call was cancelled, or this worker no longer holds it."""
+        """The call was cancelled, or this worker no longer owns the turn."""
         return self._target.cancelled
 
     @property

@@ -159,7 +159,7 @@ class NoReply(AetherError):
 
 
 class TurnEnded(AetherError):
-    """The handler no longer holds its call."""
+    """The worker no longer owns the handler's turn."""
 
     codes = ("ERR_TURN_ENDED",)
 

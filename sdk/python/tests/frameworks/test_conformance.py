@@ -79,7 +79,7 @@ class Engine:
 
     async def _handle(self, call):
         while self._kept:
-            await call._hold.request(
+            await call._turn.request(
                 pb.UpstreamMessage(save_step=pb.SaveStep(step=self._kept.pop(0)))
             )
         await call.ask("The next turn reads the steps.")
@@ -95,7 +95,7 @@ class Engine:
             self._output = (await self._agent.run(call.text, run_id=self._first_id)).output
         except Exception as error:
             self._output = error
-        journal = await call._hold.request(pb.UpstreamMessage(read_journal=pb.ReadJournal()))
+        journal = await call._turn.request(pb.UpstreamMessage(read_journal=pb.ReadJournal()))
         self._steps = sorted(journal.steps, key=lambda stored: order.index(stored.name))
 
 

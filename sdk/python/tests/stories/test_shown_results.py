@@ -32,7 +32,7 @@ async def result_after_stop(stage: Stage, framework: str, response: Response) ->
         await append(output, events)
 
     async def slow_send(log: Log, batch: list[Any]) -> None:
-        await log._hold.output.flush()
+        await log._turn.output.flush()
         if overtaken:
             await forever()
         await send(log, batch)

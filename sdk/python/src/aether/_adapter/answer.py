@@ -83,10 +83,10 @@ async def withdraw_text(call: Call, steps: Collection[str]) -> bool:
     """Withdraws the main text of steps. Returns False if the gateway is too old for that."""
     if not steps:
         return True
-    await call._hold.output.flush()
+    await call._turn.output.flush()
     request = pb.VoidOutput(text_of_steps=sorted(steps))
     try:
-        await call._hold.request(pb.UpstreamMessage(void_output=request))
+        await call._turn.request(pb.UpstreamMessage(void_output=request))
     except InvalidArgument:
         log.warning("call %s keeps text that the agent has discarded; upgrade the gateway", call.id)
         return False

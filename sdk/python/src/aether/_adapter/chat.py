@@ -88,9 +88,9 @@ class _Decoded:
         data = form.encode(message)
         self.data = stored if data == stored else data
         self.identity = form.id_of(message) or self.data
-        self.hold(message)
+        self.turn(message)
 
-    def hold(self, message: Any) -> None:
+    def turn(self, message: Any) -> None:
         """Takes a new decoding of `data`."""
         self.message, self._snapshot = message, _snapshot(message)
         self.contents = contents_of(message)
@@ -140,7 +140,7 @@ class Chat:
         known, decode = self._decoded, self._form.decode
         for key in self._changed():
             if known[key].data == self._earlier.get(key):
-                known[key].hold(decode(known[key].data))
+                known[key].turn(decode(known[key].data))
                 self._watched = self._originals = None
         if self._earlier is self._stored and self._originals is not None:
             return list(self._originals)

@@ -12,7 +12,7 @@ _given = weakref.WeakKeyDictionary[object, set[str]]()
 
 def hint(call: Call, text: str) -> None:
     """Logs a text once for each client. A caller must not be able to vary the text."""
-    given = _given.setdefault(call._hold.connection, set())
+    given = _given.setdefault(call._turn.connection, set())
     if text not in given:
         given.add(text)
         log.warning("call %s: %s", call.id, text)

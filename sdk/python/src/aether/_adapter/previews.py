@@ -23,7 +23,7 @@ class StepPreviews:
     async def withdraw(self) -> None:
         """Withdraws what the current step has shown so far."""
         if self._pieces or self._reasoned:
-            await self._call._hold.void(step=self._step)
+            await self._call._turn.void(step=self._step)
             self.begin(self._step)
 
     def written(self) -> str:

@@ -163,7 +163,7 @@ class Records:
     @contextlib.asynccontextmanager
     async def finishing(self, step: str) -> AsyncIterator[list[StateChange]]:
         """As `writing`, for the call's last step. `finish` then has nothing left to store."""
-        is_atomic = JOURNAL in self.call._hold.connection.session.extensions
+        is_atomic = JOURNAL in self.call._turn.connection.session.extensions
         if is_atomic and self.call.context_id:
             async with self._lock, self._compacting(final=True) as changes:
                 yield changes
@@ -206,7 +206,7 @@ class Records:
         if not segment.records:
             yield []
             return
-        entries = segment.encode(self._prefix, self.call._hold.connection.session.max_payload)
+        entries = segment.encode(self._prefix, self.call._turn.connection.session.max_payload)
         puts = [StateChange(key=key, value=value) for key, value in entries.items()]
         # Release 0.3.0 of the gateway could store the deletions, and not the step.
         cleanup = [] if segment.step else self._cleanup[:]
@@ -254,11 +254,11 @@ class Records:
         return found
 
     def _shared_chunks(self, of_call: list[Segment]) -> set[bytes]:
-        held = _chunks_of(of_call)
+        chunks = _chunks_of(of_call)
         found: set[bytes] = set()
         for name, node in self._nodes[of_call[0].call_id].items():
             if name.startswith(SHARED):
-                held.collect(node, found)
+                chunks.collect(node, found)
         return found
 
     def _apply(self, segment: Segment) -> None:

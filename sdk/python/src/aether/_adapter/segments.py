@@ -109,7 +109,7 @@ class Listing:
 
 async def read_segments(call: Call, prefix: str, cached: list[Segment]) -> Listing:
     """Reads what follows the cached segments, or everything if those are outdated."""
-    if JOURNAL not in call._hold.connection.session.extensions:
+    if JOURNAL not in call._turn.connection.session.extensions:
         cached = []
     request = _list_after(prefix, cached)
     first = page = await call.state._fetch(request)

@@ -136,12 +136,12 @@ async def _earlier_calls(call: Call) -> AsyncGenerator[CallRecord, None]:
     """Yields the recent calls of the conversation that have the same target, newest first."""
     query = pb.ConversationQuery(task_id=call.id, limit=_PAGE)
     target, searched = "", 0
-    async with contextlib.aclosing(read_entries(call._hold.connection, query)) as entries:
+    async with contextlib.aclosing(read_entries(call._turn.connection, query)) as entries:
         async for entry in entries:
             if entry.task.task_id == call.id:
                 target = entry.task.target_topic
             elif entry.task.target_topic == target:
-                yield CallRecord._decode(entry, call._hold.files)
+                yield CallRecord._decode(entry, call._turn.files)
             searched += 1
             if searched > _SEARCHED_CALLS:
                 return

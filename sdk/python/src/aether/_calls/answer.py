@@ -14,7 +14,7 @@ from .._connection.connection import Connection
 from .._connection.query import query
 from .._connection.session import APPS, CALLS, JOURNAL
 from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
-from . import hold as _hold
+from . import ownedturn
 from .event import Content, Event, decode_value, encode_content, is_json
 from .feeds import Feeds, position_after
 from .files import Attachment, Files, StoredFile, content_limit
@@ -78,13 +78,13 @@ async def make_call(
     """Stores a call. In a handler of the same client it names the parent."""
     request = build_call(connection, to, content, options)
     request.idempotency_key = request.idempotency_key or _new_id()
-    hold = _hold.calling_handler(options.get("context_id", ""))
-    if hold is not None and hold.connection is connection:
+    turn = ownedturn.calling_handler(options.get("context_id", ""))
+    if turn is not None and turn.connection is connection:
         # After the turn the gateway makes no link, but it needs the parent to keep users apart,
         # and to apply the user's rules and budget to a handler that still runs.
-        forwards_context = bool(hold.context_id) and hold.context_id == request.context_id
-        if forwards_context or not hold.returned:
-            request.call.parent.task_id, request.call.parent.turn = hold.call_id, hold.turn
+        forwards_context = bool(turn.context_id) and turn.context_id == request.context_id
+        if forwards_context or not turn.returned:
+            request.call.parent.task_id, request.call.parent.turn = turn.call_id, turn.number
     uses_apps = any(map(options.get, _APPS_OPTIONS))
     live = bool(options.get("live"))
     async with attaching(connection, request, options):

@@ -10,13 +10,13 @@ from collections.abc import Awaitable, Callable
 from .._base.time import Stopwatch
 
 _TRUST_FOR = 1.0
-"""The seconds for which a worker acts on the gateway's word that it holds a turn."""
+"""The seconds for which a worker acts on the gateway's word that it owns a turn."""
 _PATIENCE_GROWTH = 4
 """Multiplies the time that each further request may take, so that a slow gateway stops no call."""
 
 
 class Confirmation:
-    """When the worker last knew that it holds a turn. Create it before the turn's claim."""
+    """When the worker last knew that it owns a turn. Create it before the turn's claim."""
 
     def __init__(self) -> None:
         self._age = Stopwatch()

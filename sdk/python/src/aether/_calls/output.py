@@ -26,8 +26,8 @@ _MAX_BATCH = 256 << 10
 _MAX_LENT = 16 << 10
 """The bytes of output that another request may carry."""
 
-_MAX_HELD = 4 << 20
-"""The same for a request that stores a step with held output. The rest follows the step."""
+_MAX_STAGED = 4 << 20
+"""The same for a request that stores a step with staged output. The rest follows the step."""
 
 
 @dataclasses.dataclass(slots=True)
@@ -116,10 +116,10 @@ class Source:
         self.wrote = False
         self.copy: StepCopy | None = None
         """It also has what the end of the turn has rejected, in case the step still succeeds."""
-        self.held: list[Piece] = []
+        self.staged: list[Piece] = []
         """The parts that wait for the write that stores the step."""
-        self.holds = False
-        """A step's further parts go to `held`, so a reader sees them only if the step is stored."""
+        self.stages = False
+        """Further parts go to `staged`, so a reader sees them only if their step is stored."""
 
     def keep(
         self, name: str, media_type: str, data: bytes, files: tuple[pb.FileRef, ...] = ()
@@ -279,11 +279,11 @@ class Output:
         self._check_open()
 
     @contextlib.asynccontextmanager
-    async def lend(self, held: Sequence[list[Piece]] = ()) -> AsyncIterator[list[pb.StoredEvent]]:
+    async def lend(self, staged: Sequence[list[Piece]] = ()) -> AsyncIterator[list[pb.StoredEvent]]:
         """As `flush`, but leaves the last events to a request that the block sends.
 
         They follow `offset`. If the block raises an error, the pump sends them instead.
-        They end with the `held` parts of steps, which the pump cannot take before the block.
+        They end with the `staged` parts of steps, which the pump cannot take before the block.
         """
         if self._size > _MAX_LENT or self._count_batch(_MAX_LENT) < len(self._pieces):
             await self.flush()
@@ -291,10 +291,10 @@ class Output:
             self._check_open()
             fits = self._pieces and len(self._pieces[0].data) <= _MAX_LENT
             count = self._count_batch(_MAX_LENT) if fits else 0
-            if any(held):
-                for parts in held:
+            if any(staged):
+                for parts in staged:
                     self.release(parts)
-                count = self._count_batch(_MAX_HELD)
+                count = self._count_batch(_MAX_STAGED)
             self._lent = count
             if count:
                 self._live.begin_append()
@@ -306,11 +306,11 @@ class Output:
             self.offset += count
             self._rest_if_idle()
 
-    def release(self, held: list[Piece]) -> None:
-        """Moves the held parts of a step into the buffer."""
-        for piece in held:
+    def release(self, staged: list[Piece]) -> None:
+        """Moves the staged parts of a step into the buffer."""
+        for piece in staged:
             self.add(piece)
-        held.clear()
+        staged.clear()
 
     @contextlib.contextmanager
     def paused(self) -> Iterator[None]:
@@ -424,8 +424,8 @@ class Output:
             raise TurnEnded(f"the step {source.step!r} has ended")
 
     def _offer_part(self, source: Source, piece: Piece) -> None:
-        if source.holds:
-            source.held.append(piece)
+        if source.stages:
+            source.staged.append(piece)
         else:
             self._offer(piece)
 

@@ -27,7 +27,7 @@ _TRIES = 5
 _DISCARD_TIMEOUT = 5.0
 
 handler_is_active = contextvars.ContextVar[Callable[[], bool]]("active", default=lambda: False)
-"""Reports whether the calling code belongs to a handler that holds its call.
+"""Reports whether the calling code belongs to a handler that owns its turn.
 
 Its transfers outlast an outage of the file store, as its requests outlast one of the database.
 """

@@ -20,7 +20,7 @@ class ReconnectPolicy:
         self._identity_timeout = options.wait_for_identity
         self._first = True
         self._rejected_tokens = 0
-        self._held_since: float | None = None
+        self._in_use_since: float | None = None
 
     def session_ended(self, duration: float) -> None:
         """A short session keeps the backoff, which spares a gateway that accepts and drops."""
@@ -29,7 +29,7 @@ class ReconnectPolicy:
         self._first = False
         self._identity_timeout = max(self._identity_timeout, _STALE_SESSION)
         self._rejected_tokens = 0
-        self._held_since = None
+        self._in_use_since = None
 
     def needs_new_token(self, error: AetherError) -> bool:
         return self._renewable and error.code == "ERR_UNAUTHENTICATED"
@@ -41,8 +41,8 @@ class ReconnectPolicy:
         if not error.retryable or (self._first and error.code == "CLIENT_TOKEN_SOURCE"):
             return False
         if isinstance(error, DuplicateIdentity):
-            if self._held_since is None:
-                self._held_since = time.monotonic()
-            return time.monotonic() - self._held_since < self._identity_timeout
+            if self._in_use_since is None:
+                self._in_use_since = time.monotonic()
+            return time.monotonic() - self._in_use_since < self._identity_timeout
         self._rejected_tokens = 0
         return True

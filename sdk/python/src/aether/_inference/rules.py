@@ -72,7 +72,7 @@ class InferredRules(Rules):
     def after_outcome(self) -> None:
         run = self._run
         if not run.closed and self._mutations.exposes_unfinished():
-            run.shared.warn(run.hold.call_id, UNFINISHED_CHANGE)
+            run.shared.warn(run.turn.call_id, UNFINISHED_CHANGE)
 
     def after_replay(self) -> None:
         """The steps that an earlier run has finished precede all that this run starts."""

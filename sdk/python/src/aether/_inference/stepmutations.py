@@ -48,7 +48,7 @@ class StepMutations(StepObserver):
         if self._id in run.order.tries and self._expect(self._own_id):
             self._mutations.review()
             if not self._mutations.repeat(self._mutations.take(self._id)):
-                run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+                run.shared.warn(run.turn.call_id, CHANGED_ARGUMENT)
 
     def watch(self, work: Awaitable[object]) -> Awaitable[object]:
         """Surrounds an async try. Of the first, it finds the changes before its first wait."""
@@ -96,11 +96,11 @@ class StepMutations(StepObserver):
         if abandoned != for_abandon or not lacking:
             return
         # They may be those of another branch, which is late or takes another path in this run.
-        is_late = not in_thread and native.is_busy(run.hold)
+        is_late = not in_thread and native.is_busy(run.turn)
         is_doubtful = is_late or (self._concurrent and self._source in run.order.displaced)
         repeated = not is_doubtful and self._mutations.repeat(lacking)
         if not repeated:
-            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+            run.shared.warn(run.turn.call_id, CHANGED_ARGUMENT)
 
     def _store_own(self) -> None:
         """It also replaces the mutations of an earlier attempt."""
@@ -120,7 +120,7 @@ class StepMutations(StepObserver):
         mutations, alone = details["mutations"], details["alone"]
         found = self._mutations.expect(self._id, self._function, mutations, alone=alone)
         if not found and not self._concurrent:
-            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+            run.shared.warn(run.turn.call_id, CHANGED_ARGUMENT)
         return found
 
     def _has_other_steps(self) -> bool:
@@ -140,7 +140,7 @@ class StepMutations(StepObserver):
                 "The journal stores that change, even if it has a secret or another user's data, "
                 "and a replay brings it back; return the new value, and use strict=True",
                 name_of(self._id),
-                self._run.hold.call_id,
+                self._run.turn.call_id,
             )
 
     def _compare(self) -> None:
@@ -148,7 +148,7 @@ class StepMutations(StepObserver):
         mutations, complete = self._mutations.since(self._id, before)
         concurrent = run.last_outcome != self._outcome_before
         if not complete and not concurrent:
-            run.shared.warn(run.hold.call_id, CHANGED_ARGUMENT)
+            run.shared.warn(run.turn.call_id, CHANGED_ARGUMENT)
         self._details = {}
         if mutations:
             self._warn_of_storing()

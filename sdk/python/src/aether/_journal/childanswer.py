@@ -45,8 +45,8 @@ class ChildAnswer(Answer):
         live: bool,
     ) -> None:
         # A relay copies only stored events, which it finds again by their seq.
-        super().__init__(children.hold.connection, children.feeds, call_id, live=live and not relay)
-        self._hold = children.hold
+        super().__init__(children.turn.connection, children.feeds, call_id, live=live and not relay)
+        self._turn = children.turn
         self._run = children.run
         self._creation = creation.id
         self._to = to
@@ -114,12 +114,12 @@ class ChildAnswer(Answer):
     def _engine(self) -> Run | None:
         """Returns the run, unless the caller is in a step or has outlived the handler."""
         run = self._run
-        return None if run is None or run.closed or current_step(self._hold) else run
+        return None if run is None or run.closed or current_step(self._turn) else run
 
     async def _change(self, kind: str, send: Callable[[], Awaitable[None]]) -> None:
         # A `finally` block must not change a child that the next turn still needs.
-        if self._hold.releasing and self._hold.lost:
-            await self._hold.check()
+        if self._turn.releasing and self._turn.lost:
+            await self._turn.check()
         run, self._stop = self._engine(), None
         if run is None or not run.ordered or run.over:
             await send()
@@ -145,15 +145,15 @@ class ChildAnswer(Answer):
                     return
 
     async def _next_batch(self, subscription: "_Subscription") -> pb.TaskEventBatch:
-        if self._hold.lost:
-            await self._hold.check()
+        if self._turn.lost:
+            await self._turn.check()
         if run := self._engine():
             read = _Read(run, self, subscription)
             await run.execute(read)
             read.data()
             self._last_read = read.id
             return read.batch
-        with self._hold.waiting():
+        with self._turn.waiting():
             await self._look()
             return await subscription.next(None)
 
@@ -169,7 +169,7 @@ class ChildAnswer(Answer):
 
         A relay skips the output that the child has voided, which would cost the readers a reset.
         """
-        if not self._inherited or self._hold.returned:
+        if not self._inherited or self._turn.returned:
             return
         reset = 0
         with contextlib.suppress(NotFound):  # The journal may have all that the handler reads.
@@ -179,13 +179,13 @@ class ChildAnswer(Answer):
                         reset = event.seq
                     elif event.kind == _Event.KIND_STATUS:
                         self._stop = None if event.status in _WORKING else Event._decode(event)
-        if self._observe is not None and reset > self._hold.output.relayed.get(self.id, 0):
+        if self._observe is not None and reset > self._turn.output.relayed.get(self.id, 0):
             self._void(self.id, reset)
         self._inherited = False
 
     async def _relay(self, event: pb.StoredEvent) -> None:
-        output = self._hold.output
-        if self._hold.returned or event.seq <= output.relayed.get(self._source, 0):
+        output = self._turn.output
+        if self._turn.returned or event.seq <= output.relayed.get(self._source, 0):
             return
         if event.kind == _Event.KIND_RESET:
             self._void(self._source, event.seq)
@@ -193,7 +193,7 @@ class ChildAnswer(Answer):
             output.relay(self._source, event)
 
     def _void(self, child_id: str, seq: int) -> None:
-        output = self._hold.output
+        output = self._turn.output
         if child_id in output.relayed:
             output.enqueue(pb.UpstreamMessage(void_output=pb.VoidOutput(child_id=child_id)))
         if self._run is not None:
@@ -253,17 +253,17 @@ class _Subscription:
         self._rejected = question.question
 
     async def _receive(self) -> pb.TaskEventBatch:
-        hold = self._answer._hold
-        if self._answer._observe is not None and not hold.returned:
-            await hold.output.wait_for_room()
+        turn = self._answer._turn
+        if self._answer._observe is not None and not turn.returned:
+            await turn.output.wait_for_room()
         self._batches = self._batches or self._answer._subscribe()
         self._receiving = True
         try:
             return await anext(self._batches)
         except NotFound:
-            # Only the holder of the parent may read a child.
-            if not hold.returned:
-                await hold.confirm()
+            # Only the worker that owns the parent's turn may read a child.
+            if not turn.returned:
+                await turn.confirm()
             raise
         finally:
             self._receiving = False
@@ -315,7 +315,7 @@ class _Read(Operation):
         return self._answer._seq if self._answer._source == call_id else 0
 
     def _catch_up(self, behind: bool) -> None:
-        """Holds back releases and old timers while the child has news from before this run."""
+        """Delays releases and old timers while the child has news from before this run."""
         run, task = self._run, self.task
         assert task is not None
         if behind:

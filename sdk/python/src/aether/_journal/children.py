@@ -11,7 +11,7 @@ from .._calls.answer import Answer, CallOptions, attaching, build_call
 from .._calls.event import Content
 from .._calls.feeds import Feeds
 from .._calls.files import File, StoredFileFields
-from .._calls.hold import Hold
+from .._calls.ownedturn import OwnedTurn
 from .._connection.session import APPS, JOURNAL
 from ..errors import AetherError, InvalidArgument, TurnEnded
 from .childanswer import ChildAnswer
@@ -25,8 +25,8 @@ from .scope import require_outside_step
 class Children:
     """The children of one turn. `run` is None unless the call is resumable."""
 
-    def __init__(self, hold: Hold, feeds: Feeds, run: Run | None, *, first_run: bool) -> None:
-        self.hold = hold
+    def __init__(self, turn: OwnedTurn, feeds: Feeds, run: Run | None, *, first_run: bool) -> None:
+        self.turn = turn
         self.feeds = feeds
         self.run = run
         self.first_run = first_run
@@ -43,15 +43,15 @@ class Children:
         detached: bool,
         after_end: bool,
     ) -> Answer:
-        hold = self.hold
-        require_outside_step(hold, "call.call")
+        turn = self.turn
+        require_outside_step(turn, "call.call")
         if after_end and relay:
             raise InvalidArgument("a child with after_end starts too late to be relayed")
-        request = build_call(hold.connection, to, content, options)
+        request = build_call(turn.connection, to, content, options)
         parent = request.call.parent
-        parent.task_id, parent.turn, parent.after_end = hold.call_id, hold.turn, after_end
+        parent.task_id, parent.turn, parent.after_end = turn.call_id, turn.number, after_end
         parent.link = parent.LINK_DETACHED if detached or after_end else parent.LINK_CHILD
-        await hold.check()
+        await turn.check()
         creation = _Creation(await self._identify(to, request, options), self, request, options)
         if self.run is None:
             await creation.perform()
@@ -120,13 +120,13 @@ class _Creation(Operation):
         self._options = options
 
     async def perform(self) -> pb.JournalResult:
-        hold, request = self._children.hold, self._request
+        turn, request = self._children.turn, self._request
         requires = JOURNAL if request.call.parent.after_end else APPS
-        async with attaching(hold.connection, request, self._options, hold.call_id):
+        async with attaching(turn.connection, request, self._options, turn.call_id):
             try:
                 self.call_id, _ = await self._children.feeds.create(request, requires, live=False)
             except TurnEnded:
-                await hold.lose_now()
+                await turn.lose_now()
                 raise
         return pb.JournalResult(data=self.call_id.encode())
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from .. import proto as pb
 from .._base import checks as check
-from .._calls.hold import Hold
+from .._calls.ownedturn import OwnedTurn
 from . import identity, native, replay
 from .operation import Operation
 from .order import ABANDON, EFFECTS, END, TIMERS, Entry, Order, describe, type_of
@@ -17,9 +17,9 @@ _MAX_NAMED = 3
 class Fit:
     """What a run must still repeat before it starts, stores or shows anything."""
 
-    def __init__(self, order: Order, hold: Hold, open: Mapping[str, Operation]) -> None:
+    def __init__(self, order: Order, turn: OwnedTurn, open: Mapping[str, Operation]) -> None:
         self._order = order
-        self._hold = hold
+        self._turn = turn
         self._open = open
         self._pending = dict(order.required)
         """The required operations whose outcome this run has not got."""
@@ -67,7 +67,7 @@ class Fit:
         op_id, operations = next(self.missing()), self._open.values()
         stored = self._outcomes if op_id in self._open else self._order.begins
         entry = stored.get(op_id, Entry())
-        busy = native.is_busy(self._hold)
+        busy = native.is_busy(self._turn)
         late = time.monotonic() - self._progress - (0 if entry.prompt else entry.wait_ms / 1000)
         if all(type_of(o.id) == "timeout" for o in operations):  # No branch waits for the SDK.
             late -= min(limit.begin.duration_ms for limit in operations) / 1000
@@ -98,7 +98,7 @@ class Fit:
     def _may_wake(self) -> bool:
         """Whether a thread or a native timer may move the handler on."""
         in_thread = any(o.context.get(identity.thread) for o in self._open.values())
-        return in_thread or native.may_have_timer(self._hold.connection.loop, self._hold)
+        return in_thread or native.may_have_timer(self._turn.connection.loop, self._turn)
 
     def _key_of(self, op_id: str) -> str:
         return self._order.begins.get(op_id, Entry()).key

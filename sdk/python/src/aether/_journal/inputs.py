@@ -71,7 +71,7 @@ class Callback:
             timeout: The seconds after which it raises `TimeoutError`, also across releases.
         """
         run = self._inputs.run
-        require_outside_step(run.hold, "the wait for a callback")
+        require_outside_step(run.turn, "the wait for a callback")
         if timeout is None:
             return await self._inputs.next_body(self)
         try:
@@ -96,7 +96,7 @@ class Inputs:
 
         async def send() -> bytes:
             frame = pb.UpstreamMessage(open_callback=pb.OpenCallback(name=name, repeats=repeats))
-            address: pb.CallbackAddress = await self.run.hold.request(frame, JOURNAL)
+            address: pb.CallbackAddress = await self.run.turn.request(frame, JOURNAL)
             if repeats and not address.repeats:
                 raise Unsupported("repeats needs a gateway of release 0.5.0 or later")
             return address.url.encode()
@@ -128,7 +128,7 @@ class Inputs:
             new = read.page.inputs[taken:]
             self._messages += len(new)
             if new or not wait:
-                return [Reply._decode(event, self.run.hold.files) for event in new]
+                return [Reply._decode(event, self.run.turn.files) for event in new]
 
     def _require_order(self, operation: str) -> None:
         if not self.run.ordered:

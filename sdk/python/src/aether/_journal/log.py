@@ -11,8 +11,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from .. import proto as pb
 from .._calls.answer import operate
-from .._calls.hold import Hold
 from .._calls.output import Piece
+from .._calls.ownedturn import OwnedTurn
 from .._calls.stepcopy import StepCopy
 from .._connection.query import query
 from .._connection.session import APPS, JOURNAL
@@ -39,7 +39,7 @@ class Unstored:
     showing: str
     output: StepCopy | None = None
     """Of a step that has succeeded."""
-    held: list[Piece] = dataclasses.field(default_factory=list)
+    staged: list[Piece] = dataclasses.field(default_factory=list)
     """The step's parts that no reader may see before it is stored."""
 
 
@@ -50,14 +50,14 @@ class Log:
     It then still stores the steps, which leaves the call without an order.
     """
 
-    def __init__(self, hold: Hold, cache: Cache, on_detached: Callable[[], None]) -> None:
+    def __init__(self, turn: OwnedTurn, cache: Cache, on_detached: Callable[[], None]) -> None:
         self.order = Order()
         self.unstored: collections.deque[Unstored] = collections.deque()
         self.steps: dict[str, pb.CallStep] = {}
         """The steps that were read, and that the handler has not reached."""
         self.withheld = False
         """The end of the turn stores no entries, because the run may not fit the journal."""
-        self._hold = hold
+        self._turn = turn
         self._cache = cache
         self._on_detached = on_detached
         self._stored = Stored()
@@ -69,11 +69,11 @@ class Log:
 
     async def open(self) -> pb.JournalPage:
         """Reads the records that the cache lacks, and returns the last page."""
-        stored, page = self._cache.take(self._hold.call_id), pb.JournalPage(more=True)
+        stored, page = self._cache.take(self._turn.call_id), pb.JournalPage(more=True)
         while page.more:
             request = pb.OpenJournal(after_seq=stored.seq, digest=stored.digest)
             try:
-                page = await self._hold.request(pb.UpstreamMessage(open_journal=request), JOURNAL)
+                page = await self._turn.request(pb.UpstreamMessage(open_journal=request), JOURNAL)
             except Unsupported:
                 return pb.JournalPage(unordered=True)
             if page.after_seq != stored.seq:
@@ -90,7 +90,7 @@ class Log:
         journal, token = pb.CallJournal(), ""
         while True:
             frame = pb.UpstreamMessage(read_journal=pb.ReadJournal(page_token=token))
-            page: pb.CallJournal = await self._hold.request(frame)
+            page: pb.CallJournal = await self._turn.request(frame)
             journal.MergeFrom(page)
             token = page.next_page_token
             if not token:
@@ -109,7 +109,7 @@ class Log:
 
     def remember(self) -> None:
         if self._stored.seq and self.order.entries:
-            self._cache.put(self._hold.call_id, self._stored)
+            self._cache.put(self._turn.call_id, self._stored)
 
     def take_step(self, name: str) -> pb.CallStep | None:
         """Returns a stored step if that needs no request."""
@@ -130,7 +130,7 @@ class Log:
                 break
         names = [name for name in names if name not in self._stored.steps]
         frame = pb.UpstreamMessage(read_steps=pb.ReadSteps(names=names))
-        self.steps = {step.name: step for step in (await self._hold.request(frame, JOURNAL)).steps}
+        self.steps = {step.name: step for step in (await self._turn.request(frame, JOURNAL)).steps}
         if name not in self.steps:
             raise AetherError(f"the gateway has lost the result of the step {name!r}")
         for step in self.steps.values():
@@ -143,7 +143,7 @@ class Log:
         step: pb.CallStep | None = None,
         state: Sequence[StateChange] = (),
         output: StepCopy | None = None,
-        held: Sequence[Piece] = (),
+        staged: Sequence[Piece] = (),
     ) -> None:
         last = entry
         if entry.kind == BEGIN and type_of(entry.id) in ("step", "child"):
@@ -154,7 +154,7 @@ class Log:
                 self.unstored.append(Unstored(part, None, (), self._showing()))
             self._appended += len(parts)
         self.order.apply(entry)
-        self.unstored.append(Unstored(last, step, state, self._showing(), output, [*held]))
+        self.unstored.append(Unstored(last, step, state, self._showing(), output, [*staged]))
         self._appended += 1
 
     def _showing(self) -> str:
@@ -167,7 +167,7 @@ class Log:
         """
         wanted = self._appended
         while self._appended - len(self.unstored) < wanted:
-            await self._hold.check()
+            await self._turn.check()
             if self._rejection is not None:
                 raise self._rejection._copy()
             if inline:
@@ -187,15 +187,15 @@ class Log:
         state: Sequence[StateChange] = (),
         *,
         wrote: bool = True,
-        held: Sequence[Piece] = (),
+        staged: Sequence[Piece] = (),
     ) -> None:
         """Stores a step, state and the output that it `wrote`, in a call without an order."""
-        if JOURNAL not in self._hold.connection.session.extensions:
-            await self._save_separately(step, state, [*held], wrote=wrote)
+        if JOURNAL not in self._turn.connection.session.extensions:
+            await self._save_separately(step, state, [*staged], wrote=wrote)
             return
         op_id = f"step:{step.name}#0" if step else "put:#0"
         result = pb.JournalResult(failed=bool(step and step.failed), wrote=wrote)
-        self.append(Entry(kind=RESULT, id=op_id, result=result), step, state, held=held)
+        self.append(Entry(kind=RESULT, id=op_id, result=result), step, state, staged=staged)
         await self.flush()
 
     async def prepare_end(self) -> None:
@@ -205,7 +205,7 @@ class Log:
 
     async def release(self, operation: pb.TaskOperation) -> None:
         """As `end_turn`, for a handler that still runs. It adds the last output."""
-        output = self._hold.output
+        output = self._turn.output
         async with self._writing, output.lend() as events:
             operation.events.extend(events)
             operation.offset = output.offset
@@ -218,7 +218,7 @@ class Log:
 
     async def store_late(self) -> None:
         """Offers the gateway the steps that have succeeded after Stop, for a retry of the call."""
-        hold = self._hold
+        turn = self._turn
         whole = [item for item in self.unstored if item.entry.kind != Entry.KIND_PART]
         entries = list(_join(item.entry for item in self.unstored))
         for item, entry in zip(whole, entries, strict=True):
@@ -226,20 +226,20 @@ class Log:
                 continue
             entry.position = 0
             change = self._change_of([item])
-            change.events.extend(item.output.events(hold.connection.session.max_payload))
+            change.events.extend(item.output.events(turn.connection.session.max_payload))
             with contextlib.suppress(AetherError):  # The step then counts as interrupted.
                 for frame in self._frames(change, change.record.SerializeToString()):
                     request = frame.write_journal
-                    request.task_id, request.turn, request.late = hold.call_id, hold.turn, True
-                    await query(hold.connection, frame, idempotent=True, requires=JOURNAL)
+                    request.task_id, request.turn, request.late = turn.call_id, turn.number, True
+                    await query(turn.connection, frame, idempotent=True, requires=JOURNAL)
 
     def abort(self) -> None:
         if self._writer is not None:
             self._writer.cancel()
 
     async def _send_end(self, operation: pb.TaskOperation) -> None:
-        hold, batch = self._hold, self._last_batch()
-        operation.task_id, operation.turn = hold.call_id, hold.turn
+        turn, batch = self._turn, self._last_batch()
+        operation.task_id, operation.turn = turn.call_id, turn.number
         if operation.op != operation.OP_TYPE_COMPLETE:
             self.remember()
         if batch and not self._rejection and not self.withheld:
@@ -247,15 +247,15 @@ class Log:
             frame = self._last_frame(batch)
             frame.write_journal.end.CopyFrom(operation)
             with contextlib.suppress(Unsupported):
-                await query(hold.connection, frame, idempotent=True, requires=JOURNAL, patient=True)
+                await query(turn.connection, frame, idempotent=True, requires=JOURNAL, patient=True)
                 return
-        await operate(hold.connection, operation, patient=True)
+        await operate(turn.connection, operation, patient=True)
 
     def _last_frame(self, batch: list[Unstored]) -> pb.UpstreamMessage:
         change = self._change_of(batch)
         request = pb.WriteJournal(
-            task_id=self._hold.call_id,
-            turn=self._hold.turn,
+            task_id=self._turn.call_id,
+            turn=self._turn.number,
             seq=self._stored.seq + 1,
             digest=self._next_digest(change.record.SerializeToString()),
             change=change.SerializeToString(),
@@ -277,21 +277,21 @@ class Log:
         self,
         step: pb.CallStep | None,
         state: Sequence[StateChange],
-        held: list[Piece],
+        staged: list[Piece],
         *,
         wrote: bool,
     ) -> None:
         """Stores a step at a gateway without the extension."""
         if wrote:
-            await self._hold.output.flush()
+            await self._turn.output.flush()
         for change in state:
-            await change_state(self._hold, change)
-        if held:
-            self._hold.output.release(held)
-            await self._hold.output.flush()
+            await change_state(self._turn, change)
+        if staged:
+            self._turn.output.release(staged)
+            await self._turn.output.flush()
         if step is not None:
-            save = pb.SaveStep(step=step, offset=self._hold.output.offset)
-            await self._hold.request(pb.UpstreamMessage(save_step=save))
+            save = pb.SaveStep(step=step, offset=self._turn.output.offset)
+            await self._turn.request(pb.UpstreamMessage(save_step=save))
 
     async def _write(self) -> None:
         wanted = self._appended  # Returning after each batch would wake all waiters each time.
@@ -305,12 +305,12 @@ class Log:
                         if self._detached:
                             wrote = item.entry.result.wrote
                             await self._save_separately(
-                                item.step, item.state, item.held, wrote=wrote
+                                item.step, item.state, item.staged, wrote=wrote
                             )
                         self.unstored.popleft()
         except AetherError as error:
             self._rejection = error
-            self._hold.output.reject(error)
+            self._turn.output.reject(error)
 
     def _next_batch(self) -> list[Unstored]:
         batch: list[Unstored] = []
@@ -340,14 +340,14 @@ class Log:
         return change
 
     def _next_digest(self, record: bytes) -> bytes:
-        chained = b"%s%d %s" % (self._stored.digest, self._hold.turn, record)
+        chained = b"%s%d %s" % (self._stored.digest, self._turn.number, record)
         return hashlib.sha256(chained).digest()[:16]
 
     async def _send(self, batch: list[Unstored]) -> None:
         change = self._change_of(batch)
         try:
             if any((item.step or item.state) and item.entry.result.wrote for item in batch):
-                async with self._hold.output.lend([item.held for item in batch]) as events:
+                async with self._turn.output.lend([item.staged for item in batch]) as events:
                     change.events.extend(events)
                     await self._send_change(change)
             else:
@@ -358,7 +358,7 @@ class Log:
 
     def _frames(self, change: pb.JournalChange, record: bytes) -> Iterator[pb.UpstreamMessage]:
         encoded, digest = change.SerializeToString(), self._next_digest(record)
-        room = self._hold.connection.session.max_payload + _FRAME_ROOM
+        room = self._turn.connection.session.max_payload + _FRAME_ROOM
         for part, start in enumerate(range(0, len(encoded), room)):
             frame = pb.UpstreamMessage()
             request = frame.write_journal
@@ -368,26 +368,26 @@ class Log:
             yield frame
 
     async def _send_change(self, change: pb.JournalChange) -> None:
-        hold, stored = self._hold, self._stored
+        turn, stored = self._turn, self._stored
         record = change.record.SerializeToString()
         for frame in self._frames(change, record):
-            frame.write_journal.offset = hold.output.offset
-            await hold.request(frame, JOURNAL)
+            frame.write_journal.offset = turn.output.offset
+            await turn.request(frame, JOURNAL)
         stored.seq, stored.digest = stored.seq + 1, frame.write_journal.digest
         stored.records.append(record)
         for step in change.steps:
             stored.keep(step)
 
 
-async def change_state(hold: Hold, change: StateChange) -> None:
+async def change_state(turn: OwnedTurn, change: StateChange) -> None:
     """Stores one change of the state by itself. A large value travels as a file."""
     request = pb.CallStateOperation(key=change.key)
     request.op = request.OP_TYPE_DELETE if change.delete else request.OP_TYPE_PUT
     content = "application/octet-stream", change.value
-    async with hold.files.attach(*content, None, "", hold.call_id) as (_, request.value, files):
+    async with turn.files.attach(*content, None, "", turn.call_id) as (_, request.value, files):
         if files:
             request.file.CopyFrom(files[0])
-        await hold.request(pb.UpstreamMessage(call_state_op=request), JOURNAL if files else APPS)
+        await turn.request(pb.UpstreamMessage(call_state_op=request), JOURNAL if files else APPS)
 
 
 def _split(entry: Entry) -> list[Entry]:

@@ -7,8 +7,8 @@ import asyncio
 import contextvars
 from typing import Any
 
-from .._calls import hold as _hold
-from .._calls.hold import Hold
+from .._calls import ownedturn
+from .._calls.ownedturn import OwnedTurn
 from . import scope
 
 _SDK = __name__.partition(".")[0] + "."
@@ -20,43 +20,43 @@ def hides_timers(loop: asyncio.AbstractEventLoop) -> bool:
     return not hasattr(loop, "_scheduled")
 
 
-def may_have_timer(loop: asyncio.AbstractEventLoop, hold: Hold) -> bool:
+def may_have_timer(loop: asyncio.AbstractEventLoop, turn: OwnedTurn) -> bool:
     """Whether a handler may wait for a timer, such as `asyncio.timeout` or `asyncio.sleep`."""
     # A timer that has just fired is among the ready callbacks, or the task that it woke is.
     ready = getattr(loop, "_ready", None)
     if ready is None:
         return True
-    return bool(timers(hold)) or any(_belongs_to_handler(handle, hold) for handle in list(ready))
+    return bool(timers(turn)) or any(_belongs_to_handler(handle, turn) for handle in list(ready))
 
 
-def timers(hold: Hold) -> list[asyncio.TimerHandle]:
-    scheduled = getattr(hold.connection.loop, "_scheduled", ())
-    return [handle for handle in scheduled if _belongs_to_handler(handle, hold)]
+def timers(turn: OwnedTurn) -> list[asyncio.TimerHandle]:
+    scheduled = getattr(turn.connection.loop, "_scheduled", ())
+    return [handle for handle in scheduled if _belongs_to_handler(handle, turn)]
 
 
-def has_timeout(hold: Hold) -> bool:
+def has_timeout(turn: OwnedTurn) -> bool:
     """Whether a handler is inside `asyncio.timeout`, `wait_for` or `wait(timeout=)`."""
-    names = (getattr(callback, "__name__", "") for callback in _timer_callbacks(hold))
+    names = (getattr(callback, "__name__", "") for callback in _timer_callbacks(turn))
     return any(name in ("_on_timeout", "_release_waiter") for name in names)
 
 
-def count_timeouts(hold: Hold, task: asyncio.Task[Any]) -> int:
+def count_timeouts(turn: OwnedTurn, task: asyncio.Task[Any]) -> int:
     """Returns the `asyncio.timeout` blocks around a task that have not fired."""
-    owners = (getattr(callback, "__self__", None) for callback in _timer_callbacks(hold))
+    owners = (getattr(callback, "__self__", None) for callback in _timer_callbacks(turn))
     return sum(getattr(owner, "_task", None) is task for owner in owners)
 
 
-def is_busy(hold: Hold) -> bool:
+def is_busy(turn: OwnedTurn) -> bool:
     """Whether a branch of a handler awaits something that ends without the other branches."""
     for task in asyncio.all_tasks():
         awaited = getattr(task, "_fut_waiter", None)
         if type(awaited) is not asyncio.Future:  # It joins other tasks.
             continue
         contexts = (context for _, context in awaited._callbacks or ())
-        if any(_is_handlers(context, hold) for context in contexts) and not _joins(task):
+        if any(_is_handlers(context, turn) for context in contexts) and not _joins(task):
             return True
-    ready = list(getattr(hold.connection.loop, "_ready", ()))  # Its wait may just have ended.
-    return any(_belongs_to_handler(handle, hold) for handle in ready)
+    ready = list(getattr(turn.connection.loop, "_ready", ()))  # Its wait may just have ended.
+    return any(_belongs_to_handler(handle, turn) for handle in ready)
 
 
 def _joins(task: asyncio.Task[Any]) -> bool:
@@ -70,18 +70,18 @@ def _joins(task: asyncio.Task[Any]) -> bool:
     return modules[-1] in _JOINING or (modules[-1] == "asyncio.tasks" and name != "sleep")
 
 
-def _timer_callbacks(hold: Hold) -> list[object]:
-    return [getattr(handle, "_callback", None) for handle in timers(hold)]
+def _timer_callbacks(turn: OwnedTurn) -> list[object]:
+    return [getattr(handle, "_callback", None) for handle in timers(turn)]
 
 
-def _belongs_to_handler(handle: Any, hold: Hold) -> bool:
-    if handle.cancelled() or not _is_handlers(handle._context, hold):
+def _belongs_to_handler(handle: Any, turn: OwnedTurn) -> bool:
+    if handle.cancelled() or not _is_handlers(handle._context, turn):
         return False
     module = getattr(handle._callback, "__module__", None) or ""
     return not module.startswith(_SDK)
 
 
-def _is_handlers(context: contextvars.Context, hold: Hold) -> bool:
+def _is_handlers(context: contextvars.Context, turn: OwnedTurn) -> bool:
     """It is false for what a step has left behind, for example in a pool of connections."""
     step = context.get(scope.current)
-    return context.get(_hold.current) is hold and (step is None or step.hold is not hold)
+    return context.get(ownedturn.current) is turn and (step is None or step.turn is not turn)

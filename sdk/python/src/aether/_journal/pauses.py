@@ -38,7 +38,7 @@ class _Wait(Operation):
         await self._run.check()
         if ended := self._run.waits.ended.get(self._spec.key):
             self.reply = ended.popleft().reply
-            await self._run.hold.files.fetch(self.reply)
+            await self._run.turn.files.fetch(self.reply)
         else:
             await self._run.execute(self)
             self.data()
@@ -48,7 +48,7 @@ class _Wait(Operation):
 
     def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
         self.reply = pb.StoredEvent.FromString(result.data)
-        return self._run.hold.files.fetch(self.reply) if self.reply.files else None
+        return self._run.turn.files.fetch(self.reply) if self.reply.files else None
 
 
 async def ask(run: Run, spec: pb.WaitSpec, text: str, key: str) -> Reply:
@@ -60,7 +60,7 @@ async def ask(run: Run, spec: pb.WaitSpec, text: str, key: str) -> Reply:
     await question.wait()
     if question.reply.kind != pb.StoredEvent.KIND_INPUT:
         raise QuestionExpired(f"no reply to the question {text[:256]!r}")
-    return Reply._decode(question.reply, run.hold.files)
+    return Reply._decode(question.reply, run.turn.files)
 
 
 def _label_of(question: pb.Question) -> str:
@@ -110,7 +110,7 @@ async def _begin_limit(run: Run, seconds: float, key: str) -> _Timer | None:
     check.text("key", key, check.MAX_NAME)
     await run.check()
     if not run.ordered:
-        log.warning("call %s has no order, so it cannot store a timeout", run.hold.call_id)
+        log.warning("call %s has no order, so it cannot store a timeout", run.turn.call_id)
         return None
     timer = _Timer(run, f"timeout:{key}", duration)
     run.begin(timer)

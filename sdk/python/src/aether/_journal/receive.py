@@ -53,7 +53,7 @@ class Receive(Operation):
         is_scripted = self.callback or not run.has_parent  # A child's messages are its parent's.
         post = run.rehearsal.post if run.rehearsal and is_scripted else None
         if result is None and post and not run.waits.rehearse_deploy(self.id):
-            await post(f"{run.hold.call_id} {self.id}", self.callback, self._url)
+            await post(f"{run.turn.call_id} {self.id}", self.callback, self._url)
             result = await self._poll()
         while result is None:
             run.work.vacate(task)
@@ -65,7 +65,7 @@ class Receive(Operation):
         """Returns None if there is no input yet."""
         began_ms = self._run.now_ms()
         request = pb.ReadInput(callback=self.callback, after=self.position, joins=True)
-        page = await self._run.hold.request(pb.UpstreamMessage(read_input=request), JOURNAL)
+        page = await self._run.turn.request(pb.UpstreamMessage(read_input=request), JOURNAL)
         result = None
         if page.inputs:
             result = pb.JournalResult(data=await self._take(page), at_ms=page.inputs[0].at_ms)
@@ -120,4 +120,4 @@ class ReadMessages(Receive):
 
     async def _fetch_files(self) -> None:
         for event in self.page.inputs:
-            await self._run.hold.files.fetch(event)
+            await self._run.turn.files.fetch(event)

@@ -2,7 +2,7 @@
 
 import time
 
-from .._calls.hold import Hold
+from .._calls.ownedturn import OwnedTurn
 from . import native
 from .order import ABANDON, BEGIN, END, SHOW, WRITE, Entry, Order
 from .transcript import Transcript, same_output
@@ -20,13 +20,13 @@ _TOLERANCE = 0.1
 class Replay:
     """The position of a run that has not caught up."""
 
-    def __init__(self, order: Order, transcript: Transcript, hold: Hold) -> None:
+    def __init__(self, order: Order, transcript: Transcript, turn: OwnedTurn) -> None:
         self.position = 0
         self.early: dict[str, Entry] = {}
         """The begins of this run that the position has not passed."""
         self._order = order
         self._transcript = transcript
-        self._hold = hold
+        self._turn = turn
         self._progress = time.monotonic()
         self._passed_ms = 0
         """When the earlier run was at this position."""
@@ -72,8 +72,8 @@ class Replay:
         """
         if not self._unprompted or not 0 < outcome.at_ms <= self._unprompted[-1]:
             return 0
-        now, waited = self._hold.connection.loop.time(), time.monotonic() - self._progress
-        left = [timer.when() - now for timer in native.timers(self._hold)]
+        now, waited = self._turn.connection.loop.time(), time.monotonic() - self._progress
+        left = [timer.when() - now for timer in native.timers(self._turn)]
         for seconds in left:
             due_ms = self._passed_ms + (waited + seconds) * 1000
             for fired_ms in self._unprompted:
@@ -90,7 +90,7 @@ class Replay:
         shown = (entry.id for entry in order.entries if entry.kind == SHOW)
         passed = {e.id for e in order.entries[: self.position] if e.kind in (END, ABANDON)}
         at_stake = any(op_id not in passed and not order.is_distinct(op_id) for op_id in shown)
-        return at_stake and native.is_busy(self._hold)
+        return at_stake and native.is_busy(self._turn)
 
     def contradicts(self, expected: Entry) -> bool:
         """Whether a quiet handler has certainly done something else than an entry says."""

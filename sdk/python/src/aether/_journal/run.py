@@ -11,7 +11,7 @@ from typing import Any
 from .. import proto as pb
 from .._base import checks as check
 from .._calls.answer import operate
-from .._calls.hold import Hold
+from .._calls.ownedturn import OwnedTurn
 from ..errors import AetherError, Diverged, TurnEnded
 from . import identity, native
 from .fit import Fit
@@ -36,8 +36,8 @@ class Run:
     extend the order. A call without an order gets each outcome at once, and stores no entries.
     """
 
-    def __init__(self, hold: Hold, shared: Shared, assignment: pb.TaskAssignment) -> None:
-        self.hold = hold
+    def __init__(self, turn: OwnedTurn, shared: Shared, assignment: pb.TaskAssignment) -> None:
+        self.turn = turn
         self.shared = shared
         self.rehearsal = shared.rehearsal
         self.ordered = shared.ordered and bool(assignment.call.key_seed)
@@ -53,7 +53,7 @@ class Run:
         self.last_outcome = ""
         """The same with abandons, but without time limits, which only cancel other operations."""
         self.waits = Waits(self)
-        self.log = Log(hold, shared.cache, self.waits.drain)
+        self.log = Log(turn, shared.cache, self.waits.drain)
         self.order = self.log.order
         self.numbers = Numbers(self.order)
         self.work = Work(self)
@@ -66,11 +66,11 @@ class Run:
         self.restarts: list[Callable[[], Awaitable[None]]] = []
         """They restart the failed children of an earlier attempt, once the run fits."""
         weak = weakref.proxy(self)
-        self.transcript = Transcript(hold.output, lambda: weak._wrote(), lambda: weak._repairing())
+        self.transcript = Transcript(turn.output, lambda: weak._wrote(), lambda: weak._repairing())
         self.replay: Replay | None = None
-        hold.output.filter = self.transcript
+        turn.output.filter = self.transcript
         self._quiet = shared.quiet
-        self._loop = hold.connection.loop
+        self._loop = turn.connection.loop
         self._started = time.monotonic()
         self._clock = (assignment.call.now_ms / 1000 or time.time()) - self._started
         self._assigned_version: int = assignment.call.version
@@ -89,7 +89,7 @@ class Run:
     @property
     def over(self) -> bool:
         """The turn has ended under the handler. That abandons nothing."""
-        return self.hold.lost or self._aborted
+        return self.turn.lost or self._aborted
 
     @property
     def strict(self) -> bool:
@@ -107,7 +107,7 @@ class Run:
 
     def now_ms(self) -> int:
         """Returns the time by the gateway's clock."""
-        skipped = self.rehearsal.skipped_ms.get(self.hold.call_id, 0) if self.rehearsal else 0
+        skipped = self.rehearsal.skipped_ms.get(self.turn.call_id, 0) if self.rehearsal else 0
         return int((self._clock + time.monotonic()) * 1000) + skipped
 
     async def restore(self, attempt: int) -> None:
@@ -124,12 +124,12 @@ class Run:
         if attempt > self.order.attempt:
             self.log.append(Entry(kind=RETRY, attempt=attempt, at_ms=self.now_ms()))
         self.numbers = Numbers(self.order)
-        self.replay = Replay(self.order, self.transcript, self.hold)
+        self.replay = Replay(self.order, self.transcript, self.turn)
         if self.strict:
-            self.fit = Fit(self.order, self.hold, self.open)
+            self.fit = Fit(self.order, self.turn, self.open)
             self.last_begin_turn = max((e.turn for e in self.order.begins.values()), default=0)
             self.log.withheld = self.work.blocked = True
-            self.hold.output.withhold()
+            self.turn.output.withhold()
 
     def start(self, handler: object, settle: Settle, infer: Callable[["Run"], Rules]) -> None:
         """Precedes the handler's first line. `infer` has the rules of a call that is not strict."""
@@ -145,7 +145,7 @@ class Run:
 
     async def check(self) -> None:
         """Raises unless the handler may begin an operation. Otherwise it does not yield."""
-        await self.hold.check()
+        await self.turn.check()
         if self.closed or self._aborted:
             await asyncio.sleep(0)
             raise TurnEnded("the handler has returned") if self.closed else asyncio.CancelledError
@@ -176,7 +176,7 @@ class Run:
         while not operation.done:
             operation.wake = self._loop.create_future()
             try:
-                with self.hold.waiting():
+                with self.turn.waiting():
                     await operation.wake
             except asyncio.CancelledError as error:
                 cancellation = error  # Some libraries recognise their own by its message.
@@ -203,7 +203,7 @@ class Run:
         entry, branch = operation.begin, identity.branch()
         entry.cause, entry.wait_ms = branch.cause, self._elapsed_ms(branch.since)
         kind = type_of(operation.id)
-        entry.prompt, entry.at_ms, entry.turn = self.is_prompt(), self.now_ms(), self.hold.turn
+        entry.prompt, entry.at_ms, entry.turn = self.is_prompt(), self.now_ms(), self.turn.number
         if not entry.prompt and kind in TIMERS:
             entry.label = identity.task_label(asyncio.current_task())
         operation.new = operation.id not in self.order.begins
@@ -262,7 +262,7 @@ class Run:
             self._record_outcome(operation, abandoned)
             if self.rehearsal and self.rehearsal.replay and not (self.work.busy or self.fit):
                 # A replay that drains hands out nothing more.
-                self.replay = Replay(self.order, self.transcript, self.hold)
+                self.replay = Replay(self.order, self.transcript, self.turn)
                 self.waits.drain()
                 return
         del self.open[operation.id]
@@ -283,7 +283,7 @@ class Run:
     def fail(self, error: AetherError) -> None:
         """Fails the attempt, whatever the handler does."""
         self._aborted = True
-        self.hold.output.reject(error)
+        self.turn.output.reject(error)
 
     def refuse(self, error: AetherError) -> None:
         """Holds a strict call that this handler cannot continue, and fails any other."""
@@ -312,7 +312,7 @@ class Run:
     async def hold_call(self, report: pb.HoldReport) -> None:
         """Holds the call. Only a cancellation ends the wait."""
         self.waits.hold_call(report)
-        with self.hold.waiting():
+        with self.turn.waiting():
             await self._loop.create_future()
 
     async def require_fit(self, action: str, traceback: str = "") -> None:
@@ -370,7 +370,7 @@ class Run:
     async def end_turn(self, operation: pb.TaskOperation) -> None:
         """Reports the handler's outcome. After a completion, only a divergence is of interest."""
         if operation.op == operation.OP_TYPE_COMPLETE and not self.transcript.diverged:
-            await operate(self.hold.connection, operation, patient=True)
+            await operate(self.turn.connection, operation, patient=True)
         else:
             await self.log.end_turn(operation)
 
@@ -391,11 +391,11 @@ class Run:
         weak = weakref.proxy(self)
         self.work.detach(weak)
         self.waits.detach(weak)
-        self.hold.output.filter = None
+        self.turn.output.filter = None
 
     def _check_timeouts(self, task: asyncio.Task[Any], *, fired: int) -> None:
-        if self.ordered and native.count_timeouts(self.hold, task) + fired > 1:
-            self.shared.warn(self.hold.call_id, NESTED_TIMEOUTS)
+        if self.ordered and native.count_timeouts(self.turn, task) + fired > 1:
+            self.shared.warn(self.turn.call_id, NESTED_TIMEOUTS)
 
     def _stir(self) -> None:
         if not self.closed and not self.over:
@@ -511,7 +511,7 @@ class Run:
         for op_id in self.fit.missing(ended=self.closed):
             self.log.append(note(FORGIVEN, op_id))
         self.fit, self.log.withheld = None, False
-        self.hold.output.publish()
+        self.turn.output.publish()
         if self.restarts:
             self._loading = self._loop.create_task(self._restart_children())
             self.work.occupy(self._loading)
@@ -597,7 +597,7 @@ class Run:
 
     def _diverge(self, how: str) -> None:
         assert self.replay is not None
-        log.warning("call %s differs from its journal: the handler %s", self.hold.call_id, how)
+        log.warning("call %s differs from its journal: the handler %s", self.turn.call_id, how)
         if self.rehearsal:
             self.rehearsal.differences.append(how)
         expected = self.replay.expected(quiet=False)

@@ -2,8 +2,8 @@
 
 import contextvars
 
-from .._calls.hold import Hold
 from .._calls.output import Source
+from .._calls.ownedturn import OwnedTurn
 from ..errors import InvalidArgument
 from .identity import step_key
 
@@ -11,8 +11,8 @@ from .identity import step_key
 class Step:
     """One try of a step's function."""
 
-    def __init__(self, hold: Hold, name: str) -> None:
-        self.hold = hold
+    def __init__(self, turn: OwnedTurn, name: str) -> None:
+        self.turn = turn
         self.name = name
         self.source = Source(step=name)
         self.may_retry = True
@@ -21,20 +21,20 @@ class Step:
 
     @property
     def key(self) -> str:
-        return step_key(self.hold.key_seed, self.name)
+        return step_key(self.turn.key_seed, self.name)
 
 
 current = contextvars.ContextVar[Step | None]("step", default=None)
 
 
-def current_step(hold: Hold) -> Step | None:
+def current_step(turn: OwnedTurn) -> Step | None:
     """Returns the step of a turn in whose context the caller runs."""
     step = current.get()
-    return step if step is not None and step.hold is hold else None
+    return step if step is not None and step.turn is turn else None
 
 
-def require_outside_step(hold: Hold, operation: str) -> None:
-    if step := current_step(hold):
+def require_outside_step(turn: OwnedTurn, operation: str) -> None:
+    if step := current_step(turn):
         raise InvalidArgument(
             f"{operation} cannot be used inside the step {step.name!r}, which a replay skips"
         )

@@ -31,7 +31,7 @@ class Send:
 
     async def as_step(self, steps: Steps, key: str) -> None:
         # As arguments, the parts of the message are compared between the runs of a test.
-        function = Function(self._try, (step_key(self._run.hold.key_seed, key), *self._message), {})
+        function = Function(self._try, (step_key(self._run.turn.key_seed, key), *self._message), {})
         while True:
             try:
                 await steps.run(StepOptions(key, attempts=1), function)
@@ -53,7 +53,7 @@ class Send:
             )
         step.sent.add(key)
         while True:
-            await self._run.hold.check()
+            await self._run.turn.check()
             try:
                 return await self._try(step_key(step.key, key), *self._message)
             except RetryAfter:

@@ -7,7 +7,7 @@ from typing import Any
 from .. import proto as pb
 from .._base import checks as check
 from .._calls.event import Content, encode_content
-from .._calls.hold import Hold
+from .._calls.ownedturn import OwnedTurn
 from .._connection.session import JOURNAL
 from ..errors import AetherError, TurnEnded
 from .changes import Changes
@@ -31,8 +31,8 @@ class CallState:
     step: `get`, `put` and `delete` raise `InvalidArgument` elsewhere.
     """
 
-    def __init__(self, hold: Hold, run: Run | None = None) -> None:
-        self._hold = hold
+    def __init__(self, turn: OwnedTurn, run: Run | None = None) -> None:
+        self._turn = turn
         self._run = run
         self._ahead: tuple[_Op, asyncio.Task[Any]] | None = None
 
@@ -47,7 +47,7 @@ class CallState:
 
     async def put(self, key: str, value: Content) -> None:
         """Stores bytes, text as UTF-8, or a dict or list as JSON."""
-        session = self._hold.connection.session
+        session = self._turn.connection.session
         limit = MAX_VALUE if JOURNAL in session.extensions else session.max_payload
         _, data = encode_content(value, "", limit)
         await self._change(StateChange(key=_key(key), value=data))
@@ -68,14 +68,14 @@ class CallState:
                 return
 
     async def _change(self, change: StateChange) -> None:
-        step = current_step(self._hold)
+        step = current_step(self._turn)
         if step is None:
             await self._change_outside_steps(change)
             return
         await asyncio.sleep(0)  # A loop of writes must not block the event loop.
         if step.source.open:
             self._changes.add(step, change)  # It counts if the step succeeds after Stop.
-        await self._hold.check()
+        await self._turn.check()
         if not step.source.open:
             raise TurnEnded(f"the step {step.name!r} has ended")
 
@@ -90,10 +90,10 @@ class CallState:
         if entry and self._run and self._run.ordered:
             self._run.log.append(entry)
             await self._run.log.flush()
-        await change_state(self._hold, change)
+        await change_state(self._turn, change)
 
     async def _read(self, request: _Op) -> pb.CallStateResponse:
-        run, step = self._run, current_step(self._hold)
+        run, step = self._run, current_step(self._turn)
         if run is None or not run.ordered or step:
             return await self._read_with_changes(request, step)
 
@@ -154,12 +154,15 @@ class CallState:
 
     def _read_ahead(self, request: _Op) -> None:
         """Sends a read right behind the claim. If it fails, `_send` repeats it and reports why."""
-        link = self._hold.connection.link
+        link = self._turn.connection.link
         if link is None or not link.supports(JOURNAL):
             return
         request.sliced = True
         frame = pb.UpstreamMessage(call_state_op=request)
-        frame.call_state_op.task_id, frame.call_state_op.turn = self._hold.call_id, self._hold.turn
+        frame.call_state_op.task_id, frame.call_state_op.turn = (
+            self._turn.call_id,
+            self._turn.number,
+        )
 
         async def read() -> Any:
             try:
@@ -177,7 +180,7 @@ class CallState:
             if early is not None:
                 return early
         frame = pb.UpstreamMessage(call_state_op=request)
-        response: pb.CallStateResponse = await self._hold.request(frame)
+        response: pb.CallStateResponse = await self._turn.request(frame)
         return response
 
 

@@ -98,7 +98,7 @@ class StepOperation(Operation):
     def rehearse(self, rehearsal: Rehearsal) -> None:
         """Compares the arguments with those of the run that has stored the result."""
         run, values = self._run, self._function.arguments
-        place = run.hold.call_id, run.order.attempt, self.id
+        place = run.turn.call_id, run.order.attempt, self.id
         if self.id not in run.order.results:
             rehearsal.arguments[place] = self._rehearsed = Arguments(values)
         elif place in rehearsal.arguments:
@@ -144,7 +144,7 @@ class StepOperation(Operation):
 
     async def _restore(self, stored: pb.CallStep | None) -> None:
         stored = stored or await self._run.log.read_step(self._options.name)
-        await self._run.hold.files.fetch(stored)
+        await self._run.turn.files.fetch(stored)
         assert self.result is not None
         lost: set[str] = set()
         try:
@@ -152,7 +152,7 @@ class StepOperation(Operation):
         except Exception as error:
             reason = f"the result of the step {stored.name!r} no longer fits its type: {error}"
             raise Diverged(reason) from error
-        self._run.shared.warn_of_lost_fields(self._run.hold.call_id, stored.name, lost)
+        self._run.shared.warn_of_lost_fields(self._run.turn.call_id, stored.name, lost)
 
     async def perform(self) -> pb.JournalResult:
         options, self._started = self._options, time.monotonic()
@@ -168,15 +168,15 @@ class StepOperation(Operation):
                 raise Postponed
         while True:
             tries = self._tries = self._tries + 1
-            await self._run.hold.confirm_if_stale()
-            step = Step(self._run.hold, options.name)
+            await self._run.turn.confirm_if_stale()
+            step = Step(self._run.turn, options.name)
             if self._run.ordered:
                 step.source.copy = StepCopy(step.name)
             scope.current.set(step)
             try:
                 value = await self._invoke(step, last=tries >= self._attempts)
             except BaseException as error:
-                if self._run.hold.connection.is_interruption(error):
+                if self._run.turn.connection.is_interruption(error):
                     raise
                 await self._discard(step)
                 if not self._is_own_failure(error):
@@ -262,18 +262,18 @@ class StepOperation(Operation):
         self._changes.drop(step)
         if self.task is not None:
             self.task.uncancel()
-        if step.source.wrote and not self._run.hold.lost:
-            await self._run.hold.void(step=step.name)
+        if step.source.wrote and not self._run.turn.lost:
+            await self._run.turn.void(step=step.name)
 
     async def _store_value(self, step: Step, value: object) -> pb.JournalResult:
-        hold = self._run.hold
+        turn = self._run.turn
         try:
-            limit, ordered = content_limit(hold.connection), self._run.ordered
+            limit, ordered = content_limit(turn.connection), self._run.ordered
             media_type, data, details = self._codec.encode(value, limit, detailed=ordered)
             self._value = self._codec.decode(media_type, data, details)
-            media_type, data, files = await hold.files.spill(media_type, data, "", hold.call_id)
+            media_type, data, files = await turn.files.spill(media_type, data, "", turn.call_id)
         except Exception as error:
-            await hold.check()  # The end of the turn may have interrupted the upload.
+            await turn.check()  # The end of the turn may have interrupted the upload.
             await self._discard(step)
             stored = pb.JournalError(code=UNSTORABLE, message=check.describe(error))
             return await self._store_failure(stored, error)
@@ -303,7 +303,7 @@ class StepOperation(Operation):
         source: Source | None = None,
     ) -> pb.JournalResult:
         run = self._run
-        copy, held = (source.copy, source.held) if source else (None, [])
+        copy, staged = (source.copy, source.staged) if source else (None, [])
         if self._rehearsed and run.strict:
             self._rehearsed.note_end()
         if saved is not None:
@@ -312,10 +312,12 @@ class StepOperation(Operation):
         if run.ordered:
             result.at_ms = run.now_ms()
             self.observer.add_to(result)
-            run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state, copy, held)
+            run.log.append(
+                Entry(kind=RESULT, id=self.id, result=result), saved, state, copy, staged
+            )
             await run.log.flush(inline=len(run.open) == 1)  # Concurrent steps share a write.
         elif saved is not None:
-            await run.log.save_unordered(saved, state, wrote=result.wrote, held=held)
+            await run.log.save_unordered(saved, state, wrote=result.wrote, staged=staged)
         return result
 
 

@@ -121,8 +121,8 @@ class Codec:
             return find_class(name)
         for cell in getattr(self._function, "__closure__", None) or ():
             with contextlib.suppress(ValueError):  # The variable has no value yet.
-                held = cell.cell_contents
-                kind = held if isinstance(held, type) else type(held)
+                captured = cell.cell_contents
+                kind = captured if isinstance(captured, type) else type(captured)
                 if class_name(kind) == name and _is_data(kind):
                     return kind
         return None

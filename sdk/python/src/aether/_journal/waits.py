@@ -140,9 +140,9 @@ class Waits:
             )
         details = f"{report.description}\n{report.traceback}".rstrip()
         until = "`gateway calls retry`" if report.until_retry else "a handler fits it"
-        log.warning("call %s is held until %s: %s", run.hold.call_id, until, details)
+        log.warning("call %s is held until %s: %s", run.turn.call_id, until, details)
         if run.rehearsal:
-            run.rehearsal.holds[run.hold.call_id] = details
+            run.rehearsal.holds[run.turn.call_id] = details
         self.report, run.log.withheld = report, True
         self.drain()
 
@@ -226,8 +226,8 @@ class Waits:
         if self._yielding and not (self.draining or wait) and self._stays_for_timer():
             self._decline()
         if self.draining or wait or self._yielding or self._only_sleeps():
-            if run.ordered and not self.draining and native.has_timeout(run.hold):
-                run.shared.warn(run.hold.call_id, TIMEOUT_ACROSS_RELEASE)
+            if run.ordered and not self.draining and native.has_timeout(run.turn):
+                run.shared.warn(run.turn.call_id, TIMEOUT_ACROSS_RELEASE)
             run.work.admit(False)
             self.releasing = asyncio.create_task(self._release(set(run.open)))
 
@@ -292,8 +292,8 @@ class Waits:
 
     def _stays_for_timer(self) -> bool:
         """Whether a native timer keeps the call in its slot. In a deadlock, none does."""
-        hold = self._run.hold
-        return not self._deadlock and native.may_have_timer(hold.connection.loop, hold)
+        turn = self._run.turn
+        return not self._deadlock and native.may_have_timer(turn.connection.loop, turn)
 
     def _decline(self) -> None:
         """Ignores a request for the slot. The gateway repeats it while calls wait."""
@@ -303,12 +303,12 @@ class Waits:
             log.warning(
                 "call %s keeps its slot while other calls wait, because it may have a timer such "
                 "as asyncio.timeout; call.timeout and call.sleep on the standard loop let it leave",
-                self._run.hold.call_id,
+                self._run.turn.call_id,
             )
 
     def _skip(self, delay_ms: int) -> int:
         """Moves the clock of a call under test instead of waiting. Returns the time to wait."""
-        rehearsal, call_id = self._run.rehearsal, self._run.hold.call_id
+        rehearsal, call_id = self._run.rehearsal, self._run.turn.call_id
         if rehearsal is None:
             return delay_ms
         rehearsal.skipped_ms[call_id] = rehearsal.skipped_ms.get(call_id, 0) + delay_ms
@@ -346,11 +346,11 @@ class Waits:
         return next(iter(waits.values()), None)
 
     async def _release(self, waiting: set[str]) -> None:
-        run, hold = self._run, self._run.hold
+        run, turn = self._run, self._run.turn
         draining = self.draining
         wait = None if draining else self._next_wait()
         try:
-            with hold.output.paused():
+            with turn.output.paused():
                 if not draining or self.failure:
                     run.transcript.settle()
                 if wait and run.ordered:
@@ -364,20 +364,20 @@ class Waits:
                     return
                 if not draining:
                     self._add_callbacks(operation.wait_spec)
-                hold.releasing = True
+                turn.releasing = True
                 await run.log.release(operation)
-                hold.lose()
+                turn.lose()
         except (TurnEnded, NotFound):
-            hold.lose()
+            turn.lose()
         except AetherError as error:
-            hold.releasing = False
+            turn.releasing = False
             if run.log.withheld:
-                log.warning("call %s keeps its worker: %s", hold.call_id, error)
+                log.warning("call %s keeps its worker: %s", turn.call_id, error)
                 await asyncio.sleep(_HOLD_AGAIN)
                 return
             # If the output or the entries were at fault, this fails the attempt.
             with contextlib.suppress(AetherError):
-                await hold.output.flush()
+                await turn.output.flush()
                 await run.log.flush()
             self._rejected(wait, error)
         finally:
@@ -388,12 +388,12 @@ class Waits:
         if self.report is not None:
             if self.report.has_failure and not self._run.fit:
                 await self._run.log.flush()  # Otherwise each try would run an interrupted step.
-            await self._run.hold.output.flush()
-            files = self._run.hold.files
+            await self._run.turn.output.flush()
+            files = self._run.turn.files
             await asyncio.gather(*map(files.discard, files.uploads if self._run.fit else ()))
             spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key="held", ordered=True)
             # Only a gateway of 0.4.0 uses this backoff.
-            holds = self._run.hold.turn - self._run.last_begin_turn
+            holds = self._run.turn.number - self._run.last_begin_turn
             spec.timeout_ms = min(round(1000 * 1.3 ** min(holds, 30)), _MAX_HOLD_MS)
             spec.hold.CopyFrom(self.report)
             return wait_for(spec, _HELD)
@@ -411,7 +411,7 @@ class Waits:
     def _record_show(self, op_id: str) -> str:
         """Returns the label by which the gateway knows this showing."""
         run = self._run
-        label = f"{run.hold.turn}.{len(run.order.entries)}.{run.now_ms()}"
+        label = f"{run.turn.number}.{len(run.order.entries)}.{run.now_ms()}"
         mark = run.transcript.mark()
         run.record(Entry(kind=SHOW, id=op_id, label=label, output=mark, at_ms=run.now_ms()))
         return label
@@ -439,7 +439,7 @@ class Waits:
             spec.timeout_ms = self._skip(spec.timeout_ms or _QUESTION_TIMEOUT_MS)
         # The parents above a call cannot pass a reply down to it while it is awake.
         may_wake = bool(spec.showing) and not run.has_parent
-        if may_wake and run.work.holds_back():
+        if may_wake and run.work.has_deferred():
             spec.wake_after_ms = min(spec.wake_after_ms or _PAUSE_MS, _PAUSE_MS)
         if children and (wait is None or may_wake):
             spec.depends_on.extend(children)
@@ -469,8 +469,8 @@ class Waits:
             run.fail(error)
         elif self.draining or self._yielding:
             self.draining = self._yielding = False
-            if not run.hold.connection.done.is_set():
-                log.warning("call %s keeps its worker: %s", run.hold.call_id, error)
+            if not run.turn.connection.done.is_set():
+                log.warning("call %s keeps its worker: %s", run.turn.call_id, error)
         else:
             for sleeper in self._sleepers():
                 sleeper.interrupt()

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 _INSERTED, _LOOSE, _NEW = range(3)
 
 _OVERRUN = 30.0
-"""The seconds for which a thread beyond its time limit holds back new steps and children."""
+"""The seconds for which a thread beyond its time limit delays new steps and children."""
 
 _UNSTORED_BEGIN = 0.01
 """The seconds after which a strict step that has started at once stores its BEGIN."""
@@ -51,9 +51,9 @@ class Work:
         """Nothing starts and no timer runs, because the run may not fit its journal."""
         self._blocked: dict[Operation, None] = {}
         self._run = run
-        self._loop = run.hold.connection.loop
+        self._loop = run.turn.connection.loop
         self._overrunning: dict[asyncio.Future[Any], float] = {}
-        self._held: dict[Operation, None] = {}
+        self._deferred: dict[Operation, None] = {}
         self._inserted: set[Operation] = set()
         self._abandoned: dict[Operation, None] = {}
         self._ended: list[tuple[int, int, int, Operation]] = []
@@ -84,7 +84,7 @@ class Work:
             if self.admitting.is_set() or not operation.keeps_worker:
                 self._start(operation)
             else:
-                self._held[operation] = None
+                self._deferred[operation] = None
 
     def unblock(self) -> None:
         operations, self._blocked, self.blocked = self._blocked, {}, False
@@ -107,7 +107,7 @@ class Work:
         self._inserted.discard(operation)
         self._blocked.pop(operation, None)
         self._run.waits.receives.pop(operation.id, None)
-        for waiting in (self._held, self._abandoned, self.stalled, self._run.waits.timers):
+        for waiting in (self._deferred, self._abandoned, self.stalled, self._run.waits.timers):
             waiting.pop(operation, None)
 
     def admit(self, admitting: bool) -> None:
@@ -115,21 +115,21 @@ class Work:
             self.admitting.clear()
             return
         self.admitting.set()
-        held, self._held = self._held, {}
-        for operation in held:
+        deferred, self._deferred = self._deferred, {}
+        for operation in deferred:
             self._start(operation)
 
     def admit_state(self) -> None:
-        """Starts the held accesses to the state while a step runs, which may need their lock."""
+        """Starts deferred accesses to the state while a step runs, which may need their lock."""
         running = (o for o in self._run.open.values() if o.task in self.busy)
-        if self._held and any(type_of(operation.id) == "step" for operation in running):
-            for operation in [o for o in self._held if type_of(o.id) in ("get", "put")]:
-                del self._held[operation]
+        if self._deferred and any(type_of(operation.id) == "step" for operation in running):
+            for operation in [o for o in self._deferred if type_of(o.id) in ("get", "put")]:
+                del self._deferred[operation]
                 self._start(operation)
 
-    def holds_back(self) -> bool:
+    def has_deferred(self) -> bool:
         """Whether some work waits only for a release."""
-        return bool(self._held)
+        return bool(self._deferred)
 
     def occupy(self, work: asyncio.Future[Any]) -> None:
         """Keeps the call on its worker until some work has ended."""
@@ -149,7 +149,7 @@ class Work:
 
     def end(self, operation: Operation, result: pb.JournalResult) -> None:
         run = self._run
-        if operation.done or operation.cancelled or run.hold.lost:
+        if operation.done or operation.cancelled or run.turn.lost:
             return
         operation.result = result
         run.waits.timers.pop(operation, None)
@@ -216,7 +216,7 @@ class Work:
         if self.busy:
             await asyncio.wait(self.busy)
         run = self._run
-        if run.ordered and run.hold.lost and not run.hold.releasing:
+        if run.ordered and run.turn.lost and not run.turn.releasing:
             await run.log.store_late()
 
     def detach(self, weak: "Run") -> None:
@@ -231,7 +231,7 @@ class Work:
         patience = min(patience, run.waits.seconds_to_limit() / 2)
         _, running = await asyncio.wait(list(self._overrunning), timeout=max(patience, 0))
         if running:
-            run.shared.warn(run.hold.call_id, _OVERTAKEN)
+            run.shared.warn(run.turn.call_id, _OVERTAKEN)
 
     def _has_loose(self) -> bool:
         return any(rank == _LOOSE and not ended.done for rank, _, _, ended in self._ended)
@@ -272,7 +272,7 @@ class Work:
             self._postpone(operation)
             return
         except BaseException as error:
-            if self._run.hold.connection.is_interruption(error):
+            if self._run.turn.connection.is_interruption(error):
                 raise
             operation.error, result = error, failure(error)
         finally:

@@ -21,11 +21,11 @@ class Inbox:
 
     def __init__(self) -> None:
         self.shared = 0
-        """The number of shared messages, including those that are held back."""
+        """The number of shared messages, including those that are deferred."""
         self._queue: collections.OrderedDict[Delivery, None] = collections.OrderedDict()
         self._lines: dict[_Flow, collections.deque[Delivery]] = {}
         """The messages of each fair flow. The first is in the queue."""
-        self._held = 0
+        self._deferred = 0
 
     def __bool__(self) -> bool:
         return bool(self._queue)
@@ -37,7 +37,7 @@ class Inbox:
             # A flow keeps its line after a change of filters, so that nothing overtakes.
             if line := self._lines.get(flow):
                 line.append(message)
-                self._held += 1
+                self._deferred += 1
                 return
             if fair:
                 self._lines[flow] = collections.deque([message])
@@ -55,12 +55,12 @@ class Inbox:
         return next(filter(matches, self._queue), None)
 
     def shed(self) -> Delivery:
-        """Removes the oldest shared message; of the busiest sender, if most are held back."""
-        if 2 * self._held >= self.shared:
+        """Removes the oldest shared message; of the busiest sender, if most are deferred."""
+        if 2 * self._deferred >= self.shared:
             line = max(self._lines.values(), key=len)
             message = line[1]
             del line[1]
-            self._held -= 1
+            self._deferred -= 1
             self.shared -= 1
             return message
         message = next(m for m in self._queue if m._shared)
@@ -87,7 +87,7 @@ class Inbox:
             return
         line.popleft()
         if line:
-            self._held -= 1
+            self._deferred -= 1
             self._queue[line[0]] = None
         else:
             del self._lines[flow]

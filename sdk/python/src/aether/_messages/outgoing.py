@@ -187,7 +187,7 @@ class Outgoing:
         self.writes = 0
         """The number of copies that the gateway may have stored."""
         self.first_write: Stopwatch | None = None
-        self.held_since: float | None = None
+        self.delayed_since: float | None = None
 
     @property
     def deduplicated(self) -> bool:

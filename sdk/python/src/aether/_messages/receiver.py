@@ -77,7 +77,7 @@ class Receiver(Part):
         self._link: Link | None = None
         self._session = 0
         self._acks = AckLog()
-        self._flushed_at = self._held_since = 0.0
+        self._flushed_at = self._delayed_since = 0.0
         self._adaptive = False
         self._prefetcher = Prefetcher(options.max_unacked)
         self._announced = Prefetch()
@@ -119,7 +119,7 @@ class Receiver(Part):
             self._open.pop(message._key, None)
 
     def outgoing(self, link: Link) -> list[bytes]:
-        if self._holds_acks(link):
+        if self._delays_acks(link):
             return []
         if frames := self._acks.flush():
             self._flushed_at = time.monotonic()
@@ -131,20 +131,20 @@ class Receiver(Part):
             self._announced = wanted
         return [pb.UpstreamMessage(ack=frame).SerializeToString() for frame in frames]
 
-    def _holds_acks(self, link: Link) -> bool:
+    def _delays_acks(self, link: Link) -> bool:
         """Whether acks wait for more, because a quick handler works through a backlog."""
         recent = time.monotonic() - self._flushed_at < _ACK_INTERVAL
         if not recent or self._adaptive or self._stopped or self._interrupted:
             return False
         if not self._inbox or not self.consumer.running:
             return False
-        if self._held_since != self._flushed_at:
-            self._held_since = self._flushed_at
+        if self._delayed_since != self._flushed_at:
+            self._delayed_since = self._flushed_at
             self._connection.loop.call_later(_ACK_INTERVAL, self._release_acks, link)
         return True
 
     def _release_acks(self, link: Link) -> None:
-        self._held_since = 0.0  # A timer that fires early is set again.
+        self._delayed_since = 0.0  # A timer that fires early is set again.
         link.wake()
 
     def take(self, busy_senders: Container[str] = ()) -> Delivery | None:
@@ -188,7 +188,7 @@ class Receiver(Part):
             self._prefetcher.running -= len(message._ids)
         for delivery_id in message._ids:
             self._acks.settle(delivery_id, settlement)
-        if not self._holds_acks(self._link):
+        if not self._delays_acks(self._link):
             self._link.wake()
 
     async def send(self, to: str, payload: Payload, options: SendOptions) -> Receipt:

@@ -116,7 +116,7 @@ class Sender(Part):
     def detach(self) -> None:
         self._throttles.clear()
         for send in self._pending.values():
-            send.in_flight, send.held_since = False, None
+            send.in_flight, send.delayed_since = False, None
 
     def outgoing(self, link: Link) -> list[bytes]:
         frames: list[bytes] = []
@@ -159,8 +159,8 @@ class Sender(Part):
                 return released
         while self._unwritten:
             _, send = self._unwritten.popitem(last=False)
-            holder = self._throttles.get(send.to)
-            if holder is None or send.fail_fast or holder.admits(send):
+            pacing = self._throttles.get(send.to)
+            if pacing is None or send.fail_fast or pacing.admits(send):
                 return send, 0
         return None
 
@@ -185,8 +185,8 @@ class Sender(Part):
         self._unwritten.pop(send.request_id, None)
         if self._pending.pop(send.request_id, None):
             self._bytes -= send.size
-        if throttle := self._holder(send):
-            throttle.held.remove(send)
+        if throttle := self._delaying(send):
+            throttle.delayed.remove(send)
         while self._waiting and self._fits(next(iter(self._waiting.values()))):
             self._admit(self._waiting.popitem(last=False)[1])
 
@@ -197,12 +197,12 @@ class Sender(Part):
             future.set_exception(error)
         self._remove(send)
 
-    def _holder(self, send: Outgoing) -> Throttle | None:
+    def _delaying(self, send: Outgoing) -> Throttle | None:
         throttle = self._throttles.get(send.to)
-        return throttle if throttle and not send.in_flight and send in throttle.held else None
+        return throttle if throttle and not send.in_flight and send in throttle.delayed else None
 
     def _give_up(self, send: Outgoing, reason: str) -> None:
-        if throttle := self._holder(send):
+        if throttle := self._delaying(send):
             error = send.label(throttle.cause, not_stored=not send.writes)
             error.message = f"still throttled at the {reason}: {error.message}"
         else:
@@ -224,7 +224,11 @@ class Sender(Part):
             if send.in_flight:
                 if not send.fail_fast and send.sequence >= throttle.first:
                     rejections_due.add(send.to)
-            elif not send.timer and send.held_since and now - send.held_since >= THROTTLE_TIMEOUT:
+            elif (
+                not send.timer
+                and send.delayed_since
+                and now - send.delayed_since >= THROTTLE_TIMEOUT
+            ):
                 self._give_up(send, f"limit of {THROTTLE_TIMEOUT:g} s")
         self._throttles = {
             to: throttle

@@ -1,7 +1,7 @@
 """Waits out throttling without reordering sends.
 
 When the gateway throttles a send, it also rejects the later sends to that address;
-`aether.v1.SendMessage.sequence` describes the protocol. The client holds them all, pauses, and
+`aether.v1.SendMessage.sequence` describes the protocol. The client delays them all, pauses, and
 writes them again in order. Sends to other addresses continue.
 """
 
@@ -25,7 +25,7 @@ class Throttle:
     """The state of one throttled address in the current session."""
 
     def __init__(self, cause: AetherError) -> None:
-        self.held: list[Outgoing] = []
+        self.delayed: list[Outgoing] = []
         """In order of their sequence. They count against the bounds of the send queue."""
         self.cause = cause
         self.first = 0
@@ -38,7 +38,7 @@ class Throttle:
         self._resuming = False
 
     def rejected(self, send: Outgoing, first: int, error: AetherError) -> None:
-        """Holds a send that the gateway throttled, and pauses the address."""
+        """Delays a send that the gateway throttled, and pauses the address."""
         now = time.monotonic()
         if self._paused:
             first = min(first, self.first)
@@ -49,30 +49,30 @@ class Throttle:
             self._retry_at = now + self._pause
         self.first = first
         self._retry_at = max(self._retry_at, now + error.retry_after)
-        self._hold(send)
+        self._delay(send)
 
     def admits(self, send: Outgoing) -> bool:
-        """Whether a new send may be written now. Otherwise the throttle holds it."""
-        if self._resuming or self.held or not self._credit:
-            self._hold(send)
+        """Whether a new send may be written now. Otherwise the throttle delays it."""
+        if self._resuming or self.delayed or not self._credit:
+            self._delay(send)
             return False
         self._credit -= 1
         return True
 
     def release(self) -> tuple[Outgoing, int] | None:
-        """Returns a held send that may be written now, and its `resumes_from`."""
-        if not self._credit or not self.held:
+        """Returns a delayed send that may be written now, and its `resumes_from`."""
+        if not self._credit or not self.delayed:
             return None
         self._credit -= 1
         resumes_from = self.first if self._resuming else 0
         self._resuming = False
-        return self.held.pop(0), resumes_from
+        return self.delayed.pop(0), resumes_from
 
     def tick(self, now: float, rejections_due: bool) -> bool:
         """Ends the pause and grants credit. Returns False when the throttle is over."""
         if self._paused and (rejections_due or now < self._retry_at):
             return True
-        if not self.held:
+        if not self.delayed:
             return False
         if self._paused:
             self._paused, self._resuming, self._burst = False, True, 1
@@ -81,7 +81,7 @@ class Throttle:
         self._credit = self._burst
         return True
 
-    def _hold(self, send: Outgoing) -> None:
-        if send.held_since is None:
-            send.held_since = time.monotonic()
-        bisect.insort(self.held, send, key=operator.attrgetter("sequence"))
+    def _delay(self, send: Outgoing) -> None:
+        if send.delayed_since is None:
+            send.delayed_since = time.monotonic()
+        bisect.insort(self.delayed, send, key=operator.attrgetter("sequence"))

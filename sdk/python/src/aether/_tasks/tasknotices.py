@@ -67,7 +67,7 @@ class TaskNotices(Part):
         unknown = {
             task_id: turn
             for task_id, turn in running.turns.items()
-            if not (self._server.has(task_id) or self.tracker.may_hold(task_id))
+            if not (self._server.has(task_id) or self.tracker.may_be_assigned(task_id))
         }
         link.spawn(_fail_unknown(link, unknown))
 

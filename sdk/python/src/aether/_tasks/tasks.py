@@ -162,7 +162,7 @@ class Tasks:
         return response
 
     async def _end_attempt(self, op: _Operation.OpType, task_id: str, reason: object) -> TaskInfo:
-        """Names the attempt that the client holds, so that a late operation cannot end the next."""
+        """Names the client's assigned attempt, so that a late operation cannot end the next."""
         with self._tracker.ending(_checked(task_id)) as attempt:
             return await self._move(op, task_id, reason, attempt)
 
@@ -184,15 +184,15 @@ class Tasks:
         finally:
             self._notices.recheck(session.id)
         task = response.task
-        holds = session.address and task.assigned_to == session.address and not task.call
+        is_assigned = session.address and task.assigned_to == session.address and not task.call
         if op == _Operation.OP_TYPE_RETRY and not task.call:
             self._tracker.created(task_id, task.attempt)
-        elif holds and op in _HOLDING:
-            self._tracker.hold(task)
+        elif is_assigned and op in _KEEP_ASSIGNMENT:
+            self._tracker.note_assigned(task)
         return TaskInfo._decode(task)
 
 
-_HOLDING = (_Operation.OP_TYPE_CLAIM, _Operation.OP_TYPE_PAUSE, _Operation.OP_TYPE_RESUME)
+_KEEP_ASSIGNMENT = (_Operation.OP_TYPE_CLAIM, _Operation.OP_TYPE_PAUSE, _Operation.OP_TYPE_RESUME)
 
 
 def _checked(task_id: str) -> str:

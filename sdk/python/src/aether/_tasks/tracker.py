@@ -11,7 +11,7 @@ from .._calls.taskinfo import TERMINAL, WAITING, status_of
 from .progress import Progress
 
 _MAX_TRACKED = 1 << 16
-"""Bounds the held tasks and the created tasks. Beyond it, the tracker forgets the oldest."""
+"""Bounds the assigned tasks and the created tasks. Beyond it, the tracker forgets the oldest."""
 _MAX_ENDED = 1024
 """Ended tasks are remembered, because a notice and a response can overtake each other."""
 
@@ -41,26 +41,28 @@ class TaskTracker:
         self.clock = 0
         """Rises with each update."""
         self.incomplete = False
-        """The program may hold tasks that are not tracked."""
-        self._held: dict[str, _Task] = {}
+        """The program may have assigned tasks that are not tracked."""
+        self._assigned: dict[str, _Task] = {}
         self._created: dict[str, _Task] = {}
         self._ended: collections.OrderedDict[str, _Outcome] = collections.OrderedDict()
 
     def open_ids(self) -> list[str]:
-        return list(self._held | self._created)
+        return list(self._assigned | self._created)
 
-    def may_hold(self, task_id: str) -> bool:
-        return self.incomplete or task_id in self._held
+    def may_be_assigned(self, task_id: str) -> bool:
+        return self.incomplete or task_id in self._assigned
 
     def assigned(self, assignment: pb.TaskAssignment) -> bool:
         """Records an assignment, and returns whether it is new to the program."""
         if not assignment.attempt:
             return True  # The gateway does not have the extension.
-        status, known = status_of(assignment.status), self._held.get(assignment.task_id)
+        status, known = status_of(assignment.status), self._assigned.get(assignment.task_id)
         repeatable = assignment.inherited or status != "queued"
         if known and known.attempt == assignment.attempt and repeatable:
             return False
-        self._put(self._held, assignment.task_id, assignment.workspace, assignment.attempt, status)
+        self._put(
+            self._assigned, assignment.task_id, assignment.workspace, assignment.attempt, status
+        )
         return True
 
     def created(self, task_id: str, attempt: int) -> None:
@@ -69,21 +71,23 @@ class TaskTracker:
         if known is None or known.attempt < attempt:
             self._put(self._created, task_id, "", attempt, "queued")
 
-    def hold(self, info: pb.TaskInfo) -> None:
+    def note_assigned(self, info: pb.TaskInfo) -> None:
         """Records the response to an operation on a task that the program works on."""
-        self._put(self._held, info.task_id, info.workspace, info.attempt, status_of(info.status))
+        self._put(
+            self._assigned, info.task_id, info.workspace, info.attempt, status_of(info.status)
+        )
 
     @contextlib.contextmanager
     def ending(self, task_id: str) -> Iterator[int]:
         """Wraps an operation that ends the program's attempt. It yields that attempt, or 0."""
-        task = self._held.get(task_id) or _Task(attempt=0)
+        task = self._assigned.get(task_id) or _Task(attempt=0)
         task.ending += 1
         try:
             yield task.attempt
         finally:
             task.ending -= 1
-        if self._held.get(task_id) is task:
-            del self._held[task_id]
+        if self._assigned.get(task_id) is task:
+            del self._assigned[task_id]
 
     def heard(self, update: pb.ProgressUpdate) -> bool:
         """Records a progress update, and returns whether it is new to the program."""
@@ -99,11 +103,11 @@ class TaskTracker:
             return True
         if task_id in self._created:
             self._put(self._created, task_id, update.workspace, attempt, status)
-        if held := self._held.get(task_id):
-            if held.attempt < attempt:
-                del self._held[task_id]
+        if assigned := self._assigned.get(task_id):
+            if assigned.attempt < attempt:
+                del self._assigned[task_id]
             else:
-                self._put(self._held, task_id, update.workspace, attempt, status)
+                self._put(self._assigned, task_id, update.workspace, attempt, status)
         return True
 
     def compare(
@@ -120,19 +124,19 @@ class TaskTracker:
         terminal = status in TERMINAL
         notice, missed = _missed_notice(task_id, info, address), False
 
-        held = self._held.get(task_id)
+        assigned = self._assigned.get(task_id)
         # The response to an operation in flight gives the worker the outcome.
         if (
-            held
-            and not held.ending
-            and (held.version <= as_of or (terminal and held.attempt <= attempt))
+            assigned
+            and not assigned.ending
+            and (assigned.version <= as_of or (terminal and assigned.attempt <= attempt))
         ):
-            if terminal or state.assigned_to != address or attempt != held.attempt:
-                del self._held[task_id]
-                notice, missed = dataclasses.replace(notice, workspace=held.workspace), True
+            if terminal or state.assigned_to != address or attempt != assigned.attempt:
+                del self._assigned[task_id]
+                notice, missed = dataclasses.replace(notice, workspace=assigned.workspace), True
             else:
-                missed = (status in WAITING) != (held.status in WAITING)
-                self._put(self._held, task_id, state.workspace, attempt, status)
+                missed = (status in WAITING) != (assigned.status in WAITING)
+                self._put(self._assigned, task_id, state.workspace, attempt, status)
 
         created = self._created.get(task_id)
         if created and terminal:
@@ -164,7 +168,7 @@ class TaskTracker:
         task.status, task.workspace, task.version = status, workspace, self.clock
 
     def _end(self, task_id: str, outcome: _Outcome) -> None:
-        for tasks in (self._held, self._created):
+        for tasks in (self._assigned, self._created):
             if task_id in tasks and tasks[task_id].attempt <= outcome.attempt:
                 del tasks[task_id]
         self._ended[task_id] = outcome

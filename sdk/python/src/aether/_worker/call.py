@@ -16,8 +16,8 @@ from .._calls.answer import Answer, CallOptions
 from .._calls.conversation import ChatMessage, read_history
 from .._calls.event import Content, encode_content, text_of
 from .._calls.files import Attachment, File, FileSource, StoredFile, content_limit
-from .._calls.hold import Hold
 from .._calls.output import Source
+from .._calls.ownedturn import OwnedTurn
 from .._calls.question import Reply, build_question
 from .._calls.taskinfo import TaskStatus, status_of
 from .._calls.trigger import Trigger, trigger_of
@@ -62,12 +62,12 @@ class CallFields:
             `resumable=True` has begun, which continues with `needs_input`.
     """
 
-    def __init__(self, assignment: pb.TaskAssignment, hold: Hold) -> None:
+    def __init__(self, assignment: pb.TaskAssignment, turn: OwnedTurn) -> None:
         call = assignment.call
         self._assignment = assignment
         self.id: str = assignment.task_id
         self.caller: str = call.caller
-        self.context_id: str = hold.context_id
+        self.context_id: str = turn.context_id
         self.workspace: str = assignment.workspace
         self.attempt: int = assignment.attempt
         self.metadata: Mapping[str, str] = dict(assignment.metadata)
@@ -107,16 +107,16 @@ class Call(CallFields):
     """One turn of a call. Returning from the handler completes it, and an exception fails it."""
 
     def __init__(
-        self, assignment: pb.TaskAssignment, hold: Hold, children: Children, run: Run | None
+        self, assignment: pb.TaskAssignment, turn: OwnedTurn, children: Children, run: Run | None
     ) -> None:
-        super().__init__(assignment, hold)
+        super().__init__(assignment, turn)
         self.cancelled = False
-        """The call was cancelled, or this worker no longer holds it."""
-        self.state = CallState(hold, run)
+        """The call was cancelled, or this worker no longer owns the turn."""
+        self.state = CallState(turn, run)
         """The private store of this conversation and target."""
         self.files: list[StoredFile] = []
         """The attachments of the request or reply."""
-        self._hold = hold
+        self._turn = turn
         self._children = children
         self._run = run
         self._inputs: Inputs | None = None
@@ -131,7 +131,7 @@ class Call(CallFields):
     @property
     def released(self) -> bool:
         """The turn has ended only so that the call waits or moves. A later run continues it."""
-        return self._hold.releasing and self._hold.lost
+        return self._turn.releasing and self._turn.lost
 
     async def write(self, text: str | bytes, *, name: str = "") -> None:
         """Appends text to the main output, or to the output `name`, such as `reasoning`.
@@ -140,19 +140,19 @@ class Call(CallFields):
         """
         if not isinstance(text, str | bytes):
             raise InvalidArgument(f"write takes a str or bytes, not {type(text).__name__}")
-        await self._hold.output.text(self._source(), check.text("name", name, check.MAX_NAME), text)
+        await self._turn.output.text(self._source(), check.text("name", name, check.MAX_NAME), text)
 
     async def write_data(self, content: Content, *, name: str = "", media_type: str = "") -> None:
         """Adds a whole part, such as JSON or an image. A URL has the type `text/uri-list`."""
         check.text("name", name, check.MAX_NAME)
-        limit = content_limit(self._hold.connection)
+        limit = content_limit(self._turn.connection)
         media_type, data = encode_content(content, media_type, limit)
-        hold, media_type = self._hold, media_type or "text/plain"
-        if len(data) <= hold.connection.session.max_payload:
-            await hold.output.data(self._source(), name, media_type, data)
+        turn, media_type = self._turn, media_type or "text/plain"
+        if len(data) <= turn.connection.session.max_payload:
+            await turn.output.data(self._source(), name, media_type, data)
         else:
-            upload = functools.partial(hold.files.store_content, media_type, data, "", self.id)
-            await hold.output.file(self._source(), name, upload)
+            upload = functools.partial(turn.files.store_content, media_type, data, "", self.id)
+            await turn.output.file(self._source(), name, upload)
 
     async def write_file(
         self, file: Attachment | FileSource, name: str = "", media_type: str = ""
@@ -162,12 +162,12 @@ class Call(CallFields):
             file = File(file, name, media_type)
         elif name or media_type:
             raise InvalidArgument("a File or StoredFile has its own name and media_type")
-        upload = functools.partial(self._hold.files.store, file, "", self.id)
-        await self._hold.output.file(self._source(), "", upload)
+        upload = functools.partial(self._turn.files.store, file, "", self.id)
+        await self._turn.output.file(self._source(), "", upload)
 
     async def file(self, file_id: str) -> StoredFile:
         """Returns a file of this call or of an earlier one of its conversation."""
-        return await self._hold.files.find(file_id, self.id)
+        return await self._turn.files.find(file_id, self.id)
 
     async def tool_call(self, id: str, name: str, arguments: Any = None) -> None:
         """Reports that the agent uses a tool, with JSON arguments. The id is unique in the call.
@@ -228,7 +228,7 @@ class Call(CallFields):
                 message is sent at once, and the key must be unique only in that step.
         """
         check.text("key", key, check.MAX_NAME, required=True)
-        _, payload = encode_content(content, "", self._hold.connection.session.max_payload)
+        _, payload = encode_content(content, "", self._turn.connection.session.max_payload)
         options = SendOptions(subject=subject, metadata=metadata, ttl=ttl)
         step = self._current_step()
         run = self._run if step else self._require_replay("call.send")
@@ -247,7 +247,7 @@ class Call(CallFields):
             finished: Omit the calls that failed, are unfinished or gave no output, and join a
                 question with the output before it. The roles then alternate.
         """
-        return await read_history(self._hold.connection, self.id, finished)
+        return await read_history(self._turn.connection, self.id, finished)
 
     async def call(
         self,
@@ -407,10 +407,10 @@ class Call(CallFields):
         call = self._assignment.call
         if refs := call.input.files if self.resumed else call.files:
             content = pb.StoredEvent(media_type=self.media_type, data=self.data, files=refs)
-            await self._hold.files.fetch(content)
+            await self._turn.files.fetch(content)
             self.media_type, self.data = content.media_type, content.data
             self.text = text_of(self.media_type, self.data)
-            self.files = list(self._hold.files.wrap(content.files))
+            self.files = list(self._turn.files.wrap(content.files))
 
     async def _step(self, name: str | StepOptions, function: Function) -> Any:
         self._require_replay("call.step")
@@ -422,12 +422,12 @@ class Call(CallFields):
             raise InvalidArgument(
                 f"{operation} needs a call that began in a handler with serve(strict=True)"
             )
-        require_outside_step(self._hold, operation)
+        require_outside_step(self._turn, operation)
         return self._run
 
     def _current_step(self) -> Step | None:
-        return current_step(self._hold)
+        return current_step(self._turn)
 
     def _source(self) -> Source:
         step = self._current_step()
-        return step.source if step else self._hold.output.handler
+        return step.source if step else self._turn.output.handler

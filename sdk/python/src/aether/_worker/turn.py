@@ -11,10 +11,10 @@ from .._base import checks as check
 from .._base import trace
 from .._base.exits import Containment, start_ordered
 from .._base.threads import handling
-from .._calls import hold as _hold
+from .._calls import ownedturn
 from .._calls.answer import operate
 from .._calls.feeds import Feeds
-from .._calls.hold import Hold
+from .._calls.ownedturn import OwnedTurn
 from .._calls.transfer import handler_is_active
 from .._connection.connection import Connection
 from .._journal.children import Children
@@ -51,14 +51,14 @@ class Turn:
         on_linger: Callable[["Turn"], None],
     ) -> None:
         call = assignment.call
-        self._hold = hold = Hold(connection, assignment, _weakly(self.end))
-        self._run = run = Run(hold, shared, assignment) if call.resumable else None
+        self._owned = owned = OwnedTurn(connection, assignment, _weakly(self.end))
+        self._run = run = Run(owned, shared, assignment) if call.resumable else None
         first_run = not call.replay and assignment.attempt <= 1 and not call.HasField("input")
-        self._children = Children(hold, feeds, run, first_run=first_run)
+        self._children = Children(owned, feeds, run, first_run=first_run)
         self.number: int = assignment.turn
         self.borrowed: bool = call.borrowed
-        self.output = hold.output
-        self.call = Call(assignment, hold, self._children, run)
+        self.output = owned.output
+        self.call = Call(assignment, owned, self._children, run)
         self.claimed = False
         self.lingering = False
         """The gateway has freed the slot, although the handler may still run."""
@@ -70,22 +70,22 @@ class Turn:
         self._draining = False
 
     def end(self) -> None:
-        """Cancels the handler, because this worker no longer holds the call."""
-        hold = self._hold
+        """Cancels the handler, because this worker no longer owns the turn."""
+        owned = self._owned
         if self.call.cancelled:
             return
-        self.call.cancelled, hold.lost = True, not hold.returned
-        self.output.close(hold.interruption())
+        self.call.cancelled, owned.lost = True, not owned.returned
+        self.output.close(owned.interruption())
         # A second cancellation would abandon a thread, and free its slot while it runs.
         if self._handling is not None and not self._rejected:
             self._handling.cancel()
-        if not hold.releasing:  # A released handler usually ends in time to save two requests.
+        if not owned.releasing:  # A released handler usually ends in time to save two requests.
             self._linger()
-        if hold.lost:
+        if owned.lost:
             self._connection.loop.call_later(_UNWIND, self._cancel_rest)
 
     def _cancel_rest(self) -> None:
-        self._hold.cancel_waiters()
+        self._owned.cancel_waiters()
         self._linger()
 
     def _linger(self) -> None:
@@ -119,7 +119,7 @@ class Turn:
 
         A resumable call returns to its queue. For any other, the attempt fails.
         """
-        self._hold.releasing |= self._run is not None and not self._hold.lost
+        self._owned.releasing |= self._run is not None and not self._owned.lost
         self.end()
         await self._operate(rejection() if self._run else _failure("the worker stopped"))
 
@@ -139,7 +139,7 @@ class Turn:
                 await asyncio.wait([self._handling])
             if self._run is not None:
                 await self._run.work.wait()  # A step's thread keeps the slot.
-            self._hold.returned = True
+            self._owned.returned = True
             handled()
             self.output.close()
             if self.call.cancelled:
@@ -173,13 +173,13 @@ class Turn:
                 self._run.fail(error)
             if self._handling is not None and not self._handling.cancelling():
                 self._rejected = self._handling.cancel(str(error))
-                self._connection.loop.call_later(_UNWIND, self._hold.cancel_waiters)
+                self._connection.loop.call_later(_UNWIND, self._owned.cancel_waiters)
             return error
 
     async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
         handling.set(self._connection)
-        _hold.current.set(self._hold)
-        handler_is_active.set(self._hold.is_active)
+        ownedturn.current.set(self._owned)
+        handler_is_active.set(self._owned.is_active)
         try:
             await self._invoke(handler)
             if self._run is not None and await self._run.replays_end():
@@ -223,7 +223,7 @@ class Turn:
             if self._run is not None and self._has_journal:
                 await self._run.restore(self.call.attempt)
             await self.call._fetch()
-            await self._hold.confirm_if_stale()
+            await self._owned.confirm_if_stale()
             if self._run is not None:
                 self._run.start(handler, self._settle, inferred_rules)
                 await self._run.require_version()
@@ -239,7 +239,7 @@ class Turn:
             await self._hold_for(error)
             raise
         finally:
-            if self._run is not None and not self._hold.lost:
+            if self._run is not None and not self._owned.lost:
                 await self._run.close(completing=completing)
 
     async def _hold_for(self, error: BaseException) -> None:
@@ -299,7 +299,7 @@ def _weakly(method: Callable[[], None]) -> Callable[[], None]:
 
 
 def _failure(reason: object, replaced: pb.TaskOperation | None = None) -> pb.TaskOperation:
-    """Fails the attempt. What the handler chose for the next attempt in `replaced` still holds."""
+    """Fails the attempt. What the handler chose for the next attempt in `replaced` is kept."""
     failure = _Operation(op=_Operation.OP_TYPE_FAIL, reason=check.diagnostic(reason))
     if replaced is not None:
         failure.final, failure.retry_after_ms = replaced.final, replaced.retry_after_ms

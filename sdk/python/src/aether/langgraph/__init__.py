@@ -83,7 +83,7 @@ def tool(
             raise ToolException(failure.message) from failure
 
     def call_from_thread(request: str) -> str:
-        loop = _running().call._hold.connection.loop
+        loop = _running().call._turn.connection.loop
         if asyncio._get_running_loop() is loop:
             raise InvalidArgument("an async node must run this tool with ainvoke, not with invoke")
         return asyncio.run_coroutine_threadsafe(call_agent(request), loop).result()

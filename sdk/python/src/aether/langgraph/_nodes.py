@@ -53,7 +53,7 @@ class Node:
     def __init__(self, call: Call, name: str, task_id: str, parent: "Node | None") -> None:
         self.name, self.task_id = name, task_id
         self.lineage: tuple[Node, ...] = (*parent.lineage, self) if parent else (self,)
-        self.step = Step(call._hold, f"{_STEP}{name[:48]} {task_id}")
+        self.step = Step(call._turn, f"{_STEP}{name[:48]} {task_id}")
         self.writer = NodeCall(call, lambda: self)
         self.failed = False
         self.started, self.tries = time.monotonic(), 1
@@ -68,7 +68,7 @@ class Node:
         self.requests = collections.Counter[str]()
         self.awaited_children = 0
         self.last_write: asyncio.Task[None] | None = None
-        self.held_back: list[Callable[[], Awaitable[None]]] = []
+        self.deferred: list[Callable[[], Awaitable[None]]] = []
         """Output that goes with the step, which saves a write. Stop cannot undo what it shows."""
         self.busy: asyncio.Future[None] | None = None
         """Delays a release of the worker, as a running step does."""
@@ -150,7 +150,7 @@ class Nodes:
         await _written(family)
         # A silent node needs no step, but operators see the progress by it.
         spare = len(self.finished) < MAX_STEPS // 2
-        saved = [node for node in family if spare or node.step.source.wrote or node.held_back]
+        saved = [node for node in family if spare or node.step.source.wrote or node.deferred]
         for node in reversed(saved[1:]):
             await self._save(node, [])
         if saved:
@@ -179,8 +179,8 @@ class Nodes:
 
     async def admitted(self) -> None:
         """Waits while the call prepares to release its worker."""
-        await self.call._hold.check()
-        with self.call._hold.waiting():
+        await self.call._turn.check()
+        with self.call._turn.waiting():
             await self.run.work.admitting.wait()
 
     async def stop(self) -> None:
@@ -214,21 +214,21 @@ class Nodes:
 
     def release(self, node: Node) -> None:
         """Writes the output that would otherwise go with the step."""
-        held_back, node.held_back = node.held_back, []
-        for work in held_back:
+        deferred, node.deferred = node.deferred, []
+        for work in deferred:
             self.write(node, work)
 
     async def _save(self, node: Node, changes: list[StateChange]) -> None:
         await _written([node])
-        held_back, node.held_back = node.held_back, []
-        node.step.source.holds = True
-        for work in held_back:
+        deferred, node.deferred = node.deferred, []
+        node.step.source.stages = True
+        for work in deferred:
             await work()
         name, node.step.source.open = node.step.name, False
         data = json.dumps(sorted(node.reported)).encode()
         step = pb.CallStep(name=name, media_type=JSON, data=data, tries=node.tries)
         step.duration_ms = round((time.monotonic() - node.started) * 1000)
-        await self.run.log.save_unordered(step, changes, held=node.step.source.held)
+        await self.run.log.save_unordered(step, changes, staged=node.step.source.staged)
         self.finished.add(name)
         self._reported.setdefault(name, set()).update(node.reported)
 
@@ -236,7 +236,7 @@ class Nodes:
         await _written(nodes)
         for node in nodes:
             if node.step.source.wrote:
-                await self.call._hold.void(step=node.step.name)
+                await self.call._turn.void(step=node.step.name)
 
 
 def task_id_of(metadata: dict[str, Any] | None) -> str:

@@ -260,7 +260,7 @@ class Reporter(BaseCallbackHandler):
             new = self._is_new(node, "name arguments", use["id"])
             if new:
                 fields = use["id"], use["name"], excerpt(use["args"])
-                node.held_back.append(functools.partial(node.writer.tool_call, *fields))
+                node.deferred.append(functools.partial(node.writer.tool_call, *fields))
 
     def _report_result(self, node: Node, message: ToolMessage) -> None:
         tool_id, failed = message.tool_call_id, message.status == "error"
@@ -269,7 +269,7 @@ class Reporter(BaseCallbackHandler):
         )
         new = self._is_new(node, " ".join(outcome), tool_id)
         if new:
-            node.held_back.append(lambda: node.writer.tool_result(tool_id, **outcome))
+            node.deferred.append(lambda: node.writer.tool_result(tool_id, **outcome))
 
     def _is_new(self, node: Node, kind: str, content: str) -> bool:
         fingerprint = digest(node.lineage[0].task_id, kind, content)

@@ -69,7 +69,7 @@ class Store(BaseStore):
         return await self._write(op)
 
     async def _write(self, op: PutOp) -> None:
-        await self._call._hold.check()  # A thread can outlive its call, and the user's erasure.
+        await self._call._turn.check()  # A thread can outlive its call, and the user's erasure.
         if op.value is None:
             await self._keys.delete(_key(op))
             return

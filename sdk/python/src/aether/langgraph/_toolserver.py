@@ -50,7 +50,7 @@ class _Tool(BaseTool):
         return text
 
     def _run(self, /, **arguments: Any) -> str:
-        loop = _running().call._hold.connection.loop
+        loop = _running().call._turn.connection.loop
         if asyncio._get_running_loop() is loop:
             raise InvalidArgument("an async node must run this tool with ainvoke, not with invoke")
         return asyncio.run_coroutine_threadsafe(self._arun(**arguments), loop).result()

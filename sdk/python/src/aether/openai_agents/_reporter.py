@@ -74,7 +74,7 @@ class Reporter:
 
     async def write_result(self, tool_id: str, output: object) -> None:
         if use := self.unreported.get(tool_id):
-            self._call._source().holds = True  # The step stores the result for later calls.
+            self._call._source().stages = True  # The step stores the result for later calls.
             await self._call.tool_result(describe(use)["id"], excerpt(output))
             self._history.add_result(tool_id, output)
 

@@ -149,7 +149,7 @@ def durable(original: Callable[..., Any], replacement: Callable[..., Any]) -> An
 
     def choose(*args: Any, **kwargs: Any) -> Any:
         run = running.get()
-        if run is None or current_step(run.journal.call._hold):
+        if run is None or current_step(run.journal.call._turn):
             return original(*args, **kwargs)
         return replacement(run, *args, **kwargs)
 

@@ -113,7 +113,7 @@ class Journal:
         step = self._count(f"result of {part.tool_name}", part.tool_call_id, self._round())
 
         async def report_with_step() -> None:
-            self.call._source().holds = True
+            self.call._source().stages = True
             await report()
 
         await self._run_with_records(step, report_with_step)
@@ -213,7 +213,7 @@ class Durability(BaseDurabilityCapability[Any]):
 
 def _journal() -> Journal | None:
     journal = running.get()
-    return None if journal is None or current_step(journal.call._hold) else journal
+    return None if journal is None or current_step(journal.call._turn) else journal
 
 
 def _as_part(ctx: RunContext[Any], encoded: dict[str, Any]) -> ToolReturnPart | None:
