@@ -6,28 +6,17 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, Unpack, cast
+from typing import Any, Protocol, Unpack, cast
 
 from .. import proto as pb
 from .._base import fork
 from .._base.checks import Payload, describe
 from .._base.time import from_milliseconds
 from .acks import ACK, Settlement
+from .messagetype import TYPES, MessageType
 from .metric import Metric, decode_metric
+from .outgoing import Receipt, SendOptions
 
-if TYPE_CHECKING:
-    from .outgoing import Receipt, SendOptions
-
-MessageType: TypeAlias = Literal["chat", "control", "tool_call", "event", "metric", "opaque"]
-
-TYPES: dict[str, pb.MessageType] = {
-    "chat": pb.MESSAGE_TYPE_CHAT,
-    "control": pb.MESSAGE_TYPE_CONTROL,
-    "tool_call": pb.MESSAGE_TYPE_TOOL_CALL,
-    "event": pb.MESSAGE_TYPE_EVENT,
-    "metric": pb.MESSAGE_TYPE_METRIC,
-    "opaque": pb.MESSAGE_TYPE_OPAQUE,
-}
 _TYPE_NAMES = {number: cast(MessageType, name) for name, number in TYPES.items()}
 
 CORRELATION_ID = "correlation-id"

@@ -13,7 +13,7 @@ from .._base import checks as check
 from .._base.frozen import constructor
 from .._base.time import Stopwatch
 from ..errors import AetherError, InvalidArgument, NotSent, UnknownOutcome
-from .message import TYPES, MessageType
+from .messagetype import TYPES, MessageType
 
 Outcome: TypeAlias = Literal["stored", "acked", "nacked", "timed_out"]
 
