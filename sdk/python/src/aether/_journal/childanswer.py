@@ -3,20 +3,18 @@
 import contextlib
 import functools
 from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable
-from typing import TYPE_CHECKING
 
 from .. import proto as pb
 from .._calls.answer import Answer
 from .._calls.event import Content, Event, encode_content
+from .._calls.feeds import Feeds
 from .._calls.files import Attachment, content_limit
+from .._calls.ownedturn import OwnedTurn
 from ..errors import AetherError, CallFailed, InvalidArgument, NotFound
 from .identity import digest
 from .operation import Operation, Request
 from .run import Run
 from .scope import current_step
-
-if TYPE_CHECKING:
-    from .children import Children
 
 _Event, _Batch = pb.StoredEvent, pb.TaskEventBatch
 
@@ -36,24 +34,27 @@ class ChildAnswer(Answer):
 
     def __init__(
         self,
-        children: "Children",
+        turn: OwnedTurn,
+        feeds: Feeds,
+        run: Run | None,
         creation: Operation,
         call_id: str,
         to: str,
         *,
+        first_run: bool,
         relay: bool,
         live: bool,
     ) -> None:
         # A relay copies only stored events, which it finds again by their seq.
-        super().__init__(children.turn.connection, children.feeds, call_id, live=live and not relay)
-        self._turn = children.turn
-        self._run = children.run
+        super().__init__(turn.connection, feeds, call_id, live=live and not relay)
+        self._turn = turn
+        self._run = run
         self._creation = creation.id
         self._to = to
         self._observe = self._relay if relay else None
         self._source = call_id
         """The call whose events were read. A replay may begin with one that was replaced."""
-        self._inherited = not children.first_run and (relay or not creation.new)
+        self._inherited = not first_run and (relay or not creation.new)
         """An earlier run may have made the child, and this one has not looked at it."""
         self._stop: Event | None = None
         """The end or the question that the child had reached at that look."""

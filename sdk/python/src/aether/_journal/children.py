@@ -63,7 +63,17 @@ class Children:
             if rehearsal and parent.link == parent.LINK_DETACHED:
                 rehearsal.detached.add(creation.call_id)
         live = bool(options.get("live"))
-        answer = ChildAnswer(self, creation, creation.call_id, to, relay=relay, live=live)
+        answer = ChildAnswer(
+            turn,
+            self.feeds,
+            self.run,
+            creation,
+            creation.call_id,
+            to,
+            first_run=self.first_run,
+            relay=relay,
+            live=live,
+        )
         creation.answer = weakref.ref(answer)
         answer._readable = not after_end
         if relay and not detached:
