@@ -1,6 +1,7 @@
 """The SDK's private folders import each other in one direction."""
 
 import ast
+import graphlib
 import pickle
 from collections.abc import Iterator
 from importlib.util import resolve_name
@@ -30,9 +31,9 @@ LAYERS = [
 RANKS = {name: rank for rank, layer in enumerate(LAYERS) for name in layer}
 
 
-def imported(node: ast.AST, package: str) -> Iterator[str]:
-    """Yields the full names that a module imports when it runs."""
-    if isinstance(node, ast.If) and ast.unparse(node.test).endswith("TYPE_CHECKING"):
+def imported(node: ast.AST, package: str, *, types: bool = False) -> Iterator[str]:
+    """Yields the full names that a module imports when it runs, and optionally for types."""
+    if not types and isinstance(node, ast.If) and ast.unparse(node.test).endswith("TYPE_CHECKING"):
         return
     if isinstance(node, ast.Import):
         yield from (alias.name for alias in node.names)
@@ -40,7 +41,7 @@ def imported(node: ast.AST, package: str) -> Iterator[str]:
         module = resolve_name("." * node.level + (node.module or ""), package)
         yield from (f"{module}.{alias.name}" for alias in node.names)
     for child in ast.iter_child_nodes(node):
-        yield from imported(child, package)
+        yield from imported(child, package, types=types)
 
 
 def test_a_folder_imports_only_the_layers_before_it() -> None:
@@ -57,6 +58,19 @@ def test_a_folder_imports_only_the_layers_before_it() -> None:
             if other != own and RANKS.get(other, len(LAYERS)) >= RANKS[own]:
                 wrong.append(f"{path.relative_to(ROOT)} imports {name}")
     assert not wrong
+
+
+def test_no_modules_import_each_other_even_for_types_or_inside_functions() -> None:
+    names: dict[str, list[str]] = {}
+    for path in ROOT.rglob("*.py"):
+        parts = path.relative_to(ROOT.parent).with_suffix("").parts
+        module, package = ".".join(parts).removesuffix(".__init__"), ".".join(parts[:-1])
+        names[module] = list(imported(ast.parse(path.read_text()), package, types=True))
+    graph = {
+        module: {name if name in names else name.rpartition(".")[0] for name in used}
+        for module, used in names.items()
+    }
+    graphlib.TopologicalSorter(graph).prepare()  # Its CycleError lists the modules of a circle.
 
 
 def test_a_pickle_finds_a_record_under_its_released_module() -> None:

@@ -5,12 +5,12 @@ the passing error would leave the handler and lead to a retry, the turn ends bef
 """
 
 import asyncio
-from typing import TYPE_CHECKING
 
 from .._base.taskorder import OrderedTask
 from .._journal import identity
 from .._journal.operation import failed_within
 from .._journal.order import MAX_REPEATS, UNSTORABLE
+from .._journal.run import Run
 from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
 from .clauses import is_cleanup
@@ -18,11 +18,8 @@ from .failures import Failures
 from .passing import Passing, capture
 from .unwinding import predict
 
-if TYPE_CHECKING:
-    from .._journal.run import Run
 
-
-def error_to_retry(run: "Run", failures: Failures) -> BaseException | None:
+def error_to_retry(run: Run, failures: Failures) -> BaseException | None:
     """Precedes a new operation. If that is a clean-up that must wait, returns the passing error."""
     thread, task = identity.thread.get(), asyncio.current_task()
     inherited = task.passing if isinstance(task, OrderedTask) else None
@@ -48,7 +45,7 @@ def error_to_retry(run: "Run", failures: Failures) -> BaseException | None:
     return error if run.attempts_remain or (asks_to_wait and may_sleep) else None
 
 
-def _is_repeatable(run: "Run", failures: Failures, op_id: str) -> bool:
+def _is_repeatable(run: Run, failures: Failures, op_id: str) -> bool:
     result = run.order.results.get(op_id)
     is_final = failures.is_final(op_id) or not run.order.reopens_cleanly(op_id)
     return not is_final and not (result and result.error.code == UNSTORABLE)

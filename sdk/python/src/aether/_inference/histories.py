@@ -12,8 +12,7 @@ from .. import proto as pb
 from .._journal.identity import digest
 from .._journal.log import StateChange
 from .._journal.operation import Request
-from .._journal.rules import Store
-from .._journal.run import Run
+from .._journal.rules import Executor, Store
 
 
 class History:
@@ -27,12 +26,12 @@ class History:
         self._revisions = 0
         self._revisable = True
 
-    async def change(self, run: Run, change: StateChange, store: Store) -> None:
+    async def change(self, run: Executor, change: StateChange, store: Store) -> None:
         self._checksum = zlib.crc32(b"%d %s" % (change.delete, change.value), self._checksum)
         self._last = change if run.order.reordered else None
         await self._put(run, change, store)
 
-    async def get(self, run: Run, send: Callable[[], Awaitable[bytes]], store: Store) -> bytes:
+    async def get(self, run: Executor, send: Callable[[], Awaitable[bytes]], store: Store) -> bytes:
         while True:
             request = self._request(run, self._prefix("get", "get", ""), send)
             await run.execute(request)
@@ -42,7 +41,7 @@ class History:
             self._revisions += 1
             await self._put(run, expected, store)
 
-    async def _put(self, run: Run, change: StateChange, store: Store) -> None:
+    async def _put(self, run: Executor, change: StateChange, store: Store) -> None:
         while True:
             prefix = self._prefix("put", "delete" if change.delete else "put")
             request = self._request(run, prefix, lambda: store(change))
@@ -57,20 +56,20 @@ class History:
         return f"{kind}:{digest(verb, self._key, *rest, *revision)}"
 
     def _request(
-        self, run: Run, prefix: str, send: Callable[[], Awaitable[bytes | None]]
+        self, run: Executor, prefix: str, send: Callable[[], Awaitable[bytes | None]]
     ) -> Request:
         has_effect = prefix.startswith("put:")
         return Request(
             run.numbers.take(prefix), send, has_effect=has_effect, history=self._checksum
         )
 
-    def _is_outdated(self, run: Run, request: Request) -> bool:
+    def _is_outdated(self, run: Executor, request: Request) -> bool:
         """Whether a run with other changes of the key has stored an operation's result."""
         assert request.result is not None
         differs = not request.result.failed and request.result.history != request.history
         return differs and self._revisable and request.id in run.order.reordered
 
-    def _expected(self, run: Run) -> StateChange | None:
+    def _expected(self, run: Executor) -> StateChange | None:
         """Returns the key's value after this run's changes. A read also shows those of steps."""
         prefix = self._prefix("get", "get", "")
         for op_id, result in reversed(run.order.results.items()):

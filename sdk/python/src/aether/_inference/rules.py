@@ -11,7 +11,7 @@ from .._journal.log import StateChange
 from .._journal.operation import Operation
 from .._journal.order import COMMITTING, REOPEN, Entry, name_of, type_of
 from .._journal.replay import Replay
-from .._journal.rules import Rules, StepObserver, Store
+from .._journal.rules import Executor, Rules, StepObserver, Store
 from .._journal.run import Run
 from .._journal.shared import UNFINISHED_CHANGE
 from .._journal.tries import StepOperation
@@ -96,11 +96,11 @@ class InferredRules(Rules):
                     run.log.append(Entry(kind=REOPEN, id=op_id))
 
     async def get(
-        self, run: Run, key: str, send: Callable[[], Awaitable[bytes]], store: Store
+        self, run: Executor, key: str, send: Callable[[], Awaitable[bytes]], store: Store
     ) -> bytes:
         return await self._history(key).get(run, send, store)
 
-    async def put(self, run: Run, change: StateChange, store: Store) -> None:
+    async def put(self, run: Executor, change: StateChange, store: Store) -> None:
         await self._history(change.key).change(run, change, store)
 
     def _history(self, key: str) -> History:

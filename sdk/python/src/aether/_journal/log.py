@@ -204,7 +204,7 @@ class Log:
             await self.flush()
 
     async def release(self, operation: pb.TaskOperation) -> None:
-        """As `end_turn`, for a handler that still runs. It adds the last output."""
+        """Ends the turn of a handler that still runs, and stores its last entries and output."""
         output = self._turn.output
         async with self._writing, output.lend() as events:
             operation.events.extend(events)

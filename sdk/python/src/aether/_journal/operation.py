@@ -75,6 +75,23 @@ class Operation:
         return self.result.data
 
 
+class InputWait(Operation):
+    """Waits for the input at one position: a callback's body, or the caller's messages."""
+
+    keeps_worker = False
+    is_wait = True
+
+    def __init__(self, id: str, callback: str, position: int) -> None:
+        super().__init__(id)
+        self.callback = callback
+        """The empty name stands for the messages."""
+        self.position = position
+
+    def catch_up(self, timer: Operation, due_ms: int) -> bool:
+        """Returns whether a timer may fire without overtaking input that has come in time."""
+        raise NotImplementedError
+
+
 class Request(Operation):
     """A request to the gateway that is safe to repeat."""
 

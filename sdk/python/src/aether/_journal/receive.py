@@ -3,32 +3,23 @@
 import asyncio
 import contextvars
 from collections.abc import Awaitable
-from typing import TYPE_CHECKING
 
 from .. import proto as pb
 from .._connection.session import JOURNAL
 from ..errors import Unsupported
-from .operation import Operation
-
-if TYPE_CHECKING:
-    from .run import Run
+from .operation import InputWait, Operation
+from .run import Run
 
 _POLL = 1.0
 """The seconds between two reads while other branches keep the call on its worker."""
 
 
-class Receive(Operation):
+class Receive(InputWait):
     """Reads the body at one position. That consumes nothing, so a cancellation loses no body."""
 
-    keeps_worker = False
-    is_wait = True
-
-    def __init__(self, run: "Run", callback: str, url: str, position: int) -> None:
+    def __init__(self, run: Run, callback: str, url: str, position: int) -> None:
         name = f"receive:{position} {callback}" if callback else f"messages:{position}"
-        super().__init__(run.numbers.take(name))
-        self.callback = callback
-        """The empty name stands for the messages."""
-        self.position = position
+        super().__init__(run.numbers.take(name), callback, position)
         self._run = run
         self._url = url
         self._read_ms = 0
@@ -47,7 +38,7 @@ class Receive(Operation):
     async def perform(self) -> pb.JournalResult:
         run, task = self._run, self.task
         assert task is not None
-        run.waits.receives[self.id] = self
+        run.receives[self.id] = self
         run.work.occupy(task)  # Until the first read: a body that is there needs no release.
         result = await self._poll()
         is_scripted = self.callback or not run.has_parent  # A child's messages are its parent's.
@@ -90,7 +81,7 @@ class Receive(Operation):
 class ReadMessages(Receive):
     """Reads the messages from one position on. Without `wait`, it may find none."""
 
-    def __init__(self, run: "Run", position: int, *, wait: bool, can_wait: bool) -> None:
+    def __init__(self, run: Run, position: int, *, wait: bool, can_wait: bool) -> None:
         super().__init__(run, "", "", position)
         self.page = pb.InputPage()
         self.keeps_worker = not wait

@@ -1,19 +1,27 @@
 """The points at which a call without `strict` departs from the engine's own rules."""
 
 from collections.abc import Awaitable, Callable
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from .. import proto as pb
 from .._base.threads import Function
 from .changes import Changes
-from .identity import digest
+from .identity import Numbers, digest
 from .log import StateChange
 from .operation import Operation, Request
-
-if TYPE_CHECKING:
-    from .run import Run
+from .order import Order
 
 Store = Callable[[StateChange], Awaitable[None]]
+
+
+class Executor(Protocol):
+    """The part of a run with which the rules read and change the state."""
+
+    order: Order
+    numbers: Numbers
+
+    async def execute(self, operation: Operation) -> None:
+        """Begins an operation, and waits for its outcome."""
 
 
 class StepObserver:
@@ -74,14 +82,14 @@ class Rules:
         """The handler has raised an exception."""
 
     async def get(
-        self, run: "Run", key: str, send: Callable[[], Awaitable[bytes]], store: Store
+        self, run: Executor, key: str, send: Callable[[], Awaitable[bytes]], store: Store
     ) -> bytes:
         """Reads a key of the state outside the steps."""
         request = Request(run.numbers.take(f"get:{digest('get', key, '')}"), send, has_effect=False)
         await run.execute(request)
         return request.data()
 
-    async def put(self, run: "Run", change: StateChange, store: Store) -> None:
+    async def put(self, run: Executor, change: StateChange, store: Store) -> None:
         """Changes a key of the state outside the steps."""
         name = digest("delete" if change.delete else "put", change.key)
         request = Request(run.numbers.take(f"put:{name}"), lambda: store(change), has_effect=True)

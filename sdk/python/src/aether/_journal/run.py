@@ -21,6 +21,7 @@ from .operation import Operation
 from .order import ABANDON, CUT, END, FORGIVEN, RETRY, TIMERS, WRITE, Entry, note, type_of
 from .replay import Replay
 from .rules import Rules
+from .runstate import RunState
 from .shared import NESTED_TIMEOUTS, Shared
 from .transcript import Transcript
 from .waits import Settle, Waits, varies
@@ -29,7 +30,7 @@ from .work import Work
 log = logging.getLogger("aether")
 
 
-class Run:
+class Run(RunState):
     """One run of a handler, from its first line.
 
     While it replays, outcomes come from the stored order. Afterwards they come from `work`, and
@@ -37,78 +38,37 @@ class Run:
     """
 
     def __init__(self, turn: OwnedTurn, shared: Shared, assignment: pb.TaskAssignment) -> None:
-        self.turn = turn
-        self.shared = shared
-        self.rehearsal = shared.rehearsal
-        self.ordered = shared.ordered and bool(assignment.call.key_seed)
-        self.has_parent = bool(assignment.call.parent_id)
+        weak = weakref.proxy(self)
+        journal = Log(turn, shared.cache, lambda: weak.waits.drain())
+        transcript = Transcript(turn.output, lambda: weak._wrote(), lambda: weak._repairing())
+        super().__init__(turn, shared, assignment, journal, transcript)
         self.attempts_remain = assignment.attempt < assignment.call.max_attempts
-        self.open: dict[str, Operation] = {}
-        self.closed = False
-        """The handler has returned or raised."""
         self.has_wait = False
         """The handler has begun an operation that `is_wait`."""
         self.last_end = ""
         """The operation whose result the handler got last."""
         self.last_outcome = ""
-        """The same with abandons, but without time limits, which only cancel other operations."""
-        self.waits = Waits(self)
-        self.log = Log(turn, shared.cache, self.waits.drain)
-        self.order = self.log.order
+        """The last operation that has ended or was abandoned, other than a time limit."""
         self.numbers = Numbers(self.order)
-        self.work = Work(self)
+        self.work = Work(run=self, engine=self)
+        self.waits = Waits(run=self, work=self.work, engine=self)
         self.rules = Rules()
         self.errors: dict[str, BaseException] = {}
         """The exceptions that the handler has got for its steps and children."""
-        self.fit: Fit | None = None
-        """Set while a strict run has not repeated its journal."""
-        self.last_begin_turn = 0
         self.restarts: list[Callable[[], Awaitable[None]]] = []
         """They restart the failed children of an earlier attempt, once the run fits."""
-        weak = weakref.proxy(self)
-        self.transcript = Transcript(turn.output, lambda: weak._wrote(), lambda: weak._repairing())
         self.replay: Replay | None = None
         turn.output.filter = self.transcript
         self._quiet = shared.quiet
         self._loop = turn.connection.loop
         self._started = time.monotonic()
-        self._clock = (assignment.call.now_ms / 1000 or time.time()) - self._started
-        self._assigned_version: int = assignment.call.version
         self._running = False
-        self._aborted = False
         self._reacting = True
         """The handler has not been quiet since its last outcome."""
         self._outcomes = 0
-        self._marked = 0
-        """The size of the output at the last WRITE."""
-        self._write_wait_ms = 0
         self._owed: weakref.WeakKeyDictionary[asyncio.Task[Any], int] | None = None
         self._loading: asyncio.Task[None] | None = None
         self._alarm: asyncio.TimerHandle | None = None
-
-    @property
-    def over(self) -> bool:
-        """The turn has ended under the handler. That abandons nothing."""
-        return self.turn.lost or self._aborted
-
-    @property
-    def strict(self) -> bool:
-        return self.order.version > 0
-
-    @property
-    def version(self) -> int:
-        """That of the call. An adapter's journal has none, so it comes from the gateway."""
-        return self.order.version if self.shared.ordered else self._assigned_version
-
-    @property
-    def is_outdated(self) -> bool:
-        """The call has a higher version. The run never fits, and only finds what it leaves out."""
-        return self.version > self.shared.handler_version
-
-    def now_ms(self) -> int:
-        """Returns the time by the gateway's clock."""
-        skipped = self.rehearsal.skipped_ms.get(self.turn.call_id, 0) if self.rehearsal else 0
-        return int((self._clock + time.monotonic()) * 1000) + skipped
 
     async def restore(self, attempt: int) -> None:
         """Reads what the earlier turns have stored."""
@@ -232,17 +192,6 @@ class Run:
         if not self.replay and not operation.done:
             self.work.cancel(operation)
 
-    def record(self, entry: Entry) -> None:
-        """Extends the order, after the output that the handler has written so far."""
-        if not self.ordered:
-            return
-        if self.transcript.size > self._marked:
-            self._marked = self.transcript.size
-            written = pb.OutputMark(size=self._marked)
-            self.log.append(Entry(kind=WRITE, output=written, wait_ms=self._write_wait_ms))
-            self._write_wait_ms = 0
-        self.log.append(entry)
-
     def nudge(self) -> None:
         """Reports news that does not come from the handler."""
         if self.advance not in self._quiet:
@@ -279,11 +228,6 @@ class Run:
         self._outcomes += 1
         self._reacting = True
         self._stir()
-
-    def fail(self, error: AetherError) -> None:
-        """Fails the attempt, whatever the handler does."""
-        self._aborted = True
-        self.turn.output.reject(error)
 
     def refuse(self, error: AetherError) -> None:
         """Holds a strict call that this handler cannot continue, and fails any other."""
@@ -333,7 +277,7 @@ class Run:
         if self.over:
             return
         if self.ends_early() or self.is_outdated:  # As with `Drop`. The journal stays as it is.
-            await self.work.finish(completing=False)
+            await self.work.finish(completing=False, draining=self.waits.draining)
             return
         if self.replay and self._expected_at_end(self.replay) is None:
             self.go_live()
@@ -341,7 +285,7 @@ class Run:
             self._diverge("returns early")
         if self.fit:
             self._accept()
-        await self.work.finish(completing=completing)
+        await self.work.finish(completing=completing, draining=self.waits.draining)
         if not self.replay or self._outcomes:
             self.transcript.settle()
         if self.log.owes_events:
@@ -389,8 +333,8 @@ class Run:
     def _break_cycles(self) -> None:
         """Lets Python free the run at once, which is cheaper than a garbage collection."""
         weak = weakref.proxy(self)
-        self.work.detach(weak)
-        self.waits.detach(weak)
+        self.work.detach(run=weak, engine=weak)
+        self.waits.detach(run=weak, engine=weak)
         self.turn.output.filter = None
 
     def _check_timeouts(self, task: asyncio.Task[Any], *, fired: int) -> None:

@@ -6,22 +6,19 @@ import contextlib
 import copy
 import dataclasses
 import logging
-import math
 import time
 from collections.abc import Awaitable, Callable, Iterable
-from typing import TYPE_CHECKING
 
 from .. import proto as pb
 from ..errors import AetherError, Diverged, NotFound, TurnEnded
 from . import native
+from .engine import Engine
 from .operation import Operation, failure
 from .order import RESULT, SHOW, TIMERS, Entry, type_of
 from .quiet import ITERATIONS
-from .receive import Receive
+from .runstate import RunState
 from .shared import TIMEOUT_ACROSS_RELEASE
-
-if TYPE_CHECKING:
-    from .run import Run
+from .work import Work
 
 log = logging.getLogger("aether")
 
@@ -63,9 +60,7 @@ class Waits:
     cannot delay the question.
     """
 
-    def __init__(self, run: "Run") -> None:
-        self.timers: dict[Operation, None] = {}
-        self.receives: dict[str, Receive] = {}
+    def __init__(self, run: RunState, work: Work, engine: Engine) -> None:
         self.catching_up: set[Operation] = set()
         """The reads of children that may have ended while the call had no worker."""
         self.ended: dict[str, collections.deque[pb.EndedWait]] = collections.defaultdict(
@@ -82,6 +77,8 @@ class Waits:
         """Whether a release would now repeat no work. Only a graph works outside steps."""
         self.releasing: asyncio.Task[None] | None = None
         self._run = run
+        self._work = work
+        self._engine = engine
         self._pending: dict[str, _Wait] = {}
         self._yielding = False
         self._deadlock = False
@@ -109,7 +106,7 @@ class Waits:
         """Ends the turn for an operation. It returns only the gateway's rejection."""
         rejection = asyncio.get_running_loop().create_future()
         self._pending[operation.id] = _Wait(operation, spec, text, time.monotonic(), rejection)
-        self._run.nudge()
+        self._engine.nudge()
         try:
             error: AetherError = await rejection
             return error
@@ -119,8 +116,8 @@ class Waits:
     def drain(self) -> None:
         """Returns the call to its queue, as soon as no step runs."""
         self.draining = True
-        self._run.work.admit(False)
-        self._run.nudge()
+        self._work.admit(False)
+        self._engine.nudge()
 
     def fail_early(self, error: BaseException) -> None:
         """Ends the turn as if the handler had raised an exception, and then cancels the handler."""
@@ -180,46 +177,48 @@ class Waits:
         """Releases the worker if the handler waits for its children, and loses no timer by that."""
         self._deadlock = deadlock or (self._yielding and self._deadlock)
         self._yielding = True
-        self._run.nudge()
+        self._engine.nudge()
 
     def fire_timer(self) -> None:
         """Ends the first timer if it is due, and otherwise sets the alarm for it."""
         run = self._run
-        if not self.timers:
+        if not run.timers:
             return
         self._resume_steps()
         timer = self._first_timer()
         if timer is None:
             return
-        due = self._due(timer)
+        due = run.due_ms(timer)
         if due > run.now_ms() or timer.due_ms:
-            run.wake_in((due - run.now_ms()) / 1000)
+            self._engine.wake_in((due - run.now_ms()) / 1000)
             return
         if timer.new and type_of(timer.id) == "sleep" and self._only_sleeps():
             return  # Even the shortest sleep releases the worker.
-        caught_up = [receive.catch_up(timer, due) for receive in self.receives.values()]
+        caught_up = [receive.catch_up(timer, due) for receive in run.receives.values()]
         if not all(caught_up):
             return  # A callback may have come in time.
         if timer.new or not self.catching_up:
-            run.work.end(timer, pb.JournalResult(at_ms=due, failed=type_of(timer.id) == "timeout"))
+            self._work.end(
+                timer, pb.JournalResult(at_ms=due, failed=type_of(timer.id) == "timeout")
+            )
 
     def has_missed_timer(self, operations: Iterable[Operation]) -> bool:
         """Whether a timer of an earlier run is due. No step starts before it could cancel that."""
         old = (o for o in operations if not o.new and type_of(o.id) in TIMERS)
-        return any(self._due(timer) <= self._run.now_ms() for timer in old)
+        return any(self._run.due_ms(timer) <= self._run.now_ms() for timer in old)
 
     def consider(self) -> None:
         """Starts a release if the handler can only wait."""
         run, wait = self._run, self._next_wait()
         overdue = wait and (not run.ordered or time.monotonic() > wait.since + _PATIENCE)
-        missed = (self.catching_up or self.receives) and self.has_missed_timer(self.timers)
-        run.work.admit(not (self.draining or overdue or missed))
+        missed = (self.catching_up or run.receives) and self.has_missed_timer(run.timers)
+        self._work.admit(not (self.draining or overdue or missed))
         if not missed:
-            run.work.admit_state()
-        if run.work.busy and not (self.draining and run.work.busy <= run.work.resting):
+            self._work.admit_state()
+        if self._work.busy and not (self.draining and self._work.busy <= self._work.resting):
             return
-        if run.work.stalled and not self.draining:
-            run.work.check_stalled()
+        if self._work.stalled and not self.draining:
+            self._work.check_stalled()
             return
         self._rehearse_deploy_at_children()
         self._yielding = self._yielding and bool(self._children())
@@ -228,7 +227,7 @@ class Waits:
         if self.draining or wait or self._yielding or self._only_sleeps():
             if run.ordered and not self.draining and native.has_timeout(run.turn):
                 run.shared.warn(run.turn.call_id, TIMEOUT_ACROSS_RELEASE)
-            run.work.admit(False)
+            self._work.admit(False)
             self.releasing = asyncio.create_task(self._release(set(run.open)))
 
     async def close(self) -> None:
@@ -236,16 +235,16 @@ class Waits:
         if self.releasing is not None:
             await asyncio.wait([self.releasing])
         for wait in list(self._pending.values()):
-            self._run.cancel(wait.operation)
+            self._engine.cancel(wait.operation)
 
     def abort(self) -> None:
         self.failure = self.settle = None  # Both refer to the turn.
         if self.releasing is not None:
             self.releasing.cancel()
 
-    def detach(self, weak: "Run") -> None:
-        """Follows the end of all waits, and drops the reference to the run."""
-        self._run = weak
+    def detach(self, run: RunState, engine: Engine) -> None:
+        """Takes weak references to the run after all waits have ended, so that Python frees it."""
+        self._run, self._engine = run, engine
 
     def hibernation(self, delay_ms: int, key: str = "timer") -> pb.TaskOperation:
         spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key=key, ordered=True)
@@ -259,36 +258,31 @@ class Waits:
             await self._rest(seconds)
             return
         self._skip(round(seconds * 1000))
-        while not run.over and any(self._due(timer) <= run.now_ms() for timer in self.timers):
-            run.nudge()
+        while not run.over and any(run.due_ms(timer) <= run.now_ms() for timer in run.timers):
+            self._engine.nudge()
             await asyncio.sleep(0.001)
         for _ in range(ITERATIONS):  # A time limit cancels the step meanwhile.
             await asyncio.sleep(0)
 
-    def seconds_to_limit(self) -> float:
-        """Returns the time until the first `call.timeout` passes."""
-        dues = (self._due(timer) for timer in self.timers if type_of(timer.id) == "timeout")
-        return (min(dues, default=math.inf) - self._run.now_ms()) / 1000
-
     async def _rest(self, seconds: float) -> None:
         run, task = self._run, asyncio.current_task()
         if run.ordered:  # Only the order stores the tries.
-            run.work.resting.add(task)
-            run.nudge()
+            self._work.resting.add(task)
+            self._engine.nudge()
         try:
             await asyncio.sleep(seconds)
             if self.releasing is not None:
                 await asyncio.wait([self.releasing])
         finally:
-            run.work.resting.discard(task)
+            self._work.resting.discard(task)
 
     def _resume_steps(self) -> None:
         """`consider` starts the postponed steps that are due, unless a timer cancels them first."""
         run = self._run
-        for step in [timer for timer in self.timers if 0 < timer.due_ms <= run.now_ms()]:
-            del self.timers[step]
-            run.work.admit(False)
-            run.work.add(step)
+        for step in [timer for timer in run.timers if 0 < timer.due_ms <= run.now_ms()]:
+            del run.timers[step]
+            self._work.admit(False)
+            self._work.add(step)
 
     def _stays_for_timer(self) -> bool:
         """Whether a native timer keeps the call in its slot. In a deadlock, none does."""
@@ -314,22 +308,20 @@ class Waits:
         rehearsal.skipped_ms[call_id] = rehearsal.skipped_ms.get(call_id, 0) + delay_ms
         return 1
 
-    def _due(self, timer: Operation) -> int:
-        begin = self._run.order.begins[timer.id]
-        return timer.due_ms or begin.at_ms + begin.duration_ms
-
     def _first_timer(self) -> Operation | None:
-        return min(self.timers, key=self._due) if self.timers else None
+        return min(self._run.timers, key=self._run.due_ms) if self._run.timers else None
 
     def _only_sleeps(self) -> bool:
         run = self._run
-        idle = not run.work.busy and len(self.timers) + len(self.receives) == len(run.open)
+        idle = not self._work.busy and len(run.timers) + len(run.receives) == len(run.open)
         return idle and bool(self._sleepers())
 
     def _sleepers(self) -> list[Operation]:
         """Returns the operations for which a call hibernates."""
-        sleeps = [timer for timer in self.timers if type_of(timer.id) == "sleep" or timer.sleeps]
-        return [*sleeps, *self.receives.values()]
+        sleeps = [
+            timer for timer in self._run.timers if type_of(timer.id) == "sleep" or timer.sleeps
+        ]
+        return [*sleeps, *self._run.receives.values()]
 
     def _children(self) -> list[str]:
         """Returns the children that the handler is reading, except those that ask."""
@@ -382,7 +374,7 @@ class Waits:
             self._rejected(wait, error)
         finally:
             self.releasing = None
-            run.nudge()
+            self._engine.nudge()
 
     async def _leave(self) -> pb.TaskOperation:
         if self.report is not None:
@@ -404,7 +396,7 @@ class Waits:
         if run.order.showing and run.order.showing.id == op_id:
             return
         if not wait.spec.child_id and self.has_struck_out(op_id):
-            run.refuse(varies(f"the question {wait.text[:256]!r}"))
+            self._engine.refuse(varies(f"the question {wait.text[:256]!r}"))
         elif not wait.spec.child_id:
             self._record_show(op_id)
 
@@ -418,7 +410,7 @@ class Waits:
 
     def _propose(self, wait: _Wait | None) -> pb.TaskOperation | None:
         run, timer, children = self._run, self._first_timer(), self._children()
-        delay = min(max(self._due(timer) - run.now_ms(), 1), MAX_WAIT * 1000) if timer else 0
+        delay = min(max(run.due_ms(timer) - run.now_ms(), 1), MAX_WAIT * 1000) if timer else 0
         if wait is None and self._yielding and not children:
             return None
         if wait is None and timer and not children:
@@ -439,7 +431,7 @@ class Waits:
             spec.timeout_ms = self._skip(spec.timeout_ms or _QUESTION_TIMEOUT_MS)
         # The parents above a call cannot pass a reply down to it while it is awake.
         may_wake = bool(spec.showing) and not run.has_parent
-        if may_wake and run.work.has_deferred():
+        if may_wake and self._work.has_deferred():
             spec.wake_after_ms = min(spec.wake_after_ms or _PAUSE_MS, _PAUSE_MS)
         if children and (wait is None or may_wake):
             spec.depends_on.extend(children)
@@ -447,7 +439,7 @@ class Waits:
         return wait_for(spec, wait.text if wait else "")
 
     def _add_callbacks(self, spec: pb.WaitSpec) -> None:
-        for receive in self.receives.values():
+        for receive in self._run.receives.values():
             other = spec.callbacks.get(receive.callback, receive.position)
             spec.callbacks[receive.callback] = min(other, receive.position)
 
@@ -474,7 +466,7 @@ class Waits:
         else:
             for sleeper in self._sleepers():
                 sleeper.interrupt()
-                run.work.end(sleeper, failure(error))
+                self._work.end(sleeper, failure(error))
 
 
 def varies(question: str) -> Diverged:

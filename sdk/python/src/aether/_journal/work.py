@@ -5,17 +5,16 @@ import contextvars
 import heapq
 import itertools
 import time
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .. import proto as pb
 from .._base.exits import start_uncontained
 from ..errors import Diverged
+from .engine import Engine
 from .operation import Operation, Postponed, failure
 from .order import ABANDON, END, FORGIVEN, TIMERS, WRITE, note, type_of
 from .replay import MARGIN
-
-if TYPE_CHECKING:
-    from .run import Run
+from .runstate import RunState
 
 # The ranks of results. After a divergence, inserted steps go before the outcomes of earlier runs.
 _INSERTED, _LOOSE, _NEW = range(3)
@@ -35,7 +34,7 @@ _OVERTAKEN = (
 class Work:
     """The open operations of one run. Each has a task, so that a cancellation loses no result."""
 
-    def __init__(self, run: "Run") -> None:
+    def __init__(self, run: RunState, engine: Engine) -> None:
         self.busy: set[asyncio.Future[Any]] = set()
         """The work that keeps the call on its worker."""
         self.unwanted: set[asyncio.Future[Any]] = set()
@@ -51,6 +50,7 @@ class Work:
         """Nothing starts and no timer runs, because the run may not fit its journal."""
         self._blocked: dict[Operation, None] = {}
         self._run = run
+        self._engine = engine
         self._loop = run.turn.connection.loop
         self._overrunning: dict[asyncio.Future[Any], float] = {}
         self._deferred: dict[Operation, None] = {}
@@ -77,7 +77,7 @@ class Work:
         elif self.blocked:
             self._blocked[operation] = None
         elif type_of(operation.id) in TIMERS:
-            self._run.waits.timers[operation] = None
+            self._run.timers[operation] = None
         else:
             if order.loose and operation.new and type_of(operation.id) == "step":
                 self._inserted.add(operation)
@@ -106,8 +106,8 @@ class Work:
     def remove(self, operation: Operation) -> None:
         self._inserted.discard(operation)
         self._blocked.pop(operation, None)
-        self._run.waits.receives.pop(operation.id, None)
-        for waiting in (self._deferred, self._abandoned, self.stalled, self._run.waits.timers):
+        self._run.receives.pop(operation.id, None)
+        for waiting in (self._deferred, self._abandoned, self.stalled, self._run.timers):
             waiting.pop(operation, None)
 
     def admit(self, admitting: bool) -> None:
@@ -145,16 +145,16 @@ class Work:
         self.busy.discard(work)
         self.unwanted.discard(work)
         self._overrunning.pop(work, None)
-        self._run.nudge()
+        self._engine.nudge()
 
     def end(self, operation: Operation, result: pb.JournalResult) -> None:
         run = self._run
         if operation.done or operation.cancelled or run.turn.lost:
             return
         operation.result = result
-        run.waits.timers.pop(operation, None)
+        run.timers.pop(operation, None)
         if run.closed or not run.ordered:
-            run.hand(operation, abandoned=False)
+            self._engine.hand(operation, abandoned=False)
         elif operation in self._inserted and self._has_loose():
             self._push(operation, _INSERTED, 0)
         else:
@@ -184,29 +184,29 @@ class Work:
         operation = min(self.stalled, key=self.stalled.__getitem__)
         patience = self.stalled[operation] - time.monotonic()
         if patience > 0:
-            self._run.wake_in(patience)
+            self._engine.wake_in(patience)
         elif self._run.strict:  # It would have been held, unless the operation was forgiven.
             del self.stalled[operation]
             self._run.log.append(note(FORGIVEN, operation.id))
             self.add(operation)
-            self._run.nudge()
+            self._engine.nudge()
         else:
             reason = f"an earlier run gave up {operation.id!r}, but the handler now waits for it"
             self._run.fail(Diverged(reason))
 
-    async def finish(self, *, completing: bool) -> None:
+    async def finish(self, *, completing: bool, draining: bool) -> None:
         """Waits for the work that has begun, and cancels the branches that wait for others."""
         run = self._run
-        self.admit(completing or not run.waits.draining)
+        self.admit(completing or not draining)
         for operation in list(run.open.values()):
             running = operation.task is not None and not operation.task.done()
             if operation in self._abandoned:
-                run.hand(operation, abandoned=True)
+                self._engine.hand(operation, abandoned=True)
             elif not running:
                 has_result = operation.task is not None and operation.result is not None
-                run.hand(operation, abandoned=not has_result)
+                self._engine.hand(operation, abandoned=not has_result)
             elif not operation.keeps_worker and not operation.child_id:
-                run.cancel(operation)
+                self._engine.cancel(operation)
         if completing:
             for work in self.unwanted:
                 work.cancel()
@@ -219,16 +219,16 @@ class Work:
         if run.ordered and run.turn.lost and not run.turn.releasing:
             await run.log.store_late()
 
-    def detach(self, weak: "Run") -> None:
-        """Follows the end of all work, and drops the references to the run."""
-        self._run = weak
+    def detach(self, run: RunState, engine: Engine) -> None:
+        """Takes weak references to the run after all work has ended, so that Python frees it."""
+        self._run, self._engine = run, engine
         self._ended.clear()
 
     async def _await_overruns(self) -> None:
         """It leaves an operation half of the time until the next time limit."""
         run = self._run
         patience = max(self._overrunning.values()) - time.monotonic()
-        patience = min(patience, run.waits.seconds_to_limit() / 2)
+        patience = min(patience, run.seconds_to_limit() / 2)
         _, running = await asyncio.wait(list(self._overrunning), timeout=max(patience, 0))
         if running:
             run.shared.warn(run.turn.call_id, _OVERTAKEN)
@@ -239,17 +239,17 @@ class Work:
     def _push(self, operation: Operation, rank: int, key: int) -> None:
         heapq.heappush(self._ended, (rank, key, next(self._arrivals), operation))
         if operation.task not in self.busy:  # Otherwise `vacate` follows.
-            self._run.nudge()
+            self._engine.nudge()
 
     def _abandon(self, operation: Operation) -> None:
         run = self._run
         if operation.done:
             return
         if run.closed or not run.ordered:
-            run.hand(operation, abandoned=True)
+            self._engine.hand(operation, abandoned=True)
         else:
             self._abandoned[operation] = None
-            run.nudge()
+            self._engine.nudge()
 
     def _start(self, operation: Operation) -> None:
         operation.task = start_uncontained(self._perform(operation), self._loop, operation.context)
@@ -281,10 +281,10 @@ class Work:
         self.end(operation, result)
         task = operation.task
         if task is not None and task in self.busy and not operation.cancelled:
-            # As `vacate`, but two iterations of the loop earlier.
+            # The task's callback would free the worker only two iterations of the loop later.
             task.remove_done_callback(self.vacate)
             self.busy.remove(task)
-            self._run.advance()
+            self._engine.advance()
 
     def _store_begin(self, step: Operation) -> None:
         if step.id not in self._run.order.results and not self._run.over:
@@ -296,7 +296,7 @@ class Work:
         if self._run.closed:
             self._abandon(step)
         elif not step.cancelled:
-            self._run.waits.timers[step] = None
+            self._run.timers[step] = None
 
     def _is_implied(self, operation: Operation) -> bool:
         """Whether any later run begins the operation too, even without the unstored entries.
