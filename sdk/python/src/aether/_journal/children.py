@@ -56,12 +56,11 @@ class Children:
         if self.run is None:
             await creation.perform()
         else:
-            if rehearsal := self.run.rehearsal:
-                rehearsal.called.add(to)
+            self.run.monitor.note_child(to)
             await self.run.execute(creation)
             creation.data()
-            if rehearsal and parent.link == parent.LINK_DETACHED:
-                rehearsal.detached.add(creation.call_id)
+            if parent.link == parent.LINK_DETACHED:
+                self.run.monitor.note_detached(creation.call_id)
         live = bool(options.get("live"))
         answer = ChildAnswer(
             turn,

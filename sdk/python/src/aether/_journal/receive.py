@@ -41,11 +41,11 @@ class Receive(InputWait):
         run.receives[self.id] = self
         run.work.occupy(task)  # Until the first read: a body that is there needs no release.
         result = await self._poll()
-        is_scripted = self.callback or not run.has_parent  # A child's messages are its parent's.
-        post = run.rehearsal.post if run.rehearsal and is_scripted else None
-        if result is None and post and not run.waits.rehearse_deploy(self.id):
-            await post(f"{run.turn.call_id} {self.id}", self.callback, self._url)
-            result = await self._poll()
+        if result is None:
+            if run.monitor.leaves_at_wait(run, self.id):
+                run.waits.drain()
+            elif await run.monitor.supply_input(run, self, self._url):
+                result = await self._poll()
         while result is None:
             run.work.vacate(task)
             await self._pause()

@@ -14,9 +14,11 @@ from .._calls.answer import operate
 from .._calls.ownedturn import OwnedTurn
 from ..errors import AetherError, Diverged, TurnEnded
 from . import identity, native
+from .clock import Clock
 from .fit import Fit
 from .identity import Numbers
 from .log import Log
+from .monitor import Monitor
 from .operation import Operation
 from .order import ABANDON, CUT, END, FORGIVEN, RETRY, TIMERS, WRITE, Entry, note, type_of
 from .replay import Replay
@@ -37,11 +39,19 @@ class Run(RunState):
     extend the order. A call without an order gets each outcome at once, and stores no entries.
     """
 
-    def __init__(self, turn: OwnedTurn, shared: Shared, assignment: pb.TaskAssignment) -> None:
+    def __init__(
+        self,
+        turn: OwnedTurn,
+        shared: Shared,
+        assignment: pb.TaskAssignment,
+        clock: Clock,
+        monitor: Monitor,
+    ) -> None:
         weak = weakref.proxy(self)
         journal = Log(turn, shared.cache, lambda: weak.waits.drain())
         transcript = Transcript(turn.output, lambda: weak._wrote(), lambda: weak._repairing())
-        super().__init__(turn, shared, assignment, journal, transcript)
+        super().__init__(turn, shared, assignment, clock, journal, transcript)
+        self.monitor = monitor
         self.attempts_remain = assignment.attempt < assignment.call.max_attempts
         self.has_wait = False
         """The handler has begun an operation that `is_wait`."""
@@ -51,7 +61,7 @@ class Run(RunState):
         """The last operation that has ended or was abandoned, other than a time limit."""
         self.numbers = Numbers(self.order)
         self.work = Work(run=self, engine=self)
-        self.waits = Waits(run=self, work=self.work, engine=self)
+        self.waits = Waits(run=self, work=self.work, engine=self, monitor=monitor)
         self.rules = Rules()
         self.errors: dict[str, BaseException] = {}
         """The exceptions that the handler has got for its steps and children."""
@@ -122,7 +132,7 @@ class Run(RunState):
             await self.check()
         task = asyncio.current_task()
         assert task is not None
-        if self.rehearsal:
+        if self.monitor.checks_timeouts:
             self._check_timeouts(task, fired=0)
         self.begin(operation)
         owed = self._owed.pop(task, 0) if self._owed else 0
@@ -209,7 +219,7 @@ class Run(RunState):
             self.replay.step()
         elif self.ordered and not self.closed:
             self._record_outcome(operation, abandoned)
-            if self.rehearsal and self.rehearsal.replay and not (self.work.busy or self.fit):
+            if self.monitor.leaves_at_outcomes and not (self.work.busy or self.fit):
                 # A replay that drains hands out nothing more.
                 self.replay = Replay(self.order, self.transcript, self.turn)
                 self.waits.drain()
@@ -303,11 +313,9 @@ class Run(RunState):
         return entry
 
     async def replays_end(self) -> bool:
-        """Whether a handler under test runs once more, as after a crash before its completion."""
-        rehearsal = self.rehearsal
-        if rehearsal is None or not rehearsal.replay or rehearsal.returned or self.has_parent:
+        """Whether the handler runs once more, as after a crash before its completion."""
+        if not self.monitor.leaves_at_end(self):
             return False
-        rehearsal.returned = True
         await self.log.flush()
         return True
 
@@ -351,8 +359,8 @@ class Run(RunState):
         self._stir()
 
     def _repairing(self) -> None:
-        if self.rehearsal and self.order.attempt == 1 and not self.order.repeats:
-            self.rehearsal.differences.append("writes other output outside its steps")
+        if self.order.attempt == 1 and not self.order.repeats:
+            self.monitor.note_difference("writes other output outside its steps")
 
     def is_prompt(self) -> bool:
         """Whether the caller is still reacting to the last outcome."""
@@ -388,8 +396,9 @@ class Run(RunState):
         if operation := self.work.next_abandoned():
             self.hand(operation, abandoned=True)
         elif operation := self.work.next_ended():
-            if self.rehearsal and self.waits.rehearse_deploy_before(operation):
-                self.work.drop_next_ended()  # The new handler reads the child again.
+            if self.monitor.leaves_before(self, operation, self.waits.children):
+                self.waits.drain()
+                self.work.drop_next_ended()  # The next run reads the child again.
             else:
                 self._hand_result(operation)
         else:
@@ -542,8 +551,7 @@ class Run(RunState):
     def _diverge(self, how: str) -> None:
         assert self.replay is not None
         log.warning("call %s differs from its journal: the handler %s", self.turn.call_id, how)
-        if self.rehearsal:
-            self.rehearsal.differences.append(how)
+        self.monitor.note_difference(how)
         expected = self.replay.expected(quiet=False)
         at = expected.id if expected else ""
         position = self.replay.position

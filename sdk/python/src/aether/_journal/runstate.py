@@ -1,11 +1,11 @@
 """The data of one run, which the parts of the engine share."""
 
 import math
-import time
 
 from .. import proto as pb
 from .._calls.ownedturn import OwnedTurn
 from ..errors import AetherError
+from .clock import Clock
 from .fit import Fit
 from .log import Log
 from .operation import InputWait, Operation
@@ -22,12 +22,13 @@ class RunState:
         turn: OwnedTurn,
         shared: Shared,
         assignment: pb.TaskAssignment,
+        clock: Clock,
         log: Log,
         transcript: Transcript,
     ) -> None:
         self.turn = turn
         self.shared = shared
-        self.rehearsal = shared.rehearsal
+        self.clock = clock
         self.log = log
         self.order = log.order
         self.transcript = transcript
@@ -43,7 +44,6 @@ class RunState:
         self.fit: Fit | None = None
         """Set while a strict run has not repeated its journal."""
         self.last_begin_turn = 0
-        self._clock = (assignment.call.now_ms / 1000 or time.time()) - time.monotonic()
         self._assigned_version: int = assignment.call.version
         self._aborted = False
         self._marked = 0
@@ -71,8 +71,7 @@ class RunState:
 
     def now_ms(self) -> int:
         """Returns the time by the gateway's clock."""
-        skipped = self.rehearsal.skipped_ms.get(self.turn.call_id, 0) if self.rehearsal else 0
-        return int((self._clock + time.monotonic()) * 1000) + skipped
+        return self.clock.now_ms()
 
     def due_ms(self, timer: Operation) -> int:
         """Returns when a timer or a postponed step is due, by the gateway's clock."""

@@ -6,7 +6,7 @@ import re
 from .._base.threads import Function
 from .._connection import status
 from .._messages.message import RetryAfter
-from .._messages.outgoing import SendOptions, build_send
+from .._messages.outgoing import SendOptions
 from ..errors import AetherError, InvalidArgument, NotFound, StepFailed
 from . import pauses
 from .identity import step_key
@@ -61,14 +61,11 @@ class Send:
 
     async def _try(self, message_id: str, to: str, payload: bytes, options: SendOptions) -> None:
         """Raises a refusal, or `RetryAfter` for an outage."""
-        shared = self._run.shared
         options = options | {"message_id": message_id, "agent_scoped_id": True, "timeout": RETRY}
-        if shared.rehearsal:  # A test has neither the receivers nor the workspace of the agent.
-            frame = build_send(to, payload, options, len(payload))
-            shared.rehearsal.sent.setdefault(message_id, frame.send)
+        if self._run.monitor.intercept_send(to, payload, options):
             return
         try:
-            send = await shared.sender.submit(to, payload, options, hops=self._hops)
+            send = await self._run.shared.sender.submit(to, payload, options, hops=self._hops)
             receipt = await send.result
         except AetherError as error:
             if error.retryable or not error.code.startswith("ERR_"):

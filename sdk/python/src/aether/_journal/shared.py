@@ -1,13 +1,11 @@
 """What the resumable calls of one client share."""
 
 import asyncio
-import dataclasses
 import logging
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 
 from .. import proto as pb
 from .._messages.sender import Sender
-from .arguments import Arguments
 from .cache import Cache
 from .quiet import Quiet
 
@@ -28,37 +26,6 @@ UNFINISHED_CHANGE = (
 NESTED_TIMEOUTS = "nests timeouts of asyncio, so another one can fire in a replay; use call.timeout"
 
 
-@dataclasses.dataclass(slots=True)
-class Rehearsal:
-    """How `aether.testing` runs a handler, and what it has found."""
-
-    replay: bool
-    """The handler runs again after each outcome, unless other work is running."""
-    skipped_ms: dict[str, int] = dataclasses.field(default_factory=dict)
-    """How far the clock of each call is ahead."""
-    unanswered: frozenset[str] = frozenset()
-    """The texts of the questions whose time is skipped too."""
-    post: Callable[[str, str, str], Awaitable[None]] | None = None
-    """Gets the id of a wait that finds no body, and the name and the URL of its callback."""
-    called: set[str] = dataclasses.field(default_factory=set)
-    """The addresses of the children."""
-    detached: set[str] = dataclasses.field(default_factory=set)
-    arguments: dict[tuple[str, int, str], Arguments] = dataclasses.field(default_factory=dict)
-    """Of the steps that have run, by call, attempt and id."""
-    sent: dict[str, pb.SendMessage] = dataclasses.field(default_factory=dict)
-    """The messages of `call.send`, by id."""
-    returned: bool = False
-    """The tested handler has reached its end once."""
-    leaves_at: Callable[[str], bool] | None = None
-    """Gets the id of a wait for children or for input. True ends the run, as a deploy does."""
-    awaited: set[str] = dataclasses.field(default_factory=set)
-    """The ids of the children that the tested handler has waited for."""
-    holds: dict[str, str] = dataclasses.field(default_factory=dict)
-    """The cause for each held call."""
-    differences: list[str] = dataclasses.field(default_factory=list)
-    warnings: list[str] = dataclasses.field(default_factory=list)
-
-
 class Shared:
     def __init__(self, loop: asyncio.AbstractEventLoop, sender: Sender) -> None:
         self.sender = sender
@@ -76,7 +43,8 @@ class Shared:
         self.step_attempts = 1
         """The tries of a strict call's step that sets none."""
         self.reads_messages = False
-        self.rehearsal: Rehearsal | None = None
+        self.warnings: list[str] = []
+        """The constructs that `warn` has reported."""
         self._warned: set[object] = set()
 
     @property
@@ -101,5 +69,4 @@ class Shared:
         """Reports a construct that the journal cannot replay, once for each client."""
         if self.is_first(construct):
             log.warning("the handler of call %s %s", call_id, construct)
-            if self.rehearsal:
-                self.rehearsal.warnings.append(construct)
+            self.warnings.append(construct)

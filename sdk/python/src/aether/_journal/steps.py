@@ -73,8 +73,7 @@ class Steps:
             step.observer.expect()
             if step.id in run.order.results and run.order.results[step.id].wrote:
                 run.transcript.reach_step(name)
-            if run.rehearsal:
-                step.rehearse(run.rehearsal)
+            run.monitor.note_step(run, step, name, function)
             await run.execute(step)
         assert step.result is not None
         if not step.result.failed:

@@ -21,13 +21,11 @@ from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
 from ..errors import Diverged, StepFailed
 from . import scope
-from .arguments import Arguments
 from .log import StateChange
 from .operation import Operation, Postponed
 from .order import DROP, RESULT, RETRY_AFTER, TRY, UNSTORABLE, Entry, type_of
 from .run import Run
 from .scope import Step
-from .shared import Rehearsal
 from .values import Codec
 
 _MAX_BACKOFF = 60
@@ -88,23 +86,11 @@ class StepOperation(Operation):
         self.in_thread = False
         self._storing = False
         self.observer = run.rules.observe_step(self.id, function)
-        self._rehearsed: Arguments | None = None
         self._tries = 0
         self._started = 0.0
         self._attempts = options.attempts
         if run.strict and isinstance(options.attempts, _Unset):
             self._attempts = run.shared.step_attempts
-
-    def rehearse(self, rehearsal: Rehearsal) -> None:
-        """Compares the arguments with those of the run that has stored the result."""
-        run, values = self._run, self._function.arguments
-        place = run.turn.call_id, run.order.attempt, self.id
-        if self.id not in run.order.results:
-            rehearsal.arguments[place] = self._rehearsed = Arguments(values)
-        elif place in rehearsal.arguments:
-            how = rehearsal.arguments[place].difference(self._options.name, values)
-            if how:
-                rehearsal.differences.append(how)
 
     def take_value(self) -> Any:
         value, self._value = self._value, None
@@ -304,8 +290,7 @@ class StepOperation(Operation):
     ) -> pb.JournalResult:
         run = self._run
         copy, staged = (source.copy, source.staged) if source else (None, [])
-        if self._rehearsed and run.strict:
-            self._rehearsed.note_end()
+        run.monitor.note_step_end(run, self)
         if saved is not None:
             saved.tries = self._tries
             saved.duration_ms = round((time.monotonic() - self._started) * 1000)

@@ -13,6 +13,7 @@ from .. import proto as pb
 from ..errors import AetherError, Diverged, NotFound, TurnEnded
 from . import native
 from .engine import Engine
+from .monitor import Monitor
 from .operation import Operation, failure
 from .order import RESULT, SHOW, TIMERS, Entry, type_of
 from .quiet import ITERATIONS
@@ -60,7 +61,7 @@ class Waits:
     cannot delay the question.
     """
 
-    def __init__(self, run: RunState, work: Work, engine: Engine) -> None:
+    def __init__(self, run: RunState, work: Work, engine: Engine, monitor: Monitor) -> None:
         self.catching_up: set[Operation] = set()
         """The reads of children that may have ended while the call had no worker."""
         self.ended: dict[str, collections.deque[pb.EndedWait]] = collections.defaultdict(
@@ -79,6 +80,7 @@ class Waits:
         self._run = run
         self._work = work
         self._engine = engine
+        self._monitor = monitor
         self._pending: dict[str, _Wait] = {}
         self._yielding = False
         self._deadlock = False
@@ -138,35 +140,9 @@ class Waits:
         details = f"{report.description}\n{report.traceback}".rstrip()
         until = "`gateway calls retry`" if report.until_retry else "a handler fits it"
         log.warning("call %s is held until %s: %s", run.turn.call_id, until, details)
-        if run.rehearsal:
-            run.rehearsal.holds[run.turn.call_id] = details
+        self._monitor.note_held(run, details)
         self.report, run.log.withheld = report, True
         self.drain()
-
-    def rehearse_deploy(self, wait_id: str) -> bool:
-        """Drains the run if a test replaces the handler at this wait, and then returns True."""
-        run = self._run
-        leaves_at = run.rehearsal.leaves_at if run.rehearsal and not run.has_parent else None
-        if leaves_at is None or not leaves_at(wait_id):
-            return False
-        self.drain()
-        return True
-
-    def rehearse_deploy_before(self, ended: Operation) -> bool:
-        """As `rehearse_deploy`, for a child that has answered before the handler became quiet."""
-        is_last = ended.result is not None and ended.result.last
-        # Unlike `work.busy`, this includes the work whose result the handler has not got yet.
-        is_working = any(o.task and o.keeps_worker for o in self._run.open.values())
-        is_wait = bool(ended.child_id) and (is_last or not is_working)
-        return is_wait and self._rehearse_deploy_at_children()
-
-    def _rehearse_deploy_at_children(self) -> bool:
-        """Names the wait by counts, which do not depend on the order in which children end."""
-        rehearsal = self._run.rehearsal
-        if rehearsal is None or self._run.has_parent or not (children := self._children()):
-            return False
-        rehearsal.awaited.update(children)
-        return self.rehearse_deploy(f"{len(children)} of {len(rehearsal.awaited)} children")
 
     def has_struck_out(self, op_id: str) -> bool:
         """Whether a question would probably lose its reply once more."""
@@ -220,8 +196,9 @@ class Waits:
         if self._work.stalled and not self.draining:
             self._work.check_stalled()
             return
-        self._rehearse_deploy_at_children()
-        self._yielding = self._yielding and bool(self._children())
+        if self._monitor.leaves_at_children(run, self.children):
+            self.drain()
+        self._yielding = self._yielding and bool(self.children())
         if self._yielding and not (self.draining or wait) and self._stays_for_timer():
             self._decline()
         if self.draining or wait or self._yielding or self._only_sleeps():
@@ -248,16 +225,16 @@ class Waits:
 
     def hibernation(self, delay_ms: int, key: str = "timer") -> pb.TaskOperation:
         spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key=key, ordered=True)
-        spec.timeout_ms = self._skip(max(delay_ms, 1))
+        spec.timeout_ms = self._run.clock.wait_ms(max(delay_ms, 1))
         return wait_for(spec)
 
     async def back_off(self, seconds: float) -> None:
-        """Waits between two tries of a step. Under test it only lets the timers pass that time."""
+        """Waits between two tries of a step. A clock that skips still fires the due timers."""
         run = self._run
-        if run.rehearsal is None:
+        if not run.clock.skips:
             await self._rest(seconds)
             return
-        self._skip(round(seconds * 1000))
+        run.clock.wait_ms(round(seconds * 1000))
         while not run.over and any(run.due_ms(timer) <= run.now_ms() for timer in run.timers):
             self._engine.nudge()
             await asyncio.sleep(0.001)
@@ -300,14 +277,6 @@ class Waits:
                 self._run.turn.call_id,
             )
 
-    def _skip(self, delay_ms: int) -> int:
-        """Moves the clock of a call under test instead of waiting. Returns the time to wait."""
-        rehearsal, call_id = self._run.rehearsal, self._run.turn.call_id
-        if rehearsal is None:
-            return delay_ms
-        rehearsal.skipped_ms[call_id] = rehearsal.skipped_ms.get(call_id, 0) + delay_ms
-        return 1
-
     def _first_timer(self) -> Operation | None:
         return min(self._run.timers, key=self._run.due_ms) if self._run.timers else None
 
@@ -323,7 +292,7 @@ class Waits:
         ]
         return [*sleeps, *self._run.receives.values()]
 
-    def _children(self) -> list[str]:
+    def children(self) -> list[str]:
         """Returns the children that the handler is reading, except those that ask."""
         asking = {wait.spec.child_id for wait in self._pending.values()}
         return sorted({operation.child_id for operation in self._run.open.values()} - {"", *asking})
@@ -409,7 +378,7 @@ class Waits:
         return label
 
     def _propose(self, wait: _Wait | None) -> pb.TaskOperation | None:
-        run, timer, children = self._run, self._first_timer(), self._children()
+        run, timer, children = self._run, self._first_timer(), self.children()
         delay = min(max(run.due_ms(timer) - run.now_ms(), 1), MAX_WAIT * 1000) if timer else 0
         if wait is None and self._yielding and not children:
             return None
@@ -425,10 +394,10 @@ class Waits:
         showing = run.order.showing
         if wait and showing and showing.id == wait.operation.id:
             spec.showing = showing.label
-            if run.rehearsal and wait.text in run.rehearsal.unanswered:
+            if run.clock.skips_question(wait.text):
                 self._skip_question(spec, showing)
-        elif wait and not run.ordered and run.rehearsal and wait.text in run.rehearsal.unanswered:
-            spec.timeout_ms = self._skip(spec.timeout_ms or _QUESTION_TIMEOUT_MS)
+        elif wait and not run.ordered and run.clock.skips_question(wait.text):
+            spec.timeout_ms = run.clock.wait_ms(spec.timeout_ms or _QUESTION_TIMEOUT_MS)
         # The parents above a call cannot pass a reply down to it while it is awake.
         may_wake = bool(spec.showing) and not run.has_parent
         if may_wake and self._work.has_deferred():
@@ -446,11 +415,11 @@ class Waits:
     def _skip_question(self, spec: pb.WaitSpec, showing: Entry) -> None:
         left = showing.at_ms + (spec.timeout_ms or _QUESTION_TIMEOUT_MS) - self._run.now_ms()
         if 0 < spec.wake_after_ms < left:
-            spec.wake_after_ms = self._skip(spec.wake_after_ms)
+            spec.wake_after_ms = self._run.clock.wait_ms(spec.wake_after_ms)
         else:
             # The gateway would keep the real deadline of the earlier showing.
             spec.showing = self._record_show(showing.id)
-            spec.timeout_ms = self._skip(max(left, 0))
+            spec.timeout_ms = self._run.clock.wait_ms(max(left, 0))
 
     def _rejected(self, wait: _Wait | None, error: AetherError) -> None:
         run = self._run

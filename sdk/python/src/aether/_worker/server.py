@@ -4,6 +4,7 @@ import asyncio
 import dataclasses
 import logging
 import uuid
+from collections.abc import Callable
 from typing import Literal, TypedDict
 
 from .. import proto as pb
@@ -14,6 +15,8 @@ from .._connection.link import Link
 from .._connection.query import insist
 from .._connection.session import APPS, CALLS, DEPLOYS, JOURNAL
 from .._journal import native
+from .._journal.clock import Clock
+from .._journal.monitor import Monitor
 from .._journal.shared import Shared
 from .._messages.sender import Sender
 from ..errors import AetherError, InvalidArgument, Unsupported
@@ -61,6 +64,8 @@ class Server(Part):
     def __init__(self, connection: Connection, feeds: Feeds, sender: Sender) -> None:
         self.running: dict[asyncio.Task[None], Turn] = {}
         self.shared = Shared(connection.loop, sender)
+        self.new_clock: Callable[[pb.TaskAssignment], Clock] = Clock
+        self.monitor = Monitor()
         self._connection = connection
         self._feeds = feeds
         self._service: Service | None = None
@@ -135,7 +140,15 @@ class Server(Part):
             if previous.number >= assignment.turn:
                 return
             previous.end()
-        turn = Turn(self._connection, self._feeds, self.shared, assignment, self._on_linger)
+        turn = Turn(
+            self._connection,
+            self._feeds,
+            self.shared,
+            assignment,
+            self.new_clock,
+            self.monitor,
+            self._on_linger,
+        )
         self._latest[assignment.task_id] = turn
         task = asyncio.create_task(self._run(turn))
         self.running[task] = turn

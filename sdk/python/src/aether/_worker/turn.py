@@ -18,6 +18,8 @@ from .._calls.ownedturn import OwnedTurn
 from .._calls.transfer import handler_is_active
 from .._connection.connection import Connection
 from .._journal.children import Children
+from .._journal.clock import Clock
+from .._journal.monitor import Monitor
 from .._journal.run import Run
 from .._journal.shared import Shared
 from .._journal.waits import rejection, wait_for
@@ -48,11 +50,17 @@ class Turn:
         feeds: Feeds,
         shared: Shared,
         assignment: pb.TaskAssignment,
+        new_clock: Callable[[pb.TaskAssignment], Clock],
+        monitor: Monitor,
         on_linger: Callable[["Turn"], None],
     ) -> None:
         call = assignment.call
         self._owned = owned = OwnedTurn(connection, assignment, _weakly(self.end))
-        self._run = run = Run(owned, shared, assignment) if call.resumable else None
+        self._run = run = (
+            Run(owned, shared, assignment, new_clock(assignment), monitor)
+            if call.resumable
+            else None
+        )
         first_run = not call.replay and assignment.attempt <= 1 and not call.HasField("input")
         self._children = Children(owned, feeds, run, first_run=first_run)
         self.number: int = assignment.turn

@@ -5,6 +5,7 @@ import collections
 import contextlib
 import dataclasses
 import enum
+import functools
 import warnings
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any, TypeAlias, TypedDict, Unpack, overload
@@ -15,15 +16,16 @@ from .._calls.answer import Answer
 from .._calls.event import Content
 from .._client import Client, connect
 from .._journal.order import describe
-from .._journal.shared import Rehearsal
 from .._messages.message import Drop
 from .._worker.call import Call, CallFields
 from .._worker.server import ServeOptions
 from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
 from ._adapters import adapter_of
 from ._callbacks import Senders
+from ._clock import SkippingClock
 from ._deploy import Deploy
 from ._gateway import DevGateway
+from ._rehearsal import Rehearsal
 from ._sent import Sent
 
 
@@ -225,14 +227,15 @@ class _Play:
         workspaces = (address.split("::")[1] for address in self._children if "::" in address)
         self._workspace = next(workspaces, "test")
         unanswered = frozenset(text for text, reply in self._by_text.items() if reply is None)
-        replay = script.get("replay", True) and deploy is None
-        self._rehearsal = Rehearsal(replay, unanswered=unanswered)
-        self._rehearsal.leaves_at = deploy.note_wait if deploy else None
+        self._skipped_ms: dict[str, int] = {}
+        self._new_clock = functools.partial(SkippingClock, self._skipped_ms, unanswered)
+        self._warnings: list[str] = []
         self._deploy = deploy
         self._answer: Answer | None = None
         later_messages = script.get("later_messages", ())
         self._senders = Senders(script.get("callbacks", {}), later_messages, self._send)
-        self._rehearsal.post = self._senders.post
+        replay = script.get("replay", True) and deploy is None
+        self._rehearsal = Rehearsal(self._senders, deploy, replay=replay)
         self._messages_sent = asyncio.Event()
         self._gateway = gateway
         self._script = script
@@ -266,7 +269,7 @@ class _Play:
             Sent(m.target_topic, m.subject, m.payload, dict(m.metadata))
             for m in self._rehearsal.sent.values()
         ]
-        outcome.skipped = self._rehearsal.skipped_ms.get(answer.id, 0) / 1000
+        outcome.skipped = self._skipped_ms.get(answer.id, 0) / 1000
         for to, calls in children.items():
             outcome.children[to] = list({call.id: call for call in calls}.values())
         return outcome
@@ -282,10 +285,10 @@ class _Play:
 
     def _check(self) -> None:
         for call_id, cause in self._rehearsal.holds.items():
-            if call_id in self._rehearsal.skipped_ms:  # Otherwise an earlier test has left it.
+            if call_id in self._skipped_ms:  # Otherwise an earlier test has left it.
                 raise CallHeld(f"the call is held: {cause}")
-        if self._rehearsal.warnings:
-            raise RunsDiffer(f"the handler {self._rehearsal.warnings[0]}")
+        if self._warnings:
+            raise RunsDiffer(f"the handler {self._warnings[0]}")
         if self._rehearsal.differences and self._deploy is None:  # New code may differ.
             how = self._rehearsal.differences[0]
             raise RunsDiffer(f"in a replay, the handler {how}; move what varies into a step")
@@ -361,9 +364,9 @@ class _Play:
         runs: list[Call] = []
 
         async def handle(call: Call) -> object:
-            if call.parent_id and call.parent_id not in self._rehearsal.skipped_ms:
+            if call.parent_id and call.parent_id not in self._skipped_ms:
                 raise Drop("an earlier test has left this call behind")
-            self._rehearsal.skipped_ms.setdefault(call.id, 0)
+            self._skipped_ms.setdefault(call.id, 0)
             await self._messages_sent.wait()
             if deploy and runs:
                 deploy.note_wait(len(runs))
@@ -377,7 +380,9 @@ class _Play:
                 if not call.released:
                     self._ended.add(call.id)
 
-        client._server.shared.rehearsal = self._rehearsal
+        client._server.new_clock = self._new_clock
+        client._server.monitor = self._rehearsal
+        client._server.shared.warnings = self._warnings
         if adapter:
             dataclasses.replace(service, handler=handle).register()
         else:
