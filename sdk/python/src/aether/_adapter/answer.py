@@ -6,9 +6,9 @@ import json
 import logging
 from collections.abc import Collection, Sequence
 
-from .. import proto as pb
 from .._worker.call import Call
 from ..errors import InvalidArgument
+from . import host
 from .bookmark import bookmark, skip_to
 from .records import Records, digest
 from .serving import as_output
@@ -83,10 +83,9 @@ async def withdraw_text(call: Call, steps: Collection[str]) -> bool:
     """Withdraws the main text of steps. Returns False if the gateway is too old for that."""
     if not steps:
         return True
-    await call._turn.output.flush()
-    request = pb.VoidOutput(text_of_steps=sorted(steps))
+    await host.flush_output(call)
     try:
-        await call._turn.request(pb.UpstreamMessage(void_output=request))
+        await host.withdraw_main_text(call, steps)
     except InvalidArgument:
         log.warning("call %s keeps text that the agent has discarded; upgrade the gateway", call.id)
         return False

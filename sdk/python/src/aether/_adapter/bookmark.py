@@ -3,15 +3,12 @@
 import json
 
 from .._worker.call import Call
+from . import host
 
 
 def bookmark(call: Call) -> str:
-    run = call._require_replay("an agent")
-    return json.dumps([run.numbers.taken(), run.transcript.written])
+    return json.dumps(host.position_of(call))
 
 
 def skip_to(call: Call, stored: str) -> None:
-    run = call._require_replay("an agent")
-    taken, written = json.loads(stored)
-    run.numbers.skip(taken)
-    run.transcript.skip_to(written)
+    host.continue_at(call, *json.loads(stored))

@@ -2,13 +2,14 @@
 
 import copy
 import re
-from typing import Any, Unpack
+from typing import Unpack
 
 from .. import proto as pb
 from .._calls.answer import CallOptions
 from .._calls.event import JSON
 from .._worker.call import Call
 from ..errors import CallFailed, InvalidArgument, PermissionDenied
+from . import host
 from .answer import SEPARATOR
 
 
@@ -36,7 +37,7 @@ class Delegate:
             child = await call.call(self.address, request, relay=self._relay, **options)
         except PermissionDenied as denial:  # The model can then explain it to its user.
             raise CallFailed(denial.message) from denial
-        child._observe = child._observe and _in_paragraphs(child._observe, follows_text)
+        host.wrap_relay(child, lambda relay: _in_paragraphs(relay, follows_text))
         parts: list[str] = []
         async for event in child:
             if event.kind == "reset":
@@ -46,7 +47,7 @@ class Delegate:
         return "\n".join(filter(None, (await child.text(), *parts)))
 
 
-def _in_paragraphs(relay: Any, follows_text: bool) -> Any:
+def _in_paragraphs(relay: host.Relay, follows_text: bool) -> host.Relay:
     """Separates the text of each of the child's turns, so that no other text runs into a link."""
     separator, in_paragraph = SEPARATOR.encode(), False
 

@@ -4,6 +4,7 @@ import logging
 import weakref
 
 from .._worker.call import Call
+from . import host
 
 log = logging.getLogger("aether")
 
@@ -12,7 +13,7 @@ _given = weakref.WeakKeyDictionary[object, set[str]]()
 
 def hint(call: Call, text: str) -> None:
     """Logs a text once for each client. A caller must not be able to vary the text."""
-    given = _given.setdefault(call._turn.connection, set())
+    given = _given.setdefault(host.worker_of(call), set())
     if text not in given:
         given.add(text)
         log.warning("call %s: %s", call.id, text)

@@ -7,6 +7,7 @@ from .._worker.call import Call
 from .._worker.onerror import HoldCall
 from .._worker.turn import CallHandler
 from ..errors import CallFailed, QuestionExpired
+from . import host
 
 _OUTCOMES = (Drop, QuestionExpired, CallFailed)
 """The regular ends of a call, which no deploy mends."""
@@ -19,7 +20,7 @@ _LIMITS = (
     "ToolOutputGuardrailTripwireTriggered",
     "UsageLimitExceeded",
 )
-"""The same for the frameworks, of which a program may have only one."""
+"""The frameworks' regular ends, by name, because a program may have only one framework."""
 
 
 class Misfit(Drop):
@@ -27,7 +28,7 @@ class Misfit(Drop):
 
 
 async def answer_or_hold(handler: CallHandler, call: Call) -> object:
-    run = call._require_replay("an agent")
+    host.require_resumable(call, "an agent")
     try:
         return await handler(call)
     except Exception as error:
@@ -37,7 +38,7 @@ async def answer_or_hold(handler: CallHandler, call: Call) -> object:
             isinstance(leaf, _OUTCOMES) or type(leaf).__name__ in _LIMITS
             for leaf in _with_causes(error)
         )
-        if is_outcome or run.attempts_remain or not run.waits.ended:
+        if is_outcome or host.attempts_remain(call) or not host.has_waited(call):
             raise
         # The node or tool may have had its effect, so no restart may run it again.
         raise HoldCall(f"the agent raises {check.describe(error)}", until_retry=True) from error

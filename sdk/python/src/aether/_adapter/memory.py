@@ -8,6 +8,7 @@ from typing import Any, Self
 import ormsgpack
 
 from .. import proto as pb
+from . import host
 from .chat import Chat, Format, apply, author_of
 from .chunks import MissingChunk
 from .records import SHARED, STANDALONE, Records, digest
@@ -38,7 +39,7 @@ class Memory:
         if unfinished := self.unfinished_calls():
             get = pb.CallStateOperation.OP_TYPE_GET
             request = pb.CallStateOperation(op=get, key=SHARED, list_open_calls=True)
-            response = await self.records.call.state._fetch(request)
+            response = await host.read_state(self.records.call, request)
             self._open_calls = set(response.open_calls).intersection(unfinished)
         return self
 

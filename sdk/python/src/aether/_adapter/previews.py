@@ -1,6 +1,7 @@
 """Knows which model request has shown which text."""
 
 from .._worker.call import Call
+from . import host
 from .answer import SEPARATOR, Preview
 from .records import digest
 
@@ -23,7 +24,7 @@ class StepPreviews:
     async def withdraw(self) -> None:
         """Withdraws what the current step has shown so far."""
         if self._pieces or self._reasoned:
-            await self._call._turn.void(step=self._step)
+            await host.withdraw_output(self._call, self._step)
             self.begin(self._step)
 
     def written(self) -> str:

@@ -1,7 +1,6 @@
 """An adapter's questions, and the approval of tool calls."""
 
 import dataclasses
-import json
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any
 
@@ -12,6 +11,7 @@ from .._calls.event import decode_value
 from .._calls.question import CALLER, Reply, build_question, check_items
 from .._messages.message import Drop
 from ..errors import InvalidArgument
+from . import host
 from .opentools import OpenTools
 from .records import Records, digest
 from .serving import AdapterOptions, jsonable, resolve
@@ -95,7 +95,7 @@ class Questions:
             # An older worker would take an edit for an approval. With this key, it asks again.
             spec.key = digest(spec.key, sorted(decisions.items()))
         await self.flush()
-        return await self._call._ask(spec, check.diagnostic(caption, check.MAX_REASON) or text)
+        return await host.ask(self._call, spec, check.diagnostic(caption, check.MAX_REASON) or text)
 
     async def approve(
         self, occasion: str, approval: Approval, read: Callable[[Reply, str], Any]
@@ -160,7 +160,7 @@ def denial_text(note: str, replier: str) -> str:
 
 def decision_of(reply: Reply) -> Any:
     """Returns the JSON decision of a reply, or None for a plain choice."""
-    return json.loads(reply._decision) if reply._decision else None
+    return host.decision_in(reply)
 
 
 def value_of(reply: Reply) -> Any:

@@ -10,11 +10,11 @@ from typing import Any, Self
 
 import ormsgpack
 
-from .._connection.session import JOURNAL
-from .._journal.log import StateChange
 from .._messages.message import Drop
 from .._worker.call import Call
+from . import host
 from .chunks import Chunks, MissingChunk
+from .host import StateChange
 from .memo import Memo
 from .segments import Cache, Segment, read_segments
 
@@ -151,7 +151,7 @@ class Records:
             async def perform() -> object:
                 result = await body()
                 for change in await stack.enter_async_context(self.writing(step)):
-                    await self.call.state._change(change)
+                    await host.change_state(self.call, change)
                 return result
 
             return await run(step, perform)
@@ -163,7 +163,7 @@ class Records:
     @contextlib.asynccontextmanager
     async def finishing(self, step: str) -> AsyncIterator[list[StateChange]]:
         """As `writing`, for the call's last step. `finish` then has nothing left to store."""
-        is_atomic = JOURNAL in self.call._turn.connection.session.extensions
+        is_atomic = host.has_journal(self.call)
         if is_atomic and self.call.context_id:
             async with self._lock, self._compacting(final=True) as changes:
                 yield changes
@@ -206,7 +206,7 @@ class Records:
         if not segment.records:
             yield []
             return
-        entries = segment.encode(self._prefix, self.call._turn.connection.session.max_payload)
+        entries = segment.encode(self._prefix, host.max_payload(self.call))
         puts = [StateChange(key=key, value=value) for key, value in entries.items()]
         # Release 0.3.0 of the gateway could store the deletions, and not the step.
         cleanup = [] if segment.step else self._cleanup[:]
@@ -237,8 +237,7 @@ class Records:
 
     async def _store(self, changes: list[StateChange]) -> None:
         if changes:
-            assert self.call._run is not None
-            await self.call._run.log.save_unordered(None, changes)
+            await host.store_state(self.call, changes)
 
     @functools.cached_property
     def _borrowable(self) -> set[bytes]:
@@ -280,7 +279,7 @@ class Records:
 
     def _discard_unconfirmed(self) -> None:
         """Release 0.3.0 of the gateway stores a segment before its step, not with it."""
-        steps = self.call._require_replay("an adapter").log.steps
+        steps = host.stored_steps(self.call, "an adapter")
         for segment in self._own_segments()[-1:]:
             if segment.step and segment.step not in steps:
                 self.segments.remove(segment)

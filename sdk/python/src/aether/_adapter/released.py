@@ -1,6 +1,6 @@
 """Reads the state that the adapters of release 0.3.0 have stored."""
 
-from .._connection.session import JOURNAL
+from . import host
 from .records import Records
 
 _RECORD, _INLINE = "record/", b"="
@@ -21,7 +21,7 @@ def take_old_records(records: Records, first: str) -> dict[str, bytes]:
     if not is_new and not records.get(_TAKEN):
         return {}
     # A released gateway could give the call to a released adapter, which would repeat its tools.
-    protected = JOURNAL in records.call._turn.connection.session.extensions
+    protected = host.has_journal(records.call)
     records.replace_old_entries({} if protected else {_RECORD + first: _BARRIER})
     if not is_new or not entries:  # A crash may have interrupted the deletion.
         return {}

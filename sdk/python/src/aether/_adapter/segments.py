@@ -13,8 +13,8 @@ from collections.abc import Iterator
 import ormsgpack
 
 from .. import proto as pb
-from .._connection.session import JOURNAL
 from .._worker.call import Call
+from . import host
 from .chunks import reference_to
 from .memo import Memo
 
@@ -74,7 +74,7 @@ class Cache:
         return _list_after(self.prefix, cached.segments if cached else [])
 
     def take(self, call: Call) -> _Cached:
-        return self._remove(conversation_of(call._assignment))
+        return self._remove(conversation_of(host.assignment_of(call)))
 
     def put(self, call: Call, segments: list[Segment], memo: Memo) -> None:
         self.take(call)
@@ -86,7 +86,7 @@ class Cache:
         if memo.size > _MAX_MEMO:
             memo = Memo()
         cached = _Cached(segments[:end], Memo(memo), size + memo.size)
-        self._conversations[conversation_of(call._assignment)] = cached
+        self._conversations[conversation_of(host.assignment_of(call))] = cached
         self._bytes += cached.size
         while self._bytes > _CACHE_BYTES:
             self._remove(next(iter(self._conversations)))
@@ -109,16 +109,16 @@ class Listing:
 
 async def read_segments(call: Call, prefix: str, cached: list[Segment]) -> Listing:
     """Reads what follows the cached segments, or everything if those are outdated."""
-    if JOURNAL not in call._turn.connection.session.extensions:
+    if not host.has_journal(call):
         cached = []
     request = _list_after(prefix, cached)
-    first = page = await call.state._fetch(request)
+    first = page = await host.read_state(call, request)
     if cached and not page.known:
         return await read_segments(call, prefix, [])
     entries = {entry.key: entry.value for entry in page.entries}
     while page.more:
         request.after, request.known_sha256 = page.entries[-1].key, b""
-        page = await call.state._fetch(request)
+        page = await host.read_state(call, request)
         entries |= {entry.key: entry.value for entry in page.entries}
     others = {k: v for k, v in entries.items() if not k.startswith(prefix + _MARK)}
     parts = {k: v for k, v in entries.items() if k not in others}

@@ -17,6 +17,7 @@ from .._client import Client
 from .._worker.call import Call
 from .._worker.turn import CallHandler
 from ..errors import InvalidArgument
+from . import host
 from .holds import answer_or_hold
 from .segments import Cache
 
@@ -82,8 +83,7 @@ class Service:
         if passed["strict"]:
             handler, passed["on_error"] = functools.partial(answer_or_hold, handler), "hold"
         client.serve(handler, resumable=True, keep_state=True, **passed)
-        client._server.shared.ordered = False  # An adapter names each of its operations.
-        client._server.shared.first_read = self.cache.first_read
+        host.serve_unordered(client, self.cache.first_read)
 
 
 async def resolve(option: Any, *arguments: object) -> Any:
@@ -98,7 +98,7 @@ def jsonable(value: object) -> Any:
 
 
 def excerpt(value: object) -> Any:
-    """As `jsonable`, but a long value becomes the start of its text. The model gets all of it."""
+    """Returns a value as JSON, or the start of its text if it is long. The model gets it whole."""
     value = jsonable(value)
     text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
     return value if len(text.encode()) <= _MAX_REPORT else check.diagnostic(text, _MAX_REPORT)

@@ -9,6 +9,7 @@ import hashlib
 import itertools
 from collections.abc import Callable, Collection, Mapping
 
+from . import host
 from .chat import Change, Format, apply, author_of
 from .records import Records
 
@@ -51,7 +52,7 @@ class Prefix:
 def outdated_steps(records: Records, *, prefix_changed: bool) -> Collection[str]:
     """Returns the steps that have run under another prefix. It must precede their replay."""
     if prefix_changed:
-        steps = records.call._require_replay("an agent").log.steps
+        steps = host.stored_steps(records.call)
         records.put(_OUTDATED_STEPS, sorted(n for n, step in steps.items() if not step.failed))
     return frozenset(records.get(_OUTDATED_STEPS) or ())
 

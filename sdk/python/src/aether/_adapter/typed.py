@@ -3,8 +3,8 @@
 import sys
 from typing import Any
 
-from .._journal.values import Codec
 from ..errors import InvalidArgument
+from .host import Codec
 
 _MAX_TYPED = 256 << 10
 """A larger value is stored only as JSON, which leaves room for it in its step."""

@@ -5,11 +5,11 @@ import dataclasses
 from collections.abc import AsyncGenerator, Callable, Iterable
 from typing import Any
 
-from .. import proto as pb
-from .._calls.conversation import CallRecord, ChatMessage, read_entries
+from .._calls.conversation import CallRecord, ChatMessage
 from .._messages.message import Drop
 from .._worker.call import Call
 from ..errors import NotFound
+from . import host
 from .answer import SEPARATOR
 from .chat import Chat
 from .content import Attachment
@@ -134,14 +134,13 @@ async def _find_stopped(records: Records) -> tuple[CallRecord | None, list[ChatM
 
 async def _earlier_calls(call: Call) -> AsyncGenerator[CallRecord, None]:
     """Yields the recent calls of the conversation that have the same target, newest first."""
-    query = pb.ConversationQuery(task_id=call.id, limit=_PAGE)
     target, searched = "", 0
-    async with contextlib.aclosing(read_entries(call._turn.connection, query)) as entries:
+    async with contextlib.aclosing(host.read_conversation(call, _PAGE)) as entries:
         async for entry in entries:
             if entry.task.task_id == call.id:
                 target = entry.task.target_topic
             elif entry.task.target_topic == target:
-                yield CallRecord._decode(entry, call._turn.files)
+                yield host.record_of(call, entry)
             searched += 1
             if searched > _SEARCHED_CALLS:
                 return

@@ -21,6 +21,7 @@ except ModuleNotFoundError as error:
     error.add_note("Install the SDK with its extra: aether-gateway[langgraph]")
     raise
 
+from .._adapter import host
 from .._adapter.delegate import Delegate
 from .._adapter.records import digest
 from .._adapter.segments import Cache
@@ -83,7 +84,7 @@ def tool(
             raise ToolException(failure.message) from failure
 
     def call_from_thread(request: str) -> str:
-        loop = _running().call._turn.connection.loop
+        loop = host.loop_of(_running().call)
         if asyncio._get_running_loop() is loop:
             raise InvalidArgument("an async node must run this tool with ainvoke, not with invoke")
         return asyncio.run_coroutine_threadsafe(call_agent(request), loop).result()

@@ -14,11 +14,10 @@ from langgraph.checkpoint.serde.types import ERROR
 from langgraph.config import get_config
 
 from .. import proto as pb
+from .._adapter import host
+from .._adapter.host import MAX_STEPS, StateChange, Step
 from .._adapter.records import Records
 from .._calls.event import JSON
-from .._journal.log import StateChange
-from .._journal.scope import Step
-from .._journal.steps import MAX_STEPS
 from .._worker.call import Call
 from ..errors import InvalidArgument
 
@@ -27,23 +26,20 @@ F = TypeVar("F", bound=asyncio.Future[Any])
 _STEP = "node "
 
 
-class NodeCall(Call):
+class NodeCall(host.StepCall):
     """The call inside a graph. Its output belongs to a node."""
 
     def __init__(self, call: Call, node: Callable[[], "Node"]) -> None:
-        self._call = call
+        super().__init__(call)
         self._node = node
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(object.__getattribute__(self, "_call"), name)
 
     async def call(self, *args: Any, **options: Any) -> NoReturn:
         raise InvalidArgument("a node calls an agent with aether.langgraph.tool")
 
-    def _require_replay(self, operation: str) -> NoReturn:
+    def reject_operation(self, operation: str) -> NoReturn:
         raise InvalidArgument(f"{operation} cannot be used in a graph; use a node or interrupt()")
 
-    def _current_step(self) -> Step:
+    def writing_step(self) -> Step:
         return self._node().step
 
 
@@ -53,7 +49,7 @@ class Node:
     def __init__(self, call: Call, name: str, task_id: str, parent: "Node | None") -> None:
         self.name, self.task_id = name, task_id
         self.lineage: tuple[Node, ...] = (*parent.lineage, self) if parent else (self,)
-        self.step = Step(call._turn, f"{_STEP}{name[:48]} {task_id}")
+        self.step = host.new_step(call, f"{_STEP}{name[:48]} {task_id}")
         self.writer = NodeCall(call, lambda: self)
         self.failed = False
         self.started, self.tries = time.monotonic(), 1
@@ -79,15 +75,15 @@ class Nodes:
 
     def __init__(self, call: Call) -> None:
         self.call = call
-        self.run = call._require_replay("a graph")
+        steps = host.stored_steps(call, "a graph")
         self.open: dict[str, Node] = {}
         """By task id."""
-        stored = [step for step in self.run.log.steps.values() if step.name.startswith(_STEP)]
+        stored = [step for step in steps.values() if step.name.startswith(_STEP)]
         self.finished = {step.name for step in stored}
         self._reported = {step.name: set[str](json.loads(step.data)) for step in stored}
         self._tasks: set[asyncio.Future[Any]] = set()
         self._relays = collections.Counter[Node]()
-        self.run.waits.may_park = functools.partial(_only_relay, self.open.values(), self._relays)
+        host.park_only_if(call, functools.partial(_only_relay, self.open.values(), self._relays))
 
     def find(self, metadata: dict[str, Any] | None) -> Node | None:
         return self.open.get(task_id_of(metadata))
@@ -179,9 +175,7 @@ class Nodes:
 
     async def admitted(self) -> None:
         """Waits while the call prepares to release its worker."""
-        await self.call._turn.check()
-        with self.call._turn.waiting():
-            await self.run.work.admitting.wait()
+        await host.admitted(self.call)
 
     async def stop(self) -> None:
         """Ends the work that a run of the graph has left."""
@@ -210,7 +204,7 @@ class Nodes:
     def _occupy(self, node: Node) -> None:
         if node is node.lineage[0] and self.open.get(node.task_id) is node:
             node.busy = self.track(asyncio.Future[None]())
-            self.run.work.occupy(node.busy)
+            host.keep_worker(self.call, node.busy)
 
     def release(self, node: Node) -> None:
         """Writes the output that would otherwise go with the step."""
@@ -228,7 +222,7 @@ class Nodes:
         data = json.dumps(sorted(node.reported)).encode()
         step = pb.CallStep(name=name, media_type=JSON, data=data, tries=node.tries)
         step.duration_ms = round((time.monotonic() - node.started) * 1000)
-        await self.run.log.save_unordered(step, changes, staged=node.step.source.staged)
+        await host.store_step(self.call, node.step, step, changes)
         self.finished.add(name)
         self._reported.setdefault(name, set()).update(node.reported)
 
@@ -236,7 +230,7 @@ class Nodes:
         await _written(nodes)
         for node in nodes:
             if node.step.source.wrote:
-                await self.call._turn.void(step=node.step.name)
+                await host.withdraw_output(self.call, node.step.name)
 
 
 def task_id_of(metadata: dict[str, Any] | None) -> str:

@@ -83,7 +83,7 @@ class NodeSaver(ThreadSaver):
     ) -> None:
         if self._nodes.call.cancelled:
             return
-        outcome = self._loop.create_future()
+        outcome = self.loop.create_future()
         self._ending[outcome] = namespace_of(config)
         try:
             family = await self._nodes.end(task_id, {channel for channel, _ in writes})

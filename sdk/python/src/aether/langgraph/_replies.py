@@ -53,7 +53,7 @@ def reply_to_value(value: object) -> Iterator[None]:
     counter = None
     if isinstance(saver, ThreadSaver) and saver.memory.records.get(BINDS):
         with _lock:
-            counter = _counter_of(saver._loop, config)
+            counter = _counter_of(saver.loop, config)
     if counter is None:
         yield
         return

@@ -37,7 +37,7 @@ class Saver(BaseCheckpointSaver[int]):
     def __init__(self, records: Records, serde: SerializerProtocol | None = None) -> None:
         super().__init__(serde=serde)
         self._records = records
-        self._loop = asyncio.get_running_loop()
+        self.loop = asyncio.get_running_loop()
         self._values = Values(self.serde)
 
     def with_allowlist(self, extra_allowlist: Collection[tuple[str, ...]]) -> "Saver":
@@ -151,10 +151,10 @@ class Saver(BaseCheckpointSaver[int]):
         self._block(self.aput_writes(config, writes, task_id, task_path))
 
     def _block(self, work: Coroutine[Any, Any, T]) -> T:
-        if asyncio._get_running_loop() is self._loop:
+        if asyncio._get_running_loop() is self.loop:
             work.close()
             raise InvalidArgument("an async node must run a subgraph with ainvoke, not with invoke")
-        return asyncio.run_coroutine_threadsafe(work, self._loop).result()
+        return asyncio.run_coroutine_threadsafe(work, self.loop).result()
 
     def _put(
         self, config: RunnableConfig, checkpoint: Checkpoint, metadata: CheckpointMetadata

@@ -10,6 +10,7 @@ from langgraph.store.base import BaseStore, GetOp, Item, Op, PutOp, Result, Sear
 from langgraph.store.memory import InMemoryStore
 from pydantic_core import to_json
 
+from .._adapter import host
 from .._adapter.records import digest
 from .._client import Client
 from .._services.keys import Keys
@@ -42,7 +43,7 @@ class Store(BaseStore):
     def _keys(self) -> Keys:
         if self._shared:
             return self._client.keys("workspace")
-        owner = self._call._assignment.call.key_owner or self._call.user
+        owner = host.assignment_of(self._call).call.key_owner or self._call.user
         if not owner:
             raise InvalidArgument(
                 "this gateway has a store only for the calls of users; upgrade it"
@@ -69,7 +70,9 @@ class Store(BaseStore):
         return await self._write(op)
 
     async def _write(self, op: PutOp) -> None:
-        await self._call._turn.check()  # A thread can outlive its call, and the user's erasure.
+        await host.require_turn(
+            self._call
+        )  # A thread can outlive its call, and the user's erasure.
         if op.value is None:
             await self._keys.delete(_key(op))
             return

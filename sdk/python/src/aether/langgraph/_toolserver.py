@@ -6,6 +6,7 @@ from typing import Any
 
 from langchain_core.tools import BaseTool, ToolException
 
+from .._adapter import host
 from .._adapter.records import digest
 from .._adapter.toolserver import ServerTool, ToolServer
 from ..errors import InvalidArgument
@@ -50,7 +51,7 @@ class _Tool(BaseTool):
         return text
 
     def _run(self, /, **arguments: Any) -> str:
-        loop = _running().call._turn.connection.loop
+        loop = host.loop_of(_running().call)
         if asyncio._get_running_loop() is loop:
             raise InvalidArgument("an async node must run this tool with ainvoke, not with invoke")
         return asyncio.run_coroutine_threadsafe(self._arun(**arguments), loop).result()

@@ -5,8 +5,8 @@ from typing import Any
 
 from agents import RunConfig
 
+from .._adapter import host
 from .._adapter.proxy import Proxy
-from .._journal.scope import current_step
 from .._messages.message import Drop
 from ._agents import durable_agent, durable_config
 from ._compat import wrap_runner
@@ -26,7 +26,7 @@ class _Runner(Proxy):
             agent, options = _prepare(run, starting_agent, options)
             run.result = await self._original.run(agent, input, **options)
             return run.result
-        step = current_step(run.journal.call._turn) if run else None
+        step = host.current_step(run.journal.call) if run else None
         # The run of a hook is no part of the agent's, even if it uses the agent's model.
         is_part = run and (step or id(starting_agent) in run.copies)
         with entering(run if is_part else None):
@@ -48,7 +48,7 @@ class _Runner(Proxy):
 
 
 def _starts(run: Run, agent: object) -> bool:
-    return agent is run.agent and not current_step(run.journal.call._turn)
+    return agent is run.agent and not host.current_step(run.journal.call)
 
 
 def _prepare(run: Run, agent: Any, options: dict[str, Any]) -> tuple[Any, dict[str, Any]]:

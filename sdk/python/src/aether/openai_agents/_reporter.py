@@ -4,6 +4,7 @@ import asyncio
 import json
 from typing import Any
 
+from .._adapter import host
 from .._adapter.previews import StepPreviews
 from .._adapter.serving import excerpt
 from .._messages.message import Drop
@@ -74,7 +75,7 @@ class Reporter:
 
     async def write_result(self, tool_id: str, output: object) -> None:
         if use := self.unreported.get(tool_id):
-            self._call._source().stages = True  # The step stores the result for later calls.
+            host.stage_output(self._call)  # The step stores the result for later calls.
             await self._call.tool_result(describe(use)["id"], excerpt(output))
             self._history.add_result(tool_id, output)
 

@@ -7,9 +7,9 @@ import contextvars
 from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
 
+from .._adapter import host
 from .._adapter.records import digest
 from .._adapter.typed import decode_typed, encode_exactly
-from .._journal.scope import current_step
 from ..errors import StepFailed
 from ._context import Context
 from ._history import History
@@ -32,7 +32,7 @@ class Journal:
         self.runs: dict[str, Run] = {}
         self.failure: Exception | None = None
         """Ends the turn, although the framework may have made a tool's result of it."""
-        steps = self.call._require_replay("an agent").log.steps
+        steps = host.stored_steps(self.call)
         self.failed = {name for name, step in steps.items() if step.failed}
         self.finished = steps.keys() - self.failed
         """The steps whose results earlier turns have stored."""
@@ -149,7 +149,7 @@ def durable(original: Callable[..., Any], replacement: Callable[..., Any]) -> An
 
     def choose(*args: Any, **kwargs: Any) -> Any:
         run = running.get()
-        if run is None or current_step(run.journal.call._turn):
+        if run is None or host.current_step(run.journal.call):
             return original(*args, **kwargs)
         return replacement(run, *args, **kwargs)
 

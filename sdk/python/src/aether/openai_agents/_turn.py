@@ -5,6 +5,7 @@ from typing import Any
 import agents
 from agents import Agent, Runner
 
+from .._adapter import host
 from .._adapter.answer import conclude, has_concluded, stored_answer
 from .._adapter.memory import Memory
 from .._adapter.modelerrors import is_refusal
@@ -40,7 +41,7 @@ async def answer(agent: Agent[Any], options: Options, cache: Cache, call: Call) 
         agent = _kept_agent(agent, memory)
     config = durable_config(await resolve(options["run_config"], call))
     # The framework derives the key of OpenAI's prompt cache from the group.
-    group = digest(conversation_of(call._assignment)) if call.context_id else call.id
+    group = digest(conversation_of(host.assignment_of(call))) if call.context_id else call.id
     config.group_id = config.group_id or group
     guards = len(agent.input_guardrails) + len(config.input_guardrails or ())
     history = History(memory)

@@ -19,9 +19,9 @@ from pydantic_ai.durable_exec import (
 )
 from pydantic_ai.exceptions import ModelAPIError, ModelHTTPError, UserError
 
+from .._adapter import host
 from .._adapter.deps import DepsGuard
 from .._adapter.records import digest
-from .._journal.scope import current_step
 from ..errors import StepFailed
 from ._history import History
 from ._previews import Previews
@@ -43,9 +43,7 @@ class Journal:
         self.call = call = history.records.call
         self.history = history
         self.run: AgentRun[Any, Any] | None = None
-        self.old_call = any(
-            name.startswith(f"{NAME}__") for name in call._require_replay("an agent").log.steps
-        )
+        self.old_call = any(name.startswith(f"{NAME}__") for name in host.stored_steps(call))
         """Release 0.3.0 began the call, so the names of its steps have no rounds."""
         self.counts = collections.defaultdict[str | None, collections.Counter[str]](
             collections.Counter
@@ -113,7 +111,7 @@ class Journal:
         step = self._count(f"result of {part.tool_name}", part.tool_call_id, self._round())
 
         async def report_with_step() -> None:
-            self.call._source().stages = True
+            host.stage_output(self.call)
             await report()
 
         await self._run_with_records(step, report_with_step)
@@ -213,7 +211,7 @@ class Durability(BaseDurabilityCapability[Any]):
 
 def _journal() -> Journal | None:
     journal = running.get()
-    return None if journal is None or current_step(journal.call._turn) else journal
+    return None if journal is None or host.current_step(journal.call) else journal
 
 
 def _as_part(ctx: RunContext[Any], encoded: dict[str, Any]) -> ToolReturnPart | None:
