@@ -1,4 +1,9 @@
-"""Checks that a graph still has the nodes and the tools for which a call has waited."""
+"""Checks that a deployed graph can continue a call that an earlier graph has begun.
+
+A call may wait for days, for example for an approval, and a deploy may rename a node or change a
+tool meanwhile. LangGraph would go on without the approved action. These checks raise `Misfit`
+instead, on which a strict worker holds the call and any other worker fails it.
+"""
 
 from collections.abc import Iterator
 
@@ -15,18 +20,24 @@ from ._thread import ThreadSaver
 from ._toolnodes import tool_nodes
 
 _WAITING = "waiting"
-"""The record with the nodes that followed each checkpoint at the call's last question."""
+"""The name of the record that maps each checkpoint's id to the nodes that run next."""
 
 
 def note_nodes(records: Records, state: StateSnapshot) -> None:
+    """Records the nodes that run next. The graph of a later turn lists only those that it has."""
     nodes = {key: [task.name for task in each.tasks] for key, each in _checkpoints(state)}
     records.put(_WAITING, nodes)
 
 
 def require_nodes(saver: ThreadSaver, state: StateSnapshot) -> None:
-    """LangGraph would skip a node that a deploy has removed, and leave its tool call open."""
+    """Raises `Misfit` if the call has waited at a node that the graph no longer has.
+
+    LangGraph would skip that node, and leave the model's tool call without a result.
+    """
     waiting = saver.memory.records.get(_WAITING) or {}
-    removed = saver.removed_nodes()  # A wait for a child leaves no record.
+    # A wait for a child ends the turn inside a node, before the adapter can record that node.
+    # The saver finds such nodes in the stored checkpoint.
+    removed = saver.removed_nodes()
     for key, each in _checkpoints(state):
         removed |= set(waiting.get(key, ())).difference(task.name for task in each.tasks)
     if removed:
@@ -34,6 +45,11 @@ def require_nodes(saver: ThreadSaver, state: StateSnapshot) -> None:
 
 
 def require_tools(records: Records, graph: Graph, state: StateSnapshot) -> None:
+    """Raises `Misfit` if a deploy has removed a called tool, or made its arguments invalid.
+
+    It compares the model's last tool calls with the tools' current schemas. The first check,
+    before the call waits, only records the model's own mistakes, so that those hold no call.
+    """
     tools = [tool for _, node in tool_nodes(graph) for tool in node.tools_by_name.values()]
     for _, each in _checkpoints(state):
         for use in last_tool_calls(each.values):
@@ -44,7 +60,7 @@ def require_tools(records: Records, graph: Graph, state: StateSnapshot) -> None:
 
 
 def _checkpoints(state: StateSnapshot) -> Iterator[tuple[str, StateSnapshot]]:
-    """Yields the states of a graph and of its subgraphs, with their ids."""
+    """Yields the checkpoint's id and the state of a graph, and of each unfinished subgraph."""
     yield state.config["configurable"].get("checkpoint_id", ""), state
     for task in state.tasks:
         if isinstance(task.state, StateSnapshot):
