@@ -8,10 +8,10 @@ import asyncio
 import functools
 from typing import Unpack
 
-from .._adapter.versions import require_version
+from .._adapter.versions import LANGGRAPH
 
 try:
-    require_version("langgraph", "1.0.3", "2")
+    LANGGRAPH.require_version()
     from langchain_core.tools import BaseTool, StructuredTool, ToolException
 
     from ._options import GraphSource, Options, check_source
@@ -30,8 +30,10 @@ from .._client import Client
 from .._connection.card import Card
 from .._main import run_until_stopped
 from ..errors import CallFailed, InvalidArgument
+from ._compat import hook_interrupt
 from ._graph import answer, running
 from ._nodes import Nodes
+from ._replies import reply_to_value
 from ._streams import hook_models
 from ._toolserver import tools
 
@@ -52,6 +54,7 @@ def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> Non
 def _prepare(client: Client, graph: GraphSource, options: Options) -> Service:
     check_source(graph, options)
     hook_models()
+    hook_interrupt(reply_to_value)  # A worker without `strict` may continue a strict call.
     cache = Cache("langgraph/")
     handler = functools.partial(answer, client, graph, options, cache)
     return Service(client, handler, cache, options, Options)

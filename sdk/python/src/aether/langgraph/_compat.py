@@ -8,21 +8,29 @@ from collections.abc import Callable
 from types import FunctionType
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from langchain_core.language_models import BaseChatModel
 from langchain_core.messages import BaseMessage
-from langchain_core.utils._merge import merge_lists
 from langgraph import channels, types
-from langgraph._internal._constants import (
-    CONFIG_KEY_CHECKPOINTER,
-    CONFIG_KEY_RESUMING,
-    CONFIG_KEY_RUNTIME,
-    CONFIG_KEY_SCRATCHPAD,
-    CONFIG_KEY_SEND,
-)
-from langgraph._internal._typing import MISSING
+from langgraph.graph import MessagesState, StateGraph
 from langgraph.prebuilt import ToolNode
-from langgraph.pregel._messages import StreamMessagesHandler
 
+from .._adapter.proxy import Proxy
+from .._adapter.versions import LANGCHAIN_CORE, LANGGRAPH, LANGGRAPH_PREBUILT
 from ..errors import InvalidArgument
+
+try:
+    from langgraph._internal._constants import (
+        CONFIG_KEY_CHECKPOINTER,
+        CONFIG_KEY_RESUMING,
+        CONFIG_KEY_RUNTIME,
+        CONFIG_KEY_SCRATCHPAD,
+        CONFIG_KEY_SEND,
+    )
+    from langgraph._internal._scratchpad import PregelScratchpad
+    from langgraph._internal._typing import MISSING
+    from langgraph.pregel._messages import StreamMessagesHandler
+except ImportError as error:
+    raise ImportError(f"{error}: {LANGGRAPH.describe_lack('this private name')}") from error
 
 __all__ = [
     "CONFIG_KEY_CHECKPOINTER",
@@ -31,7 +39,6 @@ __all__ = [
     "CONFIG_KEY_SEND",
     "MISSING",
     "DeltaChannel",
-    "merge_lists",
 ]
 
 if TYPE_CHECKING or hasattr(channels, "DeltaChannel"):
@@ -50,6 +57,14 @@ else:
 REPEATS_INTERRUPT_IDS = not hasattr(types, "_interrupt_id")
 """Older versions give all interrupts of a task the same id."""
 
+BRANCH = "branch:"
+"""Begins the name of each channel that stands for an edge."""
+EDGE_TO = f"{BRANCH}to:"
+"""Precedes a node's name in the channel that starts the node."""
+
+Wrapper: TypeAlias = Callable[[Any], Any]
+"""Takes a method, and returns its replacement."""
+
 ToolHook: TypeAlias = Callable[[Any, str, Any], contextlib.AbstractContextManager[Any]]
 """Takes a tool call, the type of its node's input and its `ToolRuntime`, and surrounds the tool.
 
@@ -58,6 +73,27 @@ The output passes through a function that it yields. Any other value replaces th
 
 _HOOKED = "_aether_hooked"
 """The attribute by which a wrapper names itself. `functools.wraps` would copy a plain flag."""
+
+
+def require_private_names() -> None:
+    """Checks the names that the imports above do not, before the worker takes a call."""
+    purpose = "so that no tool gets the approval of another"
+    LANGGRAPH_PREBUILT.require_names(ToolNode, "_parse_input", *_WRAPPERS, purpose=purpose)
+    LANGGRAPH_PREBUILT.require_names(ToolNode([]), "_messages_key")
+    LANGCHAIN_CORE.require_names(BaseChatModel, "_generate_with_cache", "_agenerate_with_cache")
+    LANGCHAIN_CORE.require_names(BaseChatModel, "_should_stream", "_stream", "_astream")
+    LANGGRAPH.require_names(PregelScratchpad, "resume", "interrupt_counter")
+    interrupt = inspect.unwrap(types.interrupt)
+    if not isinstance(interrupt, FunctionType) or interrupt.__closure__:
+        raise InvalidArgument(LANGGRAPH.describe_lack("the plain function `interrupt`"))
+    probe = StateGraph(MessagesState).add_node("probe", ToolNode([])).set_entry_point("probe")
+    if f"{EDGE_TO}probe" not in probe.compile().channels:
+        raise InvalidArgument(LANGGRAPH.describe_lack(f"the channels `{EDGE_TO}`"))
+
+
+def is_handoff_notice(message: BaseMessage) -> bool:
+    """Whether langgraph-supervisor has added a message to say that a subagent has returned."""
+    return bool(message.response_metadata.get("__is_handoff_back"))
 
 
 def response_schema(interrupt: AnyInterrupt) -> Any:
@@ -89,13 +125,32 @@ def streaming_handler() -> StreamMessagesHandler:
     return StreamMessagesHandler(lambda _: None, subgraphs=True)
 
 
-def require_tool_hooks() -> None:
-    for name in ("_parse_input", "_run_one", "_arun_one"):
-        if not hasattr(ToolNode, name):
-            raise InvalidArgument(
-                f"this langgraph-prebuilt has no ToolNode.{name}, so one tool could get the "
-                "approval of another; upgrade aether-gateway, or install langgraph-prebuilt 1.2"
-            )
+def hook_model_requests(blocking: Wrapper, awaited: Wrapper) -> None:
+    """Wraps the two methods in which each chat model reads its cache or makes a request."""
+    kind: Any = BaseChatModel
+    kind._generate_with_cache = blocking(kind._generate_with_cache)
+    kind._agenerate_with_cache = awaited(kind._agenerate_with_cache)
+
+
+def with_streams(
+    model: Any, blocking: Callable[..., Any], awaited: Callable[..., Any], *, for_callbacks: bool
+) -> Any:
+    """Returns a view of a model whose streams come from two functions.
+
+    Each gets the model's own method, and its arguments. Without `for_callbacks`, the view streams
+    only if the model's settings ask for that.
+    """
+
+    def streams_by_itself(**options: Any) -> Any:
+        return model._should_stream(**options | {"run_manager": None})
+
+    methods: dict[str, Any] = {
+        "_stream": functools.partial(blocking, model._stream),
+        "_astream": functools.partial(awaited, model._astream),
+    }
+    if not for_callbacks:
+        methods["_should_stream"] = streams_by_itself
+    return Proxy(model, **methods)
 
 
 def hook_tool_classes(begin: Callable[[Any], None], hook: ToolHook, kind: Any = ToolNode) -> None:

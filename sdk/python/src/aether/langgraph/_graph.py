@@ -19,7 +19,7 @@ from .._adapter.serving import resolve
 from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
-from ._compat import hook_interrupt, streaming_handler
+from ._compat import streaming_handler
 from ._fit import note_nodes, require_nodes, require_tools
 from ._forgotten import forgotten
 from ._input import explain_message_type, intake_of, read_input
@@ -28,7 +28,6 @@ from ._messages import chat_of
 from ._nodes import NodeCall, Nodes
 from ._nodesaver import NodeSaver
 from ._options import Graph, GraphSource, Options, open_graph
-from ._replies import reply_to_value
 from ._reporter import Reporter
 from ._result import mark_earlier, write_result
 from ._review import Denials
@@ -102,8 +101,6 @@ async def _run(
     config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
     async def run_graph(value: Any) -> None:
-        if records.get(BINDS):
-            hook_interrupt(reply_to_value)
         stream: Any = graph.astream(
             value,
             merge_configs(config, {"callbacks": [streaming_handler()]}) if streams else config,

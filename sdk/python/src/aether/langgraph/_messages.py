@@ -12,6 +12,7 @@ from pydantic import BaseModel
 from .._adapter.answer import SEPARATOR
 from .._adapter.content import Attachment
 from .._adapter.thinking import is_anthropic
+from ._compat import is_handoff_notice
 
 
 def human_message(parts: list[str | Attachment], message_id: str) -> HumanMessage:
@@ -46,8 +47,7 @@ def is_spoken(message: BaseMessage) -> bool:
     by_assistant = (
         message.type in ("ai", "AIMessageChunk") or getattr(message, "role", "") == "assistant"
     )
-    is_notice = message.response_metadata.get("__is_handoff_back")
-    return by_assistant and bool(message.text) and not is_notice
+    return by_assistant and bool(message.text) and not is_handoff_notice(message)
 
 
 def without_thinking(item: Any) -> Any:

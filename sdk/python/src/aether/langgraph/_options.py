@@ -14,7 +14,7 @@ from langgraph.pregel import Pregel
 from .._adapter.serving import AdapterOptions
 from .._worker.call import Call
 from ..errors import InvalidArgument
-from ._compat import require_tool_hooks
+from ._compat import require_private_names
 
 Graph: TypeAlias = Pregel[Any, Any, Any, Any]
 
@@ -43,7 +43,7 @@ class Options(AdapterOptions, total=False):
 
 def check_source(source: GraphSource, options: Options) -> None:
     """Rejects what no call could run. The graph of a factory is checked when it is built."""
-    require_tool_hooks()
+    require_private_names()
     for name in ("nodes", "input_keys"):
         if isinstance(options.get(name), str):
             raise InvalidArgument(f"{name} must be a list of names, not a str")

@@ -7,16 +7,16 @@ The wrappers do nothing outside a call.
 
 import contextlib
 import functools
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Iterator, Sequence
 from typing import Any
 
-from langchain_core.language_models import BaseChatModel
+from langchain_core.messages import AIMessageChunk, BaseMessage, ToolCallChunk
+from langchain_core.messages.ai import add_ai_message_chunks
 from langchain_core.outputs import ChatGenerationChunk
 from langgraph.errors import GraphBubbleUp
 
 from .._adapter.modelerrors import BrokenStream, breaks_stream, log_repeat, require_whole_arguments
-from .._adapter.proxy import Proxy
-from ._compat import merge_lists
+from ._compat import hook_model_requests, with_streams
 from ._reporter import Reporter
 
 _END_MARKS = ("finish_reason", "stop_reason", "stopReason", "status")
@@ -24,22 +24,27 @@ _END_MARKS = ("finish_reason", "stop_reason", "stopReason", "status")
 
 @functools.cache
 def hook_models() -> None:
-    kind: Any = BaseChatModel
-    generate, agenerate = kind._generate_with_cache, kind._agenerate_with_cache
+    hook_model_requests(_repeat_blocking, _repeat_async)
 
+
+def _repeat_blocking(generate: Any) -> Any:
     def blocking(model: Any, *args: Any, **kwargs: Any) -> Any:
         request = _Request(model, kwargs.get("run_manager"))
         with request.first_try():
             return generate(request.model(), *args, **kwargs)
         return generate(request.model(), *args, **kwargs)
 
+    return blocking
+
+
+def _repeat_async(agenerate: Any) -> Any:
     async def awaited(model: Any, *args: Any, **kwargs: Any) -> Any:
         request = _Request(model, kwargs.get("run_manager"))
         with request.first_try():
             return await agenerate(request.model(), *args, **kwargs)
         return await agenerate(request.model(), *args, **kwargs)
 
-    kind._generate_with_cache, kind._agenerate_with_cache = blocking, awaited
+    return awaited
 
 
 class _Request:
@@ -54,10 +59,9 @@ class _Request:
         """Its streams raise if they end early, so LangChain's cache gets no shortened response."""
         if self._reporter is None:
             return self._model
-        methods: dict[str, Any] = {"_stream": self._stream, "_astream": self._astream}
-        if self._has_streamed:
-            methods["_should_stream"] = self._streams_by_itself
-        return Proxy(self._model, **methods)
+        return with_streams(
+            self._model, self._read, self._aread, for_callbacks=not self._has_streamed
+        )
 
     @contextlib.contextmanager
     def first_try(self) -> Iterator[None]:
@@ -72,19 +76,18 @@ class _Request:
             log_repeat(error)
             self._reporter.withdraw_preview(self._manager.run_id)
 
-    def _streams_by_itself(self, **options: Any) -> Any:
-        return self._model._should_stream(**options | {"run_manager": None})
-
-    def _stream(self, *args: Any, **kwargs: Any) -> Iterator[ChatGenerationChunk]:
+    def _read(self, stream: Any, /, *args: Any, **kwargs: Any) -> Iterator[ChatGenerationChunk]:
         self._has_streamed, chunks = True, []
-        for chunk in self._model._stream(*args, **kwargs):
+        for chunk in stream(*args, **kwargs):
             chunks.append(chunk)
             yield chunk
         self._require_whole(chunks)
 
-    async def _astream(self, *args: Any, **kwargs: Any) -> AsyncIterator[ChatGenerationChunk]:
+    async def _aread(
+        self, stream: Any, /, *args: Any, **kwargs: Any
+    ) -> AsyncIterator[ChatGenerationChunk]:
         self._has_streamed, chunks = True, []
-        async for chunk in self._model._astream(*args, **kwargs):
+        async for chunk in stream(*args, **kwargs):
             chunks.append(chunk)
             yield chunk
         self._require_whole(chunks)
@@ -95,8 +98,7 @@ class _Request:
         if not ended and pieces and self._must_end(pieces[0]):
             raise BrokenStream
         # LangChain would complete the JSON, and so read `{"amount": 1` as a whole call.
-        parts = filter(None, (getattr(piece, "tool_call_chunks", None) for piece in pieces))
-        for use in merge_lists([], *parts) or ():
+        for use in _tool_calls(pieces):
             require_whole_arguments(use["args"], may_be_empty=ended)
 
     def _must_end(self, first: Any) -> bool:
@@ -105,3 +107,14 @@ class _Request:
         provider = first.response_metadata.get("model_provider")
         # Only the Responses API begins with the id of its response.
         return provider == "anthropic" or (provider == "openai" and "id" in first.response_metadata)
+
+
+def _tool_calls(pieces: Sequence[BaseMessage]) -> list[ToolCallChunk]:
+    """Joins the fragments of a stream's tool calls, and keeps their arguments as text."""
+    fragments = [each for piece in pieces for each in getattr(piece, "tool_call_chunks", ())]
+    if not fragments:
+        return []
+    # Adding the pieces themselves would also join their content, in place in older versions.
+    empty = AIMessageChunk(content="")
+    calls = empty.model_copy(update={"tool_call_chunks": fragments})
+    return add_ai_message_chunks(empty, calls).tool_call_chunks

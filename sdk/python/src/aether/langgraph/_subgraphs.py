@@ -16,12 +16,12 @@ from langgraph.constants import START
 
 from .._adapter.chat import Chat
 from .._adapter.memory import Memory
-from ._compat import CONFIG_KEY_RESUMING
+from ._compat import BRANCH, CONFIG_KEY_RESUMING
 from ._saver import CHECKPOINTS, WRITES, has_memory, namespace_of
 from ._unfinished import Progress
 from ._values import Values, id_of
 
-TRIGGERS = (START, "branch:", TASKS)
+TRIGGERS = (START, BRANCH, TASKS)
 """These channels select the next nodes, so no other call gets them."""
 
 OF_SUBGRAPH = "subgraph "

@@ -19,7 +19,7 @@ from .._adapter.chat import Chat
 from .._adapter.memory import Memory
 from .._adapter.records import digest
 from .._adapter.unstored import Intake, unstored_messages
-from ._compat import DeltaChannel
+from ._compat import EDGE_TO, DeltaChannel
 from ._forgotten import note_forgotten
 from ._input import as_declared
 from ._messages import as_message, human_message, is_spoken
@@ -37,7 +37,6 @@ CALL = "aether_call"
 _CHANNEL, _STEP = "channel ", "step"
 
 _CHECKPOINT_FORMAT = 4
-_EDGE = "branch:to:"
 
 
 def with_whole_values(graph: Graph) -> Graph:
@@ -119,7 +118,7 @@ class ThreadSaver(Saver):
 
     def removed_nodes(self) -> set[str]:
         """Returns the nodes that the graph's last checkpoint starts, and that it no longer has."""
-        names = {key.removeprefix(_EDGE) for key in self._state if key.startswith(_EDGE)}
+        names = {key.removeprefix(EDGE_TO) for key in self._state if key.startswith(EDGE_TO)}
         names |= {send.node for send in self._state.get(TASKS, ())}
         return names - self._graph.nodes.keys()
 

@@ -7,10 +7,10 @@ step, so any replica continues a call without repeating a finished one.
 import functools
 from typing import Any, Unpack
 
-from .._adapter.versions import require_version
+from .._adapter.versions import OPENAI_AGENTS
 
 try:
-    require_version("openai-agents", "0.0.12", "1")
+    OPENAI_AGENTS.require_version()
     from agents import Agent, FunctionTool, RunConfig
 except ModuleNotFoundError as error:
     error.add_note("Install the SDK with its extra: aether-gateway[openai-agents]")

@@ -9,15 +9,13 @@ from typing import Any, cast
 import agents
 import agents.run
 import agents.tool
+from openai.types.responses import ResponseCompletedEvent
 
 from .._adapter.proxy import Proxy
-from .._adapter.versions import minor_version
-from ..errors import InvalidArgument
+from .._adapter.versions import OPENAI_AGENTS
 
 log = logging.getLogger("aether")
 
-_TESTED = [0, 30]
-_REMEDY = "upgrade aether-gateway, or install 'openai-agents=={}.{}.*'".format(*_TESTED)
 HANDLES_ERRORS = "error_handlers" in inspect.signature(agents.Runner.run).parameters
 
 _HOSTED = (
@@ -30,6 +28,9 @@ _HOSTED = (
 )
 HOSTED_TOOLS: list[Any] = [getattr(agents, f"{name}Tool", ()) for name in _HOSTED]
 """The provider runs these inside a model request."""
+
+PLACEHOLDER_ID = "__fake_id__"
+"""The id of a stored item that has not come from OpenAI's Responses API."""
 
 REJECTS_WITH_MESSAGE = (
     hasattr(agents, "RunState")
@@ -46,13 +47,15 @@ class _Invoker(Proxy):
 
 
 def warn_if_untested() -> None:
-    if minor_version("openai-agents") > _TESTED:
-        log.warning("this openai-agents is newer than the adapter was tested with; %s", _REMEDY)
+    if OPENAI_AGENTS.is_newer_than_tested():
+        log.warning(
+            "this openai-agents is newer than the adapter was tested with; %s", OPENAI_AGENTS.remedy
+        )
 
 
 def require_private_names() -> None:
     """The functions below take a missing name for an old version, which is wrong in a new one."""
-    if minor_version("openai-agents") < _TESTED:
+    if OPENAI_AGENTS.is_older_than_tested():
         return
     agent = agents.Agent[None]("probe")
     tool = agent.as_tool("probe", "")
@@ -69,8 +72,9 @@ def require_private_names() -> None:
         (agents.tool, "invoke_function_tool"),
         (sys.modules.get("agents.agent_tool_state"), "drop_agent_tool_run_result"),
     ):
-        if not hasattr(owner, name):
-            raise InvalidArgument(f"the adapter needs `{name}` of openai-agents; {_REMEDY}")
+        OPENAI_AGENTS.require_names(owner, name)
+    event = agents.Model.with_turn_decision(ResponseCompletedEvent.model_construct(), end_turn=True)
+    OPENAI_AGENTS.require_names(event, "_agents_control")
 
 
 def wrap_runner(wrapper: type[Proxy]) -> None:

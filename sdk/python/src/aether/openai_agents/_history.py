@@ -14,6 +14,7 @@ from .._adapter.request import CONTENT
 from .._adapter.serving import jsonable
 from .._adapter.thinking import is_anthropic, outdated_steps
 from .._adapter.unstored import Intake, unstored_messages
+from ._compat import PLACEHOLDER_ID
 
 Item = dict[str, Any]
 
@@ -24,7 +25,7 @@ def without_thinking(item: Item) -> Item:
         return item
     origin = dict(item.get("provider_data") or {})
     # Older versions name no model, but give only the items of other providers this id.
-    is_unnamed = "model" not in origin and item.get("id") == "__fake_id__"
+    is_unnamed = "model" not in origin and item.get("id") == PLACEHOLDER_ID
     if not is_unnamed and not is_anthropic(origin.get("model")):
         return item
     origin.pop("thinking_blocks", None)

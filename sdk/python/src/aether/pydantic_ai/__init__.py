@@ -9,10 +9,10 @@ from collections.abc import Callable, Mapping
 from types import UnionType
 from typing import Any, Union, Unpack, get_args, get_origin
 
-from .._adapter.versions import require_version
+from .._adapter.versions import PYDANTIC_AI
 
 try:
-    require_version("pydantic-ai-slim", "2.81", "3")
+    PYDANTIC_AI.require_version()
     from pydantic_ai import Agent, AgentRunResult, Tool
     from pydantic_ai.capabilities import ReinjectSystemPrompt
     from pydantic_ai.durable_exec import replay_scope
@@ -43,7 +43,7 @@ from .._main import run_until_stopped
 from .._worker.call import Call
 from ..errors import CallFailed, InvalidArgument
 from ._approvals import Approvals
-from ._compat import has_output_validators, name_toolsets
+from ._compat import has_output_validators, name_toolsets, require_private_names
 from ._durability import NAME, Durability, Journal, running
 from ._history import History, user_content
 from ._models import with_fallbacks
@@ -116,6 +116,7 @@ def tool(
 def _check(agent: Agent[Any, Any], options: Options) -> None:
     if not isinstance(agent, Agent):
         raise InvalidArgument(f"expected a pydantic_ai.Agent, not a {type(agent).__name__}")
+    require_private_names(agent)
     name_toolsets(agent)
     _engine(agent, options).for_agent(agent)  # Raises for an agent that no call could run.
 

@@ -6,6 +6,13 @@ from typing import Any
 from pydantic_ai import Agent, FunctionToolset
 
 from .._adapter.records import digest
+from .._adapter.versions import PYDANTIC_AI
+
+
+def require_private_names(agent: Agent[Any, Any]) -> None:
+    """Checks the names that this module uses, before the worker takes a call."""
+    PYDANTIC_AI.require_names(agent, "_output_validators")
+    PYDANTIC_AI.require_names(FunctionToolset[None](), "_id", "_explicit_id")
 
 
 def has_output_validators(agent: Agent[Any, Any]) -> bool:
