@@ -101,8 +101,8 @@ async def ask(call: Call, spec: pb.WaitSpec, text: str) -> Reply:
     return await call._ask(spec, text)
 
 
-def decision_in(reply: Reply) -> Any:
-    """Returns the JSON decision that came with a reply, or None."""
+def decision_of(reply: Reply) -> Any:
+    """Returns the JSON decision of a reply, or None for a plain choice."""
     return json.loads(reply._decision) if reply._decision else None
 
 

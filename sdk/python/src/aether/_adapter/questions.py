@@ -158,11 +158,6 @@ def denial_text(note: str, replier: str) -> str:
     return f"The tool call was denied. The {replier} said: {note}"
 
 
-def decision_of(reply: Reply) -> Any:
-    """Returns the JSON decision of a reply, or None for a plain choice."""
-    return host.decision_in(reply)
-
-
 def value_of(reply: Reply) -> Any:
     """Returns the content of a reply as text, JSON or bytes."""
     return decode_value(reply.media_type, reply.data) if reply.media_type else reply.text

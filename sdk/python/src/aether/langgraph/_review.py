@@ -7,7 +7,8 @@ from typing import Annotated, Any, Literal
 from langchain_core.callbacks import BaseCallbackHandler
 from pydantic import BaseModel, Field, TypeAdapter
 
-from .._adapter.questions import APPROVE, DENY, USER, decision_of, denial_text
+from .._adapter.host import decision_of
+from .._adapter.questions import APPROVE, DENY, USER, denial_text
 from .._adapter.records import Records, digest
 from .._adapter.serving import jsonable
 from .._calls.question import Reply

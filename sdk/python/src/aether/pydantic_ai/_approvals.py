@@ -17,12 +17,12 @@ from pydantic_ai import (
 from pydantic_ai.capabilities import AbstractCapability
 from pydantic_ai.messages import ToolCallPart
 
+from .._adapter.host import decision_of
 from .._adapter.questions import (
     APPROVE,
     DENY,
     Approval,
     Questions,
-    decision_of,
     denial_text,
     value_of,
 )
