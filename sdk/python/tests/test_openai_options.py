@@ -183,6 +183,21 @@ async def test_mcp_server_restarts(stage: Stage, tmp_path: Path, cached: bool) -
     assert "served by wire" in str(stage.model.prompts()[-1][-1])
 
 
+async def test_mcp_server_keeps_its_methods_and_its_identity(stage: Stage) -> None:
+    program = Path(__file__).parent / "stories/mcp_server.py"
+    bank = MCPServerStdio({"command": sys.executable, "args": [str(program), "wire"]})
+    bank.client_session_timeout_seconds = 60
+    methods = bank.list_tools, bank.call_tool
+    config = {"tool_needs_approval": lambda _context, server, _tool: server is bank}
+    agent = stage.agent(mcp_servers=[bank], mcp_config=config)
+    stage.model.play([use("wire"), "Done."])
+    async with connected_servers(agent):
+        await stage.serve(agent)
+        with pytest.raises(aether.InputRequired):
+            await chat(stage, "Wire.")
+        assert (bank.list_tools, bank.call_tool) == methods
+
+
 async def test_newer_version_warns_or_is_refused(
     stage: Stage, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -13,6 +13,7 @@ from ._guardrails import durable_guardrails
 from ._hooks import durable_hooks
 from ._models import durable_model, durable_provider
 from ._options import check_agent, check_config
+from ._servers import Servers
 from ._steps import Run, awaited, durable
 from ._tools import durable_tool
 from ._toolserver import with_server_tools
@@ -25,16 +26,17 @@ def durable_agent(run: Run, agent: Agent[Any]) -> Any:
     copied: Any = copy.copy(agent)
     copied.__class__ = _durable_class(copied.__class__)
     run.copies[id(agent)] = run.copies[id(copied)] = agent, copied
-    list_tools = copied.get_all_tools
+    list_tools, servers = copied.get_all_tools, Servers(copied)
 
     async def get_all_tools(*args: Any, **kwargs: Any) -> list[Any]:
         """Precedes the first model request of this agent, and includes the tools of MCP servers."""
         if run.reporter and copied.output_guardrails:
             run.reporter.speaks = False
         tools = await with_server_tools(run, await list_tools(*args, **kwargs))
-        return [durable_tool(run, tool) for tool in tools]
+        return [durable_tool(run, tool, servers) for tool in tools]
 
     copied.get_all_tools = get_all_tools
+    copied.get_mcp_tools = servers.list_tools
     copied.model = agent.model
     copied.hooks = durable_hooks(run, agent.hooks)
     copied.tools = [_with_stored_switch(tool, tool.name) for tool in agent.tools]

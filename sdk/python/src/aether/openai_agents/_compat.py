@@ -1,5 +1,6 @@
 """The private names of the OpenAI Agents SDK, and the differences between its versions."""
 
+import functools
 import inspect
 import logging
 import sys
@@ -62,6 +63,7 @@ def require_private_names() -> None:
     for owner, name in (
         (agent, "get_all_tools"),
         (tool, "_agent_instance"),
+        (tool, "_mcp_server_ref"),
         (tool, "timeout_seconds"),
         (tool.on_invoke_tool, "__agents_bind_function_tool__"),
         (agents.handoff(agent), "_agent_ref"),
@@ -120,6 +122,14 @@ def output_for_model(result: object) -> Any:
 def agent_of(tool: object) -> Any:
     """Returns the agent behind `as_tool`, or None. Versions without approvals do not reveal it."""
     return getattr(tool, "_agent_instance", None)
+
+
+def server_of(tool: Any) -> object:
+    """Returns the MCP server that has listed a tool, or None if this version does not reveal it."""
+    if isinstance(tool.on_invoke_tool, functools.partial):  # The first versions.
+        return next(iter(tool.on_invoke_tool.args), None)
+    reference = getattr(tool, "_mcp_server_ref", None)
+    return reference and reference()
 
 
 def target_of(handoff: Any) -> Any:

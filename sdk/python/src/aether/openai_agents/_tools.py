@@ -14,6 +14,7 @@ from . import _compat
 from ._approvals import keep_questions, tool_key, with_stored_decisions
 from ._guardrails import durable_guardrails
 from ._options import check_tool
+from ._servers import Servers
 from ._steps import Run, durable, entering, running
 
 _REQUEST = {
@@ -50,19 +51,19 @@ def child_tool(delegate: Delegate) -> FunctionTool:
     return _ChildTool(delegate.name, delegate.description, schema, call_agent)
 
 
-def durable_tool(run: Run, tool: Any) -> Any:
+def durable_tool(run: Run, tool: Any, servers: Servers) -> Any:
     check_tool(tool)
     if not isinstance(tool, FunctionTool):
         return with_stored_decisions(tool)
     copied = copy.copy(tool)
-    original = functools.partial(_compat.invoke, tool)
-    _compat.replace_invoker(copied, durable(original, functools.partial(_use, tool)))
+    original = functools.partial(servers.invoke, tool)
+    _compat.replace_invoker(copied, durable(original, functools.partial(_use, tool, servers)))
     durable_guardrails(copied)
     keep_questions(run, copied)
     return copied
 
 
-async def _use(tool: FunctionTool, run: Run, context: Any, arguments: str) -> Any:
+async def _use(tool: FunctionTool, servers: Servers, run: Run, context: Any, arguments: str) -> Any:
     journal, reporter = run.journal, run.reporter
     tool_id = _compat.tool_id_of(context, tool.name, arguments, run.tool_calls)
     key, agent = tool_key(run, tool.name, tool_id, arguments), _compat.agent_of(tool)
@@ -73,13 +74,13 @@ async def _use(tool: FunctionTool, run: Run, context: Any, arguments: str) -> An
         inner = journal.runs.get(key) or Run(journal, key, agent)
         inner.result = None
         with entering(inner):
-            outcome = await _compat.invoke(tool, context, arguments)
+            outcome = await servers.invoke(tool, context, arguments)
         if _compat.interruptions_of(inner.result):
             journal.cleanup.callback(_compat.forget_inner_run, context)
             return outcome  # The framework calls the tool again after the approvals.
 
     async def perform() -> Any:
-        result = outcome if has_own_steps else await _compat.invoke(tool, context, arguments)
+        result = outcome if has_own_steps else await servers.invoke(tool, context, arguments)
         if reporter and is_final:
             await reporter.write_result(tool_id, _compat.output_for_model(result))
         elif reporter:
