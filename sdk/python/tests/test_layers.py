@@ -5,11 +5,9 @@ import graphlib
 import pickle
 from collections.abc import Iterator
 from importlib.util import resolve_name
-from pathlib import Path
 
 import aether
-
-ROOT = Path(aether.__file__).parent
+from private_names import ADAPTERS, ROOT, private_uses_in
 
 # Each layer may import only the layers before it.
 LAYERS = [
@@ -29,6 +27,22 @@ LAYERS = [
     {"__init__"},
 ]
 RANKS = {name: rank for rank, layer in enumerate(LAYERS) for name in layer}
+
+ADAPTER_MODULES = [
+    path
+    for folder in ["_adapter", *ADAPTERS]
+    for path in (ROOT / folder).glob("*.py")
+    if path != ROOT / "_adapter/host.py"
+]
+
+# In these places, a class uses its own member other than through `self`.
+OWN_MEMBERS = {
+    "_adapter/chat.py: _snapshot",
+    "_adapter/memo.py: earlier._used",
+    "_adapter/proxy.py: _original",
+    "langgraph/_dictmessage.py: _message",
+    "pydantic_ai/_history.py: history._chat",
+}
 
 
 def imported(node: ast.AST, package: str, *, types: bool = False) -> Iterator[str]:
@@ -71,6 +85,22 @@ def test_no_modules_import_each_other_even_for_types_or_inside_functions() -> No
         for module, used in names.items()
     }
     graphlib.TopologicalSorter(graph).prepare()  # Its CycleError lists the modules of a circle.
+
+
+def test_adapters_reach_the_engine_only_through_their_host() -> None:
+    for path in ADAPTER_MODULES:
+        for name in imported(ast.parse(path.read_text()), f"aether.{path.parent.name}", types=True):
+            assert not name.startswith(("aether._journal", "aether._inference")), path
+
+
+def test_adapters_use_private_names_only_in_their_host_and_in_compat() -> None:
+    found = {
+        f"{path.relative_to(ROOT)}: {use}"
+        for path in ADAPTER_MODULES
+        if path.name != "_compat.py"
+        for use in private_uses_in(path)
+    }
+    assert found == OWN_MEMBERS, "move the SDK's names to host.py, and a framework's to _compat.py"
 
 
 def test_a_pickle_finds_a_record_under_its_released_module() -> None:

@@ -1,0 +1,41 @@
+"""Checkpoints hold pickles of the SDK's records, and a pickle names the module of each class.
+
+To record a release, run this file with that release's `src` in PYTHONPATH, and name the output.
+"""
+
+import dataclasses
+import inspect
+import pickle
+import sys
+from pathlib import Path
+
+import aether
+
+
+def samples() -> dict[str, object]:
+    """Returns each public class, and an instance of each record, by name."""
+    found: dict[str, object] = {}
+    for module in (aether, aether.notices):
+        for name, kind in inspect.getmembers(module, inspect.isclass):
+            found[f"class {module.__name__}.{name}"] = kind
+            if dataclasses.is_dataclass(kind):
+                found[f"{module.__name__}.{name}"] = record = object.__new__(kind)
+                for field in dataclasses.fields(kind):
+                    object.__setattr__(record, field.name, field.name)
+    return found
+
+
+def contents(sample: object) -> object:
+    return sample if inspect.isclass(sample) else (type(sample), dataclasses.asdict(sample))
+
+
+def test_pickles_of_a_release_load() -> None:
+    stored = pickle.loads((Path(__file__).parent / "testdata/0.6.0.pickle").read_bytes())
+    current = samples()
+    assert isinstance(stored["aether.Receipt"], aether.Receipt)
+    for name, sample in stored.items():
+        assert contents(sample) == contents(current[name]), name
+
+
+if __name__ == "__main__":
+    Path(sys.argv[1]).write_bytes(pickle.dumps(samples()))
