@@ -12,6 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
+	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -79,7 +80,7 @@ func Shared(tb testing.TB) Option {
 // SharedAt is Shared with a clock for the store.
 func SharedAt(tb testing.TB, now func() time.Time) Option {
 	tb.Helper()
-	var shared gateway.Options
+	shared := defaults(tb)
 	tb.Cleanup(openEmbedded(tb, tb.TempDir(), now, &shared))
 	return func(o *gateway.Options) {
 		o.Driver, o.Placement, o.Store = shared.Driver, shared.Placement, shared.Store
@@ -101,8 +102,8 @@ func WithClock(c *Clock) Option {
 	return func(o *gateway.Options) { o.Now, o.WriteTimeout = c.Now, 10_000*time.Hour }
 }
 
-// Start starts a gateway, by default on an embedded log and store in a fresh
-// directory.
+// Start starts a gateway with the default settings of `gateway serve`, on an embedded log and store in a
+// fresh directory. A test that needs another setting passes an option.
 func Start(tb testing.TB, options ...Option) *Gateway {
 	tb.Helper()
 	return StartIn(tb, tb.TempDir(), options...)
@@ -114,10 +115,7 @@ func StartIn(tb testing.TB, dir string, options ...Option) *Gateway {
 	key := Key(tb)
 	keys, err := auth.NewKeys(key)
 	check(tb, err)
-	o := gateway.Options{
-		Version: "test", AutoCreate: true, Logger: slog.New(slog.NewTextHandler(tb.Output(), nil)),
-		PublishTimeout: testtier.HangGuard, // a slow machine must not fail a send
-	}
+	o := defaults(tb)
 	for _, option := range options {
 		option(&o)
 	}
@@ -159,14 +157,25 @@ func StartIn(tb testing.TB, dir string, options ...Option) *Gateway {
 	return g
 }
 
+// defaults returns the options of `gateway serve` on one server, so that a test meets the limits that users meet.
+// Its only setting lets a test use a workspace without creating it.
+func defaults(tb testing.TB) gateway.Options {
+	tb.Helper()
+	// The configuration needs these two paths, but nothing opens them.
+	settings := map[string]string{"data_dir": "unused", "jwt.key_file": "unused", "workspaces.auto_create": "true"}
+	cfg, err := config.Load(config.Options{Mode: config.Serve, Flags: settings})
+	check(tb, err)
+	o := gateway.Configured(cfg)
+	o.Version, o.Logger = "test", slog.New(slog.NewTextHandler(tb.Output(), nil))
+	o.PublishTimeout = testtier.HangGuard // a slow machine must not fail a send
+	return o
+}
+
 func openEmbedded(tb testing.TB, dir string, now func() time.Time, o *gateway.Options) (closeData func()) {
 	tb.Helper()
 	file := sqlitetest.Open(tb, filepath.Join(dir, "aether.db"))
 	db, err := sqlite.Open(context.Background(), file, sqlite.Options{Now: now})
 	check(tb, err)
-	if o.Placement.Partitions == 0 {
-		o.Placement.Partitions = 2
-	}
 	driver, err := embedded.Open(file, embedded.Options{Partitions: o.Placement.Count(), Extra: 1})
 	check(tb, err)
 	o.Driver, o.Store = driver, db
