@@ -42,7 +42,7 @@ func TestDurablePoolLaunchesOneWorker(t *testing.T) {
 		worker := a.node.MustLaunch(got)
 		w.AwaitLaunch(echoPool, store.TaskRunning, 1)
 		// A check that began before the launch existed may launch again once it has ended.
-		tasktest.Waits.Await(t, "both gateways have checked the pools", func() bool { return a.checks.size()+b.checks.size() == 0 })
+		tasktest.Patience.Await(t, "both gateways have checked the pools", func() bool { return a.checks.size()+b.checks.size() == 0 })
 		w.setBacklog(echoPool, false)
 		worker.End(true)
 		w.AwaitLaunch(echoPool, store.TaskCompleted, 1)
@@ -105,7 +105,7 @@ func TestPoolLaunchesCountAgainstBudgets(t *testing.T) {
 			pool := fmt.Sprintf("tb::w%d::echo", n)
 			w.addUnlistedBacklog(pool) // a launch by a backlog scan would have no sender
 			s.Trigger(pool, "us::u::1")
-			tasktest.Waits.Await(t, "the check has run", func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() > uint64(n) })
+			tasktest.Patience.Await(t, "the check has run", func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() > uint64(n) })
 		}
 		if n := s.stats.Started.Load(); n != 2 {
 			t.Errorf("%d launches", n)

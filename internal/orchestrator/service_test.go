@@ -160,7 +160,7 @@ func TestLaunchesBeyondABudgetWait(t *testing.T) {
 			s := w.gateway(fmt.Sprint(i), b)
 			for n := range 6 {
 				s.Trigger(fmt.Sprintf("ag::w%d::echo::%d", i, n), fmt.Sprintf("us::u%d::1", i))
-				tasktest.Waits.Await(t, "the check has run", func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() == uint64(n+1) })
+				tasktest.Patience.Await(t, "the check has run", func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() == uint64(n+1) })
 			}
 			if n := s.stats.Started.Load(); n != 3 {
 				t.Errorf("%+v: %d launches", b, n)

@@ -57,15 +57,15 @@ func TestRemovingAUserCancelsTheirCallsAlsoIfTheGatewayDies(t *testing.T) {
 		removed.Store(&[]workspace.Removal{{User: "ann", Workspace: "w", Seen: time.Now()}})
 		second := c.Start("b", 0)
 		cancelled := func() bool { return openCallsOf(t, c, "ann", "w") == 0 }
-		tasktest.Waits.Await(t, "her calls are cancelled", cancelled)
+		tasktest.Patience.Await(t, "her calls are cancelled", cancelled)
 
 		queueCallsOf(t, second, "ann", "w", "p", 1)
-		tasktest.Waits.Await(t, "a call that was in flight is cancelled", cancelled)
+		tasktest.Patience.Await(t, "a call that was in flight is cancelled", cancelled)
 
 		time.Sleep(time.Minute)
 		queueCallsOf(t, second, "ann", "w", "p", 1)
 		removed.Store(&[]workspace.Removal{{User: "ann", Workspace: "w", Seen: time.Now()}})
-		tasktest.Waits.Await(t, "a second removal cancels her calls", cancelled)
+		tasktest.Patience.Await(t, "a second removal cancels her calls", cancelled)
 		if elsewhere, others := openCallsOf(t, c, "ann", "other"), openCallsOf(t, c, "anna", "w"); elsewhere != taskwire.MaxPage || others != 1 {
 			t.Errorf("she has %d calls in another workspace, and another user has %d", elsewhere, others)
 		}

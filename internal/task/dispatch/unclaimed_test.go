@@ -156,6 +156,6 @@ func TestHungReplicaIsReplacedOnceItHoldsNoCall(t *testing.T) {
 		if err := d.b.Tasks.Turns.Apply(t.Context(), &ann.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: blocking}); err != nil {
 			t.Fatal(err)
 		}
-		tasktest.Waits.Await(t, "the replica counts as hung", hung)
+		tasktest.Patience.Await(t, "the replica counts as hung", hung)
 	})
 }

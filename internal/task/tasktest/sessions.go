@@ -150,7 +150,7 @@ func (c *Cluster) Launches(identity string) []store.Task {
 // AwaitLaunch waits until the newest launch of an identity has a state and an attempt.
 func (c *Cluster) AwaitLaunch(identity string, want store.TaskState, attempt int32) (last store.Task) {
 	c.t.Helper()
-	Waits.Await(c.t, fmt.Sprintf("%s is %s in attempt %d", identity, want, attempt), func() bool {
+	Patience.Await(c.t, fmt.Sprintf("%s is %s in attempt %d", identity, want, attempt), func() bool {
 		if list := c.Launches(identity); len(list) > 0 {
 			last = list[0]
 		}
@@ -159,8 +159,8 @@ func (c *Cluster) AwaitLaunch(identity string, want store.TaskState, attempt int
 	return last
 }
 
-// Waits polls for a condition in virtual time.
-var Waits = testwait.Patience{Limit: patience, Settle: true}
+// Patience polls for a condition in virtual time.
+var Patience = testwait.Patience{Limit: patience, Settle: true}
 
 // Virtual runs a test in parallel with others, and in virtual time.
 func Virtual(t *testing.T, test func(*testing.T)) {
