@@ -22,7 +22,7 @@ var serverless = []string{
 var slowPatterns = slices.Concat([]string{
 	"./test/browser", "./test/e2e", "./internal/streams/rabbitmq", "./test/compat", "./test/conformance", "./internal/gateway",
 	"./internal/cli", "./test/work", "./internal/store/postgres", "./internal/testutil/testservices", "./test/...", "./scripts",
-	"./internal/store/migrate", "./internal/store/tables", "./internal/cluster/presence/redis",
+	"./internal/store/migrate", "./internal/store/tables", "./internal/app", "./internal/cluster/presence/redis",
 }, serverless, []string{"./docs"})
 
 // withoutUnitTag marks a file whose tests start whole gateways. The tag unit leaves it out.

@@ -85,8 +85,8 @@ func fullTier(c *checkout) tier {
 	const withDetector = "-race -tags unit"
 	// By default, a test program with the race detector sleeps for a second before it exits.
 	const promptExit = "GORACE=atexit_sleep_ms=10"
-	// This package takes most of the race detector's stage, so it must not start last.
-	const longest = `/internal/task$`
+	// These packages take most of the race detector's stage, so they must not start last.
+	const longest = `/internal/task(/(cascade|conversation|dispatch|turn))?$`
 	longestFirst := slices.Concat(c.quick.matching(longest), c.quick.except(longest))
 	memoryPackages, memoryTests := c.selectTests(`(?m)^//go:build !race`, "")
 	return tier{
