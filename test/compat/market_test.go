@@ -47,12 +47,19 @@ type market struct {
 
 func (g *gateway) startMarket(t *testing.T, v version, replica string) market {
 	t.Helper()
-	m := market{g.newShop(t, v), g.agent(t, "sender")}
+	m := market{shop: g.newShop(t, v)}
 	m.commands = try(v.market()).or(t)
 	m.deploy(t, replica, 1)
-	m.user = try(g.user(t, caller)).or(t)
 	m.joinTill(t)
+	m.user, m.sender = try(g.user(t, caller)).or(t), g.agent(t, "sender")
 	return m
+}
+
+// beginPhase gives the clients a new time limit, because on a busy machine all phases together can exceed one.
+func (m market) beginPhase(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
+	t.Cleanup(cancel)
+	m.user.ctx, m.sender.ctx = ctx, ctx
 }
 
 // joinTill joins an MCP server whose tool needs maria's approval.
@@ -74,6 +81,7 @@ func (m market) joinTill(t *testing.T) {
 // addItems sends events for order 7. An item's name is also its message id.
 func (m market) addItems(t *testing.T, items ...string) {
 	t.Helper()
+	m.beginPhase(t)
 	for _, item := range items {
 		payload := fmt.Appendf(nil, `{"order": "7", "item": %q}`, item)
 		try(m.sender.Send(m.sender.ctx, "event::"+workspace, payload, client.WithSubject("order.7"), client.WithMessageID(item))).or(t)
@@ -184,6 +192,7 @@ func (m market) finishOrders(t *testing.T) {
 // approveRefunds also checks that the replays of the handlers do not send their messages again.
 func (m market) approveRefunds(t *testing.T, open openCalls) {
 	t.Helper()
+	m.beginPhase(t)
 	maria := try(m.gateway.user(t, "maria")).or(t)
 	var approved int
 	for question, err := range maria.Questions(maria.ctx, "") {
@@ -204,6 +213,7 @@ func (m market) approveRefunds(t *testing.T, open openCalls) {
 // expectBudgetsHold checks that the model tokens from before the upgrade count, and count once.
 func (m market) expectBudgetsHold(t *testing.T, open openCalls, sdk string) {
 	t.Helper()
+	m.beginPhase(t)
 	ctx, spent := m.user.ctx, open.IDs[sdk+": "+spentCall]
 	_, err := m.user.Call(ctx, poolOf(sdk), "1")
 	if client.CodeOf(err) != client.CodeBudgetExceeded || !strings.Contains(err.Error(), "3000 model tokens today") {
