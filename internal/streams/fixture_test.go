@@ -12,11 +12,8 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
-
-const hangGuard = testtier.HangGuard
 
 // send is a test item. Its first letter names its sender.
 type send string
