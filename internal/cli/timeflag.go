@@ -15,7 +15,7 @@ func momentFlag(name, text string, zone *time.Location) (int64, error) {
 	if err == nil {
 		return max(at.UnixMilli(), 1), nil
 	}
-	if errors.Is(err, isotime.ErrNoOffset) {
+	if !errors.Is(err, isotime.ErrInvalid) {
 		return 0, usagef("%s: %q: %v", name, text, err)
 	}
 	d, err := config.ParseDuration(text)

@@ -12,8 +12,9 @@ import (
 
 // The errors of [Parse]. Their texts follow the name of a field or a flag.
 var (
-	ErrInvalid  = errors.New("it must be a time in ISO 8601, such as 2030-01-31T09:00:00Z")
-	ErrNoOffset = errors.New("it has no offset from UTC, such as Z or +01:00")
+	ErrInvalid   = errors.New("it must be a time in ISO 8601, such as 2030-01-31T09:00:00Z")
+	ErrNoOffset  = errors.New("it has no offset from UTC, such as Z or +01:00")
+	ErrAmbiguous = errors.New("a fraction after the hour is ambiguous, because 09.30 means 09:18 in ISO 8601; write the minutes after a colon, as in 09:30")
 )
 
 var (
@@ -44,11 +45,19 @@ func Parse(text string, zone *time.Location) (time.Time, error) {
 	switch {
 	case !dayOK || !timeOK || !offsetOK:
 		return time.Time{}, ErrInvalid
+	case looksLikeMinutes(m[2], m[3]):
+		return time.Time{}, ErrAmbiguous
 	case zone == nil:
 		return time.Time{}, ErrNoOffset
 	}
 	wall := day.Add(sinceMidnight)
 	return time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), wall.Nanosecond(), zone).UTC(), nil
+}
+
+// looksLikeMinutes reports whether the fraction of an hour could also be minutes, which many countries write after
+// a point. Both readings of 09.00 agree.
+func looksLikeMinutes(timeOfDay, fraction string) bool {
+	return len(timeOfDay) == 2 && len(fraction) == 2 && fraction > "00" && fraction < "60"
 }
 
 // parseDate returns the start of a day in UTC.

@@ -59,7 +59,9 @@ func ParseTiming(expression, at, timezone string, every int64) (Timing, error) {
 	switch {
 	case errors.Is(err, isotime.ErrNoOffset):
 		return t, wireerr.InvalidField("at", "%v; add one, or set timezone", err)
-	case err != nil || moment.UTC().Year() > 9999:
+	case err != nil:
+		return t, wireerr.InvalidField("at", "%v", err)
+	case moment.UTC().Year() > 9999:
 		return t, wireerr.InvalidField("at", "%v", isotime.ErrInvalid)
 	}
 	t.AtMS = max(moment.UnixMilli(), 1)
