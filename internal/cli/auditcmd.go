@@ -14,7 +14,7 @@ type auditCmd struct {
 type auditListCmd struct {
 	Kind  string `keyword:"" placeholder:"KIND" help:"Filter by kind: connect, refusal, grant (keys, revocations, grants), rule (rules, workspaces, members), operator (other operator actions), task, cleanup (failed clean-ups), or audit (counts of unrecorded events)."`
 	Actor string `placeholder:"WHO" help:"Filter by actor: an identity such as us::alice::cli, us::alice for all her windows, the subject of an operator credential, or the host of a rejected connection."`
-	Since string `placeholder:"WHEN" help:"Only records after this time: a duration before now, such as 10m, or a time such as 2026-01-31T14:00:00Z."`
+	Since string `placeholder:"WHEN" help:"Only records after this time: a duration before now, such as 10m, a UTC date, or a time such as 2026-01-31T14:00:00Z."`
 	Limit int    `default:"50" placeholder:"N" help:"Maximum number of results."`
 	outputFlag
 	adminFlags

@@ -177,7 +177,7 @@ func (c *backlogPurgeCmd) Run(p *program) error {
 
 type backlogReplayCmd struct {
 	From  *uint64 `placeholder:"POSITION" help:"Redeliver from this position."`
-	Since string  `placeholder:"WHEN" help:"Redeliver the messages sent after this time: a duration before now, such as 1h, or a time such as 2026-01-31T14:00:00Z."`
+	Since string  `placeholder:"WHEN" help:"Redeliver the messages sent after this time: a duration before now, such as 1h, a UTC date, or a time such as 2026-01-31T14:00:00Z."`
 	backlogAddress
 }
 

@@ -81,11 +81,12 @@ func findCall(ctx context.Context, o *operator, id string) (*adminv1.Call, error
 
 type callsListCmd struct {
 	callFilterFlags
-	Search  *string `placeholder:"WORDS" help:"Only root calls with all these words, or the call with this id. It needs search.enabled."`
-	Roots   bool    `help:"Only the first call of each tree, without its children."`
-	Held    bool    `help:"Only calls that wait for code that fits their journal, with the cause."`
-	Version *uint32 `placeholder:"N" help:"Only open calls that a strict handler of this version has begun; 0 means any other resumable handler."`
-	Limit   int     `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
+	Conversation *string `placeholder:"ID" help:"Only calls of the conversations with this id."`
+	Search       *string `placeholder:"WORDS" help:"Only root calls with all these words, or the call with this id. It needs search.enabled."`
+	Roots        bool    `help:"Only the first call of each tree, without its children."`
+	Held         bool    `help:"Only calls that wait for code that fits their journal, with the cause."`
+	Version      *uint32 `placeholder:"N" help:"Only open calls that a strict handler of this version has begun; 0 means any other resumable handler."`
+	Limit        int     `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
 	outputFlag
 	adminFlags
 }
@@ -99,6 +100,11 @@ func (c *callsListCmd) Run(p *program) error {
 	c.Held = c.Held || f.Held
 	f.Held, f.Roots, f.EndUsers = c.Held, c.Roots, true
 	request := &adminv1.ListCallsRequest{Filter: f, Version: c.Version, Details: c.Held || c.Output == "json"}
+	if c.Conversation != nil {
+		if f.ContextId = *c.Conversation; f.ContextId == "" {
+			return usagef("--conversation is empty")
+		}
+	}
 	if c.Search != nil {
 		if request.Search = *c.Search; request.Search == "" {
 			return usagef("--search is empty")

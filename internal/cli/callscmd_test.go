@@ -248,3 +248,16 @@ func TestCommandsListOnlyRoots(t *testing.T) {
 		t.Errorf("listed %d calls and %d roots, want 2 and 1", len(all), len(roots))
 	}
 }
+
+func TestCallsAreListedByConversation(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	servePool(t, launchDev(t, dir), dir, "chat", func(context.Context, *client.Call) error { return nil })
+	for _, id := range []string{"monday", "Monday", "monday"} {
+		succeed(t, nil, "call", "--data-dir", dir, "--as", "us::ann::cli", "--to", "tb::demo::chat", "--conversation", id, "--text", "hello")
+	}
+	if rows := rowsOf(t, dir, "calls", "list", "--conversation", "monday"); len(rows) != 2 {
+		t.Errorf("the conversation has the calls %v", rows)
+	}
+	failing(t, 2, "--conversation is empty", "calls", "list", "--data-dir", dir, "--conversation", "")
+}

@@ -45,7 +45,7 @@ func (c *callsErrorsCmd) Run(p *program) error {
 type callsRetryCmd struct {
 	Call *string `arg:"" optional:"" help:"The id of the call (default: all failed root calls and held calls that match)."`
 	callFilterFlags
-	Since               *string `placeholder:"WHEN" help:"Only calls that failed after this time: a duration before now, such as 90m, or a time such as 2026-01-31T14:00:00Z."`
+	Since               *string `placeholder:"WHEN" help:"Only calls that failed after this time: a duration before now, such as 90m, a UTC date, or a time such as 2026-01-31T14:00:00Z."`
 	Until               *string `placeholder:"WHEN" help:"Only calls that failed before this time."`
 	Error               *string `placeholder:"TEXT" help:"Only calls whose cause contains this text."`
 	IncludeNonResumable bool    `help:"Also retry calls that are not resumable. Their handlers repeat all their side effects."`
@@ -59,7 +59,7 @@ type callsRetryCmd struct {
 func (c *callsRetryCmd) request() (*adminv1.RetryCallsRequest, error) {
 	f, err := c.filter(c.Call)
 	since, sinceErr := timeFlag("--since", c.Since)
-	until, untilErr := timeFlag("--until", c.Until)
+	until, untilErr := untilFlag(c.Until)
 	r := &adminv1.RetryCallsRequest{
 		Filter: f, FailedSinceMs: since, FailedUntilMs: until, Reason: c.Reason, IncludeNonResumable: c.IncludeNonResumable,
 		DryRun: c.DryRun || c.Call == nil && !c.Yes,

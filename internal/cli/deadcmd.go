@@ -19,7 +19,7 @@ type deadFilter struct {
 	Reason string `keyword:"" placeholder:"REASON" help:"Filter by reason: rejected (nacked by its receiver), unfinished (nacked by workers), crashed (its consumers died), trigger (a trigger could make no call of it), or unclaimed (no worker claimed it)."`
 	Source string `placeholder:"PREFIX" help:"Only senders whose address begins with this."`
 	Error  string `placeholder:"TEXT" help:"Only dead letters whose last error contains this text."`
-	Since  string `placeholder:"WHEN" help:"Only messages that were dead-lettered after this time: a duration before now, such as 2d, or a time such as 2026-01-31T14:00:00Z."`
+	Since  string `placeholder:"WHEN" help:"Only messages that were dead-lettered after this time: a duration before now, such as 2d, a UTC date, or a time such as 2026-01-31T14:00:00Z."`
 }
 
 func (f *deadFilter) request(prefix string) (*adminv1.ListDeadLettersRequest, error) {

@@ -9,8 +9,11 @@ import (
 )
 
 // momentFlag converts a time, or a duration before now, to Unix milliseconds above 0. A time without an offset
-// is in zone, or an error if that is nil.
+// is in zone, or an error if that is nil. A date alone is the start of its day in UTC, in which the commands print times.
 func momentFlag(name, text string, zone *time.Location) (int64, error) {
+	if isotime.IsDate(text) {
+		zone = time.UTC
+	}
 	at, err := isotime.Parse(text, zone)
 	if err == nil {
 		return max(at.UnixMilli(), 1), nil
@@ -33,6 +36,15 @@ func sinceFlag(text string) (int64, error) {
 	ms, err := momentFlag("--since", text, nil)
 	if ms > time.Now().UnixMilli() {
 		return 0, usagef("--since: %q is in the future", text)
+	}
+	return ms, err
+}
+
+// untilFlag converts an optional --until; 0 for nil. A date includes its whole day, as it does for `usage`.
+func untilFlag(text *string) (int64, error) {
+	ms, err := timeFlag("--until", text)
+	if err == nil && text != nil && isotime.IsDate(*text) {
+		ms += (24*time.Hour - time.Millisecond).Milliseconds()
 	}
 	return ms, err
 }

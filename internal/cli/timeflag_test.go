@@ -27,3 +27,15 @@ func TestEveryFlagTakesEveryFormOfATime(t *testing.T) {
 		}
 	}
 }
+
+func TestADateSelectsItsWholeDay(t *testing.T) {
+	t.Parallel()
+	date, start := "2020-01-31", time.Date(2020, time.January, 31, 0, 0, 0, 0, time.UTC)
+	if since, err := sinceFlag(date); err != nil || since != start.UnixMilli() {
+		t.Errorf("--since is %d: %v", since, err)
+	}
+	r, err := (&callsRetryCmd{Since: &date, Until: &date}).request()
+	if err != nil || r.GetFailedSinceMs() != start.UnixMilli() || r.GetFailedUntilMs() != start.AddDate(0, 0, 1).UnixMilli()-1 {
+		t.Errorf("calls retry asks for %v: %v", r, err)
+	}
+}

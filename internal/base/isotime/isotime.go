@@ -54,6 +54,12 @@ func Parse(text string, zone *time.Location) (time.Time, error) {
 	return time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), wall.Nanosecond(), zone).UTC(), nil
 }
 
+// IsDate reports whether a text is a date without a time of day.
+func IsDate(text string) bool {
+	_, ok := parseDate(strings.ToUpper(text))
+	return ok
+}
+
 // looksLikeMinutes reports whether the fraction of an hour could also be minutes, which many countries write after
 // a point. Both readings of 09.00 agree.
 func looksLikeMinutes(timeOfDay, fraction string) bool {
