@@ -29,11 +29,13 @@ import (
 type adminFlags struct {
 	configFlag
 	Addr      string `placeholder:"HOST:PORT" help:"gRPC address of any gateway in the deployment, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
-	Token     string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else one signed with the key of --config, else the token in the data directory)."`
+	Token     string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else one signed with the key of --config, else the token in the data directory, else one signed with AETHER_JWT_KEY_FILE)."`
 	TokenFile string `placeholder:"FILE" help:"Read the credential from this file, which keeps it out of the process list."`
 	DataDir   string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
 	Timeout   string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s)."`
 	tlsFlags
+	// signer has the key of a participant's command that needs a lookup as an operator. It may be nil.
+	signer *clientFlags
 }
 
 // outputFlag selects the output format.
@@ -100,6 +102,7 @@ const redialPause = 200 * time.Millisecond
 
 // credential returns the operator's token, or "" if a certificate replaces it.
 func (f *adminFlags) credential(p *program, t *target, certificate bool) (string, error) {
+	claims := auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}}
 	token, from, err := p.givenToken(f.Token, f.TokenFile)
 	switch {
 	case err != nil:
@@ -108,12 +111,20 @@ func (f *adminFlags) credential(p *program, t *target, certificate bool) (string
 		t.token = from
 	case certificate:
 		t.token = certificateFlag
+	case f.signer != nil:
+		t.token = f.signer.source(p)
+		return f.signer.mint(p, claims)
 	case len(p.config.JWT.KeyFiles) > 0:
 		t.token = configSource
-		return (&clientFlags{}).mint(p, auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}})
+		return (&clientFlags{}).mint(p, claims)
 	default:
 		dir := (&keyFlags{DataDir: f.DataDir}).dataDir(p)
-		if token, err = app.ReadToken(filepath.Join(dir, devOperatorFile)); err != nil {
+		token, err = app.ReadToken(filepath.Join(dir, devOperatorFile))
+		if err != nil && f.DataDir == "" && p.getenv("AETHER_JWT_KEY_FILE") != "" {
+			t.token = t.keyFrom
+			return (&clientFlags{}).mint(p, claims)
+		}
+		if err != nil {
 			return "", fmt.Errorf("no operator credential: pass --token or --config, set AETHER_TOKEN, or point --data-dir at the data directory of gateway dev; `%s token "+
 				"create --kind operator` creates one with the gateway's key", t.name)
 		}

@@ -91,7 +91,7 @@ type agentsLimitCmd struct {
 
 func (c *agentsLimitCmd) Run(p *program) error {
 	if c.Running == nil && c.PerCaller == nil && c.TokensPerCall == nil && c.TokensPerCallerDay == nil {
-		return usagef("specify --running, --per-caller, --tokens-per-call or --tokens-per-caller-day; `%s agents controls` shows the limits", p.name())
+		return usagef("specify --running, --per-caller, --tokens-per-call or --tokens-per-caller-day; %s shows the limits", p.suggest(operatorFlags, "agents controls"))
 	}
 	return c.change(p, &adminv1.ControlAgentRequest{
 		Running: c.Running, PerCaller: c.PerCaller, TokensPerCall: c.TokensPerCall, TokensPerCallerDay: c.TokensPerCallerDay,

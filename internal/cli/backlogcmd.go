@@ -52,7 +52,7 @@ func (c *backlogListCmd) Run(p *program) error {
 			return err
 		}
 		if incomplete {
-			o.cut += "the list is incomplete, because there are too many backlogs or replayed messages; `" + p.name() + " topics list` shows every address\n"
+			o.cut += "the list is incomplete, because there are too many backlogs or replayed messages; " + p.suggest(operatorFlags, "topics list") + " shows every address\n"
 		}
 		return printBacklogs(p, c.Output, all)
 	})

@@ -194,8 +194,8 @@ func cancelledError(message string) error {
 }
 
 // askedError shows a question, and the command that replies to it.
-func askedError(to *target, call string, q *client.Question) error {
-	lines, question := []string{"the agent asks: " + printable(q.Text)}, ""
+func askedError(p *program, to *target, call string, q *client.Question) error {
+	lines := []string{"the agent asks: " + printable(q.Text)}
 	if len(q.Data) > 0 {
 		lines = append(lines, "data: "+printable(dataText(q.Data)))
 	}
@@ -209,13 +209,14 @@ func askedError(to *target, call string, q *client.Question) error {
 			who = "us::APPROVER::cli"
 		}
 	}
+	reply, values := "call --as %s --attach %s", []string{who, call}
 	if q.ID != 0 {
-		question = fmt.Sprint(" --question ", q.ID)
+		reply += fmt.Sprint(" --question ", q.ID)
 	}
 	if q.Token != "" {
-		question += " --question-token " + printable(q.Token)
+		reply, values = reply+" --question-token %s", append(values, q.Token)
 	}
-	return fmt.Errorf("%s\nreply with `%s call --as %s --attach %s%s --text REPLY`", strings.Join(lines, "\n"), to.name, who, call, question)
+	return fmt.Errorf("%s\nreply with %s", strings.Join(lines, "\n"), p.suggest(participantFlags, reply+" --text REPLY", values...))
 }
 
 // questionOf returns the open question of a call that the client may answer, or nil.
@@ -234,7 +235,7 @@ func (c *callCmd) approve(ctx context.Context, p *program, to *target, q *client
 	addQuestion(result, q)
 	var err error
 	if !c.hasInput() {
-		err = askedError(to, q.CallID, q)
+		err = askedError(p, to, q.CallID, q)
 	} else {
 		if c.Question != nil {
 			q.ID, q.Token = *c.Question, c.QuestionToken

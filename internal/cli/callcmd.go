@@ -128,7 +128,7 @@ func (c *callCmd) Run(p *program) error {
 		}
 	}
 	if client.CodeOf(err) == client.CodeStaleQuestion {
-		return fmt.Errorf("%w\n`%s call --as %s --attach %s` prints the open question", err, to.name, to.who, c.Attach)
+		return fmt.Errorf("%w\n%s prints the open question", err, p.suggest(participantFlags, "call --as %s --attach %s", to.who, c.Attach))
 	}
 	if err != nil {
 		return to.explain(err)
@@ -151,10 +151,10 @@ func (c *callCmd) Run(p *program) error {
 	case client.CodeCallCancelled:
 		return cancelledError(e.Message)
 	case client.CodeNeedsInput:
-		return askedError(to, answer.ID, cmp.Or(e.Question, &client.Question{Text: e.Message})) // a pause has no question
+		return askedError(p, to, answer.ID, cmp.Or(e.Question, &client.Question{Text: e.Message})) // a pause has no question
 	}
 	if ctx.Err() != nil {
-		return fmt.Errorf("stopped reading; the call continues, and `%s call --as %s --attach %s` prints its answer", to.name, to.who, answer.ID)
+		return fmt.Errorf("stopped reading; the call continues, and %s prints its answer", p.suggest(participantFlags, "call --as %s --attach %s", to.who, answer.ID))
 	}
 	return to.explain(err)
 }
@@ -162,7 +162,7 @@ func (c *callCmd) Run(p *program) error {
 func (c *callCmd) hasShortTarget() bool { return c.To != "" && !strings.Contains(c.To, ":") }
 
 func (c *callCmd) asOperator() *adminFlags {
-	return &adminFlags{Addr: c.Addr, DataDir: c.DataDir, Timeout: c.Timeout, tlsFlags: c.tlsFlags}
+	return &adminFlags{Addr: c.Addr, DataDir: c.DataDir, Timeout: c.Timeout, tlsFlags: c.tlsFlags, signer: &c.clientFlags}
 }
 
 // onlyWorkspace returns the one workspace of the flags, or else of the token, or else the one
@@ -198,9 +198,9 @@ func (c *callCmd) onlyWorkspace(p *program) (string, error) {
 }
 
 // findWorkspace looks up the workspace of the attached call for a user whose token
-// comes from a data directory, which also has an operator's token for the lookup.
+// the command signs itself. The same key signs an operator's token for the lookup.
 func (c *callCmd) findWorkspace(p *program) error {
-	if c.Attach == "" || !strings.HasPrefix(c.As, "us::") || len(c.Workspace) > 0 || c.KeyFile != "" || first(c.Token, c.TokenFile, p.getenv("AETHER_TOKEN")) != "" {
+	if c.Attach == "" || !strings.HasPrefix(c.As, "us::") || len(c.Workspace) > 0 || first(c.Token, c.TokenFile, p.getenv("AETHER_TOKEN")) != "" {
 		return nil
 	}
 	return c.asOperator().with(p, func(ctx context.Context, o *operator) error {

@@ -172,7 +172,7 @@ func printHeldCalls(p *program, output string, calls []*adminv1.Call) error {
 		return []string{c.GetCallId(), c.GetTarget(), c.GetCaller(), fmt.Sprint(c.GetVersion()), missing, cause}
 	})
 	if len(calls) > 0 && output != "json" {
-		fmt.Fprintf(p.stderr, "`%s calls errors CALL` shows all operations and the traceback\n", p.name())
+		fmt.Fprintf(p.stderr, "%s shows all operations and the traceback\n", p.suggest(operatorFlags, "calls errors CALL"))
 	}
 	return err
 }

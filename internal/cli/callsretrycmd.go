@@ -32,7 +32,7 @@ func (c *callsErrorsCmd) Run(p *program) error {
 			printHold(p.stdout, call)
 			fmt.Fprintln(p.stdout, withoutControls(call.GetHold().GetTraceback()))
 		case len(list.GetFailures()) == 0:
-			fmt.Fprintf(p.stderr, "the call has no traceback; `%s tasks show` has the reasons of its attempts\n", p.name())
+			fmt.Fprintf(p.stderr, "the call has no traceback; %s has the reasons of its attempts\n", p.suggest(operatorFlags, "tasks show CALL"))
 		}
 		for _, f := range list.GetFailures() {
 			text := strings.TrimSpace(withoutControls(f.GetCause() + "\n" + f.GetTraceback()))

@@ -31,6 +31,7 @@ func warnOfCleanups(ctx context.Context, o *operator) {
 	}
 	if len(failed) > 0 {
 		fmt.Fprintf(o.p.stdout, "\nwarning: failed clean-ups: %d; the last is %s at %s\n", len(failed), failed[0].GetTarget(), lines(failed[0].GetActor()))
-		fmt.Fprintf(o.p.stdout, "    fix: `%[1]s audit list --kind cleanup` lists them; fix the agent and run `%[1]s calls retry ID`, or undo the work by hand if the call is erased\n", o.p.name())
+		fmt.Fprintf(o.p.stdout, "    fix: %s lists them; fix the agent and run %s, or undo the work by hand if the call is erased\n",
+			o.p.suggest(operatorFlags, "audit list --kind cleanup"), o.p.suggest(operatorFlags, "calls retry ID"))
 	}
 }

@@ -32,6 +32,8 @@ type program struct {
 	signals        <-chan os.Signal
 	// path is how the program was called, for hints.
 	path string
+	// given has the flags that [program.suggest] may repeat.
+	given map[string]string
 	// config is what [configFlag] has loaded. Without a file, all its settings are empty.
 	config config.Config
 	// defaultTimeout replaces reachTimeout in tests.
@@ -163,6 +165,7 @@ func run(args []string, p *program) (code int) {
 			return p.fail(err, parsed.Selected())
 		}
 	}
+	p.given = givenFlags(parsed)
 	parsed.BindTo(context.Background(), (*context.Context)(nil))
 	if err := parsed.Run(p); err != nil {
 		return p.fail(err, parsed.Selected())

@@ -152,13 +152,13 @@ const waitWindow = 10_000
 func (c *sendCmd) request(ctx context.Context, p *program, conn *client.Client, to *target, payload []byte, options []client.SendOption) error {
 	answer, err := conn.Request(ctx, c.To, payload, options...)
 	if failed, ok := errors.AsType[*launchError](context.Cause(ctx)); ok && err != nil {
-		return fmt.Errorf("%w\nthe message is stored; `%s tasks list --identity %s` shows the receiver's launches", failed, to.name, c.To)
+		return fmt.Errorf("%w\nthe message is stored; %s shows the receiver's launches", failed, p.suggest(gatewayFlags, "tasks list --identity %s", c.To))
 	}
 	if e, ok := errors.AsType[*client.Error](err); ok && (e.Details["reason"] == "no_consumers" || e.Details["reason"] == "dropped") {
 		return err
 	}
 	if client.CodeOf(err) == client.CodeNoReply {
-		return fmt.Errorf("%w\nthe message may be stored and answered later: the reply is then queued for %s, and `%s connect` shows it", err, to.who, to.name)
+		return fmt.Errorf("%w\nthe message may be stored and answered later: the reply is then queued for %s, and %s shows it", err, to.who, p.suggest(participantFlags, "connect --as %s", to.who))
 	}
 	if err != nil {
 		return to.explain(err)

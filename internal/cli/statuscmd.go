@@ -60,7 +60,8 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 	err := printRows(o.p, []string{"WAITING", "COUNT", "OLDEST"}, rows)
 	if held := t.GetCalls().GetHeld(); held > 0 {
 		fmt.Fprintf(o.p.stdout, "\nwarning: the agents' code cannot continue %s\n", countOfCalls(held))
-		fmt.Fprintf(o.p.stdout, "    fix: roll the agent back, or deploy a fix; `%[1]s calls list --held` shows the cause, and which calls then need `%[1]s calls retry`\n", o.p.name())
+		fmt.Fprintf(o.p.stdout, "    fix: roll the agent back, or deploy a fix; %s shows the cause, and which calls then need %s\n",
+			o.p.suggest(operatorFlags, "calls list --held"), o.p.suggest(operatorFlags, "calls retry"))
 	}
 	warnOfCleanups(ctx, o)
 	for _, n := range t.GetNearLimits() {
@@ -74,7 +75,7 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(o.p.stdout, "\nThe largest backlogs (`%s backlog list` shows more):\n", o.p.name())
+	fmt.Fprintf(o.p.stdout, "\nThe largest backlogs (%s shows more):\n", o.p.suggest(operatorFlags, "backlog list"))
 	return printBacklogs(o.p, "table", largest.GetBacklogs())
 }
 
