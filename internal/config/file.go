@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -162,7 +163,7 @@ func (c *Config) lookBeside(k *Key, file string) {
 	}
 	if c.PathsFromFile {
 		target, _ := filepath.EvalSymlinks(file) // a pipe has none
-		file = cmp.Or(target, file)
+		file = cmp.Or(throughDataLink(target), file)
 	}
 	for _, path := range list {
 		beside := filepath.Join(filepath.Dir(file), *path)
@@ -170,4 +171,16 @@ func (c *Config) lookBeside(k *Key, file string) {
 			*path = beside
 		}
 	}
+}
+
+// volumeVersion matches the dated directory in which Kubernetes keeps one version of a volume's files.
+var volumeVersion = regexp.MustCompile(`(^|/)\.\.\d{4}_[\d_.]+/`)
+
+// throughDataLink replaces such a directory in a path with the link ..data beside it. An update of the volume
+// removes the directory, and points the link at a new one.
+func throughDataLink(path string) string {
+	if stable := volumeVersion.ReplaceAllString(path, "${1}..data/"); input.Exists(stable) {
+		return stable
+	}
+	return path
 }
