@@ -337,6 +337,8 @@ func TestPrintedValuesCanBeSet(t *testing.T) {
 		t.Fatal(err)
 	}
 	first.sources, second.sources = nil, nil
+	// The keys without a value have become empty variables, of which some cause a note.
+	second.notes = append(Problems(nil), slices.DeleteFunc(second.notes, func(n Problem) bool { return strings.HasPrefix(n.Text, "is empty") })...)
 	if diff := cmp.Diff(first, second, cmp.AllowUnexported(Config{})); diff != "" {
 		t.Error(diff)
 	}

@@ -37,6 +37,9 @@ func envLayer(o Options) (layer, Problems) {
 		switch {
 		case k != nil && input.Unquote(value) == "":
 			// Scripts pass an empty variable for "not set".
+			if _, repeated := l[k.Name]; !repeated {
+				l[k.Name] = sourced{source: Source{Kind: FromEnvironment, Name: name}}
+			}
 		case k != nil:
 			l[k.Name] = sourced{value: value, source: Source{Kind: FromEnvironment, Name: name}}
 		case name == FileVariable || slices.Contains(clientEnv, name) || toolEnv.MatchString(name) || clusterEnv.MatchString(name):

@@ -98,8 +98,9 @@ func (f *fileKeys) key(key string, p pair) {
 	case isNull(p.value) && p.value.Value == "~" && byName[key].Type == TypeDirectory && !repeated:
 		f.layer[key] = sourced{source: f.source, warnings: []string{fmt.Sprintf(
 			`line %d: YAML reads a bare ~ as no value, so the file does not set this key; write "~" in quotes for the home directory and move the data there, or remove the line`, p.key.Line)}}
+	case isNull(p.value) && repeated:
 	case isNull(p.value):
-		// `key:` without a value leaves the default.
+		f.layer[key] = sourced{source: f.source, bare: p.value.Value == ""} // it leaves the default
 	case repeated && earlier.value != nil:
 		earlier.warnings = append(earlier.warnings, fmt.Sprintf("is set on line %d and again on line %d; line %[1]d counts; remove one of them", earlier.line, p.key.Line))
 		f.layer[key] = earlier

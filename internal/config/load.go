@@ -53,6 +53,7 @@ type Options struct {
 func Load(o Options) (*Config, error) {
 	o.File = cmp.Or(o.File, input.Env(o.Environ).Get(FileVariable))
 	r := reader{mode: o.Mode, file: input.Env(o.Environ).Path(o.File), env: o.Environ, settings: layer{}, warnings: markedNames(o.Environ)}
+	blanks := layer{}
 	// Each layer is checked alone, so that a problem names its source.
 	for _, read := range []func(Options) (layer, Problems){fileLayer, envLayer, flagLayer} {
 		l, ps := read(o)
@@ -63,9 +64,12 @@ func Load(o Options) (*Config, error) {
 			}
 			if l[key].value != nil {
 				r.settings[key] = l[key]
+			} else if !blanks[key].bare {
+				blanks[key] = l[key]
 			}
 		}
 	}
+	r.notes = r.checkEmpty(blanks)
 	c, problems := r.build(func(string) bool { return false })
 	if len(problems) == 0 {
 		return c, nil
@@ -81,17 +85,17 @@ func Load(o Options) (*Config, error) {
 
 // reader holds the merged settings of the layers, and their problems.
 type reader struct {
-	mode               Mode
-	file               string
-	env                input.Env
-	settings           layer
-	problems, warnings Problems
+	mode                      Mode
+	file                      string
+	env                       input.Env
+	settings                  layer
+	problems, warnings, notes Problems
 }
 
 // build makes the configuration. The keys that former selects get their former
 // reading, if they have one.
 func (r *reader) build(former func(key string) bool) (*Config, Problems) {
-	c := &Config{Mode: r.mode, sources: map[string]Source{}, warnings: slices.Clone(r.warnings)}
+	c := &Config{Mode: r.mode, sources: map[string]Source{}, warnings: slices.Clone(r.warnings), notes: slices.Clone(r.notes)}
 	problems := slices.Clone(r.problems)
 	for i := range table {
 		k := &table[i]
@@ -137,7 +141,8 @@ func oneLine(err error) string { return strings.ReplaceAll(err.Error(), "\n", ";
 type layer map[string]sourced
 
 type sourced struct {
-	value  any // nil if the source only has warnings
+	value  any  // nil if the source names the key without a value
+	bare   bool // a file has nothing after the key, not even null
 	source Source
 	line   int // in a file
 	// warnings are faults of the source that do not prevent a start.
@@ -182,7 +187,7 @@ func (c *Config) IsSet(key string) bool {
 // releases did. They fail `gateway config check`.
 func (c *Config) Warnings() Problems { return c.warnings }
 
-// Notes are keys that have no effect, or that earlier releases read differently.
+// Notes are keys that have no effect, whose empty value opens something, or that earlier releases read differently.
 func (c *Config) Notes() Problems {
 	notes := slices.Clone(c.notes)
 	for i := range table {
