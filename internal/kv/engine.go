@@ -37,12 +37,32 @@ func (s *Service) Home(ctx context.Context, p *acl.Principal) (string, error) {
 		return store.KVChange{Verb: store.KVPut, Value: []byte(strings.Join(own, " "))}, nil
 	})
 	if errors.Is(err, store.ErrFull) {
-		return own[0], nil
+		return s.homeAmong(ctx, p.Name(), own)
 	}
 	if err != nil || p.Workspaces.Overlaps(acl.Workspaces(first...)) {
 		return "", err
 	}
-	return own[0], nil
+	return s.homeAmong(ctx, p.Name(), own)
+}
+
+// homeAmong returns the first of an engine's workspaces that has its checkpoints or exclusive keys, or else the
+// first of all. So the engine keeps its data when its credential gains a workspace.
+func (s *Service) homeAmong(ctx context.Context, identity string, workspaces []string) (string, error) {
+	if len(workspaces) == 1 {
+		return workspaces[0], nil
+	}
+	for _, workspace := range workspaces {
+		for _, space := range []store.KVSpace{
+			{Workspace: workspace, Scope: scopeCheckpoint, Owner: identity},
+			{Workspace: workspace, Scope: scopeGlobalExclusive, Owner: identity},
+		} {
+			keys, _, err := s.o.Store.ListKVKeys(ctx, space, "", "", 1)
+			if err != nil || len(keys) > 0 {
+				return workspace, err
+			}
+		}
+	}
+	return workspaces[0], nil
 }
 
 // purgeEngine removes a workflow engine's own keys, and spares those of its namesakes.
