@@ -41,23 +41,31 @@ func (r runner) applyBesideGateways(ctx context.Context, m Migration) error {
 		// A timeout would only discard its work.
 		s.settings = []string{"lock_timeout = 0"}
 	}
-	return retryWhileBlocked(ctx, func() error { return r.run(ctx, m, up, s) })
+	return retryWhileBlocked(ctx, func() error {
+		if err := r.cancelAutovacuums(ctx, string(text)); err != nil {
+			return err
+		}
+		return r.run(ctx, m, up, s)
+	})
 }
 
 // retryWhileBlocked repeats try for as long as the server ends it in favour of other sessions.
 func retryWhileBlocked(ctx context.Context, try func() error) error {
-	const lockTimeout, deadlock, idleTimeout = "55P03", "40P01", "25P03"
 	for backoff := minBackoff; ; backoff = min(2*backoff, maxBackoff) {
 		err := try()
-		failure, ok := errors.AsType[*pgconn.PgError](err)
-		blocked := ok && (failure.Code == lockTimeout || failure.Code == deadlock || failure.Code == idleTimeout)
-		if !blocked {
+		if !isBlocked(err) {
 			return err
 		}
 		if !delay.Sleep(ctx, backoff) {
 			return ctx.Err()
 		}
 	}
+}
+
+func isBlocked(err error) bool {
+	const lockTimeout, deadlock, idleTimeout = "55P03", "40P01", "25P03"
+	failure, ok := errors.AsType[*pgconn.PgError](err)
+	return ok && (failure.Code == lockTimeout || failure.Code == deadlock || failure.Code == idleTimeout)
 }
 
 // Finalize makes this program's migrations final, so that no older gateway starts. It returns a

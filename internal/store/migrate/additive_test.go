@@ -32,7 +32,11 @@ type busyDatabase struct {
 
 func newBusyDatabase(t *testing.T) *busyDatabase {
 	t.Parallel()
-	db, err := sql.Open("pgx", testservices.Postgres(t).URL())
+	return openBusyDatabase(t, testservices.Postgres(t).URL())
+}
+
+func openBusyDatabase(t *testing.T, url string) *busyDatabase {
+	db, err := sql.Open("pgx", url)
 	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
 	t.Cleanup(cancel)
 	b := &busyDatabase{t: t, ctx: ctx, db: db}
@@ -96,6 +100,22 @@ func TestBlockedMigrationLetsWritesPass(t *testing.T) {
 				t.Error("the migration is not recorded once")
 			}
 		})
+	}
+}
+
+func TestMigrationDoesNotWaitForAWholeAutovacuum(t *testing.T) {
+	t.Parallel()
+	server := testservices.NewPostgres(t)
+	server.StartAutovacuum()
+	b := openBusyDatabase(t, server.URL())
+	b.must(b.forgotten.Commit())
+	// The vacuum pauses for at least 100 ms after each of 4,500 pages.
+	b.exec("alter table busy set (fillfactor = 10, autovacuum_vacuum_cost_delay = 100, autovacuum_vacuum_cost_limit = 1)")
+	b.exec("insert into busy select generate_series(1, 100000); select pg_stat_force_next_flush()")
+	b.await("from pg_stat_progress_vacuum where relid = 'busy'::regclass")
+	b.must(<-b.migrate(addColumn))
+	if !b.exists("from pg_stat_user_tables where relname = 'busy' and autovacuum_count = 0") {
+		t.Error("the migration has waited for the vacuum's end")
 	}
 }
 

@@ -1,6 +1,7 @@
 package testservices
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,6 +45,7 @@ type cluster struct {
 
 	prepare    sync.Once // see PostgresLike
 	unprepared error
+	naptime    string // replaces autovacuumEvery if it is set
 }
 
 var sharedCluster struct {
@@ -292,6 +294,14 @@ func fsync() string {
 	return "off"
 }
 
+// StartAutovacuum restarts a private server, which then looks for tables to vacuum every three seconds.
+func (d *Database) StartAutovacuum() {
+	d.tb.Helper()
+	d.Kill()
+	d.cluster.naptime = "3s"
+	d.Start()
+}
+
 // autovacuumEvery keeps autovacuum out of tests. AETHER_TEST_AUTOVACUUM=1 selects PostgreSQL's default.
 func autovacuumEvery() string {
 	if os.Getenv("AETHER_TEST_AUTOVACUUM") != "" {
@@ -313,7 +323,7 @@ func (c *cluster) boot() error {
 			"-c", "dynamic_shared_memory_type=mmap", // leaves nothing outside the directory
 			"-c", "max_connections=250",
 			"-c", "shared_buffers=16MB",
-			"-c", "autovacuum_naptime=" + autovacuumEvery(),
+			"-c", "autovacuum_naptime=" + cmp.Or(c.naptime, autovacuumEvery()),
 		},
 		env:  c.env(),
 		dir:  c.dir,
