@@ -13,22 +13,22 @@ import (
 const maxRareMatches = 5000
 
 const (
-	insertWords    = `insert into call_words (task_id, ended_at, terms, workspace, call_rev, chat_title, terms_length) `
+	insertWords    = `insert into call_words (task_id, ended_at, terms, workspace, call_rev, chat_title, terms_length, scripts_length) `
 	orReplaceWords = ` on conflict (task_id) do update set ended_at = excluded.ended_at, terms = excluded.terms, workspace = excluded.workspace,
-		call_rev = excluded.call_rev, chat_title = excluded.chat_title, terms_length = excluded.terms_length`
+		call_rev = excluded.call_rev, chat_title = excluded.chat_title, terms_length = excluded.terms_length, scripts_length = excluded.scripts_length`
 
 	// ofTasksChat reads a task's conversation. The order selects the primary key, as in thisConversation.
 	ofTasksChat = ` from conversations c where c.workspace = tasks.workspace and c.owner = tasks.conversation_owner
 		and c.context_id between tasks.context_id and tasks.context_id order by c.context_id limit 1`
-	hasCurrentWords = `select 1 from call_words w where w.task_id = tasks.id and w.ended_at = tasks.ended_at and w.terms_length = octet_length(w.terms)
+	hasCurrentWords = `select 1 from call_words w where w.task_id = tasks.id and w.ended_at = tasks.ended_at and w.scripts_length = octet_length(w.terms)
 		and (tasks.state <> 'waiting_input' or w.call_rev = tasks.rev)
 		and coalesce((select c.renamed = 0 or c.title = w.chat_title` + ofTasksChat + `), true)`
 )
 
 // indexCalls locks each call, so that a concurrent deletion sees its entry.
 var indexCalls = &Bulk{
-	Row: insertWords + `select id, ended_at, $3, $4, $5, $6, octet_length($3) from tasks where id = $1 and ended_at = $2` + orReplaceWords,
-	Rows: insertWords + `select u.id, u.ended_at, u.terms, u.workspace, u.rev, u.title, octet_length(u.terms)
+	Row: insertWords + `select id, ended_at, $3, $4, $5, $6, octet_length($3), octet_length($3) from tasks where id = $1 and ended_at = $2` + orReplaceWords,
+	Rows: insertWords + `select u.id, u.ended_at, u.terms, u.workspace, u.rev, u.title, octet_length(u.terms), octet_length(u.terms)
 		from unnest($1::text[], $2::bigint[], $3::text[], $4::text[], $5::bigint[], $6::bytea[]) as u (id, ended_at, terms, workspace, rev, title)
 		where u.ended_at = (select t.ended_at from tasks t where t.id = u.id for key share skip locked) order by u.id` + orReplaceWords,
 }

@@ -35,6 +35,24 @@ func TestTheSearchIndexFollowsItsCalls(t *testing.T) {
 	})
 }
 
+func TestAnEntryOfThePreviousReleaseIsWrittenAgain(t *testing.T) {
+	eachEngine(t, func(t *testing.T, e *engine) {
+		ctx, call := t.Context(), &e.add(1, "ann", store.TaskCompleted, nil)[0].Task
+		wantOutdated := func(want int) {
+			t.Helper()
+			if got, err := e.UnindexedCalls(ctx, []string{call.ID}); err != nil || len(got) != want {
+				t.Errorf("%d entries are outdated, want %d: %v", len(got), want, err)
+			}
+		}
+		for range 2 {
+			e.succeeds(e.IndexCalls(ctx, []store.CallWords{{Call: call, Terms: []string{"word", "pair"}}}))
+			wantOutdated(0)
+			e.succeeds(e.db.ExecContext(ctx, "update call_words set terms = 'word', terms_length = 4")) // as 0.6.0 does
+			wantOutdated(1)
+		}
+	})
+}
+
 func TestTheSearchIndexCountsAgainstTheQuota(t *testing.T) {
 	eachEngine(t, func(t *testing.T, e *engine) {
 		ctx := t.Context()

@@ -31,7 +31,7 @@ const openTasks = `(select id from tasks where ended_at = 0)`
 var reshaped = map[string]string{
 	"task_events":     `select * from task_events where task_id in ` + openTasks,
 	"packed_events":   `select * from task_events where task_id not in ` + openTasks,
-	"call_words":      `select task_id, ended_at, terms, workspace, call_rev, chat_title, terms_length from call_words`,
+	"call_words":      `select task_id, ended_at, terms, workspace, call_rev, chat_title, terms_length, scripts_length from call_words`,
 	"workspace_bytes": `select *, '' as shard from workspace_bytes`,
 }
 

@@ -34,7 +34,7 @@ func excerpt(texts []string, query string) (pieces []string) {
 	for _, text := range texts {
 		text = normalise(text)
 		var matches []span
-		for _, s := range spellings(text) {
+		for _, s := range slices.Concat(spellings(text)) {
 			if missing[s.text] {
 				delete(missing, s.text)
 				matches = append(matches, s)

@@ -18,6 +18,8 @@ const (
 	maxWords = 2000
 	// maxTerms bounds those words together with their other spellings.
 	maxTerms = 2 * maxWords
+	// maxRuns bounds the runs of characters in scripts without spaces. It covers a whole text in Chinese.
+	maxRuns = maxText / 3
 	// termLength gives a term 50 bits. Terms are stored, so their form must not change.
 	termLength = 10
 )
@@ -27,7 +29,8 @@ const (
 func Terms(texts ...string) []string {
 	var terms []string
 	for _, text := range texts {
-		terms = append(terms, termsOf(spellings(normalise(text)), maxTerms)...)
+		written, runs := spellings(normalise(text))
+		terms = slices.Concat(terms, termsOf(written, maxTerms), termsOf(runs, maxRuns))
 	}
 	slices.Sort(terms)
 	return slices.Compact(terms)

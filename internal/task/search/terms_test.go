@@ -1,6 +1,7 @@
 package search
 
 import (
+	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strings"
@@ -58,6 +59,11 @@ func TestOtherSpellingsFindAText(t *testing.T) {
 		{"Delivery_9931.pdf", "9931|delivery-9931|Delivery_9931.PDF", "9931.doc"},
 		{"49bc220cf56a3831", "49BC220CF56A3831", "3831"},
 		{"订单号是4711 कुल", "订单4711|कुल", "कल"},
+		{"الطلب ٤٧١٦ و ORD-۱۲۳ और ९०, 58", "4716|٤٧١٦|۴۷۱۶|ord123|90|٥٨", "471|4717"},
+		{"ฉันต้องการคืนเงินสำหรับiPhone๑๕ครับ", "คืนเงิน|ต้องการ|สำหรับ|ฉัน เงิน|iphone|15|iPhone15", "เงินคืน|การเงิน|คน"},
+		{"ຂ້ອຍຕ້ອງການເງິນຄືນ ខ្ញុំចង់បានលុយវិញ", "ເງິນ|លុយ", "ຄືນເງິນ"},
+		{"这个款式不好，请退回", "款式|退回|退|退 款|款式不好", "退款|好请"},
+		{"返金をお願いします 환불 요청합니다", "返金|お願い|환불요청|요청", "金返|불환"},
 	} {
 		for queries, want := range map[string]bool{c.found: true, c.missed: false} {
 			for query := range strings.SplitSeq(queries, "|") {
@@ -69,9 +75,19 @@ func TestOtherSpellingsFindAText(t *testing.T) {
 	}
 }
 
+func TestTheEndOfALongChineseTextIsFound(t *testing.T) {
+	var text strings.Builder
+	for random := rand.New(rand.NewPCG(1, 1)); text.Len() < maxText-10; {
+		text.WriteRune('一' + random.Int32N(1500))
+	}
+	if !finds("退款", text.String()+"退款") || finds("款退", text.String()+"退款") {
+		t.Error("the last pair is not in the index, or its order does not count")
+	}
+}
+
 func TestAnEntryKeepsTheTermsOfTheEarlierRelease(t *testing.T) {
-	stored := Terms("MÜLLER AB12CD34")
-	for _, term := range termsOf([]span{{text: "müller"}, {text: "ab12cd34"}}, 2) {
+	stored := Terms("MÜLLER AB12CD34 ٤٧١٦ คืนเงิน 退款")
+	for _, term := range termsOf([]span{{text: "müller"}, {text: "ab12cd34"}, {text: "٤٧١٦"}, {text: "คืนเงิน"}, {text: "退"}}, maxTerms) {
 		if !slices.Contains(stored, term) {
 			t.Errorf("%q lacks %s", stored, term)
 		}

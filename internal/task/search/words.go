@@ -1,9 +1,11 @@
 package search
 
 import (
+	"iter"
 	"regexp"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/cases"
 	"golang.org/x/text/unicode/norm"
@@ -43,51 +45,87 @@ func normalise(text string) string {
 }
 
 func isWordByItself(r rune) bool {
-	return unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul) || r == 'ー'
+	return r > unicode.MaxLatin1 && unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul) || r == 'ー'
 }
 
 func hasDigit(text string) bool { return strings.ContainsFunc(text, unicode.IsDigit) }
 
-// words splits a text into runs of letters and digits, up to maxWords distinct ones. Each Chinese, Japanese or
-// Korean character is a word.
+// wordBounds yields the start and the end of each run of letters and digits. Each Chinese, Japanese or Korean
+// character is a word.
+func wordBounds(text string) iter.Seq2[int, int] {
+	return func(yield func(start, end int) bool) {
+		start := 0
+		for i, r := range text {
+			alone := isWordByItself(r)
+			if !alone && isInWord(r) {
+				continue
+			}
+			if start < i && !yield(start, i) {
+				return
+			}
+			start = i + utf8.RuneLen(r)
+			if alone && !yield(i, start) {
+				return
+			}
+		}
+		if start < len(text) {
+			yield(start, len(text))
+		}
+	}
+}
+
+func isInWord(r rune) bool {
+	return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r) && !unicode.Is(unicode.Variation_Selector, r)
+}
+
+// withoutCase has no state, so goroutines can share it.
+var withoutCase = cases.Fold()
+
+func folded(text string, start, end int) span {
+	return span{withoutCase.String(text[start:end]), start, end}
+}
+
+// words splits a text into its words, up to maxWords distinct ones.
 func words(text string) (all []span) {
-	fold, distinct := cases.Fold(), map[string]bool{}
-	add := func(start, end int) {
-		if start < end && len(distinct) < maxWords {
-			word := fold.String(text[start:end])
-			distinct[word] = true
-			all = append(all, span{word, start, end})
+	distinct := map[string]bool{}
+	for start, end := range wordBounds(text) {
+		if len(distinct) == maxWords {
+			break
 		}
+		word := folded(text, start, end)
+		distinct[word.text] = true
+		all = append(all, word)
 	}
-	start := 0
-	for i, r := range text {
-		alone := isWordByItself(r)
-		if !alone && unicode.In(r, unicode.Letter, unicode.Digit, unicode.Mark) && !unicode.Is(unicode.Variation_Selector, r) {
-			continue
-		}
-		add(start, i)
-		start = i + len(string(r))
-		if alone {
-			add(i, start)
-		}
-	}
-	add(start, len(text))
 	return all
 }
 
-// unaccented keeps the marks of scripts such as Devanagari, where they are vowels.
+// asciiDigit returns the digit of any script as 0 to 9, and any other character unchanged. Unicode keeps each
+// script's digits together and in order.
+func asciiDigit(r rune) rune {
+	if r <= unicode.MaxASCII || !unicode.IsDigit(r) {
+		return r
+	}
+	zero := r
+	for unicode.IsDigit(zero - 1) {
+		zero--
+	}
+	return '0' + (r-zero)%10
+}
+
+// unaccented removes accents, and writes digits in ASCII. It keeps the marks of scripts such as Devanagari,
+// where they are vowels.
 func unaccented(word string) string {
 	return baseLetters.Replace(norm.NFC.String(strings.Map(func(r rune) rune {
 		if r >= '\u0300' && r <= '\u036f' {
 			return -1
 		}
-		return r
+		return asciiDigit(r)
 	}, norm.NFD.String(word))))
 }
 
 // partsOf splits words between letters and digits, and removes their accents. A part has the place of its word.
-func partsOf(words []span) (parts []span) {
-	for _, word := range words {
+func partsOf(text string, words []span) (parts []span) {
+	for _, word := range splitUnspaced(text, words) {
 		texts := []string{unaccented(word.text)}
 		if hasDigit(word.text) {
 			if split := digitsOrLetters.FindAllString(texts[0], maxParts+1); len(split) <= maxParts {
@@ -101,10 +139,14 @@ func partsOf(words []span) (parts []span) {
 	return parts
 }
 
-// linked reports whether two adjacent parts have only some characters between them.
+// onlyBetween reports whether two adjacent parts have only some characters between them.
+func onlyBetween(text string, a, b span, characters string) bool {
+	return strings.Trim(text[min(a.end, b.start):b.start], characters) == ""
+}
+
+// linked reports whether some characters join two adjacent parts into an identifier.
 func linked(text string, a, b span, characters string) bool {
-	gap := text[min(a.end, b.start):b.start]
-	return strings.Trim(gap, characters) == "" && !strings.ContainsFunc(a.text+b.text, isWordByItself)
+	return runLength(a) == 0 && runLength(b) == 0 && onlyBetween(text, a, b, characters)
 }
 
 // sequence spells adjacent parts as one word, so that ORD-4714 equals ORD4714. It keeps two numbers apart, because
@@ -121,9 +163,9 @@ func sequence(parts []span) span {
 }
 
 // spellings returns all that finds a text. The words as they are written come first, because release 0.5.0 asks for those.
-func spellings(text string) []span {
+func spellings(text string) (all, runs []span) {
 	written := words(text)
-	parts, all := partsOf(written), written
+	parts, all := partsOf(text, written), written
 	for _, word := range written {
 		if other := digraphs.Replace(word.text); other != word.text {
 			all = append(all, span{unaccented(other), word.start, word.end})
@@ -149,19 +191,23 @@ func spellings(text string) []span {
 			}
 		}
 	}
-	return all
+	return all, runsOf(text, parts)
 }
 
 // wanted returns the spellings that a match of a query must have. The parts of an identifier, which has a digit or
-// an @, must follow each other. Other words may stand anywhere.
+// an @, must follow each other, and so must the characters of a script without spaces. Other words may stand anywhere.
 func wanted(query string) (all []span) {
-	for parts := partsOf(words(query)); len(parts) > 0; {
+	for parts := partsOf(query, words(query)); len(parts) > 0; {
 		n, width := 1, 1
 		for n < len(parts) && linked(query, parts[n-1], parts[n], joiners) {
 			n++
 		}
 		if typed := query[parts[0].start:parts[n-1].end]; hasDigit(typed) || strings.Contains(typed, "@") {
 			width = min(n, maxSequence)
+		}
+		for n < len(parts) && continuesRun(query, parts[n-1], parts[n], "") {
+			n++
+			width = min(n, runLength(parts[0]))
 		}
 		for i := range n - width + 1 {
 			all = append(all, sequence(parts[i:i+width]))
