@@ -2,7 +2,6 @@ package search
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -26,23 +25,11 @@ func (x *Index) Excerpts(ctx context.Context, calls []store.Task, titles map[str
 
 // excerpt marks the first match of each word of a query.
 func excerpt(texts []string, query string) (pieces []string) {
-	missing := map[string]bool{}
-	for _, s := range wanted(normalise(query)) {
-		missing[s.text] = true
-	}
-	before := ""
+	l, before := newLocator(query), ""
 	for _, text := range texts {
 		text = normalise(text)
-		var matches []span
-		for _, s := range slices.Concat(spellings(text)) {
-			if missing[s.text] {
-				delete(missing, s.text)
-				matches = append(matches, s)
-			}
-		}
-		slices.SortFunc(matches, func(a, b span) int { return a.start - b.start })
 		end := 0
-		for _, match := range matches {
+		for _, match := range l.find(text) {
 			switch {
 			case end == 0:
 				pieces = append(pieces, before+shorten(text[:match.start], 0, margin), text[match.start:match.end])

@@ -136,8 +136,47 @@ func FuzzQuery(f *testing.F) {
 		if _, err := index.Query(query); err == nil && !finds(query, query) {
 			t.Errorf("%q does not find itself", query)
 		}
+		if terms, _ := index.Query(query); len(terms) > 0 && len(excerpt([]string{query}, query)) < 3 {
+			t.Errorf("%q has no match in its own excerpt", query)
+		}
 		if got := marked(query, query); !utf8.ValidString(got) {
 			t.Errorf("%q has the excerpt %q", query, got)
+		}
+	})
+}
+
+func TestAnExcerptHasItsMatchAtAnyPlace(t *testing.T) {
+	for query, text := range map[string]string{
+		"inv/2026/001": "INV-2026-001", "mueller": "MÜLLER", "schröder": "Schroeder", "aarhus": "Århus", "01715550199": "0171 555 0199",
+		"strasse": "Straße", "4716": "٤٧١٦", "退款": "退款", "คืนเงิน": "คืน เงิน", "환불": "환불",
+	} {
+		for before := range 70 {
+			if got := marked(query, strings.Repeat("word, ", before)+text+", more"); !strings.Contains(got, "|"+text+"|") {
+				t.Fatalf("after %d words, %s has the excerpt %q", before, query, got)
+			}
+		}
+	}
+}
+
+var longAnswer = strings.Repeat("The parcel ORD-4711 left Köln on 12 May. ", 1450) + "We have paid the refund."
+
+// Allocations stand for the work, because they do not depend on the machine.
+func TestAnExcerptDoesNotSpellItsWholeText(t *testing.T) {
+	whole := testing.AllocsPerRun(1, func() { Terms(longAnswer) })
+	if got := testing.AllocsPerRun(1, func() { marked("refund", longAnswer) }); got > whole/20 {
+		t.Errorf("an excerpt takes %.0f allocations, and the whole entry %.0f", got, whole)
+	}
+}
+
+func BenchmarkExcerpt(b *testing.B) {
+	b.Run("baseline: the whole entry", func(b *testing.B) {
+		for b.Loop() {
+			Terms(longAnswer)
+		}
+	})
+	b.Run("a match at the end", func(b *testing.B) {
+		for b.Loop() {
+			marked("refund", longAnswer)
 		}
 	})
 }
