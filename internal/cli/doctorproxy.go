@@ -37,7 +37,7 @@ func newProber(text, caFile string, grpc bool) (*prober, error) {
 	}
 	t := &http.Transport{TLSClientConfig: &tls.Config{MinVersion: tls.VersionTLS12}, Protocols: new(http.Protocols)}
 	t.Protocols.SetHTTP1(!grpc)
-	t.Protocols.SetHTTP2(grpc)
+	t.Protocols.SetHTTP2(true) // with TLS only, as in a browser
 	t.Protocols.SetUnencryptedHTTP2(grpc)
 	if caFile != "" {
 		t.TLSClientConfig.RootCAs, err = input.ReadCertPool(caFile)
@@ -126,6 +126,10 @@ func examineHTTPProxy(ctx context.Context, r *report, text, caFile string) {
 	response, err := p.post(ctx, path, emptyMessage, "Content-Type", contentType, "Origin", p.base.Scheme+"://"+p.base.Host) //nolint:bodyclose // post closes it
 	if r.failed(err) {
 		return
+	}
+	if response.TLS != nil && response.ProtoMajor < 2 {
+		r.add(levelWarning, "the proxy does not offer HTTP/2, so all tabs of a browser freeze when it opens a sixth one",
+			"in nginx, write listen 443 ssl http2; in HAProxy, add alpn h2,http/1.1 to the bind line")
 	}
 	if !answeredByGateway(response) {
 		r.add(levelProblem, "the gateway rejects pages of its own origin, because the proxy changes the Host header",

@@ -24,7 +24,7 @@ aether.run(greet)
 STAND_INS = """
 set -e
 PATH=/usr/local/bin:$PATH
-for program in apt-get useradd chown certbot; do eval "$program() { :; }"; done
+for program in apt-get useradd chown certbot nginx; do eval "$program() { :; }"; done
 runuser() { "${@:4}"; }
 setting() { sed -n "s/%i/${unit#*@}/g; s/^$1=-*//p" "/etc/systemd/system/${unit/@*/@}.service"; }
 systemctl() {
