@@ -12,7 +12,7 @@ temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 trap 'exit 1' HUP INT TERM
 
-python=$(scripts/python.sh install)
+python=$(scripts/python.sh install-build)
 (cd sdk/python && "$python" -m hatchling build --target wheel --directory "$temp")
 
 # npm packs a copy, so that the archive has no files of an earlier build. Only the copy can be published.

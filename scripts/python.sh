@@ -8,6 +8,7 @@
 #   scripts/python.sh test-lowest-openai  the tests of the OpenAI Agents SDK, on its lowest version
 #   scripts/python.sh install     only create the environment, and print the path of its interpreter
 #   scripts/python.sh install-bench  the same for the benchmark's environment
+#   scripts/python.sh install-build  the same for an environment that can only build wheels
 #   scripts/python.sh fmt         format the code
 #   scripts/python.sh generate    compile proto/ into sdk/python/src/aether/proto
 #
@@ -117,6 +118,12 @@ install)
 	environment
 	echo "$venv/bin/python"
 	;;
+install-build)
+	grep -E '^(hatchling|packaging|pathspec|pluggy|tomlkit|trove-classifiers)==' "$requirements" >"$temp/hatchling.txt"
+	venv=$root/.cache/python-build requirements=$temp/hatchling.txt
+	environment
+	echo "$venv/bin/python"
+	;;
 install-bench)
 	venv=$root/.cache/python-bench requirements=tools/python-bench.txt
 	environment
@@ -132,5 +139,5 @@ generate)
 	rm -f "$modules"/*_pb2.py "$modules"/*_pb2.pyi
 	cp "$temp"/aether/v1/* "$modules"
 	;;
-*) fail "unknown command $command; use lint, test, test-lowest, test-lowest-openai, install, install-bench, fmt or generate" ;;
+*) fail "unknown command $command; use lint, test, test-lowest, test-lowest-openai, install, install-bench, install-build, fmt or generate" ;;
 esac
