@@ -26,7 +26,7 @@ func (a *Answer) noteQueueReason(b *aetherv1.TaskEventBatch) {
 	}
 	isNew := a.c.feeds.addUnknown(b.GetQueueReason())
 	if isNew {
-		a.c.opts.Logger.Warn("a call waits for its target; check the address", "task", a.ID, "reason", b.GetQueueReason())
+		a.c.opts.failureLog().Warn("a call waits for its target; check the address", "task", a.ID, "reason", b.GetQueueReason())
 	}
 }
 

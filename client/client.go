@@ -91,7 +91,7 @@ func newClient(opts Options) (*Client, error) {
 		opts:       opts,
 		instance:   uuid.NewString(),
 		workspace:  opts.Workspace,
-		notices:    newNotices(opts.OnNotice, opts.Logger),
+		notices:    newNotices(opts.OnNotice, opts.failureLog()),
 		filters:    newFilterList(opts.Filters),
 		leave:      make(chan struct{}),
 		done:       make(chan struct{}),

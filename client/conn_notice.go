@@ -111,9 +111,6 @@ type notices struct {
 }
 
 func newNotices(call func(Notice), log *slog.Logger) *notices {
-	if log.Handler() == slog.DiscardHandler { // only the log shows a panic in OnNotice
-		log = slog.Default()
-	}
 	return &notices{call: call, log: log, wake: make(chan struct{}, 1)}
 }
 

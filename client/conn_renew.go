@@ -65,7 +65,7 @@ func (l *link) renew(before time.Time) {
 		if err == nil || l.ctx.Err() != nil {
 			return
 		}
-		l.c.opts.Logger.Warn("credential renewal failed", "identity", l.c.opts.Identity.String(), "error", err)
+		l.c.opts.failureLog().Warn("credential renewal failed", "identity", l.c.opts.Identity.String(), "error", err)
 		backoff.Max = min(max(time.Until(before)/2, backoff.First), mostRenewal)
 		hint := time.Duration(0)
 		if e, ok := errors.AsType[*Error](err); ok {

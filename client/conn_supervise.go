@@ -156,7 +156,7 @@ func (c *Client) finish(e *Error) {
 		reason = &Error{}
 		*reason = *e
 		c.notices.put(Disconnected{Err: e, Final: true})
-		c.opts.Logger.Error("connection lost permanently", "addr", c.addr(), "identity", c.opts.Identity.String(), "error", e)
+		c.opts.failureLog().Error("connection lost permanently", "addr", c.addr(), "identity", c.opts.Identity.String(), "error", e)
 	}
 	c.mu.Lock()
 	c.end = e

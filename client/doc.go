@@ -58,8 +58,8 @@
 // [Session.Extended] and [Receipt.Confirmed] are then false, and a message counts as
 // received once the client has read it.
 //
-// The package does not parse addresses (the gateway does) and logs only to a
-// configured logger. It does not send a credential unencrypted to a remote host unless
+// The package does not parse addresses (the gateway does).
+// It does not send a credential unencrypted to a remote host unless
 // [Options.AllowPlaintext] is set.
 package client
 

@@ -30,7 +30,7 @@ func (c *Client) serve() {
 	var running *Message
 	defer func() {
 		if running != nil {
-			err := crashed(c.opts.Logger, recover(), "handler", "source", running.Source, "message_id", running.ID)
+			err := crashed(c.opts.failureLog(), recover(), "handler", "source", running.Source, "message_id", running.ID)
 			c.handled(running, failureOf(err), err)
 			c.handlers.Go(c.serve)
 		}
@@ -54,7 +54,7 @@ func (c *Client) serve() {
 
 func (c *Client) handled(m *Message, s settlement, err error) {
 	if err != nil {
-		c.opts.Logger.Warn("handler failed", "source", m.Source, "message_id", m.ID, "attempt", m.Attempt, "error", err)
+		c.opts.failureLog().Warn("handler failed", "source", m.Source, "message_id", m.ID, "attempt", m.Attempt, "error", err)
 		c.notices.put(HandlerFailed{Message: m, Err: err})
 	}
 	c.recv.done(m, s)

@@ -74,7 +74,7 @@ func (r *receiver) attach(l *link) {
 	r.jobsExtension = l.supports(extensionJobs)
 	r.prefetch.enabled = r.jobsExtension && r.client.opts.Identity.kind == kindTask
 	if r.client.opts.Durable && !r.jobsExtension {
-		r.client.opts.Logger.Warn("the gateway does not support durable pools", "identity", r.client.opts.Identity.String())
+		r.client.opts.failureLog().Warn("the gateway does not support durable pools", "identity", r.client.opts.Identity.String())
 	}
 }
 

@@ -1,7 +1,6 @@
 package client
 
 import (
-	"log/slog"
 	"maps"
 	"slices"
 	"strings"
@@ -124,11 +123,7 @@ func (r *requests) late(m *Message) {
 		return
 	}
 	r.logOnce.Do(func() {
-		logger := m.client.opts.Logger
-		if logger.Handler() == slog.DiscardHandler {
-			logger = slog.Default()
-		}
-		logger.Warn("dropped a reply to a request that has ended; a request takes one reply, so stream with Call, or set OnNotice to get each LateReply",
+		m.client.opts.failureLog().Warn("dropped a reply to a request that has ended; a request takes one reply, so stream with Call, or set OnNotice to get each LateReply",
 			"source", m.Source, "message_id", m.ID)
 	})
 }

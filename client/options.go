@@ -193,9 +193,9 @@ type Options struct {
 	// the client waits and retries in order.
 	FailFast bool
 
-	// Logger receives lost connections, connection attempts and handler failures. Nil
-	// means no logging, except that without OnNotice the first [LateReply] goes to slog's
-	// default logger. No payload and no credential is logged.
+	// Logger receives lost connections, connection attempts and failures. If it is nil, the failures that
+	// no function returns, such as a handler's panic or error, go to [slog.Default], and the rest is not
+	// logged. Use [slog.DiscardHandler] for silence. No payload and no credential is logged.
 	Logger *slog.Logger
 	// Name is shown to operators of the gateway beside the SDK's name, for example
 	// "billing-agent/1.4".
@@ -283,7 +283,7 @@ func (o *Options) fill() error {
 		o.DedupeWindow = max(DefaultDedupeWindow, 17*o.MaxUnacked)
 	}
 	if o.Logger == nil {
-		o.Logger = slog.New(slog.DiscardHandler)
+		o.Logger = noLogger
 	}
 	if len(errs) > 0 {
 		return &Error{Code: CodeInvalidArgument, Message: errors.Join(errs...).Error(), terminal: true}
@@ -359,4 +359,15 @@ func loopback(target string) bool {
 	}
 	ip := net.ParseIP(strings.Trim(host, "[]"))
 	return ip != nil && ip.IsLoopback()
+}
+
+// noLogger stands for a nil Logger.
+var noLogger = slog.New(slog.DiscardHandler)
+
+// failureLog returns the logger for the failures of which the program would otherwise not learn.
+func (o *Options) failureLog() *slog.Logger {
+	if o.Logger == noLogger {
+		return slog.Default()
+	}
+	return o.Logger
 }

@@ -77,7 +77,7 @@ func (c *Client) httpExtensions() []*aetherv1.ExtensionDeclaration {
 }
 
 func (l *link) newHTTP() *httpcall.Endpoint {
-	return httpcall.New(httpcall.Options{Send: l.sendHTTP, Handler: l.c.opts.HTTPHandler, Wrap: httpError, Logger: l.c.opts.Logger})
+	return httpcall.New(httpcall.Options{Send: l.sendHTTP, Handler: l.c.opts.HTTPHandler, Wrap: httpError, Logger: l.c.opts.failureLog()})
 }
 
 // sendHTTP hands a frame to the writer. It does not wait until the frame is written.

@@ -359,13 +359,13 @@ func (t *callTurn) finish(op *aetherv1.TaskOperation) {
 		err = t.operate(op)
 	}
 	if t.report("ending a call failed", err); op.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL && !lostTurn(err) && CodeOf(err) != CodeGaveUp {
-		t.call.c.opts.Logger.Warn("call failed", "task", t.call.ID, "attempt", t.call.Attempt, "error", op.GetReason())
+		t.call.c.opts.failureLog().Warn("call failed", "task", t.call.ID, "attempt", t.call.Attempt, "error", op.GetReason())
 	}
 }
 
 // report logs an error, unless it only says that the turn has ended.
 func (t *callTurn) report(what string, err error) {
 	if err != nil && !lostTurn(err) && t.ctx.Err() == nil {
-		t.call.c.opts.Logger.Warn(what, "task", t.call.ID, "error", err)
+		t.call.c.opts.failureLog().Warn(what, "task", t.call.ID, "error", err)
 	}
 }

@@ -72,7 +72,7 @@ func (call *Call) Timeout(ctx context.Context, key string, d time.Duration, fn f
 		r.Limit(ctx, key, ceilMS(d), func(ctx context.Context) { err = fn(ctx) })
 		return err
 	}
-	call.c.opts.Logger.Warn("the call has no order, so its time limit lasts only for this run", "task", call.ID)
+	call.c.opts.failureLog().Warn("the call has no order, so its time limit lasts only for this run", "task", call.ID)
 	ctx, cancel := context.WithTimeout(ctx, d)
 	defer cancel()
 	return fn(ctx)
@@ -104,7 +104,7 @@ func First[T any](ctx context.Context, call *Call, branches Branches[T]) (winner
 		return "", value, refused(CodeInvalidArgument, "First needs a branch")
 	}
 	if !g.run.ordered() {
-		call.c.opts.Logger.Warn("the call has no order, so a replay may have another winner", "task", call.ID)
+		call.c.opts.failureLog().Warn("the call has no order, so a replay may have another winner", "task", call.ID)
 	}
 	winner, err = g.run.First(g.names, g.runBranch, g.cancelOthers)
 	won := g.members[winner]

@@ -91,7 +91,7 @@ func (s *stepRun) keepLate(step *aetherv1.CallStep) {
 func (r *resumption) storeLate(ctx context.Context) {
 	for _, late := range r.late {
 		if err := r.writeLate(ctx, late); err != nil {
-			r.turn.call.c.opts.Logger.Warn("a step that has succeeded after its call's end is not stored, so a retry repeats it", "task", r.turn.call.ID, "error", err)
+			r.turn.call.c.opts.failureLog().Warn("a step that has succeeded after its call's end is not stored, so a retry repeats it", "task", r.turn.call.ID, "error", err)
 		}
 	}
 }

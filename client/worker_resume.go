@@ -42,7 +42,7 @@ func newResumption(t *callTurn, a *aetherv1.TaskAssignment) *resumption {
 	c := t.call.c
 	r := &resumption{turn: t, keySeed: a.GetCall().GetKeySeed(), steps: map[string]bool{}}
 	r.Run = journal.New(journal.Options{
-		Host: r, Cache: &c.serving.journals, Transcript: t.call.out.transcript, Logger: c.opts.Logger, Assignment: a,
+		Host: r, Cache: &c.serving.journals, Transcript: t.call.out.transcript, Logger: c.opts.failureLog(), Assignment: a,
 		HandlerVersion: t.server.strictVersion(),
 	})
 	return r

@@ -331,7 +331,7 @@ func (l *link) resumeServing() {
 	if sv.server != nil {
 		l.tasks.Go(func() {
 			if err := l.c.announceCalls(l.ctx); err != nil && l.ctx.Err() == nil {
-				l.c.opts.Logger.Warn("serving calls after a reconnect failed", "error", err)
+				l.c.opts.failureLog().Warn("serving calls after a reconnect failed", "error", err)
 			}
 		})
 	}

@@ -63,6 +63,6 @@ func (p *panicError) Unwrap() error { return p.error }
 
 // crashed logs that code of a call's handler did not return, and gives the error that fails the attempt.
 func (call *Call) crashed(recovered any, what string) error {
-	err := crashed(call.c.opts.Logger, recovered, what, "task", call.ID)
+	err := crashed(call.c.opts.failureLog(), recovered, what, "task", call.ID)
 	return &panicError{err, fmt.Sprintf("panic: %v\n%s", recovered, debug.Stack())}
 }

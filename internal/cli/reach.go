@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"path/filepath"
 	"strings"
@@ -149,6 +150,7 @@ func (f *clientFlags) reach(ctx context.Context, p *program, t *target, o client
 		case <-limited.Done():
 		}
 	})
+	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler)) // the commands print their own errors
 	c, err := client.Connect(limited, o)
 	close(connected)
 	teller.Wait()

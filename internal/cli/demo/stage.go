@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"time"
 
 	"google.golang.org/grpc"
@@ -68,7 +69,8 @@ func (s *stage) connect(ctx context.Context, id client.Identity, workspace, toke
 	ctx, cancel := context.WithTimeout(ctx, s.o.Timeout)
 	defer cancel()
 	c, err := client.Connect(ctx, client.Options{
-		Addr: s.o.Addr, Identity: id, Workspace: workspace, Token: token, DialOptions: s.o.DialOptions, Name: "gateway-demo",
+		Logger: slog.New(slog.DiscardHandler), // the demo prints its own output
+		Addr:   s.o.Addr, Identity: id, Workspace: workspace, Token: token, DialOptions: s.o.DialOptions, Name: "gateway-demo",
 	})
 	if err != nil {
 		return nil, fmt.Errorf("%s could not connect: %w", id, err)

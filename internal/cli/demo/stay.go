@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"strings"
 	"sync"
 	"time"
@@ -30,7 +31,8 @@ func Stay(ctx context.Context, o Options) error {
 		o.Pace = workPace
 	}
 	c, err := client.Connect(ctx, client.Options{
-		Addr: o.Addr, Identity: client.Agent(Workspace, "greeter", "1"), DialOptions: o.DialOptions, Name: "gateway-demo",
+		Logger: slog.New(slog.DiscardHandler), // the demo prints its own output
+		Addr:   o.Addr, Identity: client.Agent(Workspace, "greeter", "1"), DialOptions: o.DialOptions, Name: "gateway-demo",
 		TokenSource: func(context.Context) (string, error) { return o.AgentToken(Workspace, "greeter", "1") },
 		Card:        &client.Card{Name: "Greeter", Description: "Greets you. Write work, ask or fail to see more."},
 	})
