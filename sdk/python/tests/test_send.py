@@ -23,6 +23,19 @@ async def test_message_arrives_with_its_fields(world):
     assert (await user.send(agent.address, m.payload, message_id="m1", **options)).duplicate
 
 
+async def test_dict_and_list_are_sent_as_json(world):
+    agent, user = await world.agent(), await world.user()
+    for send in user.send, user.submit, user.post:
+        await send(agent.address, {"é": 1, "a": [None]})
+        assert (await agent.receive()).payload == '{"é":1,"a":[null]}'.encode()
+    reply = asyncio.create_task(user.request(agent.address, []))
+    request = await agent.receive()
+    await request.reply({"got": request.json()})
+    assert (await reply).json() == {"got": []}
+    with pytest.raises(aether.InvalidArgument, match="cannot be encoded as JSON"):
+        await user.send(agent.address, {"amount": float("nan")})
+
+
 async def test_order_holds_through_a_full_queue(world):
     agent, user = await world.agent(), await world.user(max_pending=100)
     sent = [f"{i}:" + "x" * (40_000 if i % 97 == 0 else i) for i in range(500)]

@@ -326,29 +326,25 @@ class Client:
 
     # Sending
 
-    async def send(
-        self, to: str, payload: check.Payload, **options: Unpack[SendOptions]
-    ) -> Receipt:
+    async def send(self, to: str, payload: Content, **options: Unpack[SendOptions]) -> Receipt:
         """Sends a message, and waits until the gateway has stored it.
 
         The client retries it across reconnects and waits out throttling, in order with the other
-        sends to that address.
+        sends to that address. A dict or a list is sent as JSON.
         """
         return await self._sender.send(to, payload, options)
 
     async def submit(
-        self, to: str, payload: check.Payload, **options: Unpack[SendOptions]
+        self, to: str, payload: Content, **options: Unpack[SendOptions]
     ) -> asyncio.Future[Receipt]:
         """Queues a message, and returns the future of its receipt. It waits only for room."""
         return (await self._sender.submit(to, payload, options)).result
 
-    async def post(self, to: str, payload: check.Payload, **options: Unpack[SendOptions]) -> str:
+    async def post(self, to: str, payload: Content, **options: Unpack[SendOptions]) -> str:
         """Queues a message, and returns its id. A failure arrives as a `Rejected` notice."""
         return await self._sender.post(to, payload, options)
 
-    async def request(
-        self, to: str, payload: check.Payload, **options: Unpack[SendOptions]
-    ) -> Message:
+    async def request(self, to: str, payload: Content, **options: Unpack[SendOptions]) -> Message:
         """Sends a message, and returns the first reply, or raises `NoReply` after `timeout`.
 
         A handler may call it. Any principal that saw the request can reply, so check the reply's

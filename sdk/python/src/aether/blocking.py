@@ -254,7 +254,7 @@ class Client(View[_client.Client]):
         response = self._bridge.wait(self._target.http_request(to, method, path, **options))
         return HTTPResponse(response, self._bridge)
 
-    def request(self, to: str, payload: check.Payload, **options: Unpack[SendOptions]) -> Message:
+    def request(self, to: str, payload: Content, **options: Unpack[SendOptions]) -> Message:
         reply = self._bridge.wait(self._target.request(to, payload, **options))
         return Message(reply, self._bridge)
 

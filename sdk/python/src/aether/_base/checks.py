@@ -1,9 +1,10 @@
 """Validates arguments before they reach the wire, where bad input could end the session."""
 
+import json
 import math
 import re
 from collections.abc import Iterable, Mapping
-from typing import TypeAlias, TypeVar
+from typing import Any, TypeAlias, TypeVar
 
 from ..errors import InvalidArgument, TooLarge
 
@@ -11,6 +12,10 @@ T = TypeVar("T")
 
 Payload: TypeAlias = bytes | bytearray | memoryview | str
 """Bytes, or text that the SDK encodes as UTF-8."""
+
+Content: TypeAlias = Payload | dict[str, Any] | list[Any]
+
+_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))
 
 # The gateway's limits, in bytes.
 MAX_FRAME = 4 << 20
@@ -79,6 +84,15 @@ def payload(name: str, value: Payload, limit: int) -> bytes:
         raise InvalidArgument(f"{name} must be bytes or a str, not {type(value).__name__}")
     size(name, len(value), limit)
     return value
+
+
+def as_json(name: str, value: object, limit: int) -> bytes:
+    """Returns a value as compact JSON."""
+    try:
+        encoded = _ENCODER.encode(value)
+    except (TypeError, ValueError, RecursionError) as error:
+        raise InvalidArgument(f"{name} cannot be encoded as JSON: {error}") from None
+    return payload(name, encoded, limit)
 
 
 def key(value: str) -> str:

@@ -17,11 +17,10 @@ from .taskinfo import TaskStatus, status_of
 
 EventKind: TypeAlias = Literal["text", "data", "status", "input", "reset", "unknown"]
 
-Content: TypeAlias = check.Payload | dict[str, Any] | list[Any]
+Content: TypeAlias = check.Content
 """Text, bytes, or a dict or list that the SDK encodes as JSON."""
 
 JSON = "application/json"
-_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))
 _BYTES = "application/octet-stream"
 _ASKING = (pb.TASK_STATUS_WAITING_INPUT, pb.TASK_STATUS_WAITING_AUTHORITY)
 _KINDS: dict[int, EventKind] = {
@@ -152,11 +151,7 @@ def encode_value(name: str, value: object, limit: int) -> tuple[str, bytes]:
     """Returns the media type and the bytes of a value, which is bytes or any JSON."""
     if isinstance(value, bytes | bytearray | memoryview):
         return _BYTES, check.payload(name, value, limit)
-    try:
-        encoded = _ENCODER.encode(value)
-    except (TypeError, ValueError, RecursionError) as error:
-        raise InvalidArgument(f"{name} cannot be encoded as JSON: {error}") from None
-    return JSON, check.payload(name, encoded, limit)
+    return JSON, check.as_json(name, value, limit)
 
 
 def decode_value(media_type: str, data: bytes) -> Any:

@@ -10,7 +10,7 @@ from typing import Any, Protocol, Unpack, cast
 
 from .. import proto as pb
 from .._base import fork
-from .._base.checks import Payload, describe
+from .._base.checks import Content, describe
 from .._base.time import from_milliseconds
 from .acks import ACK, Settlement
 from .messagetype import TYPES, MessageType
@@ -63,7 +63,7 @@ class Origin(Protocol):
 
     def settle(self, message: Message, settlement: Settlement) -> None: ...
 
-    async def send(self, to: str, payload: Payload, options: SendOptions) -> Receipt: ...
+    async def send(self, to: str, payload: Content, options: SendOptions) -> Receipt: ...
 
 
 class MessageFields:
@@ -179,7 +179,7 @@ class Message(MessageFields):
         fork.check()
         self._origin.settle(self, settlement)
 
-    async def reply(self, payload: Payload, **options: Unpack[SendOptions]) -> Receipt:
+    async def reply(self, payload: Content, **options: Unpack[SendOptions]) -> Receipt:
         """Replies to the address in the `reply-to` metadata, or else to the sender.
 
         The sender chooses that address. To reach only the verified sender, send to `source`.

@@ -99,7 +99,7 @@ def _warn_once(pool: str) -> None:
 
 
 def build_send(
-    to: str, payload: check.Payload, options: SendOptions, max_payload: int
+    to: str, payload: check.Content, options: SendOptions, max_payload: int
 ) -> pb.UpstreamMessage:
     """Validates a send and returns its frame. The gateway checks the address grammar."""
     if options and (unknown := options.keys() - SendOptions.__optional_keys__):
@@ -109,7 +109,10 @@ def build_send(
     send.target_topic = check.text(
         "the address", to, check.MAX_ADDRESS, required=True, code="ERR_INVALID_TOPIC"
     )
-    send.payload = check.payload("the payload", payload, max_payload)
+    if isinstance(payload, dict | list):
+        send.payload = check.as_json("the payload", payload, max_payload)
+    else:
+        send.payload = check.payload("the payload", payload, max_payload)
     kind = to.partition("::")[0]
     default = kind if kind in ("event", "metric") else "opaque"
     send.message_type = check.choice("type", options.get("type", default), TYPES)

@@ -8,7 +8,7 @@ from typing import Protocol
 
 from .. import notices
 from .. import proto as pb
-from .._base.checks import Payload
+from .._base.checks import Content
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.options import encode_filters
@@ -191,7 +191,7 @@ class Receiver(Part):
         if not self._delays_acks(self._link):
             self._link.wake()
 
-    async def send(self, to: str, payload: Payload, options: SendOptions) -> Receipt:
+    async def send(self, to: str, payload: Content, options: SendOptions) -> Receipt:
         return await self._sender.send(to, payload, options)
 
     def stop(self) -> None:

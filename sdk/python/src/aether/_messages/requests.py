@@ -43,7 +43,7 @@ class Requests(Part):
         self._flow = False
         self._resume = False
 
-    async def request(self, to: str, payload: check.Payload, options: SendOptions) -> Message:
+    async def request(self, to: str, payload: check.Content, options: SendOptions) -> Message:
         address = self._connection.session.address
         if not address:
             raise InvalidArgument(

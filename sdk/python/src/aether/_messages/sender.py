@@ -8,7 +8,7 @@ import time
 from .. import notices
 from .. import proto as pb
 from .._base import fork
-from .._base.checks import Payload
+from .._base.checks import Content
 from .._connection import batch
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
@@ -41,10 +41,10 @@ class Sender(Part):
         connection.routes["receipt"] = self._on_receipt
         connection.routes["dead_letter"] = self._on_dead_letter
 
-    async def send(self, to: str, payload: Payload, options: SendOptions) -> Receipt:
+    async def send(self, to: str, payload: Content, options: SendOptions) -> Receipt:
         return await (await self.submit(to, payload, options)).result
 
-    async def post(self, to: str, payload: Payload, options: SendOptions) -> str:
+    async def post(self, to: str, payload: Content, options: SendOptions) -> str:
         if options.get("track") is not None:
             raise InvalidArgument("a post has no receipt, so it cannot track an outcome")
         send = await self.submit(to, payload, options)
@@ -54,7 +54,7 @@ class Sender(Part):
     async def submit(
         self,
         to: str,
-        payload: Payload,
+        payload: Content,
         options: SendOptions,
         *,
         awaits_reply: bool = False,
