@@ -26,6 +26,7 @@ type dependency struct {
 	Key   string // its configuration key
 }
 
+// The servers for which a start may wait.
 var (
 	OnPostgres = dependency{"postgres", "PostgreSQL", "postgres.url"}
 	onLog      = dependency{logCheck, "RabbitMQ", "rabbitmq.stream_url"}
