@@ -1,6 +1,6 @@
 // Package journal stores and reads the ordered journals of resumable calls, and repairs the output of a run
 // that differs from the earlier ones. It validates entries, but only the SDKs replay them;
-// docs/internals/journal-specification.md is their specification. Package task decides who holds a turn.
+// docs/internals/journal-specification.md is their specification. Package turn decides who owns a turn.
 package journal
 
 import (
@@ -22,9 +22,9 @@ const (
 	maxAssembling = 2
 )
 
-// Turn is the turn of a resumable call that the sender of a request claims to hold.
+// Turn is the turn of a resumable call that the sender of a request claims to own.
 type Turn interface {
-	// Call returns the call, or an error unless the sender holds the turn. The revision may be outdated
+	// Call returns the call, or an error unless the sender owns the turn. The revision may be outdated
 	// unless current is set. A call that exists is returned with the error too.
 	Call(ctx context.Context, current bool) (*store.Task, error)
 	// Progress returns the update of the call's row that a write needs, which is usually nil. The caller

@@ -6,7 +6,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Holder is a session that can hold tasks.
+// Holder is a session to which tasks can be assigned.
 type Holder struct {
 	Identity, Session string
 	// Gateway is the instance id of the session's gateway.
@@ -131,7 +131,7 @@ func (in Reconnected) apply(c *Change) error {
 	return nil
 }
 
-// SessionEnded reports the end of a session that may hold the task.
+// SessionEnded reports the end of a session to which the task may be assigned.
 //
 // A task that has not begun returns to the queue, at once if no reconnect is expected. A running
 // task gets the grace window, and a waiting task keeps waiting. A launched worker completes its

@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// A launch is a task whose Launch field names the identity to start. An orchestrator holds it from
+// A launch is a task whose Launch field names the identity to start. An orchestrator has it from
 // [AssignOrchestrator] until the worker has [Arrived]. An attempt fails if the orchestrator declines
 // it or is lost, or if the worker misses a [Deadline].
 
@@ -18,7 +18,7 @@ func Launching(t *store.Task) bool {
 	return t.Launch != "" && (t.State == store.TaskAssigned || t.State == store.TaskStarting)
 }
 
-// WithOrchestrator is [Launching] for a launch that an orchestrator holds. It is false if the
+// WithOrchestrator reports whether a launch in progress is assigned to an orchestrator. It is false if the
 // creator starts the worker itself ([IssueToken]).
 func WithOrchestrator(t *store.Task) bool { return Launching(t) && t.Profile != "" }
 

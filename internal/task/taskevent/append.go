@@ -43,13 +43,13 @@ const (
 
 var errRaces = errors.New("taskevent: too many concurrent writes")
 
-// Append stores a worker's output and returns the task's last seq. holds returns
-// an error unless the session holds the task in w's turn. Append reads the task only
+// Append stores a worker's output and returns the task's last seq. owns returns
+// an error unless the session owns w's turn. Append reads the task only
 // if its head is not cached or is stale, so a steady writer costs no read.
 //
-// The error is one of holds, a [*wireerr.Error], [store.ErrNotFound], or a failure
+// The error is one of owns, a [*wireerr.Error], [store.ErrNotFound], or a failure
 // of the store that leaves the outcome open.
-func (s *Service) Append(ctx context.Context, id, session string, w Write, holds func(*store.Task) error) (int64, error) {
+func (s *Service) Append(ctx context.Context, id, session string, w Write, owns func(*store.Task) error) (int64, error) {
 	t, unlock, err := s.tails.lock(ctx, id)
 	if err != nil {
 		return 0, err
@@ -58,9 +58,9 @@ func (s *Service) Append(ctx context.Context, id, session string, w Write, holds
 	shown := t.unstored.Load()
 	for range maxRaces {
 		h := t.head.Load()
-		cached := h.heldBy(session, w.Turn) && holds(h.task) == nil
+		cached := h.ownedBy(session, w.Turn) && owns(h.task) == nil
 		if !cached {
-			if h, err = s.load(ctx, id, session, holds); err != nil {
+			if h, err = s.load(ctx, id, session, owns); err != nil {
 				return 0, err
 			}
 			t.head.Store(h)
@@ -88,7 +88,7 @@ func (s *Service) Append(ctx context.Context, id, session string, w Write, holds
 
 // load reads a head. It reads the task after the event, so a transition that the
 // task does not show takes the seq after that event.
-func (s *Service) load(ctx context.Context, id, session string, holds func(*store.Task) error) (*head, error) {
+func (s *Service) load(ctx context.Context, id, session string, owns func(*store.Task) error) (*head, error) {
 	select {
 	case s.tails.loading <- struct{}{}:
 		defer func() { <-s.tails.loading }()
@@ -106,7 +106,7 @@ func (s *Service) load(ctx context.Context, id, session string, holds func(*stor
 	if !found {
 		return nil, store.ErrNotFound
 	}
-	return newHead(session, &task, last), holds(&task)
+	return newHead(session, &task, last), owns(&task)
 }
 
 // Last returns a task's last event, or [store.ErrNotFound].
@@ -124,7 +124,7 @@ func (s *Service) Last(ctx context.Context, id string) (store.TaskEvent, error) 
 // [Service.Append].
 func (s *Service) Prepare(ctx context.Context, t *store.Task, w Write) ([]store.TaskEvent, error) {
 	if w.Turn != 0 {
-		if h := s.tails.drop(t.ID); h.heldBy(t.HolderSession, w.Turn) { // if it is stale, the next try reads
+		if h := s.tails.drop(t.ID); h.ownedBy(t.HolderSession, w.Turn) { // if it is stale, the next try reads
 			if rows, _ := s.number(ctx, t, &h.last, w); len(rows) > 0 {
 				return rows, nil
 			}

@@ -40,14 +40,14 @@ func (s *Service) Show(session string, pieces []*aetherv1.LivePiece, maxPayload 
 	out.send()
 }
 
-// admit returns nil unless a session holds a piece's turn, and the piece is valid and within the limits.
+// admit returns nil unless a session owns a piece's turn, and the piece is valid and within the limits.
 func (s *Service) admit(session string, r *aetherv1.LivePiece, maxPayload int) *piece {
 	size := len(r.GetText())
 	if size == 0 || size > min(maxPiece, maxPayload) || r.GetOffset() > uint64(maxPayload-size) || badLabel(r.GetName()) || !utf8.Valid(r.GetText()) {
 		return nil
 	}
 	t, h := s.tails.find(r.GetTaskId())
-	if !h.heldBy(session, r.GetTurn()) || r.GetEvent() <= writtenIn(&h.last, r.GetTurn()) {
+	if !h.ownedBy(session, r.GetTurn()) || r.GetEvent() <= writtenIn(&h.last, r.GetTurn()) {
 		return nil
 	}
 	p := &piece{

@@ -12,7 +12,7 @@ import (
 // keepHead is the number of polls for which the head of a silent worker stays cached.
 const keepHead = int(5 * time.Minute / pollEvery)
 
-// head is the end of a running task's history, for the session that holds the task. It is read-only.
+// head is the end of a running task's history, for the session that owns its turn. It is read-only.
 // A stale head does no harm: every transition takes the next seq, so the store rejects the append, and
 // a live reader the piece.
 type head struct {
@@ -26,8 +26,8 @@ func newHead(session string, task *store.Task, last store.TaskEvent) *head {
 	return &head{session, task, last}
 }
 
-// heldBy is false for nil.
-func (h *head) heldBy(session string, turn uint64) bool {
+// ownedBy is false for nil.
+func (h *head) ownedBy(session string, turn uint64) bool {
 	return h != nil && h.session == session && uint64(h.task.Turn) == turn
 }
 
