@@ -1,7 +1,7 @@
 // Package gateway is the composition root: it builds the router, the sessions, the services and
 // the gRPC server, and starts and stops them in order.
 //
-// It opens no backend. Package cli, or a test, hands it the log, the store and the keys.
+// It opens no backend. Package app, or a test, hands it the log, the store and the keys.
 package gateway
 
 import (

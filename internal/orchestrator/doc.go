@@ -7,7 +7,7 @@
 // through [Service.LaunchAndWait]. The store allows one active launch per identity, so all gateways
 // run these steps concurrently.
 //
-// A launch is a task. Package task assigns it to an orchestrator, which is the client that starts
+// A launch is a task. Package dispatch assigns it to an orchestrator, which is the client that starts
 // the process, and retries it until its attempts are used up.
 //
 // A launcher, such as `gateway run`, instead reads the demand of one address and asks for each launch

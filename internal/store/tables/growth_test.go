@@ -52,7 +52,7 @@ func idsOf(tasks []store.Task) (ids []string) {
 	return ids
 }
 
-// questions is ListQuestions of package task.
+// questions is ListQuestions of package query.
 func (e *engine) questions(s *tables.Tables) (n int) {
 	for _, f := range []filter{{Owner: "us::bob::"}, {Awaits: "root us::bob::"}, {Awaits: "us::bob"}} {
 		f.Phase, f.ByID, f.Workspaces = store.PhaseAsking, true, []string{"demo"}

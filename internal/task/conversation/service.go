@@ -4,7 +4,7 @@
 // of its conversation, where package machine decides whether it runs, waits, or ends others (gate.go). It also
 // folds calls into a history (history.go), which stays the same for each run of a resumable handler (pinned.go).
 //
-// It does not decide whose conversation a request names: package task passes the key. Its errors are a
+// It does not decide whose conversation a request names: package query passes the key. Its errors are a
 // [*wireerr.Error] for the client, or those of the store.
 package conversation
 

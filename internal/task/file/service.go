@@ -2,7 +2,7 @@
 // describes a file, and a [blob.Store] has its bytes. The row is written first and deleted last, so
 // every blob has one.
 //
-// It does not decide who may read or attach a file; package task does.
+// It does not decide who may read or attach a file; package access does.
 package file
 
 import (

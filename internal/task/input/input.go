@@ -1,6 +1,6 @@
 // Package input keeps the input into running calls: the bodies that other systems post to callbacks, and the
 // further messages of callers. Both are stored beside a call's events, so neither can pass for the reply to a
-// question, and no reader of the call gets a body. Package task checks the permissions and wakes the call.
+// question, and no reader of the call gets a body. Package wait checks the permissions and wakes the call.
 package input
 
 import (

@@ -1,5 +1,5 @@
 // Package taskevent writes the stored events of tasks and streams them to subscribers on any
-// gateway. It decides neither permissions nor transitions; package task does.
+// gateway. It decides neither permissions nor transitions; packages access and machine do.
 //
 // A task's events have consecutive sequence numbers (seq). [Service.Append] numbers a worker's
 // output from a cached end of the history, and stores it in a group commit. Every transition
