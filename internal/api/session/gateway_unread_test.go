@@ -36,6 +36,7 @@ func newStalling(t *testing.T) *stalling {
 	t.Helper()
 	g := gatewaytest.Start(t, func(o *gateway.Options) {
 		o.RequestBytes, o.BufferBytes, o.CacheBytes, o.WriteTimeout = 16<<20, 1<<20, 1<<20, 2*testtier.HangGuard
+		o.Limits.Identity.Bytes = 0 // one sender fills the shares with 69 MiB, which is twice its default burst
 	})
 	s := &stalling{Gateway: g, t: t, token: g.AgentToken("w", "a"), large: make([]byte, 900_000)}
 	rand.Read(s.large)
