@@ -86,7 +86,7 @@ func TestGoAPIGuardReportsBreaks(t *testing.T) {
 	slow(t)
 	r, dir := releases[0], t.TempDir()
 	check(t, copyPublicGo(dir, try(r.tree()).or(t)))
-	replaceInFile(t, filepath.Join(dir, "client/task_operations.go"), ") PauseTask(", ") SuspendTask(")
+	replaceInFile(t, filepath.Join(dir, "client/tasks.go"), ") PauseTask(", ") SuspendTask(")
 	stubs := filepath.Join(dir, "gen/aether/admin/v1/admin_grpc.pb.go")
 	replaceInFile(t, stubs, "func NewAdminClient(", "func (*adminClient) Added() {}\n\nfunc MakeAdminClient(")
 	replaceInFile(t, stubs, "type AdminClient interface {", "type AdminClient interface {\nAdded()")
