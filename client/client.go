@@ -141,6 +141,16 @@ func (c *Client) Config(ctx context.Context) (Config, error) {
 // Done is closed when the client has ended, by Close or by a permanent failure.
 func (c *Client) Done() <-chan struct{} { return c.done }
 
+// NoticesDone is closed when the client has ended and [Options.OnNotice] has returned for
+// the last notice. Close does not wait for that, because OnNotice may call it. So wait
+// for NoticesDone after Close if the program exits then, or it can miss a notice.
+func (c *Client) NoticesDone() <-chan struct{} {
+	if c.opts.OnNotice == nil {
+		return c.done
+	}
+	return c.notices.done
+}
+
 // Err returns the permanent failure that ended the client. It is nil while the client
 // runs or reconnects, and after Close.
 func (c *Client) Err() error {

@@ -101,6 +101,7 @@ const maxNotices = 1024
 type notices struct {
 	call func(Notice)
 	wake chan struct{} // capacity 1
+	done chan struct{} // closed: run has delivered the last notice
 
 	mu     sync.Mutex
 	queue  []Notice
@@ -111,7 +112,7 @@ type notices struct {
 }
 
 func newNotices(call func(Notice), log *slog.Logger) *notices {
-	return &notices{call: call, log: log, wake: make(chan struct{}, 1)}
+	return &notices{call: call, log: log, wake: make(chan struct{}, 1), done: make(chan struct{})}
 }
 
 func (n *notices) put(x Notice) {
@@ -151,6 +152,7 @@ func (n *notices) run(stop <-chan struct{}) {
 			stopped = last
 		}
 	}
+	close(n.done)
 }
 
 func (n *notices) drain() {

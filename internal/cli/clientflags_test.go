@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"io"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/app"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestIdentityFlags(t *testing.T) {
@@ -158,6 +160,27 @@ func TestSendAndConnect(t *testing.T) {
 	if out := succeed(t, nil, at("connect", "--as", "ag::w::i::s", "--count", "1")...); !strings.HasPrefix(out, "us::alice::cli → ag::w::i::s  chat @") ||
 		!strings.HasSuffix(out, "  a\\x1b[31mb⏎\n") {
 		t.Errorf("got %q", out)
+	}
+}
+
+// slowWriter takes its time for each write, as a busy terminal does.
+type slowWriter struct{ io.Writer }
+
+func (w slowWriter) Write(data []byte) (int, error) {
+	time.Sleep(300 * time.Millisecond)
+	return w.Writer.Write(data)
+}
+
+func TestConnectPrintsItsNoticesBeforeItExits(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	launchDev(t, dir)
+	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "waiting")
+	var stderr buffer
+	p := &program{stdout: io.Discard, stderr: slowWriter{&stderr}, defaultTimeout: testtier.HangGuard}
+	code := run([]string{"connect", "--data-dir", dir, "--as", "ag::w::i::s", "--count", "1"}, p)
+	if printed := stderr.String(); code != 0 || printed != "connected as ag::w::i::s\n" {
+		t.Errorf("exit %d: %q", code, printed)
 	}
 }
 

@@ -36,6 +36,7 @@ func (c *connectCmd) Run(p *program) error {
 		closing, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 		defer cancel()
 		_ = conn.Close(closing)
+		<-conn.NoticesDone()
 	}()
 	for n := 0; c.Count == 0 || n < c.Count; n++ {
 		m, err := conn.Receive(ctx)
