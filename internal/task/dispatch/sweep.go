@@ -59,27 +59,32 @@ func (d *Dispatcher) repairCluster(ctx context.Context) error {
 
 // sweepDue handles the tasks whose deadline is at most some time ahead, which may be negative. A task that is not
 // due yet may get a timer.
+//
+// A gateway that accepts no connections cannot judge an absent worker, and leaves those tasks to the others. It may
+// be the elected one, so it still ends sleeps and backoffs.
 func (d *Dispatcher) sweepDue(ctx context.Context, ahead time.Duration) error {
 	for ctx.Err() == nil {
-		since, ok := d.accepting()
-		if !ok {
-			break
-		}
+		since, accepting := d.accepting()
 		now := d.o.Now()
 		due, err := d.o.Store.DueTasks(ctx, now.Add(ahead), sweepPage)
 		if err != nil {
 			d.uptime.interrupt(d.o.Now())
 			return err
 		}
+		remaining := 0 // the next query would return these tasks again
 		for i := range due {
-			switch t := &due[i]; {
-			case !t.DueAt.After(now):
+			t := &due[i]
+			isDue := !t.DueAt.After(now)
+			if isDue && (accepting || machine.OnlyTimeDecides(t, now)) {
 				d.due(ctx, t, since)
-			case !isShortWait(t):
+				continue
+			}
+			remaining++
+			if !isDue && !isShortWait(t) {
 				d.setTimer(t)
 			}
 		}
-		if len(due) < sweepPage || due[sweepPage-1].DueAt.After(now) {
+		if len(due) < sweepPage || remaining > 0 {
 			break
 		}
 	}

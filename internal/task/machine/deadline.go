@@ -106,6 +106,16 @@ func (m *Machine) Extension(t *store.Task, acceptingSince, now time.Time) time.T
 	return time.Time{}
 }
 
+// OnlyTimeDecides reports whether the deadline of a task is the end of a sleep or of a backoff. Unlike the other
+// deadlines, it does not depend on which workers are connected, or could have connected.
+func OnlyTimeDecides(t *store.Task, now time.Time) bool {
+	if t.State == store.TaskQueued {
+		return !AwaitsLingering(t)
+	}
+	w := DecodeWait(t.Wait)
+	return Suspended(t.State) && w != nil && !w.IsHold() && w.woken(now)
+}
+
 // QueueTimeout fails a task that has been queued for the retention.
 type QueueTimeout struct {
 	// BehindExclusive reports that the call waits for an exclusive one. That wait has no limit, so its time begins again.

@@ -11,6 +11,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -239,16 +240,29 @@ func TestQuestionOfAWokenCallKeepsItsDeadline(t *testing.T) {
 }
 
 func TestSleepEndsOnTime(t *testing.T) {
+	onStage(t, checkSleepsEndOnTime)
+}
+
+// A gateway that starts during an outage of the log is elected, but accepts no connections.
+func TestSleepEndsOnTimeIfTheElectedGatewayAcceptsNoConnections(t *testing.T) {
 	onStage(t, func(s *stage) {
-		r := s.orderedRun()
-		for _, length := range []time.Duration{200 * time.Millisecond, 1400 * time.Millisecond, 1550 * time.Millisecond, 7300 * time.Millisecond} {
-			start, sleep := time.Now(), tasktest.OrderedSleep("sleep")
-			sleep.TimeoutMs = length.Milliseconds()
-			r.wait("", sleep, "")
-			r = s.begin(r.x)
-			if late := time.Since(start) - length; late < -time.Millisecond || late > 50*time.Millisecond {
-				s.t.Errorf("a sleep of %v ended %v late", length, late)
-			}
+		s.Configure = func(o *task.Options) { o.Accepting = func() bool { return false } }
+		if starting := s.Start("0", 0); !starting.Maintenance.Elected() {
+			s.t.Fatal("the gateway with the lowest id is not elected")
 		}
+		checkSleepsEndOnTime(s)
 	})
+}
+
+func checkSleepsEndOnTime(s *stage) {
+	r := s.orderedRun()
+	for _, length := range []time.Duration{200 * time.Millisecond, 1400 * time.Millisecond, 1550 * time.Millisecond, 7300 * time.Millisecond} {
+		start, sleep := time.Now(), tasktest.OrderedSleep("sleep")
+		sleep.TimeoutMs = length.Milliseconds()
+		r.wait("", sleep, "")
+		r = s.begin(r.x)
+		if late := time.Since(start) - length; late < -time.Millisecond || late > 50*time.Millisecond {
+			s.t.Errorf("a sleep of %v ended %v late", length, late)
+		}
+	}
 }
