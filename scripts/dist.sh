@@ -1,6 +1,6 @@
 #!/bin/sh
-# Builds the release archives, the wheels, the npm archive, the Go SDK and their checksums.
-# `make dist` sets VERSION and LDFLAGS.
+# Builds the release archives, the wheels, the npm archive, the Go SDK, the protocol for the JVM
+# and their checksums. `make dist` sets VERSION and LDFLAGS.
 #
 #   scripts/dist.sh DIRECTORY OS/ARCH...
 set -eu
@@ -27,6 +27,8 @@ sources='{{if and .Module .Module.Main}}{{range .GoFiles}}{{$.ImportPath}}/{{.}}
 {{end}}{{end}}'
 for os in linux darwin windows; do GOOS=$os scripts/go.sh list -deps -f "$sources" ./client; done >"$temp/sources"
 cut -d/ -f4- "$temp/sources" | sort -u | tar -cf "$temp/aether-gateway-go-sdk.tar" -T - go.mod LICENSE
+
+"$python" scripts/jvm_protos.py "$temp/aether-gateway-jvm-protos.tar"
 
 for platform; do
 	os=${platform%/*} arch=${platform#*/}

@@ -6,13 +6,21 @@ import re
 import shutil
 import subprocess
 import sys
+import textwrap
 from pathlib import Path
 
 BUILD = Path(".cache/docs")
 PAGES = BUILD / "pages"
+MARKDOWN = BUILD / "markdown"
 INDEX = Path("docs/README.md")
 CODE_OR_LINK = re.compile(r"^```.*?^```$|\]\((?P<path>[^)#:\s]+)(?=[)#])", re.S | re.M)
 ENTRY = re.compile(r"^- \[(.+?)\]\((.+?)\).*", re.M)
+# A listing in Python, and the same program in Go, which the Markdown folds away.
+LISTINGS = re.compile(
+    r"^(?P<Python>```python\n(?:(?!```).*\n)*```\n)\n"
+    r"<details><summary>Go</summary>\n\n(?P<Go>```go\n(?:(?!```).*\n)*```\n)\n</details>\n",
+    re.M,
+)
 MODULES = ["blocking", "errors", "notices", "testing", "langgraph", "openai_agents", "pydantic_ai"]
 
 
@@ -60,6 +68,18 @@ def stage(source: Path) -> Path:
     return page
 
 
+def with_tabs(page: str) -> str:
+    """Shows the languages of each listing as tabs, in a syntax that only the site knows."""
+
+    def tabs(listing: re.Match[str]) -> str:
+        return "\n".join(
+            f'=== "{language}"\n\n{textwrap.indent(code, "    ")}'
+            for language, code in listing.groupdict().items()
+        )
+
+    return LISTINGS.sub(tabs, page)
+
+
 def go_reference() -> str:
     """Returns the output of `go doc`, with a heading for each type and function."""
     text = subprocess.check_output(["go", "doc", "-all", "./client"], text=True)
@@ -102,10 +122,14 @@ def main() -> None:
     # The Markdown of a Python reference has only the module's name.
     write("llms.txt", re.sub(r"(api/aether.*)\.md", r"\1.html", llms))
 
+    shutil.copytree(PAGES, MARKDOWN)
+    for page in PAGES.rglob("*.md"):
+        page.write_text(with_tabs(page.read_text()))
+
     config = BUILD / "site.yml"
     config.write_text(f"{Path('tools/docs/site.yml').read_text()}nav: {json.dumps(navigation)}\n")
     subprocess.run(["zensical", "build", "--strict", "--config-file", config], check=True)
-    shutil.copytree(PAGES, BUILD / "site", dirs_exist_ok=True)  # llms.txt links to the Markdown.
+    shutil.copytree(MARKDOWN, BUILD / "site", dirs_exist_ok=True)  # llms.txt links to it.
 
 
 if __name__ == "__main__":

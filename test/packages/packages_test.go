@@ -174,7 +174,7 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 		}
 		run(t, root, nil, args...)
 		checked, _ := run(t, dist, nil, "sha256sum", "--check", "SHA256SUMS")
-		for suffix, want := range map[string]int{".tar.gz": archives, ".whl": archives + 1, ".tgz": 1, ".tar": 1} {
+		for suffix, want := range map[string]int{".tar.gz": archives, ".whl": archives + 1, ".tgz": 1, "-go-sdk.tar": 1, "-jvm-protos.tar": 1} {
 			if strings.Count(checked, suffix+": OK") != want {
 				t.Errorf("want %d files that end in %s:\n%s", want, suffix, checked)
 			}

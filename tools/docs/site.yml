@@ -5,7 +5,7 @@ docs_dir: pages
 use_directory_urls: false
 theme:
   font: false # With this and its own copy of Mermaid, the site loads nothing from other hosts.
-  features: [navigation.tabs, navigation.footer, content.code.copy, search.highlight]
+  features: [navigation.tabs, navigation.footer, content.code.copy, content.tabs.link, search.highlight]
   palette:
     - {media: "(prefers-color-scheme: light)", scheme: default}
     - {media: "(prefers-color-scheme: dark)", scheme: slate}
@@ -18,6 +18,7 @@ markdown_extensions:
       toc_depth: 3
       slugify: {object: pymdownx.slugs.slugify, kwds: {case: lower}} # the same anchors as on GitHub
   - pymdownx.highlight
+  - pymdownx.tabbed: {alternate_style: true}
   - pymdownx.superfences:
       custom_fences:
         - {name: mermaid, class: mermaid, format: pymdownx.superfences.fence_code_format}

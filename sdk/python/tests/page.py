@@ -10,6 +10,7 @@
 - The port 8000 stands for a free one, on which the page may start a server.
 
 A second user then repeats the page in a third terminal, with the programs that still run.
+A listing in Go is an alternative to the one in Python before it; test_go_listings.py runs those.
 """
 
 import contextlib
@@ -28,6 +29,7 @@ INSTALLATION = re.compile(r"^.*(pip install|npm ci).*\n", re.M)
 QUEUED = "gateway: the call is queued;"
 # `gateway connect` prints this to its standard error, and a waiting message may overtake it.
 CONNECTED = "connected as "
+GO_LISTING = re.compile(r'// After "go build (\w+)\.go", run \./\1 in place of "python \1\.py"\.\n')
 DEFAULT_HTTP = "127.0.0.1:8080"
 SECOND_USERS = {"alice": "bert", "ann": "eve"}
 FIRST_USER = re.compile(rf"\b({'|'.join(SECOND_USERS)})\b")
@@ -48,6 +50,12 @@ class Block:
         if self.language in ("mermaid", "text"):
             return False
         return bool(INSTALLATION.sub("", self.code).strip())
+
+    @property
+    def go_program(self) -> str | None:
+        """The program's name, if this is a complete listing in Go."""
+        found = GO_LISTING.match(self.code)
+        return found[1] if found and self.language == "go" else None
 
     @property
     def is_followed(self) -> bool:

@@ -37,6 +37,7 @@ RUN_ELSEWHERE = {
     "build/sdk-go.md": (8, "docs/sdkgo_test.go"),
     "build/typescript.md": (5, "web/sdk/test/snippets.test.ts"),  # The worker: readme.test.ts.
     "integrate/a2a.md": (1, "test/protocols/a2a/guide_test.go"),
+    "integrate/grpc.md": (9, "test/protocols/grpc/examples_test.go"),
     "integrate/join.md": (1, "test/protocols/a2a/demonstration_test.go"),
 }
 # The same for the programs of the reference pages.
@@ -49,6 +50,7 @@ def test_each_example_runs() -> None:
     left_out = {}
     for guide in [*ROOT.glob("docs/build/*.md"), *ROOT.glob("docs/integrate/*.md")]:
         code = [block for block in parse(guide.read_text()) if block.is_code]
+        code = [block for block in code if not block.go_program]
         count = sum(guide.stem not in GUIDES or not block.is_followed for block in code)
         if count:
             left_out[f"{guide.parent.name}/{guide.name}"] = count
@@ -65,7 +67,7 @@ async def test_example(guide: str, program: str, tmp_path: Path) -> None:
     (tmp_path / "examples").symlink_to(ROOT / "examples")
     if "npm ci" in page:
         install_node_modules(tmp_path)
-    if "go build" in page:
+    if "go build -o" in page:
         install_go_module(tmp_path)
     async with reader_in(tmp_path) as reader:
         await reader.follow(INDEX)
