@@ -22,12 +22,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/connector/join"
 	"github.com/aether-gateway/gateway/internal/connector/launcher"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 type runCmd struct {
-	As          string   `required:"" placeholder:"ADDRESS" help:"The address that the command serves: a pool tb::w::i, or one identity ag::w::i::s or tu::w::i::s."`
-	Replicas    string   `default:"0..1" placeholder:"MIN..MAX" help:"The range of this launcher's replicas, or a fixed number (default: 0..1)."`
+	As          string   `required:"" placeholder:"ADDRESS" help:"The address that the command serves: a pool tb::w::i, one identity ag::w::i::s or tu::w::i::s, or a pattern such as 'ag::w::i::*', which gets one process for each identity that has work."`
+	Replicas    *string  `placeholder:"MIN..MAX" help:"The range of this launcher's replicas, or a fixed number (default: 0..1, and 0..16 for a pattern)."`
 	Idle        string   `default:"5m" placeholder:"DURATION" help:"Drain a replica above MIN after this long without work; 0 keeps it running (default: 5m)."`
 	StopTimeout string   `default:"35s" placeholder:"DURATION" help:"The time between SIGTERM and SIGKILL (default: 35s)."`
 	PassEnv     []string `placeholder:"NAME" help:"Pass this environment variable to the command, although it may hold a secret of the gateway or the launcher. Repeatable."`
@@ -48,7 +47,7 @@ func (c *runCmd) Run(p *program, parsed *kong.Context) error {
 	if !slices.Contains(parsed.Args, "--") {
 		return usagef("unexpected argument %q; put -- before the command", c.Command[0])
 	}
-	a, err := address.Parse(c.As)
+	a, err := orchestrator.ParseScope(c.As)
 	if err != nil {
 		return usagef("--as: %v", err)
 	}
@@ -125,8 +124,14 @@ func runLauncher(ctx context.Context, p *program, o launcher.Options) error {
 	}
 }
 
-func (c *runCmd) options(a address.Address) (o launcher.Options, err error) {
-	least, most, isRange := strings.Cut(c.Replicas, "..")
+func (c *runCmd) options(a orchestrator.Scope) (o launcher.Options, err error) {
+	replicas := "0..1"
+	if c.Replicas != nil {
+		replicas = *c.Replicas
+	} else if a.IsPattern() {
+		replicas = "0..16"
+	}
+	least, most, isRange := strings.Cut(replicas, "..")
 	if !isRange {
 		most = least
 	}
@@ -134,22 +139,22 @@ func (c *runCmd) options(a address.Address) (o launcher.Options, err error) {
 		o.Max, err = strconv.Atoi(most)
 	}
 	switch {
-	case !orchestrator.CanLaunch(a):
-		return o, usagef("--as %s: expected a pool tb::WORKSPACE::IMPLEMENTATION, or an ag or tu address", a)
 	case err != nil || o.Min < 0 || o.Max < max(o.Min, 1) || o.Max > orchestrator.MaxReplicas:
-		return o, usagef("--replicas: %q is not a range such as 0..3, with a maximum from 1 to %d", c.Replicas, orchestrator.MaxReplicas)
-	case o.Max > 1 && a.Prefix() != address.PrefixTaskBroadcast:
+		return o, usagef("--replicas: %q is not a range such as 0..3, with a maximum from 1 to %d", replicas, orchestrator.MaxReplicas)
+	case o.Max > 1 && a.IsIdentity():
 		return o, usagef("--replicas: only one process can be %s; for several, use --as tb::%s::%s", a, a.Workspace(), a.Implementation())
+	case o.Min > 0 && a.IsPattern():
+		return o, usagef("--replicas: %q has a minimum, but a pattern starts only the identities that have work; use 0..%d", replicas, o.Max)
 	}
 	if o.Idle, err = config.ParseDuration(c.Idle); err != nil || o.Idle < 0 {
 		return o, usagef("--idle: %q is not a duration, such as 5m", c.Idle)
 	}
-	o.Address = a.String()
+	o.Address, o.Pattern = a.String(), a.IsPattern()
 	return o, nil
 }
 
 // connection returns the flags that connect as an orchestrator of the address's implementation.
-func (c *runCmd) connection(a address.Address, token string) *clientFlags {
+func (c *runCmd) connection(a orchestrator.Scope, token string) *clientFlags {
 	spec := c.Spec
 	if in, err := auth.Inspect(noContext, token, nil); err == nil {
 		spec = first(spec, in.Claims.Spec)
@@ -175,7 +180,7 @@ func (c *runCmd) environment(p *program, token, addr string) ([]string, error) {
 }
 
 // adviseLauncher adds the command that creates a launcher's credential to a denial.
-func adviseLauncher(p *program, a address.Address, err error) error {
+func adviseLauncher(p *program, a orchestrator.Scope, err error) error {
 	if client.CodeOf(err) != client.CodePermissionDenied {
 		return err
 	}

@@ -2,18 +2,23 @@ package gateway
 
 import (
 	"context"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/orchestrator"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // poolMessages implements [orchestrator.Messages].
 type poolMessages struct {
-	router *router.Router
-	pools  store.Pools
+	router    *router.Router
+	pools     store.Pools
+	mailboxes store.Mailboxes
 }
 
 func (m poolMessages) Count(ctx context.Context, a address.Address, most int) (d orchestrator.Demand, err error) {
@@ -29,6 +34,26 @@ func (m poolMessages) Count(ctx context.Context, a address.Address, most int) (d
 	info, err := m.router.Inspector().Pool(ctx, &state, uint64(most))
 	d.QueuedJobs, d.RunningJobs, d.Workers = int64(info.Backlog+info.Retrying-info.Delayed), int64(info.InFlight), int64(info.Workers)
 	return d, err
+}
+
+func (m poolMessages) FirstSender(ctx context.Context, a address.Address) (string, error) {
+	first, _, _, err := m.router.Inspector().Peek(ctx, a, backlog.None, 1)
+	if err != nil || len(first) == 0 {
+		return "", err
+	}
+	var v envelope.View
+	err = v.Parse(first[0].Envelope)
+	return string(v.Source), err
+}
+
+func (m poolMessages) Addresses(ctx context.Context, prefix string, limit int) ([]string, error) {
+	m.router.Inspector().AwaitOwn(ctx)
+	// Memory comes first: the indexer may move an address from there to the store meanwhile.
+	all := slices.DeleteFunc(m.router.Inspector().Unstored(), func(name string) bool { return !strings.HasPrefix(name, prefix) })
+	stored, err := m.mailboxes.WaitingAddresses(ctx, prefix, "", limit)
+	all = append(all, stored...)
+	slices.Sort(all)
+	return slices.Compact(all), err
 }
 
 func (m poolMessages) Keep(ctx context.Context, a address.Address) error {

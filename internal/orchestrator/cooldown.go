@@ -26,7 +26,7 @@ var errLaunchActive = errors.New("orchestrator: a launch is in progress")
 // progress, and asOf is the time of the lookup that found the backlog.
 func (s *Service) cooldown(ctx context.Context, k check, read *uint64, asOf time.Time) (time.Duration, error) {
 	now := s.o.Now()
-	list, err := s.recentLaunches(ctx, k.identity, now)
+	list, err := s.recentLaunches(ctx, k.identity, cooldownLaunches)
 	if err != nil || len(list) == 0 {
 		return 0, err
 	}
@@ -50,11 +50,11 @@ func (s *Service) cooldown(ctx context.Context, k check, read *uint64, asOf time
 	return list[0].ChangedAt.Add(cooldownPeriod).Sub(now), nil
 }
 
-// recentLaunches returns the launches of an address that decide its cooldown, the
+// recentLaunches returns up to limit launches of an address within cooldownPeriod, the
 // newest first.
-func (s *Service) recentLaunches(ctx context.Context, target string, now time.Time) ([]store.Task, error) {
-	f := store.TaskFilter{Target: target, Modes: []store.TaskMode{store.TaskStart}, ChangedAfter: now.Add(-cooldownPeriod)}
-	return s.o.Store.Tasks(ctx, f, store.TaskPage{}, cooldownLaunches)
+func (s *Service) recentLaunches(ctx context.Context, target string, limit int) ([]store.Task, error) {
+	f := store.TaskFilter{Target: target, Modes: []store.TaskMode{store.TaskStart}, ChangedAfter: s.o.Now().Add(-cooldownPeriod)}
+	return s.o.Store.Tasks(ctx, f, store.TaskPage{}, limit)
 }
 
 // withoutProgress counts the newest launches since whose creation the identity has consumed

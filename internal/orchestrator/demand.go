@@ -2,6 +2,7 @@ package orchestrator
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -17,6 +18,10 @@ const maxCounted = 100_000
 type Messages interface {
 	// Count returns a demand with only the jobs, and a pool's workers. It may stop counting at most.
 	Count(ctx context.Context, a address.Address, most int) (Demand, error)
+	// FirstSender returns the sender of an identity's oldest pending message, or "".
+	FirstSender(ctx context.Context, a address.Address) (string, error)
+	// Addresses returns the identities with a prefix that may have pending messages. It may stop at limit.
+	Addresses(ctx context.Context, prefix string, limit int) ([]string, error)
 	// Keep makes a pool keep its jobs without a worker, for some seconds.
 	Keep(ctx context.Context, a address.Address) error
 }
@@ -32,6 +37,9 @@ type Demand struct {
 	QueuedJobs   int64 `json:"queued_jobs"`
 	RunningJobs  int64 `json:"running_jobs"`
 	Workers      int64 `json:"workers"`
+	// Named counts the work that waits for the ag and tu identities of the pool's implementation: their queued calls
+	// and tasks, and the messages of those that are offline. Total omits it, because no replica of the pool can take it.
+	Named int64 `json:"named"`
 }
 
 func poolOf(a address.Address) store.Pool {
@@ -65,10 +73,52 @@ func (s *Service) Demand(ctx context.Context, pool address.Address) (Demand, err
 	if err != nil {
 		return d, err
 	}
+	for _, kind := range []address.Prefix{address.PrefixAgent, address.PrefixUniqueTask} {
+		n, err := s.named(ctx, kind, poolOf(pool))
+		if err != nil {
+			return d, err
+		}
+		d.Named += n
+	}
 	running, err := s.o.Store.CountRunning(ctx)
 	d.RunningCalls, d.RunningTasks = running[poolOf(pool)].Calls, running[poolOf(pool)].Tasks
 	d.Total = d.QueuedCalls + d.RunningCalls + d.QueuedTasks + d.RunningTasks + d.QueuedJobs + d.RunningJobs
 	return d, err
+}
+
+// The count of [Demand.Named] covers the messages of maxNamed identities of each kind. It looks up the backlogs of
+// maxNamedBacklogs, and assumes one message for each further one.
+const maxNamed, maxNamedBacklogs = 10_000, 256
+
+// named counts [Demand.Named] for one kind of identity.
+func (s *Service) named(ctx context.Context, kind address.Prefix, pool store.Pool) (int64, error) {
+	prefix := fmt.Sprintf("%s::%s::%s::", kind, pool.Workspace, pool.Implementation)
+	queued, err := s.o.Store.CountQueued(ctx, store.CallQueue{Target: prefix}, maxCounted)
+	if err != nil {
+		return 0, err
+	}
+	identities, err := s.o.Messages.Addresses(ctx, prefix, maxNamed)
+	if err != nil {
+		return 0, err
+	}
+	identities = slices.DeleteFunc(identities, func(identity string) bool {
+		held, _ := s.o.Presence.Held(identity)
+		return held
+	})
+	counted := identities[:min(len(identities), maxNamedBacklogs)]
+	n := queued.Calls + queued.Tasks + int64(len(identities)-len(counted))
+	for _, identity := range counted {
+		a, err := address.Parse(identity)
+		if err != nil {
+			return 0, err
+		}
+		d, err := s.o.Messages.Count(ctx, a, maxReported)
+		if err != nil {
+			return 0, err
+		}
+		n += d.QueuedJobs
+	}
+	return n, nil
 }
 
 // PoolTasks counts the calls and tasks of a pool.

@@ -12,7 +12,9 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
@@ -46,7 +48,11 @@ func TestLauncherGetsTokensOnlyForItsImplementation(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	launcher, agent := connectLauncher(t, g, "1"), gatewaytest.AgentInit("w", "echo", "1")
-	for address, want := range map[string]client.Code{"tb::w::other": client.CodePermissionDenied, "tb::v::echo": client.CodePermissionDenied, "sv::echo::1": client.CodeInvalidArgument} {
+	for address, want := range map[string]client.Code{
+		"tb::w::other": client.CodePermissionDenied, "tb::v::echo": client.CodePermissionDenied,
+		"sv::echo::1":     client.CodeInvalidArgument,
+		"ag::w::other::*": client.CodePermissionDenied, "ag::v::echo::*": client.CodePermissionDenied, "ag::*::echo::*": client.CodeInvalidArgument,
+	} {
 		if _, err := launcher.ReportReplicas(t.Context(), &aetherv1.LauncherReport{Address: address, Start: true}); client.CodeOf(err) != want {
 			t.Errorf("%s: %v", address, err)
 		}
@@ -57,6 +63,39 @@ func TestLauncherGetsTokensOnlyForItsImplementation(t *testing.T) {
 	if got := peer.Error(); got.GetCode() != string(client.CodePermissionDenied) {
 		t.Errorf("an agent: %v", got)
 	}
+}
+
+// notFinal is a store that the previous release can still use.
+type notFinal struct{ store.Store }
+
+func (notFinal) RequireFinal(_ context.Context, version int64, feature string) error {
+	if version > 47 {
+		return &store.NotFinalError{Feature: feature}
+	}
+	return nil
+}
+
+func TestPatternNeedsAFinalisedDatabase(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Store = notFinal{o.Store} })
+	launcher := connectLauncher(t, g, "1")
+	_, err := launcher.ReportReplicas(t.Context(), &aetherv1.LauncherReport{Address: "ag::w::echo::*"})
+	if client.CodeOf(err) != client.CodeNotImplemented || !strings.Contains(err.Error(), "gateway migrate finalize") || len(g.Orchestration.Launchers("")) > 0 {
+		t.Errorf("a pattern: %v", err)
+	}
+	mustReport(t, launcher, &aetherv1.LauncherReport{Address: gatewaytest.Echo})
+}
+
+func TestRestartedLauncherEndsItsEarlierReplicas(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t)
+	launcher := connectLauncher(t, g, "1")
+	start := mustReport(t, launcher, &aetherv1.LauncherReport{Address: gatewaytest.Echo, Start: true}).GetStart()
+	survivor := connectClient(t, g, client.Agent("w", "echo", "1"), start.GetToken())
+	testwait.Eventually(t, "the end of the replica, although no work waits", func() bool {
+		mustReport(t, launcher, &aetherv1.LauncherReport{Address: gatewaytest.Echo, MaxReplicas: 1})
+		return survivor.Err() != nil
+	})
 }
 
 func TestLaunchersShareOneIdentity(t *testing.T) {

@@ -87,7 +87,7 @@ func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 	if err != nil || len(active) > 0 {
 		return err
 	}
-	recent, err := s.recentLaunches(ctx, t.Target, s.o.Now())
+	recent, err := s.recentLaunches(ctx, t.Target, cooldownLaunches)
 	if err != nil {
 		return err
 	}

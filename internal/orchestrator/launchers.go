@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
@@ -18,11 +20,11 @@ const (
 	// An unchanged launcher is announced every announceEvery, and forgotten after launcherTTL without a report.
 	announceEvery = 2 * time.Second
 	launcherTTL   = 7 * time.Second
-	// maxLaunchers bounds the launchers that a gateway remembers. Further ones work, but are not listed.
+	// maxLaunchers bounds the launchers that a gateway remembers. Further ones are not listed, and serve no pattern.
 	maxLaunchers = 10_000
 )
 
-// Launcher is an orchestrator that runs the replicas of one address, as its last report describes it.
+// Launcher is an orchestrator that runs the replicas of one [Scope], as its last report describes it.
 type Launcher struct {
 	Identity string `json:"identity"`
 	Address  string `json:"address"`
@@ -44,6 +46,33 @@ type sighting struct {
 type launchers struct {
 	mu sync.Mutex
 	by map[string]sighting
+	// seenAt has the latest sighting for each address or pattern. anyPattern reports whether it has a pattern.
+	seenAt     map[string]time.Time
+	anyPattern atomic.Bool
+}
+
+// forgetSilent removes the launchers that have stopped reporting.
+func (ls *launchers) forgetSilent(now time.Time) {
+	ls.mu.Lock()
+	defer ls.mu.Unlock()
+	maps.DeleteFunc(ls.by, func(_ string, x sighting) bool { return now.Sub(x.at) > launcherTTL })
+	maps.DeleteFunc(ls.seenAt, func(_ string, at time.Time) bool { return now.Sub(at) > launcherTTL })
+	ls.anyPattern.Store(slices.ContainsFunc(slices.Collect(maps.Keys(ls.seenAt)), isPattern))
+}
+
+func isPattern(scope string) bool { return strings.HasSuffix(scope, anySpecifier) }
+
+// servedByPattern reports whether the launcher of a pattern serves an identity. The identity's own launcher
+// takes precedence.
+func (s *Service) servedByPattern(identity string) bool {
+	ls := &s.launchers
+	if !ls.anyPattern.Load() {
+		return false
+	}
+	now := s.o.Now()
+	ls.mu.Lock()
+	defer ls.mu.Unlock()
+	return now.Sub(ls.seenAt[patternOf(identity)]) <= launcherTTL && now.Sub(ls.seenAt[identity]) > launcherTTL
 }
 
 // put records a launcher, and reports whether the other gateways need it.
@@ -51,13 +80,14 @@ func (ls *launchers) put(l Launcher, now time.Time) bool {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
 	was, known := ls.by[l.Identity]
-	if !known {
-		maps.DeleteFunc(ls.by, func(_ string, x sighting) bool { return now.Sub(x.at) > launcherTTL })
-	}
 	if was.Launcher == l && now.Sub(was.at) < announceEvery || !known && len(ls.by) >= maxLaunchers {
 		return false
 	}
 	ls.by[l.Identity] = sighting{l, now, was.wantedAt}
+	ls.seenAt[l.Address] = now
+	if isPattern(l.Address) {
+		ls.anyPattern.Store(true)
+	}
 	return true
 }
 
@@ -79,10 +109,13 @@ func (ls *launchers) wanted(launcher string, now time.Time) bool {
 	return now.Sub(ls.by[launcher].wantedAt) < 2*launchPoll
 }
 
-func (s *Service) announce(l Launcher) {
-	if payload, err := json.Marshal(l); err == nil && s.launchers.put(l, s.o.Now()) {
-		_ = s.o.Presence.Send("", kindLauncher, payload) // the next announcement replaces a lost one
+// announce records a launcher, and notifies the other gateways if that is due. The next announcement replaces a lost one.
+func (s *Service) announce(l Launcher) (due bool) {
+	due = s.launchers.put(l, s.o.Now())
+	if due {
+		s.notify(kindLauncher, l)
 	}
+	return due
 }
 
 func (s *Service) onLauncher(n presence.Notice) {
@@ -94,7 +127,7 @@ func (s *Service) onLauncher(n presence.Notice) {
 
 func (s *Service) onWanted(n presence.Notice) { s.launchers.want(string(n.Payload), s.o.Now()) }
 
-// Launchers returns the connected launchers of an address, or of all if it is empty. They are ordered by
+// Launchers returns the connected launchers of an address or a pattern, or of all if it is empty. They are ordered by
 // address and identity.
 func (s *Service) Launchers(address string) (list []Launcher) {
 	now := s.o.Now()
@@ -113,6 +146,9 @@ func (s *Service) Launchers(address string) (list []Launcher) {
 
 // Supervised implements [dispatch.Launcher].
 func (s *Service) Supervised(address string) (failure string, ok bool) {
+	if s.servedByPattern(address) {
+		address = patternOf(address)
+	}
 	for _, l := range s.Launchers(address) {
 		failure, ok = cmp.Or(failure, l.Failure), true
 	}

@@ -30,24 +30,27 @@ const (
 	headStart = 10 * time.Second
 )
 
-// Report applies a launcher's report, and returns the demand of its address. It can be repeated.
+// Report applies a launcher's report, and returns the demand of its scope. It can be repeated.
 func (s *Service) Report(ctx context.Context, c *access.Caller, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, *wireerr.Error) {
-	a, rejected := s.checkReport(c, r)
+	scope, rejected := s.checkReport(c, r)
 	if rejected != nil {
 		return nil, rejected
 	}
-	status, err := s.report(ctx, c, a, r)
+	status, err := s.report(ctx, c, scope, r)
 	if rejected, ok := errors.AsType[*wireerr.Error](err); ok || err == nil {
 		return status, rejected
 	}
-	return nil, wireerr.New(wireerr.Unavailable, "the replicas of %s cannot be read or stored now", a).Because(err)
+	if errors.As(err, new(*store.NotFinalError)) {
+		return nil, wireerr.New(wireerr.NotImplemented, "%v", err)
+	}
+	return nil, wireerr.New(wireerr.Unavailable, "the replicas of %s cannot be read or stored now", scope).Because(err)
 }
 
-func (s *Service) checkReport(c *access.Caller, r *aetherv1.LauncherReport) (address.Address, *wireerr.Error) {
-	a, err := address.Parse(r.GetAddress())
+func (s *Service) checkReport(c *access.Caller, r *aetherv1.LauncherReport) (Scope, *wireerr.Error) {
+	a, err := ParseScope(r.GetAddress())
 	switch ids := reportedIDs(r); {
-	case err != nil || !CanLaunch(a):
-		return a, wireerr.New(wireerr.InvalidArgument, "%.256q is not a tb, ag or tu address", r.GetAddress())
+	case err != nil:
+		return a, wireerr.New(wireerr.InvalidArgument, "%v", err)
 	case c.Principal.Kind != acl.Orchestrator || c.Implementation != a.Implementation() || !c.Worker.Covers(a.Workspace()):
 		return a, wireerr.New(wireerr.PermissionDenied, "a launcher of %s needs an orchestrator's credential for that implementation and workspace", a)
 	case !s.o.Exists(a.Workspace()):
@@ -60,11 +63,6 @@ func (s *Service) checkReport(c *access.Caller, r *aetherv1.LauncherReport) (add
 	return a, nil
 }
 
-// CanLaunch reports whether a process can be launched for a kind of address.
-func CanLaunch(a address.Address) bool {
-	return a.Prefix() == address.PrefixAgent || a.Prefix() == address.PrefixUniqueTask || a.Prefix() == address.PrefixTaskBroadcast
-}
-
 func reportedIDs(r *aetherv1.LauncherReport) []string {
 	ids := slices.Clone(r.GetRunning())
 	for _, exit := range r.GetExits() {
@@ -73,14 +71,20 @@ func reportedIDs(r *aetherv1.LauncherReport) []string {
 	return ids
 }
 
-func (s *Service) report(ctx context.Context, c *access.Caller, a address.Address, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error) {
-	own, err := s.applyExits(ctx, c, a, r)
+func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error) {
+	if scope.IsPattern() {
+		err := s.final.Require(ctx, s.o.RequireFinal, patternSchema, "the pattern "+scope.String())
+		if err != nil {
+			return nil, err
+		}
+	}
+	own, err := s.applyExits(ctx, c, scope, r)
 	if err != nil {
 		return nil, err
 	}
-	status := &aetherv1.LauncherStatus{RequestId: r.GetRequestId(), Replicas: s.describeReplicas(ctx, r.GetRunning(), own)}
+	status := &aetherv1.LauncherStatus{RequestId: r.GetRequestId(), Replicas: s.describeReplicas(ctx, scope, r.GetRunning(), own)}
 	l := Launcher{
-		Identity: c.Identity, Address: a.String(), Min: r.GetMinReplicas(), Max: r.GetMaxReplicas(), Replicas: uint32(len(r.GetRunning())),
+		Identity: c.Identity, Address: scope.String(), Min: r.GetMinReplicas(), Max: r.GetMaxReplicas(), Replicas: uint32(len(r.GetRunning())),
 		Failure: diagnostic.Clean(r.GetFailure(), maxFailure),
 	}
 	for _, replica := range status.GetReplicas() {
@@ -88,31 +92,46 @@ func (s *Service) report(ctx context.Context, c *access.Caller, a address.Addres
 			l.Online++
 		}
 	}
-	s.announce(l)
+	// An announcement is due every few seconds, and a restarted launcher's first report makes one.
+	review := s.announce(l)
+	if scope.IsPattern() {
+		return status, s.reportPattern(ctx, c, scope, r, status, review)
+	}
+	return status, s.reportAddress(ctx, c, scope, r, status, review)
+}
+
+// reportAddress completes the status for the launcher of a pool or an identity. review asks for
+// [Service.reviewLaunches] although no work waits.
+func (s *Service) reportAddress(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus, review bool) error {
+	a := scope.member
 	if err := s.o.Messages.Keep(ctx, a); err != nil {
-		return nil, err
+		return err
 	}
 	d, err := s.queued(ctx, a, maxReported)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	status.QueuedTasks, status.QueuedMessages, status.Workers = uint32(d.QueuedCalls+d.QueuedTasks), uint32(min(d.QueuedJobs, maxReported)), uint32(d.Workers)
 	if s.launchers.wanted(c.Identity, s.o.Now()) {
 		status.QueuedTasks++
 	}
-	if !r.GetStart() && status.GetQueuedTasks()+status.GetQueuedMessages() == 0 {
-		return status, nil
+	if !review && !r.GetStart() && status.GetQueuedTasks()+status.GetQueuedMessages() == 0 {
+		return nil
 	}
-	active, err := s.reviewLaunches(ctx, c, a, r, status)
-	if err == nil && r.GetStart() && active < maxAllReplicas && (isPool(a.String()) || d.Workers+active == 0) {
-		status.Start, err = s.startReplica(ctx, c, a)
+	active, err := s.reviewLaunches(ctx, c, scope, r, status)
+	if err != nil || !r.GetStart() || active >= maxAllReplicas || scope.IsIdentity() && d.Workers+active > 0 {
+		return err
 	}
-	return status, err
+	if err := s.checkBudgets(ctx, a, c.Identity); err != nil {
+		return s.deferStart(err)
+	}
+	status.Start, err = s.startReplica(ctx, c, a, machine.Spec{})
+	return err
 }
 
 // applyExits ends the replicas that have exited, and returns the others of the report. It ignores the ids of
 // other launchers.
-func (s *Service) applyExits(ctx context.Context, c *access.Caller, a address.Address, r *aetherv1.LauncherReport) (own []store.Task, err error) {
+func (s *Service) applyExits(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport) (own []store.Task, err error) {
 	ids := reportedIDs(r)
 	if len(ids) == 0 {
 		return nil, nil
@@ -121,17 +140,20 @@ func (s *Service) applyExits(ctx context.Context, c *access.Caller, a address.Ad
 	for i := 0; i < len(found) && err == nil; i++ {
 		t := &found[i]
 		switch exit := slices.IndexFunc(r.GetExits(), func(e *aetherv1.LauncherReport_Exit) bool { return e.GetId() == t.ID }); {
-		case !machine.IsReplica(t) || t.Creator != c.Identity || t.Target != a.String():
+		case !machine.IsReplica(t) || t.Creator != c.Identity || !scope.covers(t.Target):
 		case exit < 0:
 			own = append(own, *t)
 		default:
 			err = s.o.Dispatcher.EndReplica(ctx, t, diagnostic.Clean(r.GetExits()[exit].GetFailure(), maxFailure))
+			if scope.IsPattern() {
+				s.CheckBacklog(t.Target)
+			}
 		}
 	}
 	return own, err
 }
 
-func (s *Service) describeReplicas(ctx context.Context, ids []string, own []store.Task) (list []*aetherv1.LauncherStatus_Replica) {
+func (s *Service) describeReplicas(ctx context.Context, scope Scope, ids []string, own []store.Task) (list []*aetherv1.LauncherStatus_Replica) {
 	activities := s.o.Dispatcher.Activities(ctx, own)
 	for _, id := range ids {
 		replica := &aetherv1.LauncherStatus_Replica{Id: id, Ended: true, Failure: "the gateway has no record of the replica"}
@@ -143,15 +165,22 @@ func (s *Service) describeReplicas(ctx context.Context, ids []string, own []stor
 			if activity.Hung { // the launcher stops the process, and then reports its exit
 				replica.Ended, replica.Failure = true, "it stopped responding; a handler may have blocked its event loop"
 			}
+			if scope.IsPattern() && !s.servedByPattern(t.Target) { // it makes room for the identity's own launcher
+				replica.Ended = true
+			}
 		}
 		list = append(list, replica)
 	}
 	return list
 }
 
-// reviewLaunches ends the launches of an address that will start no process, and counts the others.
-func (s *Service) reviewLaunches(ctx context.Context, c *access.Caller, a address.Address, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus) (active int64, err error) {
-	launches, err := s.o.Store.Tasks(ctx, store.TaskFilter{Target: a.String(), Launches: true, Active: true}, store.TaskPage{}, maxAllReplicas)
+// reviewLaunches ends the launches of a scope that will start no process, and counts the others.
+func (s *Service) reviewLaunches(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus) (active int64, err error) {
+	f := store.TaskFilter{Target: scope.String(), Launches: true, Active: true}
+	if scope.IsPattern() {
+		f = store.TaskFilter{Launch: prefixOf(scope.String()), Active: true}
+	}
+	launches, err := s.o.Store.Tasks(ctx, f, store.TaskPage{}, maxAllReplicas)
 	for i := 0; i < len(launches) && err == nil; i++ {
 		switch t := &launches[i]; {
 		case t.State == store.TaskQueued:
@@ -168,15 +197,18 @@ func (s *Service) reviewLaunches(ctx context.Context, c *access.Caller, a addres
 	return active, err
 }
 
-// startReplica returns nil if a budget defers the start, or the identity has another launch.
-func (s *Service) startReplica(ctx context.Context, c *access.Caller, a address.Address) (start *aetherv1.LauncherStatus_Start, err error) {
-	if err := s.checkBudgets(ctx, a, c.Identity); errors.Is(err, errBudget) {
-		s.stats.OverBudget.Add(1)
-		return start, nil
-	} else if err != nil {
-		return nil, err
+// deferStart converts an error of [Service.checkBudgets]. An exceeded budget is none: the launcher asks again.
+func (s *Service) deferStart(err error) error {
+	if !errors.Is(err, errBudget) {
+		return err
 	}
-	t, token, err := s.o.Creation.StartReplica(ctx, c, a)
+	s.stats.OverBudget.Add(1)
+	return nil
+}
+
+// startReplica returns nil if the identity has another launch.
+func (s *Service) startReplica(ctx context.Context, c *access.Caller, a address.Address, spec machine.Spec) (start *aetherv1.LauncherStatus_Start, err error) {
+	t, token, err := s.o.Creation.StartReplica(ctx, c, a, spec)
 	if token != "" {
 		s.stats.Started.Add(1)
 		start = &aetherv1.LauncherStatus_Start{Id: t.ID, Identity: t.Launch, Token: token, Url: s.o.PublicURL()}

@@ -21,6 +21,8 @@ import (
 type TaskReader interface {
 	store.Demand
 	QueuedPools(ctx context.Context, after store.Pool, limit int) ([]store.Pool, error)
+	QueuedTargets(ctx context.Context, after string, limit int) ([]string, error)
+	QueuedTasks(ctx context.Context, f store.TaskFilter, limit int) ([]store.Task, error)
 	TaskByToken(ctx context.Context, hash string) (t store.Task, ok bool, err error)
 	Tasks(ctx context.Context, f store.TaskFilter, after store.TaskPage, limit int) ([]store.Task, error)
 	CountTasks(ctx context.Context, f store.TaskFilter, most int) (int, error)
@@ -39,7 +41,7 @@ type Backlog interface {
 	// unknown. The others have none. After an error all are unknown.
 	Unread(ctx context.Context, addresses []string) (unread, unknown map[string]bool, err error)
 	// Waiting returns up to limit addresses that have the prefix and may have a backlog. They
-	// are sorted, and follow after.
+	// are sorted, and follow after. Only if after is empty do they include those of the newest messages.
 	Waiting(ctx context.Context, prefix, after string, limit int) ([]string, error)
 	// ReadAt returns a number that changes when the consumers of an address settle or
 	// fail messages; ok is false if they never have.
@@ -69,6 +71,8 @@ type Options struct {
 	Messages  Messages
 	Exists    func(workspace string) bool
 	PublicURL func() string
+	// RequireFinal is [store.Store.RequireFinal]. The launchers of patterns need it.
+	RequireFinal func(ctx context.Context, version int64, feature string) error
 	// Maintenance runs the sweeps, and must be closed before the service.
 	Maintenance *maintenance.Runner
 	// StartDeadline is how long a worker may take to connect; default 60 s.
@@ -92,6 +96,8 @@ type Service struct {
 	sweeps sweeps
 
 	launchers launchers
+	patterns  patterns
+	final     store.FinalSchema
 	stops     []func() // end the listeners
 }
 
@@ -123,13 +129,19 @@ func New(o Options) *Service {
 	s := &Service{o: o}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.checks.init()
-	s.launchers.by = map[string]sighting{}
-	s.stops = []func(){o.Presence.Listen(kindLauncher, s.onLauncher), o.Presence.Listen(kindWanted, s.onWanted)}
+	s.patterns.init()
+	s.launchers.by, s.launchers.seenAt = map[string]sighting{}, map[string]time.Time{}
+	s.stops = []func(){
+		o.Presence.Listen(kindLauncher, s.onLauncher), o.Presence.Listen(kindWanted, s.onWanted),
+		o.Presence.Listen(kindWaiting, s.patterns.onWaiting), o.Presence.Listen(kindTaken, s.patterns.onTaken),
+	}
 	s.sweeps.wake = make(chan struct{}, 1)
 	o.Registry.OnChange(s.Sweep)
 	s.wg.Go(s.runChecks)
+	s.wg.Go(s.sendWaiters)
 	s.sweepIn(sweepRetry)
 	o.Maintenance.Add(maintenance.Job{Name: "scan backlogs for launches", Every: time.Second, Wake: s.sweeps.wake, Run: s.sweepIfDue})
+	o.Maintenance.Add(maintenance.Job{Name: "scan the work of patterns", Every: time.Second, Wake: s.patterns.scanWake, Run: s.scanPatterns})
 	o.Dispatcher.SetLauncher(s)
 	return s
 }

@@ -81,7 +81,7 @@ func (s *Service) sweepIfDue(ctx context.Context) error {
 	asked := len(w.due) < before
 	regular := now.Sub(w.last) >= sweepInterval
 	w.mu.Unlock()
-	if !s.Enabled() || !asked && !(regular && s.o.Maintenance.Elected()) {
+	if s.o.Registry.Empty() || !asked && !(regular && s.o.Maintenance.Elected()) {
 		return nil
 	}
 	w.mu.Lock()

@@ -28,17 +28,22 @@ const (
 	settleDelay = presence.MaxStaleness + 6*time.Second
 )
 
-// Enabled reports whether any implementation is registered. It takes no lock.
-func (s *Service) Enabled() bool { return !s.o.Registry.Empty() }
+// Enabled reports whether any implementation is registered, or any pattern has a launcher. It takes no lock.
+func (s *Service) Enabled() bool { return !s.o.Registry.Empty() || s.launchers.anyPattern.Load() }
 
 // Trigger reports that a message was stored for an address that has no receiver on this
 // gateway. For a durable pool it reports that the pool has no worker and may have a backlog. An
 // empty sender means that there is no new message. It does not block.
 func (s *Service) Trigger(to, sender string) {
-	if _, _, ok := s.launchable(to); !ok {
+	byPattern := s.servedByPattern(to)
+	if _, _, ok := s.launchable(to); !ok && !byPattern {
 		return
 	}
 	s.stats.Triggered.Add(1)
+	if byPattern && sender != "" {
+		s.patterns.offer(waiterOf(to, sender))
+		return
+	}
 	s.checks.add(to, sender, s.o.Now(), time.Time{})
 }
 
@@ -46,7 +51,7 @@ func (s *Service) Trigger(to, sender string) {
 // counted as online (delivery rule L6). It therefore checks twice: at once for this gateway's
 // messages, and after settleDelay for those of other gateways.
 func (s *Service) CheckBacklog(identity string) {
-	if _, _, ok := s.launchable(identity); !ok {
+	if _, _, ok := s.launchable(identity); !ok && !s.servedByPattern(identity) {
 		return
 	}
 	now := s.o.Now()
@@ -56,11 +61,11 @@ func (s *Service) CheckBacklog(identity string) {
 // launchable parses an identity and returns its registry entry. ok is false if it cannot be
 // launched.
 func (s *Service) launchable(identity string) (a address.Address, i *store.Implementation, ok bool) {
-	if !s.Enabled() {
+	if s.o.Registry.Empty() {
 		return a, nil, false
 	}
 	a, err := address.Parse(identity)
-	if err != nil || !CanLaunch(a) {
+	if err != nil || !canLaunch(a) {
 		return a, nil, false
 	}
 	i, ok = s.o.Registry.Find(a.Implementation(), a.Workspace())
@@ -130,7 +135,7 @@ type backlogs struct {
 func (s *Service) lookUpBacklogs(list []check) (f backlogs) {
 	var ask []string
 	for _, k := range list {
-		if k.fresh {
+		if k.fresh || s.servedByPattern(k.identity) {
 			continue
 		}
 		if held, certain := s.o.Presence.Held(k.identity); !held || !certain {
@@ -150,6 +155,9 @@ func (s *Service) lookUpBacklogs(list []check) (f backlogs) {
 // runCheck launches an identity if it is offline and has a backlog. It returns the delay before
 // the check must be repeated, or 0 if it is finished.
 func (s *Service) runCheck(k check, found backlogs) time.Duration {
+	if s.servedByPattern(k.identity) {
+		return s.checkPattern(k)
+	}
 	a, _, ok := s.launchable(k.identity)
 	if !ok {
 		return 0

@@ -47,6 +47,12 @@ func (s *Service) LaunchAndWait(ctx context.Context, a address.Address, caller s
 			continue
 		}
 		checked = time.Now()
+		if s.servedByPattern(a.String()) {
+			w := waiterOf(a.String(), caller)
+			w.HTTP = true
+			s.patterns.offer(w)
+			continue
+		}
 		if supervised {
 			s.launchers.want(a.String(), s.o.Now())
 			_ = s.o.Presence.Send("", kindWanted, []byte(a.String())) // the next poll repeats it
@@ -68,7 +74,7 @@ func (s *Service) ensureLaunch(ctx context.Context, a address.Address, caller st
 		return started, err
 	}
 	if started {
-		recent, err := s.recentLaunches(ctx, a.String(), s.o.Now())
+		recent, err := s.recentLaunches(ctx, a.String(), 1)
 		if err != nil {
 			return true, err
 		}

@@ -2,6 +2,7 @@ package smoke
 
 import (
 	"context"
+	"log"
 	"os"
 	"os/exec"
 	"strings"
@@ -15,6 +16,12 @@ import (
 func TestMain(m *testing.M) {
 	if len(os.Args) == 2 && os.Args[1] == agentArgument {
 		runAgent()
+		return
+	}
+	if len(os.Args) == 2 && os.Args[1] == customerArgument {
+		if err := runCustomerAgent(); err != nil {
+			log.Fatal(err)
+		}
 		return
 	}
 	testtier.Parallel(4)

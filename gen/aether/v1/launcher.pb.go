@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: aether/v1/launcher.proto
 
-// The extension urn:aether:launcher: an orchestrator that runs the replicas of one address.
+// The extension urn:aether:launcher: an orchestrator that runs the replicas of one address or pattern.
 
 package aetherv1
 
@@ -25,10 +25,12 @@ const (
 
 // LauncherReport describes a launcher's processes. The launcher sends one at least every two seconds,
 // and at once after an exit. Its identity must have the implementation of the address.
+// The gateway ends the replicas of a launcher that is offline for the grace window.
 type LauncherReport struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	// A tb, ag or tu address.
+	// A tb, ag or tu address, or a pattern: an ag or tu address whose specifier is "*". The gateway chooses
+	// the identity of each replica of a pattern, and rejects a pattern until its database is finalised.
 	Address string `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"`
 	// The ids of the replicas that have not exited. The gateway ends the launcher's other replicas.
 	Running []string `protobuf:"bytes,3,rep,name=running,proto3" json:"running,omitempty"`
@@ -135,6 +137,7 @@ type LauncherStatus struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// The calls and tasks, and the messages, that a worker could begin now. Each count stops at 1,000.
+	// For a pattern, queued_tasks counts the identities that wait for a process, and the next three fields are unset.
 	QueuedTasks    uint32 `protobuf:"varint,2,opt,name=queued_tasks,json=queuedTasks,proto3" json:"queued_tasks,omitempty"`
 	QueuedMessages uint32 `protobuf:"varint,3,opt,name=queued_messages,json=queuedMessages,proto3" json:"queued_messages,omitempty"`
 	// The connected workers of the address, whichever program started them.
@@ -295,6 +298,7 @@ type LauncherStatus_Replica struct {
 	// Changes whenever it gets work.
 	Activity uint64 `protobuf:"varint,5,opt,name=activity,proto3" json:"activity,omitempty"`
 	// Its token is no longer valid. failure is empty if it closed its session itself.
+	// Also set, without a failure, for a pattern's replica that must make room for its identity's own launcher.
 	Ended         bool   `protobuf:"varint,6,opt,name=ended,proto3" json:"ended,omitempty"`
 	Failure       string `protobuf:"bytes,7,opt,name=failure,proto3" json:"failure,omitempty"`
 	unknownFields protoimpl.UnknownFields

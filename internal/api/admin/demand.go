@@ -13,6 +13,20 @@ import (
 type Demand interface {
 	Pools(ctx context.Context, prefix, after string, limit int) ([]orchestrator.PoolTasks, error)
 	Launchers(address string) []orchestrator.Launcher
+	Supervised(address string) (failure string, ok bool)
+	WhyOffline(ctx context.Context, address string) (string, error)
+}
+
+// launchReason returns why the launcher of an offline receiver has not connected it yet, or "".
+func (s *Service) launchReason(ctx context.Context, receiver string) string {
+	if s.o.Demand == nil {
+		return ""
+	}
+	why, _ := s.o.Demand.WhyOffline(ctx, receiver) // the status goes without it
+	if failure, _ := s.o.Demand.Supervised(receiver); why != "" && failure != "" {
+		why += "; a replica failed: " + failure
+	}
+	return why
 }
 
 // withTasks adds calls and tasks to a sorted list of pools, and inserts up to limit pools that have no jobs.

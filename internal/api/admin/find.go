@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -35,6 +36,9 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 		letter, why := s.deadLettered(ctx, &x)
 		if x.Skipped {
 			x.Reason = fmt.Sprintf("%s skipped it at %s: it was not delivered", x.SkippedBy, x.SkippedAt.UTC().Format(time.RFC3339))
+		}
+		if x.Reason == locate.ReasonOffline {
+			x.Reason = cmp.Or(s.launchReason(ctx, x.Topic), x.Reason)
 		}
 		state := stateName(x)
 		if letter != nil {

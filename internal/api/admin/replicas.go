@@ -10,8 +10,8 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
+	"github.com/aether-gateway/gateway/internal/orchestrator"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // kindReplicas is the RPC request for a gateway's workers. Its payload is a workspace, or empty.
@@ -72,7 +72,7 @@ func (s *Service) ListReplicas(ctx context.Context, r *adminv1.ListReplicasReque
 // addRegistered adds the implementations of the registry and of the launchers.
 func (s *Service) addRegistered(ctx context.Context, rows replicaRows) error {
 	for _, l := range s.launchers() {
-		if a, err := address.Parse(l.GetAddress()); err == nil {
+		if a, err := orchestrator.ParseScope(l.GetAddress()); err == nil {
 			row := rows.of(a.Workspace(), a.Implementation())
 			if row.Registered = true; l.GetFailure() != "" {
 				row.Launch = &adminv1.LastLaunch{Status: string(store.TaskFailed), Reason: l.GetFailure()}

@@ -1,4 +1,4 @@
-// Package launcher runs the replicas of one address for `gateway run`. It reports its processes to the gateway
+// Package launcher runs the replicas of one address or pattern for `gateway run`. It reports its processes to the gateway
 // twice a second, and starts and drains them as the queue in the response requires.
 package launcher
 
@@ -36,10 +36,12 @@ type Exit struct {
 	Success       bool
 }
 
-// Options configure [Run]. All but Changed are required.
+// Options configure [Run]. All but Pattern and Changed are required.
 type Options struct {
-	Gateway  Gateway
-	Address  string
+	Gateway Gateway
+	Address string
+	// Pattern means that each replica serves an identity of its own, which the gateway chooses.
+	Pattern  bool
 	Min, Max int
 	// Idle is how long a replica above Min runs without work; 0 means for ever.
 	Idle time.Duration
@@ -123,7 +125,13 @@ func (l *launcher) step(ctx context.Context, ready func()) error {
 	l.observe(status, now)
 	l.drainUnneeded(status, now)
 	l.restartIfChanged()
-	for range l.wanted(status, now) {
+	wanted := l.wanted
+	if l.Pattern {
+		l.observePattern(status, now)
+		l.giveWay(status, now)
+		wanted = l.wantedForPattern
+	}
+	for range wanted(status, now) {
 		if status, err = l.report(ctx, true); status.GetStart() == nil {
 			return err
 		}
@@ -142,7 +150,8 @@ func (l *launcher) restartIfChanged() {
 	if file == "" {
 		return
 	}
-	l.failure, l.failures, l.notBefore, l.ignored = "", 0, time.Time{}, 0
+	l.clearFailures()
+	l.ignored = 0
 	for _, r := range l.replicas {
 		l.drain(r, file+" has changed")
 	}
@@ -214,21 +223,27 @@ func (l *launcher) noteExit(ctx context.Context, e exitOf) {
 	switch {
 	case e.status.GetEnded() && e.status.GetFailure() != "":
 		cause = e.status.GetFailure()
-	case !e.draining && (!e.Success || !e.status.GetArrived()):
+	case !e.draining && (!e.Success || !connected):
 		cause = e.Cause
 	}
 	exit := &aetherv1.LauncherReport_Exit{Id: e.id}
 	l.exits = append(l.exits, exit)
-	if cause != "" || !e.draining {
-		l.backOff(time.Now(), connected && !e.Success)
+	// The gateway backs off each identity of a pattern. Once its process has connected, the command works for the others.
+	ownFault := l.Pattern && connected
+	if ownFault {
+		l.clearFailures()
+	} else if cause != "" || !e.draining {
+		l.backOff(time.Now(), l.Pattern || connected && !e.Success)
 	}
 	if cause == "" {
 		l.Logger.Info("a replica has stopped", "identity", e.identity, "replicas", len(l.replicas))
 		return
 	}
 	exit.Failure = strings.TrimSpace(cause + "\n" + e.Output)
-	l.failure = exit.GetFailure()
-	l.Logger.Warn("a replica has failed", "identity", e.identity, "reason", cause, "replicas", len(l.replicas), "backoff", l.notBefore.Sub(l.failedAt))
+	if !ownFault {
+		l.failure = exit.GetFailure()
+	}
+	l.Logger.Warn("a replica has failed", "identity", e.identity, "reason", cause, "replicas", len(l.replicas), "backoff", max(l.notBefore.Sub(l.failedAt), 0))
 }
 
 // shutDown drains all replicas, and reports their exits for as long as the gateway responds.

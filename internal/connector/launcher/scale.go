@@ -14,8 +14,8 @@ const (
 	patience = time.Second
 	// healthyAfter is how long a replica stays connected to end a series of failures.
 	healthyAfter = 10 * time.Second
-	// maxCrashBackoff bounds the backoff after the failure of a replica that had connected. Its command works,
-	// and a request may have crashed it, for which the other callers must not wait.
+	// maxCrashBackoff bounds the backoff after a failure that a request may have caused,
+	// for which the other callers must not wait.
 	maxCrashBackoff = 2 * time.Second
 	// exitWait is how long a process may take to exit by itself after its token has ended.
 	exitWait = 2 * time.Second
@@ -29,6 +29,8 @@ type scaler struct {
 	replicas []*replica
 	// calmAt is when the queue was last empty, or a replica was last starting.
 	calmAt time.Time
+	// waitingSince is when no identity of a pattern last waited.
+	waitingSince time.Time
 	// ignored counts the queued messages that an idle replica did not take, for lack of a handler. They start no other.
 	ignored uint32
 
@@ -37,15 +39,18 @@ type scaler struct {
 	failedAt, notBefore time.Time
 }
 
-// backOff delays the next start after a failure. crashed reports that the replica failed after it had connected.
-func (s *scaler) backOff(now time.Time, crashed bool) {
+func (s *scaler) clearFailures() { s.failure, s.failures, s.notBefore = "", 0, time.Time{} }
+
+// backOff delays the next start after a failure. byRequest reports that a request may have caused it, as when the
+// replica had connected, or a sender has chosen its specifier.
+func (s *scaler) backOff(now time.Time, byRequest bool) {
 	s.failedAt, s.notBefore = now, now
 	s.failures++
 	if s.failures < 2 {
 		return
 	}
 	wait := restartBackoff.Delay(s.failures - 2)
-	if crashed {
+	if byRequest {
 		wait = min(wait, maxCrashBackoff)
 	}
 	s.notBefore = now.Add(wait)
@@ -100,8 +105,8 @@ func (l *launcher) drainUnneeded(status *aetherv1.LauncherStatus, now time.Time)
 	for _, r := range slices.Backward(l.serving()) {
 		switch {
 		case r.status.GetEnded() && now.Sub(r.endedAt) >= exitWait:
-			l.drain(r, cmp.Or(r.status.GetFailure(), "its token has ended"))
-		case l.Idle == 0 || now.Sub(r.activeAt) < l.Idle || status.GetQueuedTasks() > 0:
+			l.drain(r, cmp.Or(r.status.GetFailure(), "the gateway has ended it"))
+		case l.Idle == 0 || now.Sub(r.activeAt) < l.Idle || status.GetQueuedTasks() > 0 && !l.Pattern:
 		case len(l.serving()) > l.Min:
 			if len(l.serving()) == 1 && status.GetWorkers() <= 1 {
 				l.ignored = status.GetQueuedMessages()

@@ -20,6 +20,9 @@ const MaxMessageID = 64
 // retryTimeout bounds the store lookup that only adds a reason to a known state.
 const retryTimeout = time.Second
 
+// ReasonOffline is the reason of a message that only waits for its receiver.
+const ReasonOffline = "its receiver is not connected"
+
 // Status is the status of one message.
 type Status struct {
 	inspect.Found
@@ -224,7 +227,7 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 	case passed:
 		s.State = inspect.StateAcked
 	case s.Reason == "":
-		s.Reason = "its receiver is not connected"
+		s.Reason = ReasonOffline
 	}
 }
 

@@ -15,16 +15,17 @@ const (
 
 // CountQueued implements [store.Demand].
 func (t *Tables) CountQueued(ctx context.Context, queue store.CallQueue, most int) (n store.TaskCount, err error) {
-	q := &taskQuery{}
+	q, order := &taskQuery{}, "owner"
 	if queue.Target != "" {
-		q.where = []string{inTargetQueue, "target = " + q.arg(queue.Target)}
+		q.where = []string{inTargetQueue, q.identity("target", queue.Target)}
+		order = "target, owner"
 	} else {
 		q.where = []string{inPoolQueue, "workspace = " + q.arg(queue.Pool.Workspace), "implementation = " + q.arg(queue.Pool.Implementation)}
 	}
 	if err := checkTexts(q.texts...); err != nil {
 		return n, err
 	}
-	query := q.text("select "+callsAndTasks+" from (select owner from tasks ", " order by owner limit "+q.arg(max(most, 1))+") as queued")
+	query := q.text("select "+callsAndTasks+" from (select owner from tasks ", " order by "+order+" limit "+q.arg(max(most, 1))+") as queued")
 	err = t.db.Read(ctx, "count a queue", func(r Reader) error {
 		_, err := one(r, query, q.args, &n.Calls, &n.Tasks)
 		return err

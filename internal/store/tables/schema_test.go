@@ -46,6 +46,7 @@ var taskIndexes = []struct {
 	{"tasks_by_key", "the task with an idempotency key", query{"ExistingTask", []any{&store.Task{IdempotencyKey: "k"}}}},
 	{"tasks_by_token", "the task of a launched worker's token", query{"TaskByToken", []any{"hash"}}},
 	{"tasks_one_launch", "the active launch of an identity", query{"ExistingTask", []any{&store.Task{Launch: "a"}}}},
+	{"tasks_one_launch", "the replicas of a pattern, or of a dead launcher", list(filter{Launch: "ag::", Type: "replica", Active: true})},
 	{"tasks_pool_calls", "the next calls for a pool, by caller", query{"NextCalls", []any{store.CallSelection{CallQueue: store.CallQueue{Pool: store.Pool{Workspace: "w", Implementation: "i"}}, Wanted: 1}}}},
 	{"tasks_target_calls", "the next calls for an identity, by caller", query{"NextCalls", []any{store.CallSelection{CallQueue: store.CallQueue{Target: "t"}, Wanted: 1}}}},
 	{"tasks_pool_queue", "the pools with a queue, and their tasks that are not calls", query{"QueuedPools", []any{store.Pool{}, 1}}},

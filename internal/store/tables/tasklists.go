@@ -132,6 +132,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.Creator != "" {
 		q.where = append(q.where, q.identity("creator", f.Creator))
 	}
+	if f.Launch != "" {
+		q.where = append(q.where, q.identity("launch", f.Launch))
+	}
 	among(q, "id", " in ", f.IDs)
 	among(q, "launch", " in ", f.LaunchOf)
 	if f.HasOwnIndex() {
@@ -155,7 +158,6 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 		{"holder", f.Holder},
 		{"holder_session", f.HolderSession},
 		{"holder_gateway", f.HolderGateway},
-		{"launch", f.Launch},
 		{"implementation", f.Implementation},
 		{"root_id", f.RootID},
 		{"context_id", f.ContextID},

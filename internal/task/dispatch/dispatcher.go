@@ -109,6 +109,7 @@ type Dispatcher struct {
 	reading  chan struct{}                 // a semaphore of maxConcurrentReads
 	unknown  map[store.TaskAssignment]bool // the last reconcile's assignments without a session; only reconcile uses it
 	blocking map[string][]string           // of the last round of releaseIdleParents; only that uses it
+	absences absences
 
 	currentLauncher atomic.Pointer[Launcher]
 	// launchQueued is set from when this gateway queues a launch until it serves that queue.

@@ -1,6 +1,7 @@
 package dispatch
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -34,12 +35,14 @@ const (
 // launchesSeparately reports whether another task launches the target of t.
 func launchesSeparately(t *store.Task) bool { return t.IsCall() || machine.SpecOf(t).SeparateLaunch }
 
-// launchTarget launches the offline target of a queued task, if it is registered and no launch is
-// active. The task itself becomes the launch unless it needs a separate one.
+// launchTarget launches the offline target of a queued task, if it is supervised, or registered without an active
+// launch. The task itself becomes the launch unless it needs a separate one.
 func (d *Dispatcher) launchTarget(ctx context.Context, t *store.Task) {
 	var err error
 	switch {
-	case t.Launch != "", !d.launchable(t.Workspace, t.Implementation), d.supervised(t):
+	case d.supervised(t):
+		d.Launcher().Request(t.Target, cmp.Or(t.RootCaller, t.Creator))
+	case t.Launch != "", !d.launchable(t.Workspace, t.Implementation):
 	case launchesSeparately(t):
 		err = d.Launcher().LaunchFor(ctx, *t)
 	default:

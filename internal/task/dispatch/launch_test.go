@@ -33,6 +33,8 @@ func (r *registry) LaunchFor(context.Context, store.Task) error { return nil }
 
 func (*registry) Supervised(string) (string, bool) { return "", false }
 
+func (*registry) Crowded(string) string { return "" }
+
 func (r *registry) CheckBacklog(identity string) {
 	if identity == echo {
 		r.checks.Add(1)

@@ -26,16 +26,25 @@ type Launcher interface {
 	// Supervised reports whether a launcher runs the replicas of an address, which then gets no other
 	// launches. failure is the launcher's latest one, or empty.
 	Supervised(address string) (failure string, ok bool)
+	// Request asks for a process for an offline identity, if the launcher of a pattern serves it.
+	Request(identity, sender string)
+	// WhyOffline returns why a supervised address has no worker yet, or "" if it is not supervised.
+	WhyOffline(ctx context.Context, address string) (string, error)
+	// Crowded returns the reason of an identity whose pattern's launchers have no room, or else "".
+	Crowded(identity string) string
 }
 
 // noLauncher is the Launcher of a dispatcher without on-demand launch.
 type noLauncher struct{}
 
-func (noLauncher) Implementation(_, _ string) *store.Implementation { return nil }
-func (noLauncher) Implementations() []store.Implementation          { return nil }
-func (noLauncher) LaunchFor(context.Context, store.Task) error      { return nil }
-func (noLauncher) Supervised(string) (string, bool)                 { return "", false }
-func (noLauncher) CheckBacklog(string)                              {}
+func (noLauncher) Implementation(_, _ string) *store.Implementation   { return nil }
+func (noLauncher) Implementations() []store.Implementation            { return nil }
+func (noLauncher) LaunchFor(context.Context, store.Task) error        { return nil }
+func (noLauncher) Supervised(string) (string, bool)                   { return "", false }
+func (noLauncher) Request(_, _ string)                                {}
+func (noLauncher) WhyOffline(context.Context, string) (string, error) { return "", nil }
+func (noLauncher) Crowded(string) string                              { return "" }
+func (noLauncher) CheckBacklog(string)                                {}
 func (noLauncher) CheckOverrides(_, _ string, _ map[string]string) error {
 	return errors.New("this task launches no worker")
 }
@@ -64,5 +73,6 @@ func (d *Dispatcher) CanLaunchFor(t *store.Task) bool {
 
 // BeginsAsLaunch reports whether a new task must itself launch its offline target.
 func (d *Dispatcher) BeginsAsLaunch(t *store.Task) bool {
-	return t.Mode == store.TaskTargeted && d.launchable(t.Workspace, t.Implementation) && d.presenceOf(t.Target) == machine.Offline && !launchesSeparately(t)
+	return t.Mode == store.TaskTargeted && d.launchable(t.Workspace, t.Implementation) && d.presenceOf(t.Target) == machine.Offline &&
+		!launchesSeparately(t) && !d.supervised(t)
 }

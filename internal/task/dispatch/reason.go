@@ -68,7 +68,7 @@ func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 	case o.Online:
 		return to + " is online, but serves no calls"
 	case d.launchable(t.Workspace, t.Implementation), d.supervised(t):
-		return to + " is launching"
+		return cmp.Or(d.Launcher().Crowded(to), to+" is launching")
 	default:
 		return to + " is offline"
 	}
@@ -137,7 +137,9 @@ func (d *Dispatcher) lookUpReason(ctx context.Context, t *store.Task) (string, e
 		if stuck, _ := d.findDeadlock(ctx, t); stuck != nil {
 			return fmt.Sprintf("%s is busy with calls that wait in a cycle: %s", to, strings.Join(cycleOf(stuck[0]), " -> ")), nil
 		}
-	case o.Online || o.partial, d.supervised(t):
+	case o.Online || o.partial:
+	case d.supervised(t):
+		return d.Launcher().WhyOffline(ctx, to)
 	case d.launchable(t.Workspace, t.Implementation):
 		launches, err := d.o.Store.Tasks(ctx, store.TaskFilter{Launch: to, Active: true}, store.TaskPage{}, 1)
 		switch {

@@ -79,7 +79,7 @@ func (d *Dispatcher) DispatchNew(ctx context.Context, t *store.Task) {
 			if now, ok, err := d.o.Store.Task(ctx, t.ID); err == nil && ok {
 				*t = now
 			}
-		case !online && launchesSeparately(t):
+		case !online && (launchesSeparately(t) || d.supervised(t)):
 			d.Dispatch(t)
 		}
 	case t.Mode == store.TaskPool:

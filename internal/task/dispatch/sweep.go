@@ -54,7 +54,7 @@ func (d *Dispatcher) repairLocal(ctx context.Context) error {
 // repairCluster is the part of the repair that the elected gateway does.
 func (d *Dispatcher) repairCluster(ctx context.Context) error {
 	d.releaseOrphans(ctx)
-	return errors.Join(d.sweepTargets(ctx), d.launchPools(ctx), d.sweepSelfAssigned(ctx), d.failLongQueued(ctx))
+	return errors.Join(d.endAbandoned(ctx), d.sweepTargets(ctx), d.launchPools(ctx), d.sweepSelfAssigned(ctx), d.failLongQueued(ctx))
 }
 
 // sweepDue handles the tasks whose deadline is at most some time ahead, which may be negative. A task that is not

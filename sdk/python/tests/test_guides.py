@@ -29,6 +29,7 @@ RUN_ELSEWHERE = {
     "build/files.md": (1, "sdk/python/tests/test_docs.py"),
     "build/frameworks.md": (6, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/langgraph.md": (2, "sdk/python/tests/stories/test_guide_excerpts.py"),
+    "build/launch.md": (1, "docs/launch_test.go"),
     "build/openai-agents.md": (1, "sdk/python/tests/stories/test_guide_excerpts.py"),
     "build/python.md": (8, "sdk/python/tests/test_docs.py"),
     "build/recipes.md": (9, "sdk/python/tests/test_recipes.py"),

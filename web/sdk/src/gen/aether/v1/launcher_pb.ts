@@ -2,7 +2,7 @@
 // @generated from file aether/v1/launcher.proto (package aether.v1, syntax proto3)
 /* eslint-disable */
 
-// The extension urn:aether:launcher: an orchestrator that runs the replicas of one address.
+// The extension urn:aether:launcher: an orchestrator that runs the replicas of one address or pattern.
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
@@ -17,6 +17,7 @@ export const file_aether_v1_launcher: GenFile = /*@__PURE__*/
 /**
  * LauncherReport describes a launcher's processes. The launcher sends one at least every two seconds,
  * and at once after an exit. Its identity must have the implementation of the address.
+ * The gateway ends the replicas of a launcher that is offline for the grace window.
  *
  * @generated from message aether.v1.LauncherReport
  */
@@ -27,7 +28,8 @@ export type LauncherReport = Message<"aether.v1.LauncherReport"> & {
   requestId: string;
 
   /**
-   * A tb, ag or tu address.
+   * A tb, ag or tu address, or a pattern: an ag or tu address whose specifier is "*". The gateway chooses
+   * the identity of each replica of a pattern, and rejects a pattern until its database is finalised.
    *
    * @generated from field: string address = 2;
    */
@@ -118,6 +120,7 @@ export type LauncherStatus = Message<"aether.v1.LauncherStatus"> & {
 
   /**
    * The calls and tasks, and the messages, that a worker could begin now. Each count stops at 1,000.
+   * For a pattern, queued_tasks counts the identities that wait for a process, and the next three fields are unset.
    *
    * @generated from field: uint32 queued_tasks = 2;
    */
@@ -205,6 +208,7 @@ export type LauncherStatus_Replica = Message<"aether.v1.LauncherStatus.Replica">
 
   /**
    * Its token is no longer valid. failure is empty if it closed its session itself.
+   * Also set, without a failure, for a pattern's replica that must make room for its identity's own launcher.
    *
    * @generated from field: bool ended = 6;
    */

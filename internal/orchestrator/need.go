@@ -1,0 +1,174 @@
+package orchestrator
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// relaunchBackoff applies to one identity of a pattern, from its second fruitless launch in a row.
+var relaunchBackoff = delay.Exponential{First: 250 * time.Millisecond, Max: 30 * time.Second}
+
+const (
+	// backoffLaunches is the number of fruitless launches after which relaunchBackoff stops growing.
+	backoffLaunches = 9
+	// maxCrashBackoff bounds the backoff after a process that had connected. A request may have crashed it,
+	// for which the next ones must not wait.
+	maxCrashBackoff = 2 * time.Second
+)
+
+// need says whether an identity of a pattern needs a process.
+type need struct {
+	address address.Address
+	// vacant means that the identity is offline and has no launch, and that no other launcher takes precedence.
+	vacant bool
+	// work is empty if no stored work waits. It changes whenever a process makes progress, and a launch
+	// stores it as its [machine.Spec.For].
+	work string
+	// sender is that of its first queued task, or empty.
+	sender string
+	// wait is the rest of its backoff, and failure the cause of that, if a process has failed.
+	wait    time.Duration
+	failure string
+}
+
+// needOf looks up an identity in the directory and the store.
+func (s *Service) needOf(ctx context.Context, identity string) (n need, err error) {
+	if held, certain := s.o.Presence.Held(identity); held || !certain || !s.servedByPattern(identity) {
+		return n, nil
+	}
+	n.address, err = address.Parse(identity)
+	if err != nil {
+		return n, err
+	}
+	active, err := s.o.Store.Tasks(ctx, store.TaskFilter{Launch: identity, Active: true}, store.TaskPage{}, 1)
+	if err != nil || len(active) > 0 && active[0].State != store.TaskQueued { // a report withdraws a queued launch
+		return n, err
+	}
+	n.vacant = true
+	d, err := s.queued(ctx, n.address, maxReported)
+	if err != nil || d.QueuedCalls+d.QueuedTasks+d.QueuedJobs == 0 {
+		return n, err
+	}
+	progress, _, err := s.o.Backlog.ReadAt(ctx, identity)
+	if err != nil {
+		return n, err
+	}
+	n.work = fmt.Sprintf("%d+%d", progress, d.QueuedJobs)
+	if d.QueuedCalls+d.QueuedTasks > 0 {
+		first, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}, 1)
+		if err != nil {
+			return n, err
+		}
+		for _, t := range first {
+			n.work, n.sender = fmt.Sprintf("%s/%d/%d/%d", t.ID, t.Attempt, t.Turn, progress), cmp.Or(t.RootCaller, t.Creator)
+		}
+	}
+	recent, err := s.recentLaunches(ctx, identity, backoffLaunches)
+	n.backOff(recent, s.o.Now())
+	return n, err
+}
+
+// backOff sets the backoff from the identity's launches, the newest first. A launch was fruitless if it failed, or
+// if its process left the same work waiting. Messages that an agent keeps ignoring begin the cooldown.
+func (n *need) backOff(launches []store.Task, now time.Time) {
+	fruitless, ignored := 0, 0
+	for i := range launches {
+		if t := &launches[i]; t.State == store.TaskCompleted && machine.SpecOf(t).For == n.work {
+			ignored++
+		} else if t.State != store.TaskFailed {
+			break
+		}
+		fruitless++
+	}
+	if fruitless < 2 {
+		return
+	}
+	last, wait := &launches[0], relaunchBackoff.Delay(fruitless-2)
+	switch {
+	case last.State == store.TaskFailed && !last.StartedAt.IsZero():
+		wait = min(wait, maxCrashBackoff)
+	case last.State == store.TaskCompleted && ignored >= cooldownLaunches && n.sender == "":
+		wait = cooldownPeriod
+	}
+	n.wait = last.ChangedAt.Add(wait).Sub(now)
+	if last.State == store.TaskFailed {
+		n.failure = machine.PublicReason(last)
+	}
+}
+
+// findWaiter returns the waiter of an identity that needs a process, or nil. wait is the rest of its backoff.
+func (s *Service) findWaiter(ctx context.Context, identity string) (w *waiter, wait time.Duration, err error) {
+	n, err := s.needOf(ctx, identity)
+	if err != nil || n.work == "" {
+		return nil, 0, err
+	}
+	if n.sender == "" && n.wait <= 0 {
+		n.sender, _ = s.o.Messages.FirstSender(ctx, n.address) // unknown senders share a turn
+	}
+	return new(waiterOf(identity, n.sender)), n.wait, nil
+}
+
+// checkPattern is [Service.runCheck] for an identity of a pattern.
+func (s *Service) checkPattern(k check) time.Duration {
+	ctx, cancel := s.storeContext()
+	defer cancel()
+	w, wait, err := s.findWaiter(ctx, k.identity)
+	if err != nil || w == nil {
+		return 0 // after an error, the scan finds it
+	}
+	if wait <= 0 {
+		s.patterns.offer(*w)
+	}
+	return max(wait, 0)
+}
+
+// Crowded implements [dispatch.Launcher].
+func (s *Service) Crowded(identity string) string {
+	if !s.servedByPattern(identity) {
+		return ""
+	}
+	processes := uint32(0)
+	for _, l := range s.Launchers(patternOf(identity)) {
+		if l.Replicas < l.Max {
+			return ""
+		}
+		processes += l.Replicas
+	}
+	return fmt.Sprintf("%s waits for its turn: the launchers of %s are at their limit of processes (%d)", identity, patternOf(identity), processes)
+}
+
+// WhyOffline implements [dispatch.Launcher].
+func (s *Service) WhyOffline(ctx context.Context, identity string) (string, error) {
+	if _, supervised := s.Supervised(identity); !supervised {
+		return "", nil
+	}
+	launching := identity + " is launching"
+	n, err := s.needOf(ctx, identity)
+	switch {
+	case err != nil:
+		return "", err
+	case !n.vacant:
+		return launching, nil
+	case n.wait > 0 && n.failure != "":
+		return identity + " waits for its next launch, because the last ones failed: " + n.failure, nil
+	case n.wait > 0:
+		return identity + " waits for its next launch, because its last processes did not take their work", nil
+	}
+	if crowded := s.Crowded(identity); crowded != "" {
+		return crowded, nil
+	}
+	for _, l := range s.Launchers(patternOf(identity)) {
+		if err := s.checkBudgets(ctx, n.address, l.Identity); !errors.Is(err, errBudget) {
+			return launching, err
+		}
+	}
+	return identity + " waits for its turn: a tasks.starts_per_* setting limits the rate of launches", nil
+}

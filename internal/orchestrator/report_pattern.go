@@ -1,0 +1,61 @@
+package orchestrator
+
+import (
+	"context"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/task/access"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+const (
+	// patternSchema is the schema version for which patterns wait. Release 0.6.0 does not report the work that it
+	// stores for them, and cannot use the database once this version is final.
+	patternSchema = 48
+	// maxSkipped bounds the waiters that one report finds to need no process.
+	maxSkipped = 32
+)
+
+// reportPattern completes the status for the launcher of a pattern. Its queue is the number of waiting identities.
+func (s *Service) reportPattern(ctx context.Context, c *access.Caller, scope Scope, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus, review bool) error {
+	q := s.patterns.reported(scope.String(), s.o.Now())
+	if review || r.GetStart() {
+		active, err := s.reviewLaunches(ctx, c, scope, r, status)
+		status.StartingElsewhere = false // that process serves another identity
+		if err != nil || active >= maxAllReplicas {
+			return err
+		}
+	}
+	for range maxSkipped {
+		w, ok := q.first()
+		if !ok {
+			break
+		}
+		n, err := s.needOf(ctx, w.Identity)
+		if err != nil {
+			return err
+		}
+		if !n.vacant || n.wait > 0 || n.work == "" && !w.HTTP {
+			q.take(w)
+			s.CheckBacklog(w.Identity) // its message may not have reached this gateway's tail yet
+			continue
+		}
+		if !r.GetStart() {
+			status.QueuedTasks = uint32(min(q.identities(), maxReported))
+			return nil
+		}
+		err = s.checkBudgets(ctx, n.address, c.Identity)
+		if err != nil {
+			return s.deferStart(err)
+		}
+		if !q.take(w) {
+			continue // another launcher was faster
+		}
+		s.notify(kindTaken, w)
+		status.Start, err = s.startReplica(ctx, c, n.address, machine.Spec{For: n.work})
+		if err != nil || status.GetStart() != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,110 @@
+package orchestrator
+
+import (
+	"container/list"
+	"hash/fnv"
+	"slices"
+	"sync"
+
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+const (
+	// A waitlist has at most maxPerSender entries of one sender. Beyond maxWaiting entries it takes only the first
+	// of each further sender, up to maxWaiting senders. It drops the others, and a scan finds them later.
+	maxPerSender = 1 << 10
+	maxWaiting   = 1 << 14
+)
+
+// waiter is an identity that waits for a process on behalf of a sender.
+type waiter struct {
+	Identity string
+	// Sender is a hash, which keeps the notices between gateways short.
+	Sender uint64
+	// HTTP means that an HTTP call waits, which the store does not have.
+	HTTP bool
+}
+
+// waiterOf counts all windows of a user as one sender.
+func waiterOf(identity, sender string) waiter {
+	h := fnv.New64a()
+	h.Write([]byte(address.Owner(sender)))
+	return waiter{Identity: identity, Sender: h.Sum64()}
+}
+
+// waitlist orders waiters round-robin by sender, and those of one sender by their arrival. An identity has a place
+// with each of its senders. The zero value is empty, and it is safe for concurrent use.
+type waitlist struct {
+	mu      sync.Mutex
+	turns   list.List                // of []waiter, one for each sender
+	lines   map[uint64]*list.Element // by sender
+	senders map[string][]uint64      // by identity
+	size    int
+}
+
+func (l *waitlist) add(w waiter) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.lines == nil {
+		l.lines, l.senders = map[uint64]*list.Element{}, map[string][]uint64{}
+	}
+	line := l.lines[w.Sender]
+	switch {
+	case line == nil && len(l.lines) >= maxWaiting:
+		return
+	case line == nil:
+		l.lines[w.Sender] = l.turns.PushBack([]waiter{w})
+	case l.size >= maxWaiting || len(line.Value.([]waiter)) >= maxPerSender || slices.Contains(l.senders[w.Identity], w.Sender):
+		return
+	default:
+		line.Value = append(line.Value.([]waiter), w)
+	}
+	l.senders[w.Identity] = append(l.senders[w.Identity], w.Sender)
+	l.size++
+}
+
+// first returns the waiter whose turn it is.
+func (l *waitlist) first() (w waiter, ok bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.size == 0 {
+		return w, false
+	}
+	return l.turns.Front().Value.([]waiter)[0], true
+}
+
+// take ends the turn of a waiter's sender, and removes all places of its identity. It returns false if
+// the identity has none.
+func (l *waitlist) take(w waiter) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if line := l.lines[w.Sender]; line != nil {
+		l.turns.MoveToBack(line)
+	}
+	senders := l.senders[w.Identity]
+	for _, sender := range senders {
+		line := l.lines[sender]
+		rest := slices.DeleteFunc(line.Value.([]waiter), func(other waiter) bool { return other.Identity == w.Identity })
+		line.Value = rest
+		if len(rest) == 0 {
+			l.turns.Remove(line)
+			delete(l.lines, sender)
+		}
+	}
+	delete(l.senders, w.Identity)
+	l.size -= len(senders)
+	return len(senders) > 0
+}
+
+func (l *waitlist) has(identity string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.senders[identity]) > 0
+}
+
+// identities returns the number of different identities.
+func (l *waitlist) identities() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.senders)
+}
