@@ -29,7 +29,7 @@ type TaskChanged struct {
 	// Reason is why it failed, was cancelled, or is waiting.
 	Reason string
 	// Progress is the worker's latest report, at most one per second; nil for a state
-	// change. Only TaskID, State, Summary, Completion, Metadata and Workspace are set.
+	// change. A subscription begins with the stored report, also after a reconnect.
 	Progress *Progress
 	// At is the time of the change by the gateway's clock, to the millisecond.
 	At time.Time
@@ -54,10 +54,7 @@ func (l *link) taskEvent(e *aetherv1.TaskEvent, frame *aetherv1.DownstreamMessag
 	case *aetherv1.TaskEvent_ChildLifecycle:
 		n.Child, n.Status = x.ChildLifecycle.GetChildTaskId(), statusOf(x.ChildLifecycle.GetChildStatus())
 	case *aetherv1.TaskEvent_Progress:
-		n.Progress = &Progress{
-			TaskID: e.GetTaskId(), Workspace: e.GetWorkspace(), State: x.Progress.GetState(), Completion: x.Progress.GetProgress(),
-			Summary: x.Progress.GetMessage(), Metadata: x.Progress.GetMetadata(),
-		}
+		n.Progress = keptProgress(e.GetTaskId(), e.GetWorkspace(), x.Progress)
 	default:
 		l.c.notices.put(Frame{Frame: frame})
 		return

@@ -41,6 +41,8 @@ func (s TaskStatus) Over() bool {
 // waits reports whether a task of that status is paused or waits for something.
 func (s TaskStatus) waits() bool { return s != "" && s != TaskQueued && s != TaskRunning && !s.Over() }
 
+const maxReportTimeout = 7 * 24 * time.Hour
+
 // TaskSpec describes a new task. Set at most one of For and Pool; with neither, the
 // creator runs the task itself.
 type TaskSpec struct {
@@ -60,6 +62,10 @@ type TaskSpec struct {
 	// the second attempt and doubles after that; 0 means one second.
 	Attempts int
 	Pause    time.Duration
+	// ReportTimeout fails a running attempt whose worker does not [Client.Report] on the task for this long. The
+	// worker gets a [Progressed] notice, and the next attempt prefers another worker. It is one second to
+	// seven days, or 0 for no limit. It needs `gateway migrate finalize`.
+	ReportTimeout time.Duration
 	// LaunchParams override launch parameters if the worker is launched on demand.
 	LaunchParams map[string]string
 	// SeparateLaunch applies if For is offline and is launched on demand. The launch
@@ -90,6 +96,11 @@ type TaskInfo struct {
 	// ParentID, User, EndUser, ConversationScope and Deadline are those of a [Call].
 	ParentID, User, EndUser, ConversationScope string
 	Deadline                                   time.Time
+	// ReportTimeout is that of the [TaskSpec].
+	ReportTimeout time.Duration
+	// LastReport is the last report without a recipient, of any attempt, or nil. Only a query returns it. The
+	// gateway stores a report within about a second.
+	LastReport *Progress
 }
 
 // TaskAssigned is the notice that the gateway assigned a task to this client, which
@@ -129,6 +140,7 @@ func newTask(i *aetherv1.TaskInfo) *TaskInfo {
 		Created: timeOf(i.GetCreatedAt()), Started: timeOf(i.GetStartedAt()), Ended: timeOf(i.GetCompletedAt()),
 		QueueReason: i.GetQueueReason(), ParentID: i.GetParentTaskId(), User: i.GetUser(), EndUser: i.GetEndUser(), Deadline: timeOfMS(i.GetDeadlineAtMs()),
 		ConversationScope: i.GetConversationScope(), Held: i.GetHeld(),
+		ReportTimeout: time.Duration(i.GetReportTimeoutMs()) * time.Millisecond, LastReport: keptProgress(i.GetTaskId(), i.GetWorkspace(), i.GetLastReport()),
 	}
 }
 
@@ -172,13 +184,15 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	}
 	r := &aetherv1.CreateTaskRequest{
 		TaskType: s.Type, Workspace: s.Workspace, Metadata: s.Metadata, Payload: s.Payload, IdempotencyKey: cmp.Or(s.Key, uuid.NewString()),
-		LaunchParamOverrides: s.LaunchParams, SeparateLaunch: s.SeparateLaunch,
+		LaunchParamOverrides: s.LaunchParams, SeparateLaunch: s.SeparateLaunch, ReportTimeoutMs: s.ReportTimeout.Milliseconds(),
 	}
 	switch {
 	case s.For != "" && s.Pool != "":
 		return "", refused(CodeInvalidArgument, "a task targets an identity or a pool, not both")
 	case s.Attempts < 0 || s.Attempts > 100 || s.Pause < 0:
 		return "", refused(CodeInvalidArgument, "attempts must be 0 to 100, and the backoff must not be negative")
+	case s.ReportTimeout != 0 && (s.ReportTimeout < time.Second || s.ReportTimeout > maxReportTimeout):
+		return "", refused(CodeInvalidArgument, "ReportTimeout is %v; expected 1 second to 7 days", s.ReportTimeout)
 	case s.For != "":
 		r.AssignmentMode, r.TargetAgentId = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, s.For
 	case s.Pool != "":
@@ -201,6 +215,9 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	}
 	if s.SeparateLaunch {
 		q.extension = extensionTasks
+	}
+	if s.ReportTimeout != 0 {
+		q.extension = extensionReports
 	}
 	session := c.Session().ID
 	frame, err := c.persist(ctx, q)

@@ -53,6 +53,10 @@ type Progress struct {
 	// reports, and Report ignores them.
 	Source, Workspace, ID string
 	Time                  time.Time
+	// Age is how old the report was when the gateway sent it, and Attempt is the attempt that made it. They
+	// are set in [TaskInfo.LastReport] and [TaskChanged.Progress].
+	Age     time.Duration
+	Attempt int
 }
 
 // Progressed is the notice of a progress report, or of the gateway's update about a
@@ -106,15 +110,28 @@ func newProgress(u *aetherv1.ProgressUpdate) Progress {
 		TaskID: u.GetTaskId(), State: u.GetState(), Completion: u.GetCompletion(), Summary: u.GetSummary(),
 		Recipient: u.GetRecipient(), RequestID: u.GetRequestId(), Metadata: u.GetMetadata(), Kind: ProgressKind(u.GetKind()),
 		Source: u.GetSource(), Workspace: u.GetWorkspace(), ID: u.GetMessageId(),
-		Step: Step{
-			Name: u.GetStep().GetName(), Detail: u.GetStep().GetDetail(), Type: u.GetStep().GetStepType(),
-			Number: int(u.GetStep().GetSequence()), Of: int(u.GetStep().GetTotalSteps()),
-		},
+		Step: newStep(u.GetStep()),
 	}
 	if ms := u.GetTimestampMs(); ms != 0 {
 		p.Time = time.UnixMilli(ms)
 	}
 	return p
+}
+
+// keptProgress converts a report that the gateway keeps for a task. It returns nil for nil.
+func keptProgress(task, workspace string, e *aetherv1.TaskProgressEvent) *Progress {
+	if e == nil {
+		return nil
+	}
+	return &Progress{
+		TaskID: task, Workspace: workspace, State: e.GetState(), Completion: e.GetProgress(), Summary: e.GetMessage(), Metadata: e.GetMetadata(),
+		Step: newStep(e.GetStep()), Source: e.GetSource(), Attempt: int(e.GetAttempt()),
+		Time: timeOfMS(e.GetAtMs()), Age: time.Duration(e.GetAgeMs()) * time.Millisecond,
+	}
+}
+
+func newStep(s *aetherv1.ProgressStep) Step {
+	return Step{Name: s.GetName(), Detail: s.GetDetail(), Type: s.GetStepType(), Number: int(s.GetSequence()), Of: int(s.GetTotalSteps())}
 }
 
 // connected is the current link.

@@ -7,19 +7,22 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 type tasksCreateCmd struct {
-	For      string            `placeholder:"IDENTITY" help:"The identity that runs the task, online or offline, such as ag::demo::writer::1."`
-	Pool     string            `placeholder:"IMPLEMENTATION" help:"The implementation whose worker pool runs the task."`
-	Type     string            `placeholder:"T" help:"The task type, which the worker receives."`
-	Text     string            `help:"The payload, as text."`
-	Meta     map[string]string `mapsep:"none" placeholder:"K=V" help:"Metadata; repeatable."`
-	Param    map[string]string `mapsep:"none" placeholder:"K=V" help:"Override a launch parameter that the implementation's entry marks as overridable; repeatable."`
-	Once     string            `placeholder:"KEY" help:"An idempotency key: a retry with the same key returns the original task."`
-	Attempts int               `default:"1" placeholder:"N" help:"Maximum number of attempts."`
-	Output   string            `default:"text" enum:"text,json" help:"Output format: text (only the task id) or json."`
+	For           string            `placeholder:"IDENTITY" help:"The identity that runs the task, online or offline, such as ag::demo::writer::1."`
+	Pool          string            `placeholder:"IMPLEMENTATION" help:"The implementation whose worker pool runs the task."`
+	Type          string            `placeholder:"T" help:"The task type, which the worker receives."`
+	Text          string            `help:"The payload, as text."`
+	Meta          map[string]string `mapsep:"none" placeholder:"K=V" help:"Metadata; repeatable."`
+	Param         map[string]string `mapsep:"none" placeholder:"K=V" help:"Override a launch parameter that the implementation's entry marks as overridable; repeatable."`
+	Once          string            `placeholder:"KEY" help:"An idempotency key: a retry with the same key returns the original task."`
+	Attempts      int               `default:"1" placeholder:"N" help:"Maximum number of attempts."`
+	ReportTimeout *string           `placeholder:"DURATION" help:"Fail a running attempt that reports no progress for this long, from 1s to 7d."`
+	Output        string            `default:"text" enum:"text,json" help:"Output format: text (only the task id) or json."`
 	clientFlags
 }
 
@@ -35,6 +38,10 @@ func (c *tasksCreateCmd) Run(p *program) error {
 		if _, err := address.Parse(c.For); err != nil {
 			return usagef("--for: %v", err)
 		}
+	}
+	reportTimeout, err := c.reportTimeout()
+	if err != nil {
+		return err
 	}
 	timeout, err := c.timeoutOr(sendTimeout)
 	if err != nil {
@@ -56,6 +63,7 @@ func (c *tasksCreateCmd) Run(p *program) error {
 	}()
 	id, err := conn.CreateTask(ctx, client.TaskSpec{
 		For: c.For, Pool: c.Pool, Type: c.Type, Payload: []byte(c.Text), Metadata: c.Meta, LaunchParams: c.Param, Key: c.Once, Attempts: c.Attempts,
+		ReportTimeout: reportTimeout,
 	})
 	if err != nil {
 		return to.explain(err)
@@ -65,4 +73,16 @@ func (c *tasksCreateCmd) Run(p *program) error {
 	}
 	_, err = fmt.Fprintln(p.stdout, printable(id))
 	return err
+}
+
+// reportTimeout converts --report-timeout; 0 if it is absent.
+func (c *tasksCreateCmd) reportTimeout() (time.Duration, error) {
+	if c.ReportTimeout == nil {
+		return 0, nil
+	}
+	d, err := config.ParseDuration(*c.ReportTimeout)
+	if err != nil || d < machine.MinReportTimeout || d > machine.MaxReportTimeout {
+		return 0, usagef("--report-timeout: %q is not a duration from 1s to 7d, such as 90s or 5m", *c.ReportTimeout)
+	}
+	return d, nil
 }

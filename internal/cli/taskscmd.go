@@ -16,7 +16,7 @@ type tasksCmd struct {
 	Create tasksCreateCmd `cmd:"" help:"Create a task for an identity or a worker pool, and print its id."`
 	List   tasksListCmd   `cmd:"" help:"List tasks, newest first."`
 	Queues tasksQueuesCmd `cmd:"" help:"Count the queued tasks by the workers that they wait for, the longest queue first."`
-	Show   tasksShowCmd   `cmd:"" help:"Show a task with its attempts and output."`
+	Show   tasksShowCmd   `cmd:"" help:"Show a task with its last report, attempts and output."`
 	Watch  tasksWatchCmd  `cmd:"" help:"Show a task's progress until it ends."`
 	Retry  tasksRetryCmd  `cmd:"" help:"Retry an ended task as a new attempt."`
 	Cancel tasksCancelCmd `cmd:"" help:"Cancel a task."`
@@ -142,9 +142,17 @@ func printWatched(p *program, r *adminv1.WatchTaskResponse, output string) error
 		_, err := fmt.Fprintln(p.stdout, line)
 		return err
 	}
-	u := r.GetProgress()
-	_, err := fmt.Fprintf(p.stdout, "%s %3.0f%%  %s %s\n", bar(u.GetCompletion()), 100*u.GetCompletion(), printable(u.GetState()), printable(u.GetSummary()))
+	u, when := r.GetProgress(), ""
+	if u.GetAttempt() > 0 { // a stored report
+		when = fmt.Sprintf("  (%s, attempt %d)", reportAge(u), u.GetAttempt())
+	}
+	_, err := fmt.Fprintf(p.stdout, "%s %3.0f%%  %s %s%s\n", bar(u.GetCompletion()), 100*u.GetCompletion(), printable(u.GetState()), printable(u.GetSummary()), when)
 	return err
+}
+
+// reportAge says how old a stored report is, by the gateway's clock.
+func reportAge(u *adminv1.TaskProgress) string {
+	return age(time.Duration(u.GetAgeMs())*time.Millisecond) + " ago"
 }
 
 // barWidth is in characters.

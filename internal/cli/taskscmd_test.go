@@ -2,10 +2,13 @@ package cli
 
 import (
 	"fmt"
+	"io"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // taskCommands watches, cancels and retries a task on the gateway at addr, as an operator.
@@ -70,4 +73,40 @@ func taskCommands(t *testing.T, dir, addr string) {
 	}
 	failing(t, 2, "--limit must not be negative", "tasks", "list", "--limit=-1", "--data-dir", dir)
 	failing(t, 2, fmt.Sprintf("%q", "lost"), "tasks", "list", "--status", "lost", "--data-dir", dir)
+	reportCommands(t, dir, boss)
+}
+
+// reportCommands creates a task with a report timeout, and reads its worker's report afterwards.
+func reportCommands(t *testing.T, dir string, worker *client.Client) {
+	t.Helper()
+	create := []string{"tasks", "create", "--data-dir", dir, "--as", "us::clerk::cli", "--for", worker.Address(), "--type", "render"}
+	for _, bad := range []string{"", "0", "0s", "-5s", "999ms", "8d", "soon", "5"} {
+		failing(t, 2, "--report-timeout", append(create, "--report-timeout="+bad)...)
+	}
+	if rows := rowsOf(t, dir, "tasks", "list", "--type", "render"); len(rows) != 0 {
+		t.Errorf("a bad timeout has created %v", rows)
+	}
+	id := strings.TrimSpace(succeed(t, nil, append(create, "--report-timeout", "1h")...))
+	testwait.Eventually(t, "the claim", func() bool {
+		_, err := worker.ClaimTask(t.Context(), id)
+		return err == nil
+	})
+	if err := worker.Report(t.Context(), client.Progress{TaskID: id, Completion: 0.4, Summary: "encoding\x1b[2J"}); err != nil {
+		t.Fatal(err)
+	}
+	var shown string
+	testwait.Eventually(t, "the report", func() bool {
+		shown = succeed(t, nil, "tasks", "show", id, "--data-dir", dir)
+		return strings.Contains(shown, "LAST REPORT")
+	})
+	if !regexp.MustCompile(`(?s)\ds ago +1 +40% .*encoding.*Report timeout: 1h0m0s`).MatchString(shown) || strings.Contains(shown, "\x1b") {
+		t.Errorf("shown:\n%s", shown)
+	}
+	watch := begin(t, nil, "tasks", "watch", id, "--data-dir", dir)
+	if line, err := watch.stdout.ReadString('\n'); err != nil || !regexp.MustCompile(`40% +encoding.*s ago, attempt 1\)`).MatchString(line) {
+		t.Errorf("watched: %q, %v", line, err)
+	}
+	succeed(t, nil, "tasks", "cancel", id, "--data-dir", dir)
+	_, _ = io.Copy(io.Discard, watch.stdout)
+	<-watch.exit
 }

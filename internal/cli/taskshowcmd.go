@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -19,7 +20,7 @@ type tasksShowCmd struct {
 	adminFlags
 }
 
-// Run prints a task with its metadata, its attempts and its valid output.
+// Run prints a task with its last report, its metadata, its attempts and its valid output.
 func (c *tasksShowCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		var h taskHistory
@@ -33,7 +34,7 @@ func (c *tasksShowCmd) Run(p *program) error {
 				request.AfterSeq = e.GetSeq()
 			}
 			if !r.GetMoreEvents() {
-				return h.print(p, c.Output, r.GetTask())
+				return h.print(p, c.Output, r.GetTask(), r.GetUnkeptReport())
 			}
 		}
 	})
@@ -88,7 +89,7 @@ func (h *taskHistory) status(e *adminv1.StoredEvent) {
 	}
 }
 
-func (h *taskHistory) print(p *program, output string, task *adminv1.Task) error {
+func (h *taskHistory) print(p *program, output string, task *adminv1.Task, unkept *adminv1.TaskProgress) error {
 	if output == "json" {
 		o, text, parts := object(task), "", []map[string]any{}
 		for _, e := range h.parts {
@@ -99,9 +100,15 @@ func (h *taskHistory) print(p *program, output string, task *adminv1.Task) error
 			}
 		}
 		o["attempts"], o["output"], o["parts"] = h.attempts, text, parts
+		if unkept != nil {
+			o["unkept_report"] = object(unkept)
+		}
 		return json.NewEncoder(p.stdout).Encode([]map[string]any{o})
 	}
 	if err := printTasks(p, output, []*adminv1.Task{task}); err != nil {
+		return err
+	}
+	if err := printReport(p, task, unkept); err != nil {
 		return err
 	}
 	if err := printMetadata(p, task.GetMetadata()); err != nil {
@@ -125,6 +132,29 @@ func (h *taskHistory) print(p *program, output string, task *adminv1.Task) error
 		fmt.Fprintf(p.stdout, "\n%s\n%s\n", printable(title), content)
 	}
 	return err
+}
+
+// printReport prints a task's last report, the age of a later one that was not kept, and the report timeout.
+func printReport(p *program, task *adminv1.Task, unkept *adminv1.TaskProgress) error {
+	var rows [][]string
+	if u := task.GetLastReport(); u != nil {
+		rows = append(rows, []string{
+			reportAge(u), strconv.Itoa(int(u.GetAttempt())), fmt.Sprintf("%.0f%%", 100*u.GetCompletion()), u.GetState(), u.GetStep(), u.GetSummary(),
+		})
+	}
+	if unkept != nil {
+		rows = append(rows, []string{reportAge(unkept), "", "", "", "", "(private, or not stored)"})
+	}
+	if len(rows) > 0 {
+		fmt.Fprintln(p.stdout)
+		if err := printRows(p, []string{"LAST REPORT", "ATTEMPT", "DONE", "STATE", "STEP", "SUMMARY"}, rows); err != nil {
+			return err
+		}
+	}
+	if ms := task.GetReportTimeoutMs(); ms > 0 {
+		fmt.Fprintf(p.stdout, "\nReport timeout: %v\n", time.Duration(ms)*time.Millisecond)
+	}
+	return nil
 }
 
 // printMetadata prints a blank line and the entries in the order of their keys, or nothing if there are none.

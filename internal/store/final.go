@@ -10,6 +10,10 @@ import (
 // once this version is final.
 const EventsAndPermissionsSchema = 46
 
+// ReportsSchema is the schema version for which report timeouts wait. Release 0.6.0 would take the deadline of
+// one for the end of a grace window.
+const ReportsSchema = 49
+
 // FinalSchema remembers which schema version is known to be final. The zero value knows none. It is safe for
 // concurrent use.
 type FinalSchema struct{ version atomic.Int64 }

@@ -175,6 +175,12 @@ type Task struct {
 	Gate Gate
 	// Exclusive makes a call keep [GateAdmitted] until it has ended.
 	Exclusive bool
+	// SilentSince is when the clock of a report timeout began to run; a later HeartbeatAt replaces it. It is zero
+	// while that clock is stopped, and for a task without such a timeout.
+	SilentSince time.Time
+	// SilentWorkers lists the workers of a pool whose attempts had a report timeout, oldest first and separated by
+	// spaces. The next assignment prefers others.
+	SilentWorkers string
 	// DeadlineAt is when a call fails unless it has ended, or zero.
 	DeadlineAt time.Time
 	// ParentAttempt is the latest attempt of a child's parent that has asked for the child.
@@ -193,8 +199,10 @@ type Task struct {
 	// column.
 	StatusWait string
 
-	// BeatTasks changes HeartbeatAt.
+	// BeatTasks changes these two, and Rev does not cover them. HeartbeatAt is the time of the last report of any
+	// kind. LastReport is the last one that readers may see, in the encoding of package taskevent, or nil.
 	HeartbeatAt time.Time
+	LastReport  []byte
 	// MessageBytes is the size of a call's [MessageList]. Rev does not cover it.
 	MessageBytes int64
 	// Parent is set in every child that the store reads. Rev does not cover it.
@@ -313,6 +321,8 @@ type TaskAssignment struct {
 type TaskBeat struct {
 	ID string
 	At time.Time
+	// Report replaces [Task.LastReport], unless it is empty.
+	Report []byte
 }
 
 // Tasks stores tasks. Its methods are safe to retry.

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -39,6 +40,8 @@ func (x dispatchedTasks) Update(ctx context.Context, id string, cached *store.Ta
 func (x dispatchedTasks) Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error) {
 	return x.s.Turns.Assignment(ctx, t)
 }
+
+func (x dispatchedTasks) BufferedBeat(id string) time.Time { return x.s.Turns.BufferedBeat(id) }
 
 func (x dispatchedTasks) Version(ctx context.Context, t *store.Task) (int32, error) {
 	return x.s.journals.Version(ctx, t)

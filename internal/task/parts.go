@@ -58,7 +58,7 @@ func (s *Service) newParts() {
 	})
 	s.Turns = turn.New(s.ctx, turn.Options{
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Creation: s.Creation,
-		Queries: s.Queries,
+		Queries: s.Queries, Notices: s.Notices,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations, Inputs: s.inputs,
 		Traces: s.traces, Stats: &s.stats,
 		Store: o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload,

@@ -784,9 +784,13 @@ type CreateTaskRequest struct {
 	// Makes the task a call, which implies separate_launch. The target must be an agent, a unique
 	// task or a pool. The idempotency keys of a user's calls count per user, not per window. A key
 	// that was used with another target, payload, media type or context_id is ERR_KEY_REUSED.
-	Call          *CallRequest `protobuf:"bytes,110,opt,name=call,proto3" json:"call,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Call *CallRequest `protobuf:"bytes,110,opt,name=call,proto3" json:"call,omitempty"`
+	// Extension urn:aether:reports. A running attempt fails if its worker sends no ProgressReport on the
+	// task for this long. It is 1,000 to 604,800,000 (7 days), or 0 for no limit. A call cannot have it.
+	// It is ERR_NOT_IMPLEMENTED until `gateway migrate finalize` has run for release 0.7.0.
+	ReportTimeoutMs int64 `protobuf:"varint,320,opt,name=report_timeout_ms,json=reportTimeoutMs,proto3" json:"report_timeout_ms,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *CreateTaskRequest) Reset() {
@@ -964,6 +968,13 @@ func (x *CreateTaskRequest) GetCall() *CallRequest {
 		return x.Call
 	}
 	return nil
+}
+
+func (x *CreateTaskRequest) GetReportTimeoutMs() int64 {
+	if x != nil {
+		return x.ReportTimeoutMs
+	}
+	return 0
 }
 
 // CallRequest describes the payload of a call.
@@ -3138,7 +3149,11 @@ type TaskInfo struct {
 	// The call or one of its children waits for a fix of its agent. Its status changes while a handler tries it.
 	Held bool `protobuf:"varint,240,opt,name=held,proto3" json:"held,omitempty"`
 	// As in CallAssignment.
-	Trigger       *CallTrigger `protobuf:"bytes,260,opt,name=trigger,proto3" json:"trigger,omitempty"`
+	Trigger *CallTrigger `protobuf:"bytes,260,opt,name=trigger,proto3" json:"trigger,omitempty"`
+	// As in CreateTaskRequest.
+	ReportTimeoutMs int64 `protobuf:"varint,320,opt,name=report_timeout_ms,json=reportTimeoutMs,proto3" json:"report_timeout_ms,omitempty"`
+	// The last report without a recipient, of any attempt. The gateway stores it within about a second.
+	LastReport    *TaskProgressEvent `protobuf:"bytes,321,opt,name=last_report,json=lastReport,proto3" json:"last_report,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3470,6 +3485,20 @@ func (x *TaskInfo) GetHeld() bool {
 func (x *TaskInfo) GetTrigger() *CallTrigger {
 	if x != nil {
 		return x.Trigger
+	}
+	return nil
+}
+
+func (x *TaskInfo) GetReportTimeoutMs() int64 {
+	if x != nil {
+		return x.ReportTimeoutMs
+	}
+	return 0
+}
+
+func (x *TaskInfo) GetLastReport() *TaskProgressEvent {
+	if x != nil {
+		return x.LastReport
 	}
 	return nil
 }
@@ -4287,14 +4316,21 @@ func (x *TaskStatusChangedEvent) GetReason() string {
 	return ""
 }
 
-// TaskProgressEvent is a progress report on the task.
+// TaskProgressEvent is a progress report on the task. A subscription begins with the stored one.
 type TaskProgressEvent struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	State string                 `protobuf:"bytes,1,opt,name=state,proto3" json:"state,omitempty"`
 	// 0 to 1.
-	Progress      float64           `protobuf:"fixed64,2,opt,name=progress,proto3" json:"progress,omitempty"`
-	Message       string            `protobuf:"bytes,3,opt,name=message,proto3" json:"message,omitempty"`
-	Metadata      map[string]string `protobuf:"bytes,4,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Progress float64           `protobuf:"fixed64,2,opt,name=progress,proto3" json:"progress,omitempty"`
+	Message  string            `protobuf:"bytes,3,opt,name=message,proto3" json:"message,omitempty"`
+	Metadata map[string]string `protobuf:"bytes,4,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// When the gateway received the report, and how long before this frame that was.
+	AtMs  int64 `protobuf:"varint,320,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	AgeMs int64 `protobuf:"varint,321,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"`
+	// The attempt that made the report, and the identity of its worker.
+	Attempt       int32         `protobuf:"varint,322,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	Source        string        `protobuf:"bytes,323,opt,name=source,proto3" json:"source,omitempty"`
+	Step          *ProgressStep `protobuf:"bytes,324,opt,name=step,proto3" json:"step,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4353,6 +4389,41 @@ func (x *TaskProgressEvent) GetMessage() string {
 func (x *TaskProgressEvent) GetMetadata() map[string]string {
 	if x != nil {
 		return x.Metadata
+	}
+	return nil
+}
+
+func (x *TaskProgressEvent) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
+}
+
+func (x *TaskProgressEvent) GetAgeMs() int64 {
+	if x != nil {
+		return x.AgeMs
+	}
+	return 0
+}
+
+func (x *TaskProgressEvent) GetAttempt() int32 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
+}
+
+func (x *TaskProgressEvent) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
+func (x *TaskProgressEvent) GetStep() *ProgressStep {
+	if x != nil {
+		return x.Step
 	}
 	return nil
 }
@@ -4692,7 +4763,7 @@ var File_aether_v1_task_proto protoreflect.FileDescriptor
 
 const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\"\xae\t\n" +
+	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\x1a\x18aether/v1/progress.proto\"\xdb\t\n" +
 	"\x11CreateTaskRequest\x12\x1b\n" +
 	"\ttask_type\x18\x01 \x01(\tR\btaskType\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12F\n" +
@@ -4719,7 +4790,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"rootTaskId\x12I\n" +
 	"\x10completion_event\x18\x13 \x01(\v2\x1e.aether.v1.TaskCompletionEventR\x0fcompletionEvent\x12'\n" +
 	"\x0fseparate_launch\x18d \x01(\bR\x0eseparateLaunch\x12*\n" +
-	"\x04call\x18n \x01(\v2\x16.aether.v1.CallRequestR\x04call\x1aG\n" +
+	"\x04call\x18n \x01(\v2\x16.aether.v1.CallRequestR\x04call\x12+\n" +
+	"\x11report_timeout_ms\x18\xc0\x02 \x01(\x03R\x0freportTimeoutMs\x1aG\n" +
 	"\x19LaunchParamOverridesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
@@ -4986,7 +5058,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\xa6\r\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\x93\x0e\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -5039,7 +5111,10 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x0edeadline_at_ms\x18\x8f\x01 \x01(\x03R\fdeadlineAtMs\x12.\n" +
 	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x12\x13\n" +
 	"\x04held\x18\xf0\x01 \x01(\bR\x04held\x121\n" +
-	"\atrigger\x18\x84\x02 \x01(\v2\x16.aether.v1.CallTriggerR\atrigger\x1a;\n" +
+	"\atrigger\x18\x84\x02 \x01(\v2\x16.aether.v1.CallTriggerR\atrigger\x12+\n" +
+	"\x11report_timeout_ms\x18\xc0\x02 \x01(\x03R\x0freportTimeoutMs\x12>\n" +
+	"\vlast_report\x18\xc1\x02 \x01(\v2\x1c.aether.v1.TaskProgressEventR\n" +
+	"lastReport\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x87\a\n" +
@@ -5130,12 +5205,17 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\vfrom_status\x18\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\n" +
 	"fromStatus\x122\n" +
 	"\tto_status\x18\x02 \x01(\x0e2\x15.aether.v1.TaskStatusR\btoStatus\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"\xe4\x01\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"\xf4\x02\n" +
 	"\x11TaskProgressEvent\x12\x14\n" +
 	"\x05state\x18\x01 \x01(\tR\x05state\x12\x1a\n" +
 	"\bprogress\x18\x02 \x01(\x01R\bprogress\x12\x18\n" +
 	"\amessage\x18\x03 \x01(\tR\amessage\x12F\n" +
-	"\bmetadata\x18\x04 \x03(\v2*.aether.v1.TaskProgressEvent.MetadataEntryR\bmetadata\x1a;\n" +
+	"\bmetadata\x18\x04 \x03(\v2*.aether.v1.TaskProgressEvent.MetadataEntryR\bmetadata\x12\x14\n" +
+	"\x05at_ms\x18\xc0\x02 \x01(\x03R\x04atMs\x12\x16\n" +
+	"\x06age_ms\x18\xc1\x02 \x01(\x03R\x05ageMs\x12\x19\n" +
+	"\aattempt\x18\xc2\x02 \x01(\x05R\aattempt\x12\x17\n" +
+	"\x06source\x18\xc3\x02 \x01(\tR\x06source\x12,\n" +
+	"\x04step\x18\xc4\x02 \x01(\v2\x17.aether.v1.ProgressStepR\x04step\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x95\x01\n" +
@@ -5290,7 +5370,8 @@ var file_aether_v1_task_proto_goTypes = []any{
 	(*FileRef)(nil),                           // 57: aether.v1.FileRef
 	(*LivePosition)(nil),                      // 58: aether.v1.LivePosition
 	(*PrincipalRef)(nil),                      // 59: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 60: aether.v1.AuthorityRequestEvent
+	(*ProgressStep)(nil),                      // 60: aether.v1.ProgressStep
+	(*AuthorityRequestEvent)(nil),             // 61: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
@@ -5349,30 +5430,32 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	2,  // 53: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
 	21, // 54: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
 	15, // 55: aether.v1.TaskInfo.trigger:type_name -> aether.v1.CallTrigger
-	5,  // 56: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	51, // 57: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	32, // 58: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	16, // 59: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
-	52, // 60: aether.v1.WaitSpec.callbacks:type_name -> aether.v1.WaitSpec.CallbacksEntry
-	31, // 61: aether.v1.WaitSpec.hold:type_name -> aether.v1.HoldReport
-	53, // 62: aether.v1.HoldReport.keys:type_name -> aether.v1.HoldReport.KeysEntry
-	32, // 63: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 64: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	37, // 65: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	38, // 66: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	39, // 67: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	40, // 68: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 69: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 70: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	54, // 71: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 72: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	60, // 73: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	55, // 74: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	75, // [75:75] is the sub-list for method output_type
-	75, // [75:75] is the sub-list for method input_type
-	75, // [75:75] is the sub-list for extension type_name
-	75, // [75:75] is the sub-list for extension extendee
-	0,  // [0:75] is the sub-list for field type_name
+	38, // 56: aether.v1.TaskInfo.last_report:type_name -> aether.v1.TaskProgressEvent
+	5,  // 57: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	51, // 58: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	32, // 59: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	16, // 60: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
+	52, // 61: aether.v1.WaitSpec.callbacks:type_name -> aether.v1.WaitSpec.CallbacksEntry
+	31, // 62: aether.v1.WaitSpec.hold:type_name -> aether.v1.HoldReport
+	53, // 63: aether.v1.HoldReport.keys:type_name -> aether.v1.HoldReport.KeysEntry
+	32, // 64: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 65: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	37, // 66: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	38, // 67: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	39, // 68: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	40, // 69: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 70: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 71: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	54, // 72: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	60, // 73: aether.v1.TaskProgressEvent.step:type_name -> aether.v1.ProgressStep
+	3,  // 74: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	61, // 75: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	55, // 76: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	77, // [77:77] is the sub-list for method output_type
+	77, // [77:77] is the sub-list for method input_type
+	77, // [77:77] is the sub-list for extension type_name
+	77, // [77:77] is the sub-list for extension extendee
+	0,  // [0:77] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -5383,6 +5466,7 @@ func file_aether_v1_task_proto_init() {
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_file_proto_init()
 	file_aether_v1_live_proto_init()
+	file_aether_v1_progress_proto_init()
 	file_aether_v1_task_proto_msgTypes[19].OneofWrappers = []any{}
 	file_aether_v1_task_proto_msgTypes[24].OneofWrappers = []any{
 		(*TaskEvent_StatusChanged)(nil),

@@ -39,6 +39,18 @@ func taskMessage(i *aetherv1.TaskInfo) *adminv1.Task {
 		SubjectType: i.GetSubjectType(), SubjectId: i.GetSubjectId(), AuthorityGrantId: i.GetAuthorityGrantId(), CreatorActorId: i.GetCreatorActorId(),
 		ParentTaskId: i.GetParentTaskId(), RootTaskId: i.GetRootTaskId(), DisconnectedAt: i.GetDisconnectedAt(), PausedAt: i.GetPausedAt(),
 		ContextId: i.GetContextId(), CorrelationId: i.GetCorrelationId(), QueueReason: i.GetQueueReason(),
+		ReportTimeoutMs: i.GetReportTimeoutMs(), LastReport: reportMessage(i.GetLastReport()),
+	}
+}
+
+// reportMessage converts a stored report. It returns nil for nil.
+func reportMessage(p *aetherv1.TaskProgressEvent) *adminv1.TaskProgress {
+	if p == nil {
+		return nil
+	}
+	return &adminv1.TaskProgress{
+		Source: p.GetSource(), State: p.GetState(), Completion: p.GetProgress(), Summary: p.GetMessage(), Step: p.GetStep().GetName(),
+		TimestampMs: p.GetAtMs(), AgeMs: p.GetAgeMs(), Attempt: p.GetAttempt(), StepNumber: p.GetStep().GetSequence(), TotalSteps: p.GetStep().GetTotalSteps(),
 	}
 }
 
@@ -117,11 +129,18 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 
 // GetTask implements the service.
 func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*adminv1.GetTaskResponse, error) {
-	info, err := s.taskInfo(ctx, r.GetTaskId())
+	t, err := s.visible(ctx, r.GetTaskId())
+	if err != nil {
+		return nil, err
+	}
+	info, err := s.taskInfo(ctx, t)
 	if err != nil {
 		return nil, err
 	}
 	answer := &adminv1.GetTaskResponse{Task: taskMessage(info)}
+	if at := unixMilli(t.HeartbeatAt); at > info.GetLastReport().GetAtMs() && !isViewer(ctx) {
+		answer.UnkeptReport = &adminv1.TaskProgress{TimestampMs: at, AgeMs: max(s.o.Now().UnixMilli()-at, 0)}
+	}
 	if r.GetIncludeEvents() || r.GetIncludeRequest() || isViewer(ctx) {
 		s.recordRead(ctx, "task read", r.GetTaskId(), cmp.Or(info.GetUser(), info.GetEndUser()))
 	}
@@ -150,15 +169,11 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 }
 
 // taskInfo describes a task. Only an operator gets the causes that its caller does not see.
-func (s *Service) taskInfo(ctx context.Context, id string) (*aetherv1.TaskInfo, error) {
-	t, err := s.visible(ctx, id)
-	if err != nil {
-		return nil, err
-	}
+func (s *Service) taskInfo(ctx context.Context, t *store.Task) (*aetherv1.TaskInfo, error) {
 	if isViewer(ctx) {
 		return s.o.Tasks.Queries.Explain(ctx, t), nil
 	}
-	info, rejected := s.o.Tasks.Operator.Find(ctx, id)
+	info, rejected := s.o.Tasks.Operator.Find(ctx, t.ID)
 	return info, taskStatus(rejected)
 }
 
@@ -186,8 +201,16 @@ func (s *Service) MoveTask(ctx context.Context, r *adminv1.MoveTaskRequest) (*ad
 	return &adminv1.MoveTaskResponse{Task: taskMessage(info)}, nil
 }
 
-// WatchTask implements the service. It takes progress reports from the log, which every gateway
-// reads. It polls the task once a second and after each report.
+// supersedes reports whether a stored report is news to a watcher whose last one was shown, which may be nil. The
+// log lacks the reports from before the watch, and throttled ones.
+func supersedes(stored, shown *adminv1.TaskProgress) bool {
+	same := shown != nil && stored.GetState() == shown.GetState() && stored.GetCompletion() == shown.GetCompletion() &&
+		stored.GetSummary() == shown.GetSummary() && stored.GetStep() == shown.GetStep()
+	return stored != nil && stored.GetTimestampMs() >= shown.GetTimestampMs() && !same
+}
+
+// WatchTask implements the service. It begins with the stored report, and takes later ones from the log, which
+// every gateway reads. It polls the task once a second and after each report.
 func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreamingServer[adminv1.WatchTaskResponse]) error {
 	t, err := s.tasks()
 	if err != nil {
@@ -210,9 +233,18 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 	}
 	defer stop()
 	var last *aetherv1.TaskInfo
+	var shown *adminv1.TaskProgress
 	for {
 		if info, refusal = t.Operator.Find(ctx, r.GetTaskId()); refusal != nil {
 			return taskStatus(refusal)
+		}
+		stored := reportMessage(info.GetLastReport())
+		info.LastReport = nil // its age would make each poll a change
+		if supersedes(stored, shown) {
+			shown = stored
+			if err := st.Send(&adminv1.WatchTaskResponse{Progress: stored}); err != nil {
+				return err
+			}
 		}
 		if !proto.Equal(last, info) {
 			last = info
@@ -228,6 +260,7 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 			return err
 		}
 		if p != nil {
+			shown = p
 			if err := st.Send(&adminv1.WatchTaskResponse{Progress: p}); err != nil {
 				return err
 			}
@@ -255,6 +288,9 @@ func (s *Service) nextProgress(ctx context.Context, o *inspect.Observer, id stri
 		var u aetherv1.ProgressUpdate
 		if proto.Unmarshal(m.Envelope, &e) != nil || proto.Unmarshal(e.GetPayload(), &u) != nil || u.GetTaskId() != id {
 			continue
+		}
+		if notice := u.GetKind() == aetherv1.ProgressKind_PROGRESS_KIND_TASK && u.GetMetadata()["status"] != ""; u.GetRecipient() != "" && !notice {
+			continue // a private report
 		}
 		return &adminv1.TaskProgress{
 			Source: u.GetSource(), State: u.GetState(), Completion: u.GetCompletion(), Summary: u.GetSummary(), Step: u.GetStep().GetName(),

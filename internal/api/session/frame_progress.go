@@ -11,18 +11,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/validate"
+	"github.com/aether-gateway/gateway/internal/task/turn"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Workers checks which worker holds a task. It is safe for concurrent use.
 type Workers interface {
-	// Owned returns the workspace of a task that an identity holds. ok is false if the task does
-	// not exist, has ended, or has another worker. Owned may query the store. caller is the root
-	// caller of a call, and "" for any other task.
-	Owned(ctx context.Context, task, identity string) (workspace, caller string, ok bool, err error)
-	// Beat records that the worker of a task is alive. It does not block, and writes at most once a
-	// second for each task.
-	Beat(task, identity string)
+	// Owned describes a task that an identity holds. ok is false if the task does not exist, has
+	// ended, or has another worker. Owned may query the store.
+	Owned(ctx context.Context, task, identity string) (o turn.Ownership, ok bool, err error)
+	// Beat records that the worker of a task is alive, and Report also keeps what it has reported. They do not
+	// block, and write at most once a second for each task.
+	Beat(task string)
+	Report(p *aetherv1.ProgressReport, o turn.Ownership)
 }
 
 // reports is a session's state for progress reports.
@@ -32,8 +33,9 @@ type reports struct {
 	queued atomic.Int32
 	// These cache the last ownership lookup: this task was assigned to the session at this time. handling
 	// guards them.
-	task, workspace, caller string
-	at                      time.Time
+	task  string
+	owned turn.Ownership
+	at    time.Time
 }
 
 // ownerCacheTTL is how long an ownership lookup is cached.
@@ -67,23 +69,23 @@ func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 	})
 	if err != nil {
 		r.queued.Add(-1)
-		s.rejectReport(p, err)
+		s.rejectUnchecked(p, err)
 	}
 }
 
 // reportLater publishes a queued report if the session holds its task.
 func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressReport) {
-	workspace, caller, owned := "", "", true
+	owned, ok := turn.Ownership{}, true
 	if p.GetTaskId() != "" {
 		var err error
-		workspace, caller, owned, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity)
+		owned, ok, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity)
 		if err != nil {
 			s.m.o.Logger.Warn("task ownership lookup failed; rejecting the progress report", "error", err)
-			s.rejectReport(p, wireerr.New(wireerr.Unavailable, "task ownership lookup is temporarily unavailable; the progress is not published"))
+			s.rejectUnchecked(p, wireerr.New(wireerr.Unavailable, "task ownership lookup is temporarily unavailable; the progress is not published"))
 			return
 		}
 	}
-	if !owned {
+	if !ok {
 		s.rejectReport(p, errNoTask())
 		return
 	}
@@ -93,7 +95,7 @@ func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressRepo
 		return
 	}
 	if p.GetTaskId() != "" {
-		s.reports.task, s.reports.workspace, s.reports.caller, s.reports.at = p.GetTaskId(), workspace, caller, s.m.o.Now()
+		s.reports.task, s.reports.owned, s.reports.at = p.GetTaskId(), owned, s.m.o.Now()
 	}
 	s.report(p)
 }
@@ -101,20 +103,29 @@ func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressRepo
 // report publishes a report that has no task, or whose task the session holds. The caller holds
 // handling.
 func (s *frameHandler) report(p *aetherv1.ProgressReport) {
-	workspace, caller := "", ""
+	var owned turn.Ownership
 	if p.GetTaskId() != "" {
-		workspace, caller = s.reports.workspace, s.reports.caller
+		owned = s.reports.owned
 	}
-	if err := s.sender.Report(p, workspace, caller); err != nil {
+	err := s.sender.Report(p, owned.Workspace, owned.Caller)
+	switch {
+	case p.GetTaskId() == "":
+	case err == nil, err.Code == wireerr.RateLimited, err.Code == wireerr.WorkspaceRateLimited: // the rates are checked last
+		s.m.o.Workers.Report(p, owned)
+	case err.Code == wireerr.QuotaExceeded, err.Code == wireerr.Unavailable:
+		s.m.o.Workers.Beat(p.GetTaskId())
+	}
+	if err != nil {
 		s.rejectReport(p, err)
-		return
 	}
-	if p.GetTaskId() != "" {
-		s.m.o.Workers.Beat(p.GetTaskId(), s.identity)
-		if s.m.o.Tasks != nil {
-			s.m.o.Tasks.Notices.Reported(p, workspace)
-		}
+}
+
+// rejectUnchecked rejects a report whose task could not be looked up. That is no silence of the task's worker.
+func (s *frameHandler) rejectUnchecked(p *aetherv1.ProgressReport, err *wireerr.Error) {
+	if s.worker.Holds(p.GetTaskId()) {
+		s.m.o.Workers.Beat(p.GetTaskId())
 	}
+	s.rejectReport(p, err)
 }
 
 // errNoTask returns the same error for a missing task and for another worker's.

@@ -14,6 +14,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/task/turn"
 )
 
 // update returns the next progress update.
@@ -104,7 +105,7 @@ type owners struct {
 	beats map[string]int
 }
 
-func (o *owners) Owned(ctx context.Context, task, identity string) (string, string, bool, error) {
+func (o *owners) Owned(ctx context.Context, task, identity string) (turn.Ownership, bool, error) {
 	o.mu.Lock()
 	hold := o.hold
 	o.mu.Unlock()
@@ -112,19 +113,21 @@ func (o *owners) Owned(ctx context.Context, task, identity string) (string, stri
 		select {
 		case <-hold:
 		case <-ctx.Done():
-			return "", "", false, ctx.Err()
+			return turn.Ownership{}, false, ctx.Err()
 		}
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.asked++
 	if o.away {
-		return "", "", false, errors.New("away")
+		return turn.Ownership{}, false, errors.New("away")
 	}
-	return "w", "", o.of[task] == identity, nil
+	return turn.Ownership{Workspace: "w"}, o.of[task] == identity, nil
 }
 
-func (o *owners) Beat(task, _ string) {
+func (o *owners) Report(p *aetherv1.ProgressReport, _ turn.Ownership) { o.Beat(p.GetTaskId()) }
+
+func (o *owners) Beat(task string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.beats == nil {

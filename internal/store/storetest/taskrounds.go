@@ -179,10 +179,44 @@ func beatTasks(t *testing.T, b *fixture) {
 	if a, c := b.task("a"), b.task("c"); !a.HeartbeatAt.Equal(sec(5)) || !c.HeartbeatAt.IsZero() || a.Rev != 1 {
 		t.Errorf("%+v, %+v", a, c)
 	}
+	beatReports(t, b)
 	// UpdateTask does not overwrite a heartbeat.
 	b.change("a", func(x *store.Task) { x.HeartbeatAt = sec(1) })
 	if a := b.task("a"); !a.HeartbeatAt.Equal(sec(5)) {
 		t.Errorf("%+v", a)
+	}
+}
+
+// beatReports checks that the last report is kept, charged, and deleted with its task.
+func beatReports(t *testing.T, b *fixture) {
+	used := func() int64 {
+		usage, err := b.s.UsageOf(t.Context(), b.task("a").Workspace)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return usage[store.UsageTasks]
+	}
+	without := used()
+	b.createTask(task(0, "reports"))
+	silent := used()
+	for _, c := range []struct {
+		at           int64
+		report, want string
+	}{
+		{5, "first\x00report", "first\x00report"}, {6, "", "first\x00report"}, {4, "older", "first\x00report"}, {6, "last", "last"}, {6, "last", "last"},
+	} {
+		beats := []store.TaskBeat{{ID: "reports", At: sec(c.at), Report: []byte(c.report)}, {ID: "a", At: sec(5)}}
+		if err := b.s.BeatTasks(t.Context(), beats); err != nil {
+			t.Fatal(err)
+		}
+		b.change("reports", func(x *store.Task) { x.LastReport = nil })
+		if got, charged := b.task("reports").LastReport, used()-silent; string(got) != c.want || charged != int64(len(c.want)) {
+			t.Errorf("after %+v: %q, with %d bytes charged", c, got, charged)
+		}
+	}
+	b.change("reports", func(x *store.Task) { x.State, x.EndedAt = store.TaskCompleted, sec(7) })
+	if _, err := b.s.ExpireTasks(t.Context(), sec(100), store.Retention{}); err != nil || used() != without {
+		t.Errorf("%d bytes remain charged, %v", used()-without, err)
 	}
 }
 

@@ -136,7 +136,7 @@ func createTask(t *testing.T, b *fixture) {
 	want.HolderGateway, want.Launch = "hg", "la"
 	want.Reason, want.Wait, want.ResumeTo, want.Missed = "re", "wa", store.TaskRunning, "mi"
 	want.StartedAt, want.EndedAt, want.DisconnectedAt, want.PausedAt, want.DueAt = sec(1), sec(2), sec(3), sec(4), sec(5)
-	want.Attempt, want.NotifiedRev = 2, 1
+	want.Attempt, want.NotifiedRev, want.SilentSince, want.SilentWorkers = 2, 1, sec(6), "si"
 	got, created, err := CreateTask(context.Background(), b.s, want)
 	if err != nil || !created {
 		t.Fatal(created, err)

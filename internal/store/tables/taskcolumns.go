@@ -29,8 +29,8 @@ const (
 	mutable = true
 )
 
-// taskColumns are in the order of the PostgreSQL type task_insert_v2. A new column goes to the end of that
-// type, and a mutable one also of task_update_v2. A released type cannot change; see docs/internals/migrations.md.
+// taskColumns are in the order of the PostgreSQL type task_insert_v3. A new column goes to the end of that
+// type, and a mutable one also of task_update_v3. A released type cannot change; see docs/internals/migrations.md.
 var taskColumns = []taskColumn{
 	{"id", fixed, func(t *taskRow) any { return &t.ID }},
 	{"task_type", fixed, func(t *taskRow) any { return &t.Type }},
@@ -106,17 +106,20 @@ var taskColumns = []taskColumn{
 	{"held_below", mutable, func(t *taskRow) any { return &t.HeldBelow }},
 	{"spared", mutable, func(t *taskRow) any { return &t.Spared }},
 	{"is_exclusive", mutable, func(t *taskRow) any { return &t.Exclusive }},
+	{"silent_since", mutable, func(t *taskRow) any { return &t.SilentSince }},
+	{"silent_workers", mutable, func(t *taskRow) any { return &t.SilentWorkers }},
 }
 
 // readColumns omit the payload, which may be large.
 var readColumns = append(
 	columnsWhere(func(c taskColumn) bool { return c.name != "payload" }),
 	taskColumn{"heartbeat_at", fixed, func(t *taskRow) any { return &t.HeartbeatAt }},
+	taskColumn{"last_report", fixed, func(t *taskRow) any { return &t.LastReport }},
 	taskColumn{"message_bytes", fixed, func(t *taskRow) any { return &t.MessageBytes }},
 	taskColumn{parentState, fixed, func(t *taskRow) any { return &t.parent }},
 )
 
-// updateColumns are in the order of the type task_update_v2: id, rev and the mutable columns.
+// updateColumns are in the order of the type task_update_v3: id, rev and the mutable columns.
 var updateColumns = slices.Concat(
 	columnsWhere(func(c taskColumn) bool { return c.name == "id" || c.name == "rev" }),
 	columnsWhere(func(c taskColumn) bool { return c.mutable }),
@@ -200,6 +203,9 @@ func scanTasks(take func(*store.Task)) func(Scan) error {
 			case *bool:
 				*v = numbers[i] != 0
 			}
+		}
+		if len(row.LastReport) == 0 { // the engines differ in how they return no bytes
+			row.LastReport = nil
 		}
 		row.Parent = parentOf(row.Task, row.parent)
 		row.MarkStored()

@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"math"
@@ -50,9 +51,10 @@ var awaitedTasks = &Bulk{
 }
 
 var beatTasks = &Bulk{
-	Row: `update tasks set heartbeat_at = $2 where id = $1 and heartbeat_at < $2`,
-	Rows: `update tasks t set heartbeat_at = u.at from unnest($1::text[], $2::bigint[]) as u (id, at)
-		where t.id = u.id and t.heartbeat_at < u.at`,
+	Row: `update tasks set heartbeat_at = $2, last_report = case when length($3) > 0 then $3 else last_report end
+		where id = $1 and heartbeat_at <= $2`,
+	Rows: `update tasks t set heartbeat_at = u.at, last_report = case when length(u.report) > 0 then u.report else t.last_report end
+		from unnest($1::text[], $2::bigint[], $3::bytea[]) as u (id, at, report) where t.id = u.id and t.heartbeat_at <= u.at`,
 }
 
 // readTask returns the first row of a query of selectTasks.
@@ -235,11 +237,22 @@ func (t *Tables) AwaitedTasks(ctx context.Context, ids []string) (awaited []stri
 
 // BeatTasks implements [store.Tasks].
 func (t *Tables) BeatTasks(ctx context.Context, beats []store.TaskBeat) error {
-	latest := map[string]int64{}
-	for _, b := range beats {
-		latest[b.ID] = max(latest[b.ID], millis(b.At))
+	// Concurrent calls lock in the same order. A statement writes a row only once, so a task keeps its latest beat.
+	beats = slices.SortedFunc(slices.Values(beats), func(a, b store.TaskBeat) int { return cmp.Or(cmp.Compare(a.ID, b.ID), b.At.Compare(a.At)) })
+	beats = slices.CompactFunc(beats, func(a, b store.TaskBeat) bool { return a.ID == b.ID })
+	for _, batch := range batches(t, beats) {
+		ids, times, reports := make([]string, len(batch)), make([]int64, len(batch)), make([][]byte, len(batch))
+		for i, b := range batch {
+			ids[i], times[i], reports[i] = b.ID, millis(b.At), b.Report
+		}
+		if err := checkTexts(ids...); err != nil {
+			return err
+		}
+		if _, err := t.bulk(ctx, "record task heartbeats", beatTasks, len(batch), ids, times, reports); err != nil {
+			return err
+		}
 	}
-	return t.raiseTasks(ctx, "record task heartbeats", beatTasks, latest)
+	return nil
 }
 
 // purgeTasks removes the tasks of a deleted workspace.

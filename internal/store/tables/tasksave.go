@@ -21,12 +21,12 @@ var (
 // updateTasksFrom returns PostgreSQL's update of the tasks in a parameter.
 func updateTasksFrom(parameter string) string {
 	return `update tasks t set ` + listed(updateColumns[2:], "%[1]s = u.%[1]s", 0) + `, rev = u.rev + 1
-		from unnest(` + parameter + `::task_update_v2[]) as u where t.id = u.id and t.rev = u.rev`
+		from unnest(` + parameter + `::task_update_v3[]) as u where t.id = u.id and t.rev = u.rev`
 }
 
 var insertTasks = &Bulk{
 	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing`,
-	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v2[]) on conflict do nothing returning id`,
+	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert_v3[]) on conflict do nothing returning id`,
 	Echo: true,
 }
 

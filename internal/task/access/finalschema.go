@@ -46,12 +46,17 @@ func (s *Service) MaxSteps() int {
 // RequireEvents rejects a feature that older gateways lack, such as a trigger, until the schema is finalised. It
 // reads the store until then, and does not block afterwards.
 func (s *Service) RequireEvents(ctx context.Context, feature string) *wireerr.Error {
-	if s.final.Has(store.EventsAndPermissionsSchema) || s.o.RequireFinal == nil {
+	return s.RequireSchema(ctx, store.EventsAndPermissionsSchema, feature)
+}
+
+// RequireSchema is [Service.RequireEvents] for any version of the schema.
+func (s *Service) RequireSchema(ctx context.Context, version int64, feature string) *wireerr.Error {
+	if s.final.Has(version) || s.o.RequireFinal == nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, writer.StoreTimeout)
 	defer cancel()
-	return s.o.Errors.Rejection(s.final.Require(ctx, s.o.RequireFinal, store.EventsAndPermissionsSchema, feature))
+	return s.o.Errors.Rejection(s.final.Require(ctx, s.o.RequireFinal, version, feature))
 }
 
 // CheckWhenBusy rejects an exclusive call or handler until the schema is finalised, because an older gateway would

@@ -55,6 +55,11 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	if err != nil {
 		return err
 	}
+	if r.GetReportTimeoutMs() != 0 {
+		if err := s.o.Access.RequireSchema(ctx, store.ReportsSchema, "report_timeout"); err != nil {
+			return err
+		}
+	}
 	parent, err := s.setParent(ctx, c, r, t)
 	if err != nil {
 		return err

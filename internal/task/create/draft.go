@@ -58,6 +58,9 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	if r.GetTaskType() == TypeStart {
 		return bad("task_type %s is reserved for the gateway", TypeStart)
 	}
+	if err := machine.CheckReportTimeout(r.GetReportTimeoutMs(), r.GetCall() != nil); err != nil {
+		return nil, address.Address{}, err
+	}
 	policy, attempts, err := machine.PolicyOf(r.GetRetryPolicy())
 	if err != nil {
 		return nil, address.Address{}, err
@@ -91,6 +94,7 @@ func (s *Service) draft(c *access.Caller, r *aetherv1.CreateTaskRequest) (*store
 	spec := &machine.Spec{
 		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: policy, TokenFor: tokenIdentity(r), Done: done,
 		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(), Replaces: r.GetCall().GetReplaces(),
+		ReportTimeoutMS: r.GetReportTimeoutMs(),
 	}
 	if t.IsCall() {
 		s.stampRoot(c, r, t, spec)

@@ -35,6 +35,8 @@ type candidateRequest struct {
 	Pool   store.Pool `json:"pool"`
 	Missed []string   `json:"missed,omitempty"`
 	Calls  bool       `json:"calls,omitempty"`
+	// Silent is [store.Task.SilentWorkers].
+	Silent []string `json:"silent,omitempty"`
 	needs
 	// Seats is the number of free slots to list.
 	Seats int `json:"seats,omitempty"`

@@ -36,6 +36,8 @@ type Tasks interface {
 	Version(ctx context.Context, t *store.Task) (int32, error)
 	// EraseTree deletes a call with its children.
 	EraseTree(ctx context.Context, id string) error
+	// BufferedBeat returns the time of a task's heartbeat that this gateway has not stored yet, or zero.
+	BufferedBeat(id string) time.Time
 	// Assignment returns a task as its worker gets it.
 	Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error)
 }
@@ -141,6 +143,7 @@ func (d *Dispatcher) Open(readers Readers) {
 	d.o.Peers.Handle(kindLend, d.handleLend)
 	d.o.Peers.Handle(kindOccupancy, d.handleOccupancy)
 	d.o.Peers.Handle(kindLingers, d.handleLingers)
+	d.o.Peers.Handle(kindHeard, d.handleHeard)
 	d.o.Peers.Handle(kindAwaited, d.handleAwaited)
 	d.o.Peers.Handle(kindRelease, d.handleRelease)
 	d.o.Peers.Handle(kindActivity, d.handleActivity)

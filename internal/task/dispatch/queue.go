@@ -72,7 +72,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 	}
 	for ; len(tasks) > 0; known = nil {
 		t, alike := &tasks[0], countAlike(tasks)
-		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Calls: t.IsCall(), needs: needsOf(t)}
+		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Silent: strings.Fields(t.SilentWorkers), Calls: t.IsCall(), needs: needsOf(t)}
 		if need.omittedBy(q) {
 			tasks = tasks[alike:]
 			continue
@@ -84,7 +84,7 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 		all := known
 		if t.Held() {
 			all = d.candidatesForHeld(ctx, need)
-		} else if all == nil || !ordinary || need.Seats > 0 {
+		} else if all == nil || !ordinary || need.Seats > 0 || len(need.Silent) > 0 {
 			all, _ = d.candidates(ctx, need)
 		}
 		if len(all) == 0 && need.Journal {

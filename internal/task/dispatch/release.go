@@ -99,6 +99,8 @@ func (d *Dispatcher) release(ctx context.Context, id string, end sessionEnd) boo
 			Session: end.session, Clean: end.clean, Cancelled: end.cancelled,
 			HadToken: end.token == Token{id, t.Attempt}, GatewayDown: t.HolderGateway != d.o.Presence.Self().ID,
 		}
+		_, accepting := d.accepting()
+		in.Outage = in.GatewayDown || end.orphaned || !accepting
 		switch {
 		case !machine.Launching(t):
 		case d.interrupted(t.ChangedAt): // the orchestrator has not had the time to reconnect

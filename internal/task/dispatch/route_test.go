@@ -11,6 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
+	"github.com/aether-gateway/gateway/internal/task/turn"
 )
 
 // spreadPool is a pool with one worker on some gateways, and a caller on the first gateway.
@@ -150,7 +151,7 @@ func TestTaskAndItsProgressSpareGatewaysWithoutAFollower(t *testing.T) {
 		toAgent(worker.Identity)(r)
 		created, _ := boss.Node.Tasks.Creation.CreateFor(t.Context(), &boss.Caller, r)
 		report := func() {
-			worker.Node.Tasks.Notices.Reported(&aetherv1.ProgressReport{TaskId: created.GetTaskId()}, "w")
+			worker.Node.Tasks.Turns.Report(&aetherv1.ProgressReport{TaskId: created.GetTaskId()}, turn.Ownership{Workspace: "w"})
 			time.Sleep(2 * time.Second)
 		}
 		if report(); c.Notices.Load() != 3 {
@@ -159,7 +160,7 @@ func TestTaskAndItsProgressSpareGatewaysWithoutAFollower(t *testing.T) {
 		follow := &aetherv1.TaskSubscriptionOperation{Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: created.GetTaskId()}
 		boss.Node.Tasks.Queries.Subscribe(t.Context(), &boss.Caller, follow, func(e *aetherv1.TaskEvent) { progress.add(fmt.Sprint(e.GetProgress() != nil)) })
 		report()
-		progress.want(t, map[string]int{"true": 1})
+		progress.want(t, map[string]int{"true": 2}) // the stored report, and the new one
 	})
 }
 

@@ -95,6 +95,9 @@ func (d *Dispatcher) sweepDue(ctx context.Context, ahead time.Duration) error {
 // given time.
 func (d *Dispatcher) due(ctx context.Context, t *store.Task, since time.Time) {
 	in := machine.Deadline{Rev: t.Rev, AcceptingSince: since}
+	if !t.SilentSince.IsZero() {
+		in.Silence = d.silenceOf(ctx, t)
+	}
 	switch {
 	case t.Held() && t.State == store.TaskHibernated:
 		_, err := d.tasks.Change(ctx, t.ID, d.endOfBackoff(ctx, t))

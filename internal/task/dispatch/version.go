@@ -44,8 +44,11 @@ func (q *candidateRequest) isNew() bool {
 }
 
 // preference orders the workers that can take a call. One that has begun avoids the SDKs before 0.6.0, which might hold it.
+// A task avoids the workers that have been silent, and the latest of them most.
 func (w *Worker) preference(q *candidateRequest) int32 {
 	switch versions := w.Versions(); {
+	case len(q.Silent) > 0:
+		return -1 - int32(slices.Index(q.Silent, w.Identity))
 	case q.isNew():
 		return versions.Oldest
 	case q.Version > 1 && versions.Announced:

@@ -45,7 +45,7 @@ func (c *Change) ensureDeadline() {
 }
 
 // Deadline reports that the DueAt of a task has passed: the end of a backoff, a wait, a grace
-// window or a start deadline.
+// window, a start deadline or a report timeout.
 type Deadline struct {
 	// Rev is the revision whose deadline has passed.
 	Rev int64
@@ -55,12 +55,19 @@ type Deadline struct {
 	Worker Presence
 	// Lingers reports that the last worker of a retried call still runs a handler whose turn has ended.
 	Lingers bool
+	Silence Silence
 }
 
 func (in Deadline) apply(c *Change) error {
 	t := &c.Task
 	if t.Rev != in.Rev {
 		return ErrUnchanged // the next sweep decides again
+	}
+	if !t.SilentSince.IsZero() {
+		handled, err := c.expireSilence(in)
+		if handled {
+			return err
+		}
 	}
 	switch until := c.m.Extension(t, in.AcceptingSince, c.now); {
 	case !until.IsZero():

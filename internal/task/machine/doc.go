@@ -9,6 +9,7 @@
 //   - holder.go: assignments, and sessions that end or reconnect;
 //   - launch.go: the launch of an offline identity;
 //   - deadline.go: deadlines that have passed;
+//   - silence.go: attempts whose worker reports nothing for their report timeout;
 //   - lifetime.go: calls whose time is up or whose parent has ended, and children that are made again;
 //   - gate.go: the calls of a conversation that queue behind, interrupt or replace each other;
 //   - trigger.go: the calls that triggers make of events;

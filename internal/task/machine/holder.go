@@ -23,6 +23,9 @@ func (c *Change) setHolder(h Holder) {
 
 // adopt makes a worker's session the holder, and ends the wait for an absent one.
 func (c *Change) adopt(h Holder) {
+	if left := c.Task.HolderGateway; left != "" && left != h.Gateway {
+		c.leaveSilent(true) // that gateway has not recorded the end of the session, so it has probably failed
+	}
 	c.setHolder(h)
 	c.Task.AssignedTo, c.Task.DisconnectedAt, c.Task.DueAt = h.Identity, time.Time{}, wakeAt(&c.Task, c.now)
 }
@@ -147,6 +150,8 @@ type SessionEnded struct {
 	HadToken bool
 	// GatewayDown means that the session ended with its gateway.
 	GatewayDown bool
+	// Outage means that the gateway was down, draining or unable to accept connections.
+	Outage bool
 	// Holder is the presence of the holder's identity. It is needed if the task is [Launching].
 	Holder Presence
 }
@@ -170,5 +175,6 @@ func (in SessionEnded) apply(c *Change) error {
 		t.HolderSession = ""
 	}
 	t.HolderGateway = ""
+	c.leaveSilent(in.Outage)
 	return nil
 }

@@ -71,6 +71,9 @@ func (d *dice) newTask() (store.Task, Input) {
 		ID: "id", Mode: store.TaskTargeted, Workspace: "w", Creator: creator, Target: worker, Implementation: "echo",
 		State: store.TaskQueued, Attempt: 1, MaxAttempts: 3, ChangedAt: d.now,
 	}
+	if d.flip() {
+		t.Spec = (&Spec{ReportTimeoutMS: oneOf[int64](d.Rand, 1000, 3_600_000)}).Encode()
+	}
 	switch d.IntN(12) {
 	case 0:
 		return t, oneOf[Input](d.Rand, nil, BecomeLaunch{}, IssueToken{Creator: d.holder(creator), TokenHash: "hash"})
@@ -88,7 +91,7 @@ func (d *dice) newTask() (store.Task, Input) {
 		t.Mode, t.Target = store.TaskPool, ""
 		return t, nil
 	}
-	t.Owner, t.ContextID = creator, oneOf(d.Rand, "", "chat")
+	t.Owner, t.ContextID, t.Spec = creator, oneOf(d.Rand, "", "chat"), ""
 	if t.InConversation() && d.rarely() {
 		t.Exclusive, t.Spec = true, (&Spec{Trigger: &Trigger{Joins: true}}).Encode()
 	}
@@ -166,7 +169,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 		AssignCreator{},
 		Undelivered{Session: t.HolderSession},
 		Reconnected{d.holder(oneOf(r, creator, worker, orchestrator))},
-		SessionEnded{Session: t.HolderSession, Clean: d.flip(), Cancelled: d.rarely(), GatewayDown: d.rarely(), Holder: presence},
+		SessionEnded{Session: t.HolderSession, Clean: d.flip(), Cancelled: d.rarely(), GatewayDown: d.rarely(), Outage: d.flip(), Holder: presence},
 		AssignOrchestrator{To: d.holder(orchestrator), TokenHash: "hash", Profile: "p"},
 		Arrived{Worker: d.holder(worker), TokenAttempt: oneOf(r, 0, t.Attempt)},
 		TargetFailed{},
@@ -198,6 +201,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 		}
 	}
 	deadline := Deadline{Rev: t.Rev, Worker: presence, Lingers: d.flip(), AcceptingSince: oneOf(r, time.Time{}, time.Time{}, d.now)}
+	deadline.Silence = Silence{Heard: oneOf(r, time.Time{}, time.Time{}, d.now), Unsure: d.rarely(), OtherWorker: d.flip()}
 	add(!t.DueAt.IsZero(), deadline, deadline, deadline)
 	add(t.Mode == store.TaskTargeted && !t.IsCall(), BecomeLaunch{})
 	add(IsReplica(t), ReplicaExited{Failure: oneOf(r, "", "exit status 1\nits output")})

@@ -79,6 +79,7 @@ func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) 
 	}
 	c.ensureLingerDeadline()
 	c.ensureDeadline()
+	c.ensureReportDeadline()
 	c.ensureErasure()
 	if c.Task.Mode == store.TaskStart && c.Task.State == store.TaskQueued {
 		c.Task.Launch = c.Task.Target // it may have released its identity while it waited

@@ -31,6 +31,8 @@ type Spec struct {
 	ReadAt *uint64 `json:"read_at,omitempty"`
 	// SeparateLaunch keeps the task from being the launch of its target.
 	SeparateLaunch bool `json:"separate_launch,omitempty"`
+	// ReportTimeoutMS is how long a running attempt may report nothing, or 0.
+	ReportTimeoutMS int64 `json:"report_timeout_ms,omitempty"`
 	// MediaType is that of a call's payload.
 	MediaType string `json:"media_type,omitempty"`
 	// Files describes the files of a call's request, in the encoding of package file.

@@ -1,14 +1,12 @@
 package notify
 
 import (
+	"cmp"
 	"encoding/json"
 	"sync"
 
-	"google.golang.org/protobuf/proto"
-
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
 // kindReported is the notice of a progress report, for other gateways. It may be lost.
@@ -25,39 +23,22 @@ type report struct {
 // reports buffers the newest report of each task until the next tick.
 type reports struct {
 	mu sync.Mutex
-	by map[string]report // at most maxReports; further ones are dropped, because a newer one follows
+	by map[string]report // at most maxReports; further ones are dropped, and followers get them from the store
 }
 
-const (
-	maxReports = 4096
-	// maxReport bounds an encoded event, in bytes. A larger event loses its metadata, and is
-	// dropped if it is still too large.
-	maxReport = 8 << 10
-)
+const maxReports = 4096
 
-// Reported passes a worker's progress report to the task's subscribers. They get the newest
-// report at each tick. A report with a recipient is private and is not passed on. It does not
-// block.
-func (s *Service) Reported(p *aetherv1.ProgressReport, workspace string) {
-	if p.GetTaskId() == "" || p.GetRecipient() != "" {
-		return
-	}
-	e := &aetherv1.TaskProgressEvent{State: p.GetState(), Progress: p.GetCompletion(), Message: diagnostic.Clean(p.GetSummary(), maxReport/2), Metadata: p.GetMetadata()}
-	if proto.Size(e) > maxReport {
-		e.Metadata = nil
-	}
-	b, err := proto.Marshal(e)
-	if err != nil || len(b) > maxReport {
-		return
-	}
+// Reported passes the result of [taskevent.EncodeProgress] to a task's subscribers. They get the newest
+// report at each tick. It does not block.
+func (s *Service) Reported(id, workspace string, encoded []byte) {
 	r := &s.reports
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.by == nil {
 		r.by = map[string]report{}
 	}
-	if _, known := r.by[p.GetTaskId()]; known || len(r.by) < maxReports {
-		r.by[p.GetTaskId()] = report{p.GetTaskId(), workspace, s.o.Now().UnixMilli(), b}
+	if _, known := r.by[id]; known || len(r.by) < maxReports {
+		r.by[id] = report{id, workspace, s.o.Now().UnixMilli(), encoded}
 	}
 }
 
@@ -88,9 +69,9 @@ func (s *Service) onReportNotice(n presence.Notice) {
 
 // sendReport sends a report to the task's followers on this gateway.
 func (s *Service) sendReport(r *report) {
-	p := &aetherv1.TaskProgressEvent{}
-	if proto.Unmarshal(r.Event, p) == nil {
-		s.o.Events.Progress(r.ID, r.Workspace, r.AtMS, p)
+	if p := taskevent.DecodeProgress(r.Event, s.o.Now()); p != nil {
+		p.AtMs = cmp.Or(p.GetAtMs(), r.AtMS) // release 0.6.0 sends only the latter
+		s.o.Events.Progress(r.ID, r.Workspace, p)
 	}
 }
 

@@ -31,7 +31,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	}
 	if spec, err := machine.DecodeSpec(t.Spec); err == nil {
 		info.Metadata, info.User, info.EndUser = spec.Metadata, spec.User, spec.EndUser
-		info.Trigger = spec.Trigger.Wire()
+		info.Trigger, info.ReportTimeoutMs = spec.Trigger.Wire(), spec.ReportTimeoutMS
 		if spec.Done != nil {
 			info.CompletionEvent = spec.Done.Wire()
 		}
@@ -58,11 +58,11 @@ func (s *Service) Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo
 	return s.ExplainWith(ctx, s.o.Dispatcher.Explainer(false), t)
 }
 
-// ExplainWith describes a task, and says why it is queued. An operator's explainer also reveals the whole error. One
+// ExplainWith describes a task with its last report, and says why it is queued. An operator's explainer also reveals the whole error. One
 // explainer can serve many tasks, which then share its reads.
 func (s *Service) ExplainWith(ctx context.Context, explainer *dispatch.Explainer, t *store.Task) *aetherv1.TaskInfo {
 	info := s.Info(t)
-	info.QueueReason = explainer.Reason(ctx, t)
+	info.QueueReason, info.LastReport = explainer.Reason(ctx, t), taskevent.DecodeProgress(t.LastReport, s.o.Now())
 	if explainer.Operator {
 		info.Error = t.Reason
 	}

@@ -85,14 +85,13 @@ func TestProgressBeginsATaskAndReachesItsSubscribers(t *testing.T) {
 				summaries <- p.GetMessage()
 			}
 		})
-		if _, _, ok, _ := remote.Turns.Owned(t.Context(), id, boss.Identity); ok {
+		if _, ok, _ := remote.Turns.Owned(t.Context(), id, boss.Identity); ok {
 			t.Error("the creator owns the task")
 		}
-		workspace, _, _, _ := remote.Turns.Owned(t.Context(), id, echo)
-		remote.Turns.Beat(id, echo)
-		remote.Notices.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "replaced"}, workspace)
-		remote.Notices.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "half"}, workspace)
-		remote.Notices.Reported(&aetherv1.ProgressReport{TaskId: id, Summary: "private", Recipient: "us::u::1"}, workspace)
+		owned, _, _ := remote.Turns.Owned(t.Context(), id, echo)
+		remote.Turns.Report(&aetherv1.ProgressReport{TaskId: id, Summary: "replaced"}, owned)
+		remote.Turns.Report(&aetherv1.ProgressReport{TaskId: id, Summary: "half"}, owned)
+		remote.Turns.Report(&aetherv1.ProgressReport{TaskId: id, Summary: "private", Recipient: "us::u::1"}, owned)
 		time.Sleep(2 * time.Second)
 		if x := tasktest.Stored(t, c, id); x.State != store.TaskRunning || x.HeartbeatAt.IsZero() || len(summaries) != 1 || <-summaries != "half" {
 			t.Errorf("%+v", x)

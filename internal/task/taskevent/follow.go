@@ -27,7 +27,8 @@ type follower struct {
 	recursive         bool
 	send              func(*aetherv1.TaskEvent)
 	allowed           func(*store.Task) bool
-	known             map[string]revision // by task id: its task and, if it is recursive, the descendants
+	known             map[string]revision     // by task id: its task and, if it is recursive, the descendants
+	reported          map[string]progressMark // by task id: the last report that it got
 }
 
 // revision is the latest revision of a task that a follower knows.
@@ -44,8 +45,9 @@ type followers struct {
 }
 
 // Follow sends the later transitions of a task, and returns the subscription's id. tasks are that
-// task and the descendants to follow. If the task last changed at or after op's start time, the
-// follower gets that state at once. allowed reports whether the session may read a call with a checked
+// task and the descendants to follow. The follower gets the task's last report at once, and then its state
+// if that has changed at or after op's start time.
+// allowed reports whether the session may read a call with a checked
 // link. Neither allowed nor send may block.
 func (s *Service) Follow(session string, op *aetherv1.TaskSubscriptionOperation, tasks []store.Task, allowed func(*store.Task) bool, send func(*aetherv1.TaskEvent)) (string, *wireerr.Error) {
 	fs, id := &s.followers, cmp.Or(op.GetSubscriptionId(), uuid.NewString())
@@ -57,10 +59,16 @@ func (s *Service) Follow(session string, op *aetherv1.TaskSubscriptionOperation,
 	case len(own) >= maxFollowers:
 		return "", wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions", maxFollowers)
 	}
-	f := &follower{session: session, id: id, task: tasks[0].ID, recursive: op.GetRecursive(), send: send, allowed: allowed, known: map[string]revision{}}
+	f := &follower{
+		session: session, id: id, task: tasks[0].ID, recursive: op.GetRecursive(), send: send, allowed: allowed,
+		known: map[string]revision{}, reported: map[string]progressMark{},
+	}
 	fs.sessions.put(session, id, f)
 	for i := range tasks {
 		fs.add(f, tasks[i].ID, revision{tasks[i].Rev, tasks[i].State})
+	}
+	if p := DecodeProgress(tasks[0].LastReport, s.o.Now()); p != nil {
+		f.sendProgress(f.task, tasks[0].Workspace, p)
 	}
 	if c, start := transitionTo(&tasks[0]), op.GetStartTimestampUnixMs(); start > 0 && c.AtMS >= start {
 		f.sendStatus(c, "")
@@ -76,21 +84,6 @@ func (s *Service) Unfollow(session string, op *aetherv1.TaskSubscriptionOperatio
 		return wireerr.New(wireerr.NotFound, "there is no such subscription")
 	}
 	return nil
-}
-
-// Progress sends a worker's report to the task's followers on this gateway, unless they have seen
-// the task end.
-func (s *Service) Progress(id, workspace string, atMS int64, p *aetherv1.TaskProgressEvent) {
-	fs := &s.followers
-	fs.mu.Lock()
-	defer fs.mu.Unlock()
-	for f := range fs.tasks[id] {
-		if !f.known[id].state.Over() {
-			f.send(&aetherv1.TaskEvent{
-				TaskId: id, EmittedAtUnixMs: atMS, Workspace: workspace, SubscriptionId: f.id, Event: &aetherv1.TaskEvent_Progress{Progress: p},
-			})
-		}
-	}
 }
 
 // add makes a follower follow a task, unless it does so or is full. The caller holds fs.mu.

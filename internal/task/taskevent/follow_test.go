@@ -95,9 +95,9 @@ func TestLostAndLateNoticesLeaveAFollowerNoGap(t *testing.T) {
 func TestFollowerGetsNoProgressAfterTheEnd(t *testing.T) {
 	run(t, func(t *testing.T, c *cluster) {
 		f := c.follow(c.here, &followOp{}, "a")
-		c.here.Progress("a", "w", 1, &aetherv1.TaskProgressEvent{Message: "half"})
+		c.here.Progress("a", "w", &aetherv1.TaskProgressEvent{AtMs: 1, Message: "half"})
 		c.move("a", store.TaskCompleted, "")
-		c.here.Progress("a", "w", 2, &aetherv1.TaskProgressEvent{Message: "late"})
+		c.here.Progress("a", "w", &aetherv1.TaskProgressEvent{AtMs: 2, Message: "late"})
 		f.want(t, "a half", "a RUNNING>COMPLETED")
 	})
 }

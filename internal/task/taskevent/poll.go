@@ -50,6 +50,7 @@ func (s *Service) pollTasks(ids []string, all map[string][]*subscription) (queue
 		if s.needsReason(&tasks[i], all[tasks[i].ID]) {
 			queued = append(queued, &tasks[i])
 		}
+		s.followers.catchUpProgress(&tasks[i], s.o.Now())
 		s.followers.catchUp(&tasks[i])
 		for _, x := range all[tasks[i].ID] {
 			if x.allowed(&tasks[i]) {

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/notify"
 	"github.com/aether-gateway/gateway/internal/task/query"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskstats"
@@ -25,6 +26,7 @@ import (
 // Options configure a [Service].
 type Options struct {
 	Errors        *taskwire.Errors
+	Notices       *notify.Service
 	Writer        *writer.Service
 	Access        *access.Service
 	Cascades      *cascade.Service

@@ -4677,7 +4677,11 @@ type Task struct {
 	ContextId        string            `protobuf:"bytes,22,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
 	CorrelationId    string            `protobuf:"bytes,23,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
 	// Why a queued call has not started.
-	QueueReason   string `protobuf:"bytes,24,opt,name=queue_reason,json=queueReason,proto3" json:"queue_reason,omitempty"`
+	QueueReason string `protobuf:"bytes,24,opt,name=queue_reason,json=queueReason,proto3" json:"queue_reason,omitempty"`
+	// A running attempt fails if it reports nothing for this long; 0 means never.
+	ReportTimeoutMs int64 `protobuf:"varint,25,opt,name=report_timeout_ms,json=reportTimeoutMs,proto3" json:"report_timeout_ms,omitempty"`
+	// The last report without a recipient, of any attempt.
+	LastReport    *TaskProgress `protobuf:"bytes,26,opt,name=last_report,json=lastReport,proto3" json:"last_report,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4878,6 +4882,20 @@ func (x *Task) GetQueueReason() string {
 		return x.QueueReason
 	}
 	return ""
+}
+
+func (x *Task) GetReportTimeoutMs() int64 {
+	if x != nil {
+		return x.ReportTimeoutMs
+	}
+	return 0
+}
+
+func (x *Task) GetLastReport() *TaskProgress {
+	if x != nil {
+		return x.LastReport
+	}
+	return nil
 }
 
 // ListTasksRequest selects tasks; empty fields match all.
@@ -5142,7 +5160,10 @@ type GetTaskResponse struct {
 	// Further events follow this page.
 	MoreEvents bool `protobuf:"varint,3,opt,name=more_events,json=moreEvents,proto3" json:"more_events,omitempty"`
 	// An input with seq 0.
-	Request       *StoredEvent `protobuf:"bytes,4,opt,name=request,proto3" json:"request,omitempty"`
+	Request *StoredEvent `protobuf:"bytes,4,opt,name=request,proto3" json:"request,omitempty"`
+	// Set for an operator if a later report than Task.last_report was not kept, as one with a recipient
+	// is not. It has only the time and the age.
+	UnkeptReport  *TaskProgress `protobuf:"bytes,5,opt,name=unkept_report,json=unkeptReport,proto3" json:"unkept_report,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5201,6 +5222,13 @@ func (x *GetTaskResponse) GetMoreEvents() bool {
 func (x *GetTaskResponse) GetRequest() *StoredEvent {
 	if x != nil {
 		return x.Request
+	}
+	return nil
+}
+
+func (x *GetTaskResponse) GetUnkeptReport() *TaskProgress {
+	if x != nil {
+		return x.UnkeptReport
 	}
 	return nil
 }
@@ -5578,10 +5606,15 @@ type TaskProgress struct {
 	Source string                 `protobuf:"bytes,1,opt,name=source,proto3" json:"source,omitempty"`
 	State  string                 `protobuf:"bytes,2,opt,name=state,proto3" json:"state,omitempty"`
 	// 0 to 1.
-	Completion    float64 `protobuf:"fixed64,3,opt,name=completion,proto3" json:"completion,omitempty"`
-	Summary       string  `protobuf:"bytes,4,opt,name=summary,proto3" json:"summary,omitempty"`
-	Step          string  `protobuf:"bytes,5,opt,name=step,proto3" json:"step,omitempty"`
-	TimestampMs   int64   `protobuf:"varint,6,opt,name=timestamp_ms,json=timestampMs,proto3" json:"timestamp_ms,omitempty"`
+	Completion  float64 `protobuf:"fixed64,3,opt,name=completion,proto3" json:"completion,omitempty"`
+	Summary     string  `protobuf:"bytes,4,opt,name=summary,proto3" json:"summary,omitempty"`
+	Step        string  `protobuf:"bytes,5,opt,name=step,proto3" json:"step,omitempty"`
+	TimestampMs int64   `protobuf:"varint,6,opt,name=timestamp_ms,json=timestampMs,proto3" json:"timestamp_ms,omitempty"`
+	// Of a stored report: its age by the gateway's clock, the attempt that made it, and the numbers of its step.
+	AgeMs         int64 `protobuf:"varint,7,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"`
+	Attempt       int32 `protobuf:"varint,8,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	StepNumber    int32 `protobuf:"varint,9,opt,name=step_number,json=stepNumber,proto3" json:"step_number,omitempty"`
+	TotalSteps    int32 `protobuf:"varint,10,opt,name=total_steps,json=totalSteps,proto3" json:"total_steps,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5654,6 +5687,34 @@ func (x *TaskProgress) GetStep() string {
 func (x *TaskProgress) GetTimestampMs() int64 {
 	if x != nil {
 		return x.TimestampMs
+	}
+	return 0
+}
+
+func (x *TaskProgress) GetAgeMs() int64 {
+	if x != nil {
+		return x.AgeMs
+	}
+	return 0
+}
+
+func (x *TaskProgress) GetAttempt() int32 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
+}
+
+func (x *TaskProgress) GetStepNumber() int32 {
+	if x != nil {
+		return x.StepNumber
+	}
+	return 0
+}
+
+func (x *TaskProgress) GetTotalSteps() int32 {
+	if x != nil {
+		return x.TotalSteps
 	}
 	return 0
 }
@@ -6027,7 +6088,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x06reason\x18\b \x01(\tR\x06reason\x12\x16\n" +
 	"\x06detail\x18\t \x01(\tR\x06detail\x12\x14\n" +
 	"\x05count\x18\n" +
-	" \x01(\x03R\x05count\"\xf9\x06\n" +
+	" \x01(\x03R\x05count\"\xe5\a\n" +
 	"\x04Task\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12\x16\n" +
@@ -6059,7 +6120,10 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"context_id\x18\x16 \x01(\tR\tcontextId\x12%\n" +
 	"\x0ecorrelation_id\x18\x17 \x01(\tR\rcorrelationId\x12!\n" +
-	"\fqueue_reason\x18\x18 \x01(\tR\vqueueReason\x1a;\n" +
+	"\fqueue_reason\x18\x18 \x01(\tR\vqueueReason\x12*\n" +
+	"\x11report_timeout_ms\x18\x19 \x01(\x03R\x0freportTimeoutMs\x12>\n" +
+	"\vlast_report\x18\x1a \x01(\v2\x1d.aether.admin.v1.TaskProgressR\n" +
+	"lastReport\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xae\x02\n" +
@@ -6085,13 +6149,14 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12%\n" +
 	"\x0einclude_events\x18\x02 \x01(\bR\rincludeEvents\x12\x1b\n" +
 	"\tafter_seq\x18\x03 \x01(\x04R\bafterSeq\x12'\n" +
-	"\x0finclude_request\x18\x04 \x01(\bR\x0eincludeRequest\"\xcb\x01\n" +
+	"\x0finclude_request\x18\x04 \x01(\bR\x0eincludeRequest\"\x8f\x02\n" +
 	"\x0fGetTaskResponse\x12)\n" +
 	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x124\n" +
 	"\x06events\x18\x02 \x03(\v2\x1c.aether.admin.v1.StoredEventR\x06events\x12\x1f\n" +
 	"\vmore_events\x18\x03 \x01(\bR\n" +
 	"moreEvents\x126\n" +
-	"\arequest\x18\x04 \x01(\v2\x1c.aether.admin.v1.StoredEventR\arequest\"\xb1\x03\n" +
+	"\arequest\x18\x04 \x01(\v2\x1c.aether.admin.v1.StoredEventR\arequest\x12B\n" +
+	"\runkept_report\x18\x05 \x01(\v2\x1d.aether.admin.v1.TaskProgressR\funkeptReport\"\xb1\x03\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x12\n" +
@@ -6121,7 +6186,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\"y\n" +
 	"\x11WatchTaskResponse\x12)\n" +
 	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x129\n" +
-	"\bprogress\x18\x02 \x01(\v2\x1d.aether.admin.v1.TaskProgressR\bprogress\"\xad\x01\n" +
+	"\bprogress\x18\x02 \x01(\v2\x1d.aether.admin.v1.TaskProgressR\bprogress\"\xa0\x02\n" +
 	"\fTaskProgress\x12\x16\n" +
 	"\x06source\x18\x01 \x01(\tR\x06source\x12\x14\n" +
 	"\x05state\x18\x02 \x01(\tR\x05state\x12\x1e\n" +
@@ -6130,7 +6195,14 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xa8-\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs\x12\x15\n" +
+	"\x06age_ms\x18\a \x01(\x03R\x05ageMs\x12\x18\n" +
+	"\aattempt\x18\b \x01(\x05R\aattempt\x12\x1f\n" +
+	"\vstep_number\x18\t \x01(\x05R\n" +
+	"stepNumber\x12\x1f\n" +
+	"\vtotal_steps\x18\n" +
+	" \x01(\x05R\n" +
+	"totalSteps2\xa8-\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6399,147 +6471,149 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	54,  // 24: aether.admin.v1.ExplainSendResponse.rules:type_name -> aether.admin.v1.Rule
 	66,  // 25: aether.admin.v1.ListAuditResponse.records:type_name -> aether.admin.v1.AuditRecord
 	79,  // 26: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
-	67,  // 27: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
-	67,  // 28: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
-	72,  // 29: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
-	72,  // 30: aether.admin.v1.GetTaskResponse.request:type_name -> aether.admin.v1.StoredEvent
-	80,  // 31: aether.admin.v1.StoredEvent.files:type_name -> aether.admin.v1.CallFile
-	67,  // 32: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
-	67,  // 33: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
-	77,  // 34: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
-	0,   // 35: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
-	3,   // 36: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
-	5,   // 37: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
-	7,   // 38: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
-	11,  // 39: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
-	81,  // 40: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
-	82,  // 41: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
-	14,  // 42: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
-	17,  // 43: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
-	19,  // 44: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
-	21,  // 45: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
-	24,  // 46: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
-	26,  // 47: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
-	28,  // 48: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
-	30,  // 49: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	83,  // 50: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
-	84,  // 51: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	85,  // 52: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
-	86,  // 53: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
-	87,  // 54: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
-	33,  // 55: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	35,  // 56: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	37,  // 57: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	39,  // 58: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	43,  // 59: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	45,  // 60: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	47,  // 61: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	50,  // 62: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	52,  // 63: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	55,  // 64: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	58,  // 65: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	60,  // 66: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	62,  // 67: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	88,  // 68: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	89,  // 69: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	90,  // 70: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	91,  // 71: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
-	92,  // 72: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
-	93,  // 73: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	94,  // 74: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
-	95,  // 75: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
-	64,  // 76: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	96,  // 77: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	97,  // 78: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	98,  // 79: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	68,  // 80: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	99,  // 81: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	70,  // 82: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	73,  // 83: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	75,  // 84: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	100, // 85: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	101, // 86: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	102, // 87: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	103, // 88: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
-	104, // 89: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	105, // 90: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	106, // 91: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	107, // 92: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	108, // 93: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	109, // 94: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	110, // 95: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	111, // 96: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	112, // 97: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	113, // 98: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 99: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 100: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 101: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 102: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 103: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	114, // 104: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	115, // 105: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 106: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 107: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 108: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 109: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 110: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 111: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 112: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 113: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	116, // 114: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	117, // 115: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	118, // 116: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
-	119, // 117: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	120, // 118: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 119: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 120: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 121: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 122: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 123: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 124: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 125: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 126: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 127: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 128: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 129: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 130: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 131: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	121, // 132: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	122, // 133: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	123, // 134: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	124, // 135: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	125, // 136: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	126, // 137: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	127, // 138: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	128, // 139: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	65,  // 140: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	129, // 141: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	130, // 142: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	131, // 143: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 144: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	132, // 145: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 146: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 147: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 148: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	133, // 149: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	134, // 150: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	135, // 151: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	136, // 152: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	137, // 153: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	138, // 154: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	139, // 155: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	140, // 156: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	141, // 157: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	142, // 158: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	143, // 159: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	144, // 160: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	145, // 161: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	146, // 162: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	99,  // [99:163] is the sub-list for method output_type
-	35,  // [35:99] is the sub-list for method input_type
-	35,  // [35:35] is the sub-list for extension type_name
-	35,  // [35:35] is the sub-list for extension extendee
-	0,   // [0:35] is the sub-list for field type_name
+	77,  // 27: aether.admin.v1.Task.last_report:type_name -> aether.admin.v1.TaskProgress
+	67,  // 28: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
+	67,  // 29: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
+	72,  // 30: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
+	72,  // 31: aether.admin.v1.GetTaskResponse.request:type_name -> aether.admin.v1.StoredEvent
+	77,  // 32: aether.admin.v1.GetTaskResponse.unkept_report:type_name -> aether.admin.v1.TaskProgress
+	80,  // 33: aether.admin.v1.StoredEvent.files:type_name -> aether.admin.v1.CallFile
+	67,  // 34: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
+	67,  // 35: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
+	77,  // 36: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
+	0,   // 37: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
+	3,   // 38: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
+	5,   // 39: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
+	7,   // 40: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
+	11,  // 41: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
+	81,  // 42: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
+	82,  // 43: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
+	14,  // 44: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
+	17,  // 45: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
+	19,  // 46: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
+	21,  // 47: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
+	24,  // 48: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
+	26,  // 49: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
+	28,  // 50: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
+	30,  // 51: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
+	83,  // 52: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	84,  // 53: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	85,  // 54: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
+	86,  // 55: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
+	87,  // 56: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
+	33,  // 57: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	35,  // 58: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	37,  // 59: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	39,  // 60: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	43,  // 61: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	45,  // 62: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	47,  // 63: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	50,  // 64: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	52,  // 65: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	55,  // 66: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	58,  // 67: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	60,  // 68: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	62,  // 69: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	88,  // 70: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	89,  // 71: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	90,  // 72: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	91,  // 73: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	92,  // 74: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	93,  // 75: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	94,  // 76: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
+	95,  // 77: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
+	64,  // 78: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	96,  // 79: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	97,  // 80: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	98,  // 81: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 82: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	99,  // 83: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 84: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 85: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	75,  // 86: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	100, // 87: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	101, // 88: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	102, // 89: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	103, // 90: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	104, // 91: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	105, // 92: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	106, // 93: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	107, // 94: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	108, // 95: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	109, // 96: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	110, // 97: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	111, // 98: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	112, // 99: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	113, // 100: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 101: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 102: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 103: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 104: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 105: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	114, // 106: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	115, // 107: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 108: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 109: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 110: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 111: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 112: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 113: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 114: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 115: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	116, // 116: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	117, // 117: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	118, // 118: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	119, // 119: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	120, // 120: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 121: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 122: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 123: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 124: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 125: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 126: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 127: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 128: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 129: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 130: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 131: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 132: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 133: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	121, // 134: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	122, // 135: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	123, // 136: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	124, // 137: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	125, // 138: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	126, // 139: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	127, // 140: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	128, // 141: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 142: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	129, // 143: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	130, // 144: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	131, // 145: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 146: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	132, // 147: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 148: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 149: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 150: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	133, // 151: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	134, // 152: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	135, // 153: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	136, // 154: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	137, // 155: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	138, // 156: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	139, // 157: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	140, // 158: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	141, // 159: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	142, // 160: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	143, // 161: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	144, // 162: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	145, // 163: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	146, // 164: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	101, // [101:165] is the sub-list for method output_type
+	37,  // [37:101] is the sub-list for method input_type
+	37,  // [37:37] is the sub-list for extension type_name
+	37,  // [37:37] is the sub-list for extension extendee
+	0,   // [0:37] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_admin_proto_init() }

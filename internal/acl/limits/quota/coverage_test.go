@@ -75,7 +75,8 @@ var unguardedWrites = map[string]string{
 	"WaitTask":      byWaits,
 	"LinkFile":      byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
-	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "MarkMessagesRead": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
+	"BeatTasks":    "a report of at most 8 KiB per task, which counts; the router checks the quota for each report",
+	"MarkNotified": noGrowth, "MarkMessagesRead": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth, "PackOutput": noGrowth, "ClaimWebhooks": noGrowth, "SettleWebhooks": noGrowth,
 	"RevokeGrants": byGrants, "RevokeGrantsOf": byGrants,
 }

@@ -1,6 +1,7 @@
 from aether.proto import authority_pb2 as _authority_pb2
 from aether.proto import file_pb2 as _file_pb2
 from aether.proto import live_pb2 as _live_pb2
+from aether.proto import progress_pb2 as _progress_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
@@ -166,7 +167,7 @@ class CallTrigger(_message.Message):
     def __init__(self, name: _Optional[str] = ..., source: _Optional[str] = ..., subject: _Optional[str] = ...) -> None: ...
 
 class CreateTaskRequest(_message.Message):
-    __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "idempotency_key", "launch_param_overrides", "metadata", "payload", "priority", "request_id", "retry_policy", "root_task_id", "separate_launch", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "workspace"]
+    __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "idempotency_key", "launch_param_overrides", "metadata", "payload", "priority", "report_timeout_ms", "request_id", "retry_policy", "root_task_id", "separate_launch", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "workspace"]
     class LaunchParamOverridesEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -192,6 +193,7 @@ class CreateTaskRequest(_message.Message):
     METADATA_FIELD_NUMBER: _ClassVar[int]
     PAYLOAD_FIELD_NUMBER: _ClassVar[int]
     PRIORITY_FIELD_NUMBER: _ClassVar[int]
+    REPORT_TIMEOUT_MS_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     RETRY_POLICY_FIELD_NUMBER: _ClassVar[int]
     ROOT_TASK_ID_FIELD_NUMBER: _ClassVar[int]
@@ -213,6 +215,7 @@ class CreateTaskRequest(_message.Message):
     metadata: _containers.ScalarMap[str, str]
     payload: bytes
     priority: TaskPriority
+    report_timeout_ms: int
     request_id: str
     retry_policy: RetryPolicy
     root_task_id: str
@@ -223,7 +226,7 @@ class CreateTaskRequest(_message.Message):
     task_class: TaskClass
     task_type: str
     workspace: str
-    def __init__(self, task_type: _Optional[str] = ..., workspace: _Optional[str] = ..., assignment_mode: _Optional[_Union[TaskAssignmentMode, str]] = ..., target_agent_id: _Optional[str] = ..., launch_param_overrides: _Optional[_Mapping[str, str]] = ..., metadata: _Optional[_Mapping[str, str]] = ..., payload: _Optional[bytes] = ..., target_implementation: _Optional[str] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., request_id: _Optional[str] = ..., target_identity: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., context_id: _Optional[str] = ..., retry_policy: _Optional[_Union[RetryPolicy, _Mapping]] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., idempotency_key: _Optional[str] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., separate_launch: bool = ..., call: _Optional[_Union[CallRequest, _Mapping]] = ...) -> None: ...
+    def __init__(self, task_type: _Optional[str] = ..., workspace: _Optional[str] = ..., assignment_mode: _Optional[_Union[TaskAssignmentMode, str]] = ..., target_agent_id: _Optional[str] = ..., launch_param_overrides: _Optional[_Mapping[str, str]] = ..., metadata: _Optional[_Mapping[str, str]] = ..., payload: _Optional[bytes] = ..., target_implementation: _Optional[str] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., request_id: _Optional[str] = ..., target_identity: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., context_id: _Optional[str] = ..., retry_policy: _Optional[_Union[RetryPolicy, _Mapping]] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., idempotency_key: _Optional[str] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., separate_launch: bool = ..., call: _Optional[_Union[CallRequest, _Mapping]] = ..., report_timeout_ms: _Optional[int] = ...) -> None: ...
 
 class CreateTaskResponse(_message.Message):
     __slots__ = ["assigned_to", "authority_grant_id", "error_code", "error_message", "request_id", "status", "subscribed", "success", "task_id", "task_token"]
@@ -579,7 +582,7 @@ class TaskHibernated(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., descriptor: _Optional[_Union[HibernationDescriptor, _Mapping]] = ...) -> None: ...
 
 class TaskInfo(_message.Message):
-    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "held", "max_attempts", "metadata", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "trigger", "turn", "user", "wait_spec", "workspace"]
+    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "conversation_scope", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "held", "last_report", "max_attempts", "metadata", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "report_timeout_ms", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "trigger", "turn", "user", "wait_spec", "workspace"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -606,6 +609,7 @@ class TaskInfo(_message.Message):
     ERROR_FIELD_NUMBER: _ClassVar[int]
     GRACE_WINDOW_MS_FIELD_NUMBER: _ClassVar[int]
     HELD_FIELD_NUMBER: _ClassVar[int]
+    LAST_REPORT_FIELD_NUMBER: _ClassVar[int]
     MAX_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
     PARENT_AUTHORITY_GRANT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -613,6 +617,7 @@ class TaskInfo(_message.Message):
     PAUSED_AT_FIELD_NUMBER: _ClassVar[int]
     PRIORITY_FIELD_NUMBER: _ClassVar[int]
     QUEUE_REASON_FIELD_NUMBER: _ClassVar[int]
+    REPORT_TIMEOUT_MS_FIELD_NUMBER: _ClassVar[int]
     ROOT_AUTHORITY_GRANT_ID_FIELD_NUMBER: _ClassVar[int]
     ROOT_SUBJECT_ID_FIELD_NUMBER: _ClassVar[int]
     ROOT_SUBJECT_TYPE_FIELD_NUMBER: _ClassVar[int]
@@ -649,6 +654,7 @@ class TaskInfo(_message.Message):
     error: str
     grace_window_ms: int
     held: bool
+    last_report: TaskProgressEvent
     max_attempts: int
     metadata: _containers.ScalarMap[str, str]
     parent_authority_grant_id: str
@@ -656,6 +662,7 @@ class TaskInfo(_message.Message):
     paused_at: int
     priority: TaskPriority
     queue_reason: str
+    report_timeout_ms: int
     root_authority_grant_id: str
     root_subject_id: str
     root_subject_type: str
@@ -673,7 +680,7 @@ class TaskInfo(_message.Message):
     user: str
     wait_spec: WaitSpec
     workspace: str
-    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ..., held: bool = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ..., held: bool = ..., trigger: _Optional[_Union[CallTrigger, _Mapping]] = ..., report_timeout_ms: _Optional[int] = ..., last_report: _Optional[_Union[TaskProgressEvent, _Mapping]] = ...) -> None: ...
 
 class TaskOperation(_message.Message):
     __slots__ = ["attempt", "end_user", "events", "failure", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "question_token", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
@@ -741,7 +748,7 @@ class TaskOperationResponse(_message.Message):
     def __init__(self, success: bool = ..., message: _Optional[str] = ..., error: _Optional[str] = ..., task: _Optional[_Union[TaskInfo, _Mapping]] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class TaskProgressEvent(_message.Message):
-    __slots__ = ["message", "metadata", "progress", "state"]
+    __slots__ = ["age_ms", "at_ms", "attempt", "message", "metadata", "progress", "source", "state", "step"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -749,15 +756,25 @@ class TaskProgressEvent(_message.Message):
         key: str
         value: str
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    AGE_MS_FIELD_NUMBER: _ClassVar[int]
+    ATTEMPT_FIELD_NUMBER: _ClassVar[int]
+    AT_MS_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_FIELD_NUMBER: _ClassVar[int]
     METADATA_FIELD_NUMBER: _ClassVar[int]
     PROGRESS_FIELD_NUMBER: _ClassVar[int]
+    SOURCE_FIELD_NUMBER: _ClassVar[int]
     STATE_FIELD_NUMBER: _ClassVar[int]
+    STEP_FIELD_NUMBER: _ClassVar[int]
+    age_ms: int
+    at_ms: int
+    attempt: int
     message: str
     metadata: _containers.ScalarMap[str, str]
     progress: float
+    source: str
     state: str
-    def __init__(self, state: _Optional[str] = ..., progress: _Optional[float] = ..., message: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ...) -> None: ...
+    step: _progress_pb2.ProgressStep
+    def __init__(self, state: _Optional[str] = ..., progress: _Optional[float] = ..., message: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., at_ms: _Optional[int] = ..., age_ms: _Optional[int] = ..., attempt: _Optional[int] = ..., source: _Optional[str] = ..., step: _Optional[_Union[_progress_pb2.ProgressStep, _Mapping]] = ...) -> None: ...
 
 class TaskQuery(_message.Message):
     __slots__ = ["filter", "op", "request_id", "task_id"]

@@ -1,0 +1,146 @@
+package machine
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// The clock of a report timeout runs while [store.Task.SilentSince] is set. A report changes no revision, so it cannot
+// move DueAt. The task becomes due at the earliest time at which it may have been silent for too long, and its
+// [Deadline] then either ends the attempt or sets the next such time.
+
+// The range of a report timeout.
+const (
+	MinReportTimeout = time.Second
+	MaxReportTimeout = 7 * 24 * time.Hour
+)
+
+const (
+	// reportDelay exceeds the time for which a gateway buffers a report.
+	reportDelay = 2 * time.Second
+	// maxSilentWorkers bounds [store.Task.SilentWorkers]. The oldest is dropped.
+	maxSilentWorkers = 8
+)
+
+// CheckReportTimeout validates CreateTaskRequest.report_timeout_ms.
+func CheckReportTimeout(ms int64, isCall bool) *wireerr.Error {
+	switch {
+	case ms == 0:
+		return nil
+	case isCall:
+		return wireerr.New(wireerr.InvalidArgument, "report_timeout is only for tasks; give a call a deadline instead")
+	case ms < MinReportTimeout.Milliseconds() || ms > MaxReportTimeout.Milliseconds():
+		return wireerr.New(wireerr.InvalidArgument, "report_timeout is %d ms; expected 1 second to 7 days", ms)
+	}
+	return nil
+}
+
+// reportTimeout returns the report timeout of a task, or 0. It decodes no spec without one.
+func reportTimeout(t *store.Task) time.Duration {
+	if t.IsCall() || !strings.Contains(t.Spec, `"report_timeout_ms":`) {
+		return 0
+	}
+	return time.Duration(SpecOf(t).ReportTimeoutMS) * time.Millisecond
+}
+
+// awaitsReport reports whether a report timeout applies in the task's state. It also applies before the claim if the
+// worker has been silent before, because a worker that still hangs would keep the task for ever.
+func awaitsReport(t *store.Task) bool {
+	return t.State == store.TaskRunning || t.State == store.TaskAssigned && slices.Contains(strings.Fields(t.SilentWorkers), t.AssignedTo)
+}
+
+// SilenceEnds returns when a task's report timeout expires, as far as the stored task shows. It is zero while
+// the clock is stopped.
+func SilenceEnds(t *store.Task) time.Time {
+	if t.SilentSince.IsZero() {
+		return time.Time{}
+	}
+	end := latest(t.SilentSince, t.HeartbeatAt).Add(reportTimeout(t))
+	if !t.DisconnectedAt.IsZero() { // the gateway that has the worker's last report is no longer known
+		return latest(end, t.DisconnectedAt.Add(reportDelay))
+	}
+	return end
+}
+
+func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
+
+// ensureReportDeadline starts or stops the clock, and makes the task due when the timeout may expire. Each
+// transition restarts the clock. It starts only while the worker is connected.
+func (c *Change) ensureReportDeadline() {
+	t := &c.Task
+	if reportTimeout(t) == 0 {
+		return
+	}
+	if c.moved() {
+		t.SilentSince = time.Time{}
+	}
+	if t.SilentSince.IsZero() && awaitsReport(t) && t.HolderGateway != "" {
+		t.SilentSince = c.now
+	}
+	if end := SilenceEnds(t); !end.IsZero() && (t.DueAt.IsZero() || end.Before(t.DueAt) && end.After(c.now)) {
+		t.DueAt = end
+	}
+}
+
+// leaveSilent follows the end of the worker's session, and makes room for the deadline of its absence. After
+// an outage, the clock waits for the worker's reconnect.
+func (c *Change) leaveSilent(outage bool) {
+	if t := &c.Task; !t.SilentSince.IsZero() {
+		t.DueAt = time.Time{}
+	}
+	if outage {
+		c.Task.SilentSince = time.Time{}
+	}
+}
+
+// Silence is what a [Deadline] must know once [SilenceEnds] has passed.
+type Silence struct {
+	// Heard is the later of two times at the worker's gateway: the last report that it has not stored yet, and the
+	// end of its last outage. Unsure reports that this gateway has not responded.
+	Heard  time.Time
+	Unsure bool
+	// OtherWorker reports that a worker that has not been silent could take the task. It is needed before the claim.
+	OtherWorker bool
+}
+
+// expireSilence handles the deadline of a task whose clock runs. It reports false if the deadline is that of an absent worker.
+func (c *Change) expireSilence(in Deadline) (handled bool, err error) {
+	t := &c.Task
+	t.SilentSince = latest(t.SilentSince, in.AcceptingSince, in.Silence.Heard)
+	expired, absent := !SilenceEnds(t).After(c.now), t.HolderGateway == ""
+	switch graceEnds := t.DisconnectedAt.Add(c.m.Grace); {
+	case absent && (t.State == store.TaskAssigned || !expired && !graceEnds.After(c.now)):
+		return false, nil
+	case !expired && absent:
+		t.DueAt = graceEnds
+	case !expired:
+		t.DueAt = time.Time{}
+	case in.Silence.Unsure:
+		t.DueAt = c.now.Add(reportDelay)
+	case t.State == store.TaskRunning:
+		return true, c.failSilent()
+	case in.Silence.OtherWorker:
+		return true, c.move(Requeue, "its worker has not claimed it since the report_timeout")
+	default:
+		t.SilentSince, t.DueAt = c.now, time.Time{}
+	}
+	return true, nil
+}
+
+// failSilent fails an attempt for its report timeout.
+func (c *Change) failSilent() error {
+	t := &c.Task
+	if t.Mode == store.TaskPool {
+		others := slices.DeleteFunc(strings.Fields(t.SilentWorkers), func(w string) bool { return w == t.AssignedTo })
+		t.SilentWorkers = appendWord(strings.Join(others, " "), t.AssignedTo, maxSilentWorkers)
+	}
+	if t.AssignedTo != t.Creator { // the creator gets a notice anyway
+		c.extra |= StopWorker
+	}
+	return c.failAttempt(fmt.Sprintf("its worker reported no progress for %v (report_timeout)", reportTimeout(t)))
+}

@@ -1,0 +1,79 @@
+package turn_test
+
+import (
+	"context"
+	"math"
+	"strings"
+	"testing"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/task/tasktest"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+func TestRejectedReportTimeoutStartsNothing(t *testing.T) {
+	notFinal := func(o *task.Options) {
+		o.RequireFinal = func(_ context.Context, version int64, feature string) error {
+			if version < store.ReportsSchema {
+				return nil
+			}
+			return &store.NotFinalError{Feature: feature}
+		}
+	}
+	tasktest.WithBoss(t, notFinal, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		for _, bad := range []struct {
+			ms   int64
+			call *aetherv1.CallRequest
+			code wireerr.Code
+			text string
+		}{
+			{-1, nil, wireerr.InvalidArgument, "report_timeout is -1 ms"},
+			{999, nil, wireerr.InvalidArgument, "report_timeout is 999 ms"},
+			{7*24*3_600_000 + 1, nil, wireerr.InvalidArgument, "report_timeout"},
+			{math.MaxInt64, nil, wireerr.InvalidArgument, "report_timeout"},
+			{1000, &aetherv1.CallRequest{}, wireerr.InvalidArgument, "report_timeout is only for tasks"},
+			{1000, nil, wireerr.NotImplemented, "report_timeout needs a finalised database"},
+		} {
+			_, err := boss.Node.Tasks.Creation.CreateFor(t.Context(), &boss.Caller, &aetherv1.CreateTaskRequest{
+				AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, TargetImplementation: "echo", ReportTimeoutMs: bad.ms, Call: bad.call,
+			})
+			if err == nil || err.Code != bad.code || !strings.Contains(err.Message, bad.text) {
+				t.Errorf("%d ms: %v", bad.ms, err)
+			}
+		}
+		if n, err := c.Store.CountTasks(t.Context(), store.TaskFilter{}, 10); n != 0 || err != nil {
+			t.Errorf("%d tasks, %v", n, err)
+		}
+		tasktest.CreateTask(t, boss, &aetherv1.CreateTaskRequest{}) // a task without a timeout needs no final schema
+	})
+}
+
+func TestLargestReportIsCutChargedAndErased(t *testing.T) {
+	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		used := func() int64 {
+			usage, err := c.Store.UsageOf(t.Context(), "w")
+			if err != nil {
+				t.Fatal(err)
+			}
+			return usage[store.UsageTasks]
+		}
+		id, tasks, long := tasktest.CreateTask(t, boss, &aetherv1.CreateTaskRequest{}), boss.Node.Tasks, strings.Repeat("ü", 8<<10)
+		owned, _, _ := tasks.Turns.Owned(t.Context(), id, boss.Identity)
+		before := used()
+		tasks.Turns.Report(&aetherv1.ProgressReport{
+			TaskId: id, State: long[:256], Summary: long, Metadata: map[string]string{"k": long[:8<<10]},
+			Step: &aetherv1.ProgressStep{Name: long, Detail: long, StepType: long},
+		}, owned)
+		time.Sleep(2 * time.Second)
+		if size := len(tasktest.Stored(t, c, id).LastReport); size < 4000 || size > taskevent.MaxProgress || used()-before != int64(size) {
+			t.Errorf("%d bytes are stored, and %d charged", size, used()-before)
+		}
+		if _, err := tasks.Operator.Erase(t.Context(), store.TaskFilter{Creator: boss.Identity}); err != nil || used() != 0 {
+			t.Errorf("%d bytes remain, %v", used(), err)
+		}
+	})
+}
