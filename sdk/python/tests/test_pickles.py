@@ -11,6 +11,12 @@ from pathlib import Path
 
 import aether
 
+# The fields that the recorded release lacks, with the values that its pickles must get.
+ADDED_FIELDS: dict[str, dict[str, object]] = {
+    "aether.Progress": {"age": 0, "attempt": 0},
+    "aether.TaskInfo": {"report_timeout": None, "last_report": None},
+}
+
 
 def samples() -> dict[str, object]:
     """Returns each public class, and an instance of each record, by name."""
@@ -33,6 +39,9 @@ def test_pickles_of_a_release_load() -> None:
     stored = pickle.loads((Path(__file__).parent / "testdata/0.6.0.pickle").read_bytes())
     current = samples()
     assert isinstance(stored["aether.Receipt"], aether.Receipt)
+    for name, defaults in ADDED_FIELDS.items():
+        for field, default in defaults.items():
+            object.__setattr__(current[name], field, default)
     for name, sample in stored.items():
         assert contents(sample) == contents(current[name]), name
 

@@ -182,3 +182,29 @@ async def test_exception_does_not_complete_the_launch(own_world):
         user, notices.Progressed, lambda n: n.progress.state in ("completed", "failed")
     )
     assert (ended.progress.task_id, ended.progress.state) == (task_id, "failed")
+
+
+async def test_silent_task_keeps_its_report_and_fails(world):
+    worker, user = await world.worker(), await world.user()
+    task_id = await user.tasks.create(pool="pool", report_timeout=1)
+    await notice(worker, notices.TaskAssigned)
+    step = aether.Step("encode", number=2, total=5)
+    await worker.report(task_id=task_id, summary="Encoding", completion=0.4, step=step)
+    assert "report_timeout" in (await notice(worker, notices.Progressed)).progress.summary
+    info = await user.tasks.get(task_id)
+    while info.last_report is None:
+        info = await user.tasks.get(task_id)
+    assert (info.status, info.report_timeout) == ("failed", 1)
+    await user.tasks.follow(task_id)
+    for report in (info.last_report, (await notice(user, notices.TaskChanged)).progress):
+        assert (report.summary, report.completion, report.step) == ("Encoding", 0.4, step)
+        assert (report.attempt, report.source) == (1, worker.address)
+        assert report.age >= 1
+
+
+async def test_bad_report_timeout_creates_nothing(world):
+    user = await world.user()
+    for timeout in (0, 0.5, -1, 604_801, float("nan"), float("inf"), "5", True):
+        with pytest.raises(aether.InvalidArgument, match="report_timeout"):
+            await user.tasks.create(pool="pool", report_timeout=timeout)
+    assert [task async for task in user.tasks.list()] == []

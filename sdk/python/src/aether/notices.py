@@ -137,6 +137,8 @@ class TaskChanged(Notice):
         child: The child that changed, or "" if the notice is about the task itself.
         before: The old status, if it is known.
         status: The new status; None for a progress report.
+        progress: The worker's report. A subscription begins with the stored one, also after a
+            reconnect.
     """
 
     id: str

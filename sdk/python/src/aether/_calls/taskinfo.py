@@ -6,7 +6,9 @@ from datetime import datetime
 from typing import Literal, Self, TypeAlias, cast
 
 from .. import proto as pb
+from .._base.pickles import loads_older_pickles
 from .._base.time import from_milliseconds, from_seconds
+from .progress import Progress
 
 TaskStatus: TypeAlias = Literal[
     "queued",
@@ -46,6 +48,7 @@ def status_of(status: pb.TaskStatus) -> TaskStatus:
     return _NAMES.get(status, "unknown")
 
 
+@loads_older_pickles
 @dataclass(frozen=True, slots=True)
 class TaskInfo:
     """The state of a task. Its times have a precision of one second.
@@ -57,6 +60,9 @@ class TaskInfo:
         user: The user at the root of a call's tree, or "".
         deadline: When a call fails unless it has ended.
         held: The call waits for a fix of its agent. Its status changes while a handler tries it.
+        report_timeout: As in `Tasks.create`.
+        last_report: The last report without a recipient, of any attempt. `Tasks.get` and
+            `Tasks.list` return it. The gateway stores a report within about a second.
     """
 
     id: str
@@ -78,6 +84,8 @@ class TaskInfo:
     end_user: str = ""
     deadline: datetime | None = None
     held: bool = False
+    report_timeout: float | None = None
+    last_report: Progress | None = None
 
     @property
     def terminal(self) -> bool:
@@ -86,6 +94,9 @@ class TaskInfo:
 
     @classmethod
     def _decode(cls, info: pb.TaskInfo) -> Self:
+        last_report = None
+        if info.HasField("last_report"):
+            last_report = Progress._decode_kept(info.task_id, info.workspace, info.last_report)
         return cls(
             id=info.task_id,
             type=info.task_type,
@@ -106,4 +117,6 @@ class TaskInfo:
             end_user=info.end_user,
             deadline=from_milliseconds(info.deadline_at_ms),
             held=info.held,
+            report_timeout=info.report_timeout_ms / 1000 or None,
+            last_report=last_report,
         )

@@ -24,12 +24,12 @@ from .link import Link
 from .liveness import ProofOfLife
 from .notifier import Notifier
 from .retry import ReconnectPolicy
-from .session import APPS, CALLS, DEPLOYS, FILES, FLOW, JOBS, JOURNAL, LIVE, TASKS, Session
+from .session import APPS, CALLS, DEPLOYS, FILES, FLOW, JOBS, JOURNAL, LIVE, REPORTS, TASKS, Session
 from .transport import Endpoint
 
 log = logging.getLogger("aether")
 
-_EXTENSIONS = (JOBS, FLOW, TASKS, CALLS, APPS, FILES, LIVE, JOURNAL, DEPLOYS)
+_EXTENSIONS = (JOBS, FLOW, TASKS, CALLS, APPS, FILES, LIVE, JOURNAL, DEPLOYS, REPORTS)
 
 _QUIET_RENEWAL_AFTER = 1.0
 """How long a session must have lasted for the client to replace its expired token at once."""

@@ -19,6 +19,7 @@ APPS = "urn:aether:apps"
 FILES = "urn:aether:files"
 JOURNAL = "urn:aether:journal"
 DEPLOYS = "urn:aether:deploys"
+REPORTS = "urn:aether:reports"
 LIVE = "urn:aether:live"
 
 _FRAME_OVERHEAD = 64 << 10

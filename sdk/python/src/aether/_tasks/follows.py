@@ -95,14 +95,7 @@ class Follows(Part):
                     change, child=child.child_task_id, status=status_of(child.child_status)
                 )
             case "progress":
-                progress = Progress(
-                    task_id=event.task_id,
-                    workspace=event.workspace,
-                    state=event.progress.state,
-                    summary=event.progress.message,
-                    completion=event.progress.progress,
-                    metadata=dict(event.progress.metadata),
-                )
+                progress = Progress._decode_kept(event.task_id, event.workspace, event.progress)
                 notice = dataclasses.replace(change, progress=progress)
             case _:
                 notice = notices.Frame(pb.DownstreamMessage(task_event=event))

@@ -1,37 +1,20 @@
-"""Progress reports."""
+"""The progress reports that a client sends."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
-from datetime import datetime
-from typing import Literal, Self, TypeAlias, TypedDict
+from typing import Literal, TypedDict
 
 from .. import proto as pb
 from .._base import checks as check
-from .._base.time import from_milliseconds
+from .._calls.progress import Progress, ProgressKind, Step
 
-ProgressKind: TypeAlias = Literal["", "chat", "app", "task"]
+# The pickles of earlier releases look for these classes here.
+__all__ = ["Progress", "ProgressKind", "Report", "Step", "build_report"]
 
 _KINDS = {
     "": pb.PROGRESS_KIND_UNSPECIFIED,
     "chat": pb.PROGRESS_KIND_CHAT,
     "app": pb.PROGRESS_KIND_APP,
 }
-_KIND_NAMES: dict[int, ProgressKind] = {
-    pb.PROGRESS_KIND_CHAT: "chat",
-    pb.PROGRESS_KIND_APP: "app",
-    pb.PROGRESS_KIND_TASK: "task",
-}
-
-
-@dataclass(frozen=True, slots=True)
-class Step:
-    """The current step of the work: step `number` of `total`."""
-
-    name: str = ""
-    detail: str = ""
-    type: str = ""
-    number: int = 0
-    total: int = 0
 
 
 class Report(TypedDict, total=False):
@@ -50,45 +33,6 @@ class Report(TypedDict, total=False):
     """Passed on to the receivers."""
     metadata: Mapping[str, str] | None
     kind: Literal["", "chat", "app"]
-
-
-@dataclass(frozen=True, slots=True)
-class Progress:
-    """A received report. The kind `task` marks the gateway's own updates about a task."""
-
-    task_id: str = ""
-    state: str = ""
-    summary: str = ""
-    completion: float = 0
-    step: Step | None = None
-    recipient: str = ""
-    request_id: str = ""
-    metadata: Mapping[str, str] = field(default_factory=dict)
-    kind: ProgressKind = ""
-    source: str = ""
-    workspace: str = ""
-    id: str = ""
-    time: datetime | None = None
-
-    @classmethod
-    def _decode(cls, update: pb.ProgressUpdate) -> Self:
-        s = update.step
-        step = Step(s.name, s.detail, s.step_type, s.sequence, s.total_steps)
-        return cls(
-            task_id=update.task_id,
-            state=update.state,
-            summary=update.summary,
-            completion=update.completion,
-            step=step if update.HasField("step") else None,
-            recipient=update.recipient,
-            request_id=update.request_id,
-            metadata=dict(update.metadata),
-            kind=_KIND_NAMES.get(update.kind, ""),
-            source=update.source,
-            workspace=update.workspace,
-            id=update.message_id,
-            time=from_milliseconds(update.timestamp_ms),
-        )
 
 
 def build_report(report: Report, max_payload: int) -> pb.UpstreamMessage:

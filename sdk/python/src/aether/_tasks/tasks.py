@@ -8,12 +8,13 @@ from .._base import checks as check
 from .._calls.taskinfo import MAX_ATTEMPTS, STATUSES, TERMINAL, TaskInfo, TaskStatus
 from .._connection.connection import Connection
 from .._connection.query import query
-from .._connection.session import TASKS
+from .._connection.session import REPORTS, TASKS
 from ..errors import InvalidArgument
 from .follows import Follows
 from .tasknotices import TaskNotices
 
 _Operation = pb.TaskOperation
+_MAX_REPORT_TIMEOUT = 7 * 24 * 3600
 
 
 class Tasks:
@@ -43,6 +44,7 @@ class Tasks:
         backoff: float | None = None,
         launch_params: Mapping[str, str] | None = None,
         separate_launch: bool = False,
+        report_timeout: float | None = None,
     ) -> str:
         """Creates a task and returns its id. The creator gets `Progressed` notices about it.
 
@@ -55,6 +57,9 @@ class Tasks:
             launch_params: Override the launch parameters of a target that is launched on demand.
             separate_launch: Launch an offline target with a task of its own, so that the end of
                 this task leaves the target's session open.
+            report_timeout: Fail a running attempt whose worker does not `report` on the task for
+                this many seconds, from 1 to 7 days. The worker gets a `Progressed` notice, and the
+                next attempt prefers another worker. It needs `gateway migrate finalize`.
         """
         if target and pool:
             raise InvalidArgument("a task has a target or a pool, not both")
@@ -68,6 +73,7 @@ class Tasks:
             idempotency_key=check.text("key", key, check.MAX_NAME) or str(uuid.uuid4()),
             launch_param_overrides=check.mapping("launch_params", launch_params),
             separate_launch=bool(separate_launch),
+            report_timeout_ms=_report_timeout_ms(report_timeout),
         )
         if target:
             request.assignment_mode = pb.TASK_ASSIGNMENT_MODE_TARGETED
@@ -77,12 +83,13 @@ class Tasks:
         if check.integer("attempts", attempts, 1, MAX_ATTEMPTS) > 1:
             request.retry_policy.max_attempts = attempts
             request.retry_policy.initial_delay_ms = delay
+        requires = TASKS if separate_launch else ""
         session_id = self._connection.session.id
         response: pb.CreateTaskResponse = await query(
             self._connection,
             pb.UpstreamMessage(create_task=request),
             idempotent=TASKS,
-            requires=TASKS if separate_launch else "",
+            requires=REPORTS if request.report_timeout_ms else requires,
         )
         if not key or response.status not in TERMINAL:
             self._tracker.created(response.task_id, 1)
@@ -197,3 +204,12 @@ _KEEP_ASSIGNMENT = (_Operation.OP_TYPE_CLAIM, _Operation.OP_TYPE_PAUSE, _Operati
 
 def _checked(task_id: str) -> str:
     return check.text("the task id", task_id, check.MAX_ID)
+
+
+def _report_timeout_ms(seconds: float | None) -> int:
+    if seconds is None:
+        return 0
+    is_number = isinstance(seconds, int | float) and not isinstance(seconds, bool)
+    if not is_number or not 1 <= seconds <= _MAX_REPORT_TIMEOUT:
+        raise InvalidArgument(f"report_timeout must be 1 to {_MAX_REPORT_TIMEOUT} seconds, or None")
+    return check.milliseconds("report_timeout", seconds)
