@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { alone, createTask, leave, operatorToken, received, report, say, says, userToken } from '../harness/control.mjs';
 import { Console } from '../harness/console.mjs';
-import { eventually, scenario } from '../harness/scenario.mjs';
+import { scenario } from '../harness/scenario.mjs';
 import { numbered } from '../harness/visit.mjs';
 
 scenario('console: signing in by a token', async ({ context, page }) => {
@@ -65,12 +65,11 @@ scenario('console: tasks move, are retried and cancelled', async ({ page, name }
   await report(worker, first, { does: 'claim' });
   await is(first, 'running');
   for (const completion of [0.25, 0.75]) {
-    // The view may not yet watch what is reported: as workers do, this one says it again.
-    await eventually(`${completion}`, async () => {
-      await report(worker, first, { completion, summary: `at ${completion}` });
-      return (await task(first).locator(`[role=progressbar][aria-valuenow="${100 * completion}"]`).count()) > 0;
-    });
+    await report(worker, first, { completion, summary: `at ${completion}` });
+    await task(first).locator(`[role=progressbar][aria-valuenow="${100 * completion}"]`).waitFor();
   }
+  await page.reload(); // a later reader sees the stored report
+  await task(first).filter({ hasText: 'at 0.75' }).getByTestId('report-age').filter({ hasText: / ago$/ }).waitFor();
   await report(worker, first, { does: 'complete' });
   await is(first, 'completed');
 

@@ -1,50 +1,17 @@
-import type { StoredProgress, Task } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { Task, TaskProgress } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
-import type { Operator } from "./admin.ts";
-import { follow } from "./poll.ts";
-import { unhurried } from "./unhurried.ts";
-
-/** The number of tasks whose last report is kept. The oldest report is dropped. */
-const maxReports = 500;
-
-/** Returns the last progress report of each task since the view was opened, and the error of their stream. */
-export function useReports(admin: Operator): { reports: ReadonlyMap<string, StoredProgress>; error: string } {
-  const reports = useRef(new Map<string, StoredProgress>());
-  const [, redraw] = useState(0);
-  const [error, setError] = useState("");
-  useEffect(() => {
-    const draw = unhurried(() => redraw((n) => n + 1));
-    const stop = follow(
-      (signal) => admin.tail({ onlyProgress: true }, { signal }),
-      (r) => {
-        const p = r.message?.progress;
-        if (!p || p.taskId === "") return;
-        reports.current.delete(p.taskId);
-        reports.current.set(p.taskId, p);
-        const [oldest] = reports.current.keys();
-        if (reports.current.size > maxReports && oldest !== undefined) reports.current.delete(oldest);
-        draw.soon();
-      },
-      (why, flows) => setError(flows ? "" : why),
-    );
-    return () => {
-      stop();
-      draw.stop();
-    };
-  }, [admin]);
-  return { reports: reports.current, error };
-}
+import { line, span } from "./format.ts";
+import { Name } from "./ui.tsx";
 
 /** Returns a task's progress from 0 to 1, or undefined if it has not reported any. */
-export function completion(task: Pick<Task, "status">, report: Pick<StoredProgress, "completion"> | undefined): number | undefined {
+export function completion(task: Pick<Task, "status">, report: Pick<TaskProgress, "completion"> | undefined): number | undefined {
   if (task.status === "completed") return 1;
   const x = report?.completion;
   return x === undefined || !(x >= 0) ? undefined : Math.min(x, 1);
 }
 
 /** The progress bar of a running task. */
-export function Progress({ task, report }: { task: Task; report: StoredProgress | undefined }): JSX.Element {
+function Progress({ task, report }: { task: Task; report: TaskProgress | undefined }): JSX.Element {
   const done = completion(task, report);
   const percent = done === undefined ? undefined : Math.round(done * 100);
   return (
@@ -58,8 +25,21 @@ export function Progress({ task, report }: { task: Task; report: StoredProgress 
 }
 
 /** Returns a report as one text. */
-export function reportText(report: StoredProgress | undefined): string {
-  if (!report) return "";
+export function reportText(report: TaskProgress): string {
   const step = report.step && report.totalSteps > 0 ? `${report.step} ${report.stepNumber} of ${report.totalSteps}` : report.step;
-  return [report.summary, step].filter(Boolean).join(" · ");
+  return line([report.summary, step].filter(Boolean).join(" · ") || report.state);
+}
+
+/** Says how old a stored report is, by the gateway's clock. */
+export const reportAge = (report: TaskProgress): string => `${span(Number(report.ageMs))} ago`;
+
+/** The bar, the text and the age of the last report of a task's current attempt. */
+export function Reported({ task }: { task: Task }): JSX.Element {
+  const report = task.lastReport?.attempt === task.attempt ? task.lastReport : undefined;
+  return (
+    <>
+      <Progress task={task} report={report} />
+      {report ? <><Name text={reportText(report)} /><span class="note" data-testid="report-age">{reportAge(report)}</span></> : null}
+    </>
+  );
 }

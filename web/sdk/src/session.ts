@@ -55,7 +55,7 @@ import { createCall, endUserOf } from "./calls/create.js";
 import type { ConversationPage } from "./calls/history.js";
 import { readConversation } from "./calls/history.js";
 import { Feeds } from "./calls/feeds.js";
-import { appsExtension } from "./connection/extensions.js";
+import { appsExtension, reportsExtension } from "./connection/extensions.js";
 import { Rpc, unsupported } from "./calls/rpc.js";
 import type { CallServer, ServeOptions } from "./worker/serve.js";
 import { JournalCache } from "./journal/cache.js";
@@ -442,7 +442,7 @@ export class Session {
     return operateTask(this.#execute, Op.RESUME, id, "", options);
   }
 
-  /** Sends a progress report, which the gateway does not store. The SDK does not retry it. Users cannot report. */
+  /** Sends a progress report. The gateway keeps a task's last one without a recipient as its `lastReport`. The SDK does not retry it. Users cannot report. */
   async report(report: Report, options: CallOptions = {}): Promise<void> {
     await this.execute(reportFrame(report), options);
   }
@@ -555,7 +555,10 @@ export class Session {
       throw invalid(`call does not accept a frame of kind ${frame.case}`);
     }
     if (typeof frame?.value !== "object" || frame.value === null) throw invalid("the frame has no content");
-    const repeat = (link: Link): boolean => idempotent(frame, link);
+    const repeat = (link: Link): boolean => {
+      if (frame.case === "createTask" && frame.value.reportTimeoutMs && !link.supports(reportsExtension)) throw unsupported(reportsExtension);
+      return idempotent(frame, link);
+    };
     return this.#tasks.call(prepare(frame, this.maxPayloadBytes), (f) => this.#calls.execute(f, { ...options, repeat }));
   }
 

@@ -60,6 +60,18 @@ test("many task operations wait out an outage of the store and throttling", asyn
   await s.close();
 });
 
+test("a bad report timeout, or one that the gateway would ignore, is not sent", async () => {
+  const b: Bench = extendedBench();
+  b.gateway.ack = { ...b.gateway.ack, negotiatedExtensions: [{ uri: "urn:aether:tasks", supported: true }] } as typeof b.gateway.ack;
+  const s: Session = await b.connect();
+  for (const reportTimeoutMs of [0, 999, -1, 604_800_001, Number.NaN, "5000" as unknown as number]) {
+    await assert.rejects(s.createTask({ reportTimeoutMs }), { message: /reportTimeoutMs/ });
+  }
+  await assert.rejects(s.createTask({ reportTimeoutMs: 1000 }), { code: "ERR_NOT_IMPLEMENTED", message: /urn:aether:reports/ });
+  assert.deepEqual(b.gateway.stream.frames, []);
+  await s.close();
+});
+
 describe("tasks on the gateway's own program", { concurrency: 8, timeout: 120_000 }, () => {
   let gateway: Gateway;
   before(async (): Promise<void> => {
@@ -141,6 +153,18 @@ describe("tasks on the gateway's own program", { concurrency: 8, timeout: 120_00
     await operate(creator, Op.CANCEL, id);
     worker.network.up();
     await notified(worker, id, "cancelled");
+  });
+
+  test("a silent task keeps its report, and fails", async (t: TestContext) => {
+    const [creator, worker] = await Promise.all([peer(t, "waiting"), peer(t, "silent")]);
+    const taskId: string = await creator.session.createTask({ to: worker.session.address, reportTimeoutMs: 1000 });
+    await worker.events.until(() => worker.assignments.length > 0);
+    await worker.session.report({ taskId, completion: 0.4, summary: "encoding" });
+    await notified(worker, taskId, "failed");
+    let task = await creator.session.task(taskId);
+    while (!task.lastReport) task = await creator.session.task(taskId);
+    assert.match(task.error, /report_timeout/);
+    assert.deepEqual([task.lastReport.message, task.lastReport.progress, task.lastReport.ageMs >= 1000n], ["encoding", 0.4, true]);
   });
 
   test("long or invalid diagnostic text is repaired and truncated", async (t: TestContext) => {

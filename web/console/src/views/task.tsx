@@ -1,12 +1,12 @@
-import type { Task } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { Task, TaskProgress } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Block, metadataFacts, Payload } from "../content.tsx";
-import { counted, elapsed, line } from "../format.ts";
+import { counted, elapsed, exact, line } from "../format.ts";
 import { type Attempt, ended, History, type Part, type Step } from "../history.ts";
 import { live, once, useLoad } from "../load.ts";
 import { addressLink, Facts, itemLink, type Link, none, Page, Related, Status, text, type ViewProps, when } from "../page.tsx";
-import { Progress, reportText, useReports } from "../reports.tsx";
+import { Reported, reportAge, reportText } from "../reports.tsx";
 import { href } from "../route.ts";
 import { type Layout, Table } from "../table.tsx";
 import { Badge, Empty, Name, Panel, Time } from "../ui.tsx";
@@ -16,7 +16,6 @@ import { duration, statusBadge, TaskAction, toneOf } from "./tasks.tsx";
 export function TaskPage({ admin, route }: ViewProps): JSX.Element {
   const taskId = route.path[1] ?? "";
   const [history] = useState(() => new History());
-  const report = useReports(admin).reports.get(taskId);
   const loaded = useLoad(async (signal) => {
     const r = await admin.getTask({ taskId, includeEvents: true, afterSeq: history.seq }, { signal });
     for (const e of r.events) history.add(e);
@@ -36,14 +35,14 @@ export function TaskPage({ admin, route }: ViewProps): JSX.Element {
       <Status of={loaded} />
       {task ? (
         <>
-          {task.status === "running" && report ? <p class="reported"><Progress task={task} report={report} /><Name text={line(reportText(report))} /></p> : null}
+          {task.status === "running" && task.lastReport?.attempt === task.attempt ? <p class="reported"><Reported task={task} /></p> : null}
           <div class="split">
             <div class="stack">
               <Panel title="Attempts">{attempt ? <Table layout={attemptLayout(taskId, history.attempts)} rows={history.attempts} /> : <Empty title="This task has no stored events." />}</Panel>
               {attempt ? <Output attempt={attempt} superseded={attempt !== history.attempts.at(-1)} loading={loaded.value?.moreEvents === true} /> : null}
               {attempt ? <Timeline history={history} /> : null}
             </div>
-            <Summary task={task} isCall={asCall.value?.calls.length === 1} />
+            <Summary task={task} unkept={loaded.value?.unkeptReport} isCall={asCall.value?.calls.length === 1} />
           </div>
         </>
       ) : null}
@@ -51,7 +50,11 @@ export function TaskPage({ admin, route }: ViewProps): JSX.Element {
   );
 }
 
-function Summary({ task: t, isCall }: { task: Task; isCall: boolean }): JSX.Element {
+function lastReportOf({ lastReport: r }: Task): string {
+  return r ? [`${Math.round(100 * r.completion)} %`, reportText(r), `${reportAge(r)}, in attempt ${r.attempt}`].filter(Boolean).join(" · ") : "";
+}
+
+function Summary({ task: t, unkept, isCall }: { task: Task; unkept: TaskProgress | undefined; isCall: boolean }): JSX.Element {
   const metadata = metadataFacts(t.metadata);
   const links: Link[] = [["Child tasks", href(["tasks"], { parent: t.taskId })]];
   if (isCall) links.unshift(["Call and its tree", href(["calls", t.taskId])]);
@@ -63,6 +66,8 @@ function Summary({ task: t, isCall }: { task: Task; isCall: boolean }): JSX.Elem
           ["Reason", t.error], ["Queue reason", t.queueReason], ["Workspace", itemLink("workspaces", t.workspace)], ["Creator", addressLink(t.creatorActorId)], ["Target", addressLink(t.targetTopic)],
           ["Worker", addressLink(t.assignedTo)], ["Attempt", `${t.attempt} of ${Math.max(t.attempt, t.maxAttempts)}`], ["Created", when(t.createdAt)], ["Started", when(t.startedAt)],
           ["Paused", when(t.pausedAt)], ["Worker lost", when(t.disconnectedAt)], ["Ended", when(t.completedAt)], ["Duration", duration(t)],
+          ["Last report", lastReportOf(t)], ["Later report", unkept ? `${reportAge(unkept)}; private, or not stored` : ""],
+          ["Report timeout", t.reportTimeoutMs > 0n ? `${exact(Number(t.reportTimeoutMs) / 1000)} s` : ""],
           ["Parent", itemLink("tasks", t.parentTaskId)], ["On behalf of", t.subjectId], ["Grant", t.authorityGrantId], ["Correlation", t.correlationId],
         ]} />
         <Related links={links} />

@@ -1,4 +1,4 @@
-import type { StoredProgress, Task } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { Task } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { TaskQueue } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
 import type { JSX } from "preact";
 import { Action } from "../action.tsx";
@@ -8,7 +8,7 @@ import { ended } from "../history.ts";
 import { anyOf, Choice, List, Search, useRows } from "../list.tsx";
 import { live } from "../load.ts";
 import { age, Page, Tabs, text, type ViewProps, when } from "../page.tsx";
-import { Progress, reportText, useReports } from "../reports.tsx";
+import { Reported } from "../reports.tsx";
 import { href } from "../route.ts";
 import type { Layout } from "../table.tsx";
 import { Address, Badge, Name } from "../ui.tsx";
@@ -51,14 +51,13 @@ export function TaskAction({ admin, task, small, done }: { admin: Operator; task
   );
 }
 
-function Outcome({ task, report }: { task: Task; report: StoredProgress | undefined }): JSX.Element {
-  if (task.status === "running") return <span class="reported"><Progress task={task} report={report} /><Name text={line(reportText(report))} /></span>;
+function Outcome({ task }: { task: Task }): JSX.Element {
+  if (task.status === "running") return <span class="reported"><Reported task={task} /></span>;
   return <span class={toneOf(task.status) === "red" ? "bad-text" : ""}>{text(line(task.error))}</span>;
 }
 
 function TaskList({ admin, route }: ViewProps): JSX.Element {
   const { workspace, state = "", identity, type: taskType, parent: parentTaskId, context: contextId, implementation } = route.query;
-  const { reports, error: deaf } = useReports(admin);
   const page = useRows(route, live, async (paging, signal) => {
     const statuses = state === "active" ? active : [state].filter(Boolean);
     const r = await admin.listTasks({ ...paging, workspace, statuses, identity, taskType, parentTaskId, contextId, implementation }, { signal });
@@ -71,24 +70,21 @@ function TaskList({ admin, route }: ViewProps): JSX.Element {
       { title: "Task", cell: (t) => <span class="stacked"><Name text={t.taskType || "task"} /><span class="id">{t.taskId}</span></span> },
       { title: "Status", cell: (t) => <span class="stacked">{statusBadge(t.status)}{t.attempt > 1 ? <span class="note">attempt {t.attempt}</span> : null}</span> },
       { title: "Worker", cell: (t) => (t.assignedTo || t.targetTopic ? <Address text={t.assignedTo || t.targetTopic} /> : <span class="faint">unassigned in <Name text={t.workspace} /></span>) },
-      { title: "Progress or reason", class: "wide", cell: (t) => <Outcome task={t} report={reports.get(t.taskId)} /> },
+      { title: "Progress or reason", class: "wide", cell: (t) => <Outcome task={t} /> },
       { title: "Created", cell: (t) => <span class="stacked">{when(t.createdAt)}<span class="note">{ended.has(t.status) ? "took" : "for"} {duration(t)}</span></span> },
       { title: "Action", cell: (t) => <TaskAction admin={admin} task={t} small done={page.again} /> },
     ],
   };
   return (
-    <>
-      {deaf ? <p class="note" role="status">Live progress is unavailable: {line(deaf)}</p> : null}
-      <List route={route} page={page} layout={layout} empty={Object.keys(route.query).length > 0 ? "No task matches." : "There are no tasks."}>
-        <Choice route={route} name="state" label="State" options={anyOf(["active", ...Object.keys(tones)])} />
-        <Search route={route} name="workspace" label="Workspace" placeholder="all" />
-        <Search route={route} name="type" label="Type" placeholder="all" />
-        <Search route={route} name="identity" label="Creator, worker or target" placeholder="all" />
-        {implementation ? <Search route={route} name="implementation" label="Implementation" /> : null}
-        {parentTaskId ? <Search route={route} name="parent" label="Parent task" /> : null}
-        {contextId ? <Search route={route} name="context" label="Conversation" /> : null}
-      </List>
-    </>
+    <List route={route} page={page} layout={layout} empty={Object.keys(route.query).length > 0 ? "No task matches." : "There are no tasks."}>
+      <Choice route={route} name="state" label="State" options={anyOf(["active", ...Object.keys(tones)])} />
+      <Search route={route} name="workspace" label="Workspace" placeholder="all" />
+      <Search route={route} name="type" label="Type" placeholder="all" />
+      <Search route={route} name="identity" label="Creator, worker or target" placeholder="all" />
+      {implementation ? <Search route={route} name="implementation" label="Implementation" /> : null}
+      {parentTaskId ? <Search route={route} name="parent" label="Parent task" /> : null}
+      {contextId ? <Search route={route} name="context" label="Conversation" /> : null}
+    </List>
   );
 }
 

@@ -6,6 +6,8 @@ import type { TaskAssignment, TaskInfo, TaskOperation_OpType, TaskStatus } from 
 import { TaskAssignmentMode } from "../gen/aether/v1/task_pb.js";
 import { invalid } from "../options.js";
 
+const maxReportTimeoutMs: number = 7 * 24 * 3_600_000;
+
 /** A new task. Set at most one of `to` and `pool`; with neither, the creator runs the task itself. */
 export interface TaskSpec {
   /** The address of the identity that runs the task, online or offline. */
@@ -30,6 +32,11 @@ export interface TaskSpec {
    * the agent's `close` does not complete this task.
    */
   separateLaunch?: boolean;
+  /**
+   * Fails a running attempt whose worker does not `report` on the task for this long, from 1 s to 7 days. The worker gets a
+   * `progress` event, and the next attempt prefers another worker. It needs `gateway migrate finalize`.
+   */
+  reportTimeoutMs?: number;
 }
 
 /** A task that the gateway assigned to this worker, which claims, rejects, completes or fails it by its id. */
@@ -54,10 +61,13 @@ export function assignedTaskOf(a: TaskAssignment): AssignedTask {
 
 /** Creates a task, and returns its id. */
 export async function createTask(execute: Execute, spec: TaskSpec, maxPayload: number, options: CallOptions): Promise<string> {
-  const { to, pool, attempts = 1, backoffMs = 0 } = spec;
+  const { to, pool, attempts = 1, backoffMs = 0, reportTimeoutMs } = spec;
   if (to !== undefined && pool !== undefined) throw invalid("a task targets an identity or a pool, not both");
   if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
   if (!(Number.isFinite(backoffMs) && backoffMs >= 0)) throw invalid(`backoffMs is ${backoffMs}`);
+  if (reportTimeoutMs !== undefined && !(Number.isFinite(reportTimeoutMs) && reportTimeoutMs >= 1000 && reportTimeoutMs <= maxReportTimeoutMs)) {
+    throw invalid(`reportTimeoutMs is ${reportTimeoutMs}; expected 1000 to ${maxReportTimeoutMs}`);
+  }
   const value = {
     ...(to !== undefined && { assignmentMode: TaskAssignmentMode.TARGETED, targetAgentId: to }),
     ...(pool !== undefined && { assignmentMode: TaskAssignmentMode.POOL, targetImplementation: pool }),
@@ -69,6 +79,7 @@ export async function createTask(execute: Execute, spec: TaskSpec, maxPayload: n
     idempotencyKey: spec.key ?? "",
     launchParamOverrides: { ...spec.launchParams },
     separateLaunch: spec.separateLaunch ?? false,
+    reportTimeoutMs: BigInt(Math.ceil(reportTimeoutMs ?? 0)),
   };
   const response = responseOf(await execute({ case: "createTask", value }, options), "createTask");
   if (!response.success) throw rejection(`${response.errorCode}: ${response.errorMessage}`);
