@@ -3,6 +3,7 @@ package postgres
 import (
 	"bytes"
 	"errors"
+	"io/fs"
 	"net/url"
 	"os"
 	"regexp"
@@ -50,6 +51,9 @@ func parseURL(text string) (*pgxpool.Config, *pgconn.Config, error) {
 		return m[1] + strings.ReplaceAll(url.QueryEscape(path), "+", "%20")
 	})
 	pool, err := pgxpool.ParseConfig(text)
+	if unreadable, ok := errors.AsType[*fs.PathError](err); ok {
+		return nil, nil, fileError{unreadable}
+	}
 	if err != nil {
 		return nil, nil, unusable
 	}
@@ -59,6 +63,15 @@ func parseURL(text string) (*pgxpool.Config, *pgconn.Config, error) {
 	}
 	return pool, single, nil
 }
+
+// fileError is why the driver cannot read a file that the URL names. It counts as [ErrURL].
+type fileError struct{ cause *fs.PathError }
+
+func (e fileError) Error() string {
+	return "postgres: a file that the database URL names cannot be read: " + e.cause.Error()
+}
+
+func (e fileError) Unwrap() []error { return []error{ErrURL, e.cause} }
 
 // copyError is why the driver cannot be given a PEM file. It counts as [ErrURL].
 type copyError struct{ cause error }

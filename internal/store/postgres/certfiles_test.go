@@ -2,6 +2,9 @@ package postgres
 
 import (
 	"crypto/x509"
+	"errors"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
@@ -24,4 +27,15 @@ func TestCertificateFilesInAnyForm(t *testing.T) {
 			t.Errorf("the client certificate: %v", err)
 		}
 	})
+}
+
+func TestMissingCertificateFileIsNamed(t *testing.T) {
+	t.Parallel()
+	missing := filepath.Join(t.TempDir(), "missing.pem")
+	for _, query := range []string{"sslrootcert=" + missing, "sslcert=" + missing + "&sslkey=" + missing} {
+		err := CheckURL("postgres://u:secret@db.invalid/d?sslmode=verify-full&" + query)
+		if !errors.Is(err, ErrURL) || !strings.Contains(err.Error(), missing+": no such file") || strings.Contains(err.Error(), "secret") {
+			t.Errorf("%s: %v", query, err)
+		}
+	}
 }
