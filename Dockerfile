@@ -15,7 +15,13 @@ RUN GOARCH=${TARGETARCH} CGO_ENABLED=0 go build -trimpath \
     -ldflags "-s -w -X github.com/aether-gateway/gateway/internal/base/version.version=${VERSION} -X github.com/aether-gateway/gateway/internal/base/version.commit=${COMMIT}" \
     -o /out/gateway ./cmd/gateway
 
-FROM scratch
+FROM build AS build-compose
+ARG TARGETARCH
+RUN GOARCH=${TARGETARCH} CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o /compose/reporter ./examples/reporter
+# The stack mounts its own file. This empty one lets the image run without the stack.
+RUN install -D -m 644 /dev/null /compose/etc/aether/gateway.yaml
+
+FROM scratch AS gateway
 # Which authorities to trust: for RabbitMQ, PostgreSQL and Redis by TLS.
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/ca-certificates.crt
 COPY --from=build /out/gateway /gateway
@@ -28,3 +34,12 @@ EXPOSE 50051 8080 9464
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s CMD ["/gateway", "health"]
 ENTRYPOINT ["/gateway"]
 CMD ["serve"]
+
+# The image of docker-compose.yml adds the agent of the profile demo, and a configuration file for every command.
+FROM gateway AS compose
+COPY --from=build-compose /compose/ /
+# This variable is not in the Compose file, because an image from before 0.6.0 would not start with it.
+ENV AETHER_CONFIG=/etc/aether/gateway.yaml
+
+# The default target.
+FROM gateway

@@ -7,7 +7,16 @@
 # network use the host name balancer. The stack has no TLS: add it before you expose these ports.
 # Put the gateways' settings into .env, or into deploy/gateway/gateway.yaml. That needs Compose 2.24 or newer.
 # docs/operate/upgrading.md shows how to replace one gateway at a time.
+#
+# The profile demo adds a workspace and an agent; docs/operate/deployment.md shows what to try:
+#
+#   docker compose --profile demo up --wait
 name: aether
+
+# Docker's default keeps a container's log without a limit.
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 20m, max-file: "5"}
 
 x-gateway: &gateway
   image: aether-gateway:${AETHER_VERSION:-devel}
@@ -18,6 +27,7 @@ x-gateway: &gateway
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
+  logging: *logging
 
 # A later file overrides an earlier one, so .env can change every setting that is not listed under "environment".
 x-user-settings: &user-settings {path: .env, required: false}
@@ -33,6 +43,7 @@ x-gateway-environment: &gateway-environment
 
 x-gateway-service: &gateway-service
   <<: *gateway
+  # The image names this file for all commands. The flag is for a rollback to an earlier image.
   command: ["serve", "--config", "/etc/aether/gateway.yaml"]
   env_file:
     - path: deploy/compose/postgres.env
@@ -43,7 +54,7 @@ x-gateway-service: &gateway-service
   volumes:
     - gateway-secrets:/run/secrets
     - files:/data
-    - ./deploy/gateway:/etc/aether:ro
+    - &configuration ./deploy/gateway:/etc/aether:ro
   expose: ["50051", "8080", "9464"]
   # The gateway waits for RabbitMQ and Redis by itself; that they are asked for here keeps its
   # log short.
@@ -58,6 +69,24 @@ x-gateway-service: &gateway-service
     retries: 3
     start_period: 60s
 
+# The demo's commands sign their own tokens. In production, give a launcher an API key instead, because
+# its agents can read its files.
+x-demo: &demo
+  <<: *gateway
+  profiles: [demo]
+  env_file:
+    - path: deploy/compose/demo.env
+    - *user-settings
+  volumes:
+    - demo-secrets:/run/secrets
+    - *configuration
+  # The image's own check expects a gateway in the container, and `up --wait` can fail if it is disabled.
+  healthcheck:
+    test: ["CMD", "/gateway", "health", "--http-addr", "balancer:8080"]
+    interval: 5s
+    timeout: 5s
+    retries: 3
+
 x-after-setup: &after-setup
   setup: {condition: service_completed_successfully}
 
@@ -65,6 +94,7 @@ services:
   # Creates the missing keys and passwords in deploy/secrets, and ends. It needs only a shell.
   setup:
     image: &haproxy haproxy:3.0-alpine
+    logging: *logging
     restart: "no"
     user: "0:0"
     read_only: true
@@ -79,9 +109,11 @@ services:
       - postgres-secrets:/volumes/postgres
       - rabbitmq-secrets:/volumes/rabbitmq
       - redis-secrets:/volumes/redis
+      - demo-secrets:/volumes/demo
 
   balancer:
     image: *haproxy
+    logging: *logging
     restart: unless-stopped
     read_only: true
     cap_drop: [ALL]
@@ -126,21 +158,41 @@ services:
     <<: *gateway
     build:
       context: .
+      target: compose
       args:
         VERSION: ${AETHER_VERSION:-devel}
     restart: "no"
-    command: ["migrate", "up"]
+    command: ["migrate", "up", "--config", "/etc/aether/gateway.yaml"]
     env_file:
       - path: deploy/compose/postgres.env
       - *user-settings
     volumes:
       - postgres-secrets:/run/secrets
+      - *configuration
     depends_on:
       check-postgres-password: {condition: service_completed_successfully}
+
+  # Creates the workspace demo if it is missing, and ends.
+  demo-workspace:
+    <<: *demo
+    restart: "no"
+    command: ["workspace", "create", "demo", "--addr", "balancer:50051", "--plaintext"]
+    depends_on:
+      balancer: {condition: service_healthy}
+
+  # Starts examples/reporter for each agent ag::demo::reporter::NAME that gets a message.
+  demo-launcher:
+    <<: *demo
+    command: ["run", "--as", "ag::demo::reporter::*", "--idle", "1m", "--addr", "balancer:50051", "--plaintext", "--", "/reporter"]
+    # Longer than the launcher's --stop-timeout.
+    stop_grace_period: 40s
+    depends_on:
+      demo-workspace: {condition: service_completed_successfully}
 
   # `up --wait` prints only the name of a service that fails, so the most likely cause has its own.
   check-postgres-password:
     image: &postgres postgres:17
+    logging: *logging
     restart: "no"
     user: postgres
     command:
@@ -159,6 +211,7 @@ services:
 
   rabbitmq:
     image: rabbitmq:4.2
+    logging: *logging
     restart: unless-stopped
     # The node's data belong to its name.
     hostname: rabbitmq
@@ -187,6 +240,7 @@ services:
 
   postgres:
     image: *postgres
+    logging: *logging
     restart: unless-stopped
     expose: ["5432"]
     environment:
@@ -209,6 +263,7 @@ services:
   # What it holds may be lost at any time, so it keeps nothing. It must never evict.
   redis:
     image: redis:7.4
+    logging: *logging
     restart: unless-stopped
     read_only: true
     command: ["redis-server", "/run/secrets/redis.conf", "--save", "", "--appendonly", "no", "--maxmemory-policy", "noeviction"]
@@ -232,3 +287,4 @@ volumes:
   postgres-secrets:
   rabbitmq-secrets:
   redis-secrets:
+  demo-secrets:

@@ -19,7 +19,7 @@ else
 fi
 
 compose version
-model=$(compose --file docker-compose.yml config)
+model=$(compose --file docker-compose.yml --profile demo config)
 # Compose can fail if several services build the same tag in parallel.
 builders=$(printf '%s\n' "$model" | grep -c '^    build:' || true)
 if [ "$builders" != 1 ]; then

@@ -35,3 +35,4 @@ share gateway signing.hs256 postgres_password rabbitmq_password redis_password
 share postgres postgres_password
 share rabbitmq rabbitmq_user.conf
 share redis redis.conf redis_password
+share demo signing.hs256

@@ -53,9 +53,14 @@ type service struct {
 	WorkingDir  string        `yaml:"working_dir"`
 	DependsOn   dependsOn     `yaml:"depends_on"`
 	StopGrace   time.Duration `yaml:"stop_grace_period"`
-	Build       struct {
-		Context string
-		Args    map[string]string
+	Profiles    []string
+	Logging     struct {
+		Driver  string
+		Options map[string]string
+	}
+	Build struct {
+		Context, Target string
+		Args            map[string]string
 	}
 	Healthcheck struct {
 		Test              []string
@@ -72,8 +77,14 @@ type envFile struct {
 
 const passwordCheck = "check-postgres-password"
 
-// preparations are the services that only containers need.
-var preparations = []string{"setup", passwordCheck}
+const configFile = "/etc/aether/gateway.yaml"
+
+var (
+	// preparations are the services that only containers need.
+	preparations = []string{"setup", passwordCheck}
+	// demoServices are those of the profile demo.
+	demoServices = []string{"demo-workspace", "demo-launcher"}
+)
 
 // runSetup runs the script of the service setup in a new checkout. It returns the files of each volume.
 func runSetup(t *testing.T, setup *service) map[string][]os.DirEntry {
@@ -238,7 +249,7 @@ func TestComposeIsUnderstood(t *testing.T) {
 	for _, k := range config.Keys() {
 		variables[k.Env()] = true
 	}
-	if len(c.serving()) != 2 || len(c.gateways()) != 3 {
+	if len(c.serving()) != 2 || len(c.gateways()) != 3+len(demoServices) {
 		t.Errorf("there are %d gateways of %d services with its image", len(c.serving()), len(c.gateways()))
 	}
 	ids := map[string]bool{}
@@ -249,7 +260,7 @@ func TestComposeIsUnderstood(t *testing.T) {
 		var environ []string
 		for variable, value := range s.Environment {
 			if !variables[variable] {
-				t.Errorf("%s: the gateway has no variable %s", name, variable)
+				t.Errorf("%s: %s is not a key's variable, so it may keep an earlier image from starting", name, variable)
 			}
 			environ = append(environ, variable+"="+strings.ReplaceAll(value, "/run/secrets/", dir+"/"))
 		}
@@ -306,7 +317,7 @@ func TestComposePassesOnTheSettings(t *testing.T) {
 	for name, s := range c.Services {
 		var wrong []string
 		for key := range dotenv {
-			want := name == "migrate" || c.serving()[name] != nil && !slices.Contains(fixed, key)
+			want := c.gateways()[name] != nil && (c.serving()[name] == nil || !slices.Contains(fixed, key))
 			if (s.Environment[key] == "mine") != want {
 				wrong = append(wrong, key)
 			}
@@ -316,11 +327,17 @@ func TestComposePassesOnTheSettings(t *testing.T) {
 		}
 	}
 
+	for name, s := range c.gateways() {
+		if !slices.Contains(s.Volumes, "./deploy/gateway:"+filepath.Dir(configFile)+":ro") {
+			t.Errorf("%s lacks the configuration file: %q", name, s.Volumes)
+		}
+	}
+
 	// The gateways accept the variables that .env has for Compose, for clients and for other programs.
 	others := map[string]string{"AETHER_VERSION": "1", "AETHER_PORT": "1", "AETHER_HTTP_PORT": "2", "AETHER_TOKEN": "t", "COMPOSE_PROJECT_NAME": "p"}
 	for name, s := range readComposeWith(t, others).serving() {
-		if !slices.Equal(s.Command, []string{"serve", "--config", "/etc/aether/gateway.yaml"}) || !slices.Contains(s.Volumes, "./deploy/gateway:/etc/aether:ro") {
-			t.Errorf("%s reads no configuration file: %q, %q", name, s.Command, s.Volumes)
+		if !slices.Equal(s.Command, []string{"serve", "--config", configFile}) {
+			t.Errorf("%s reads no configuration file: %q", name, s.Command)
 		}
 		var environ []string
 		for key, value := range s.Environment {
@@ -351,8 +368,11 @@ func TestComposeIsSafe(t *testing.T) {
 		if _, tag, _ := strings.Cut(s.Image, ":"); tag == "" || tag == "latest" {
 			t.Errorf("%s: the image %s has no version", name, s.Image)
 		}
-		if want := map[bool]string{true: "no", false: "unless-stopped"}[name == "migrate" || slices.Contains(preparations, name)]; s.Restart != want {
+		if want := map[bool]string{true: "no", false: "unless-stopped"}[name == "migrate" || name == "demo-workspace" || slices.Contains(preparations, name)]; s.Restart != want {
 			t.Errorf("%s: restart is %q, not %s", name, s.Restart, want)
+		}
+		if l := s.Logging; l.Driver != "json-file" || l.Options["max-size"] == "" || l.Options["max-file"] == "" {
+			t.Errorf("%s: its log has no limit: %v", name, l)
 		}
 		for _, p := range s.Ports {
 			if name != "balancer" || !strings.HasPrefix(p, "127.0.0.1:") {
@@ -409,9 +429,54 @@ func TestComposeIsSafe(t *testing.T) {
 			t.Errorf("%s does not wait for the migration: %v", name, s.DependsOn)
 		}
 	}
-	if m := c.Services["migrate"]; !slices.Equal(m.Command, []string{"migrate", "up"}) || m.DependsOn[passwordCheck] != "service_completed_successfully" ||
+	if m := c.Services["migrate"]; !slices.Equal(m.Command, []string{"migrate", "up", "--config", configFile}) || m.DependsOn[passwordCheck] != "service_completed_successfully" ||
 		c.Services[passwordCheck].DependsOn["postgres"] != "service_healthy" {
 		t.Errorf("the migration: %q, after %v", m.Command, m.DependsOn)
+	}
+}
+
+// Only the profile starts the demo, in order and through the balancer.
+func TestComposeDemo(t *testing.T) {
+	t.Parallel()
+	c := readCompose(t)
+	for name, s := range c.Services {
+		inDemo := slices.Contains(demoServices, name)
+		if inDemo != slices.Equal(s.Profiles, []string{"demo"}) {
+			t.Errorf("%s: the profiles are %q", name, s.Profiles)
+		}
+		if check := s.Healthcheck.Test; inDemo && (len(check) < 3 || parses(check[2:]) != nil) {
+			t.Errorf("%s: the health check is %q", name, check)
+		}
+		if addr := "balancer:" + port(t, c.Services["balancer"].Environment["BALANCER_GRPC"]); inDemo && !slices.Contains(s.Command, addr) {
+			t.Errorf("%s does not connect to %s: %q", name, addr, s.Command)
+		}
+	}
+	workspace, launcher := c.Services["demo-workspace"], c.Services["demo-launcher"]
+	if workspace.DependsOn["balancer"] != "service_healthy" || launcher.DependsOn["demo-workspace"] != "service_completed_successfully" {
+		t.Errorf("the workspace waits for %v, and the launcher for %v", workspace.DependsOn, launcher.DependsOn)
+	}
+	agent := launcher.Command[len(launcher.Command)-1]
+	if build := "-o /compose" + agent + " ./examples" + agent + "\n"; !strings.Contains(readFile(t, "Dockerfile"), build) {
+		t.Errorf("the Dockerfile lacks %q", build)
+	}
+	readFile(t, "examples"+agent+"/main.go")
+}
+
+// The gateway accepts each command that the manual runs in the stack.
+func TestComposeCommandsOfTheManual(t *testing.T) {
+	t.Parallel()
+	command, word := regexp.MustCompile(`docker compose exec (?:-T )?(\S+) /gateway ([^)\n#]+)`), regexp.MustCompile(`'[^']*'|\S+`)
+	gateways := readCompose(t).serving()
+	for _, page := range []string{"README.md", "docs/tutorial.md", "docs/operate/deployment.md", "docs/operate/upgrading.md"} {
+		found := command.FindAllStringSubmatch(readFile(t, page), -1)
+		if len(found) == 0 {
+			t.Errorf("%s has no command for the stack", page)
+		}
+		for _, m := range found {
+			if err := parses(word.FindAllString(m[2], -1)); err != nil || gateways[m[1]] == nil {
+				t.Errorf("%s: %s: %v", page, m[0], err)
+			}
+		}
 	}
 }
 
@@ -493,7 +558,7 @@ func TestComposeServicesAgree(t *testing.T) {
 
 	// The local stack has the same parts.
 	parts := regexp.MustCompile(`(?m)^all="(.*)"$`).FindStringSubmatch(readFile(t, "scripts/local-stack.sh"))
-	if parts == nil || len(strings.Fields(parts[1])) != len(c.Services)-len(preparations) {
+	if parts == nil || len(strings.Fields(parts[1])) != len(c.Services)-len(preparations)-len(demoServices) {
 		t.Fatalf("local-stack.sh has %q", parts)
 	}
 	for _, part := range strings.Fields(parts[1]) {
@@ -522,10 +587,16 @@ func TestDockerfile(t *testing.T) {
 		last := stages[len(stages)-1]
 		last[word] = append(last[word], rest)
 	}
-	if len(stages) != 2 {
+	if len(stages) != 5 {
 		t.Fatalf("there are %d stages", len(stages))
 	}
-	build, image := stages[0], stages[1]
+	build, image, ofCompose, last := stages[0], stages[2], stages[3], stages[4]
+	if len(last) != 1 || last["FROM"][0] != "gateway" {
+		t.Errorf("the default target is %v", last)
+	}
+	if ofCompose["FROM"][0] != "gateway AS "+c.Services["migrate"].Build.Target || !slices.Equal(ofCompose["ENV"], []string{config.FileVariable + "=" + configFile}) {
+		t.Errorf("Compose builds the target %q, but its stage is %v", c.Services["migrate"].Build.Target, ofCompose)
+	}
 	goVersion := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(readFile(t, "go.mod"))[1]
 	if from := build["FROM"][0]; !strings.HasPrefix(from, "--platform=${BUILDPLATFORM:-linux} golang:"+goVersion+"-") || !strings.HasSuffix(from, " AS build") {
 		t.Errorf("go.mod wants Go %s, and it is built with %s", goVersion, from)
@@ -546,7 +617,7 @@ func TestDockerfile(t *testing.T) {
 			t.Errorf("the Dockerfile takes no argument %s", arg)
 		}
 	}
-	if image["FROM"][0] != "scratch" || !strings.Contains(strings.Join(image["COPY"], " "), "ca-certificates.crt") {
+	if image["FROM"][0] != "scratch AS gateway" || !strings.Contains(strings.Join(image["COPY"], " "), "ca-certificates.crt") {
 		t.Errorf("the image: %v", image)
 	}
 	if user := image["USER"]; len(user) != 1 || user[0] != c.Services["gateway-1"].User {

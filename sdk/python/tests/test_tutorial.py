@@ -1,5 +1,6 @@
 """The steps of docs/tutorial.md, typed into two shells."""
 
+import re
 from pathlib import Path
 
 from gateway import ROOT
@@ -18,6 +19,9 @@ COMPOSE = "docker compose up --wait"
 STACK = """scripts/secrets.sh deploy/secrets &&
     { AETHER_JWT_KEY_FILE=deploy/secrets/signing.hs256 AETHER_WORKSPACES_AUTO_CREATE=false \\
     bin/gateway dev --data-dir stack & }"""
+EXEC = re.compile(r"docker compose exec (-T )?gateway-1 /gateway")
+IN_STACK = f"""env -u AETHER_TOKEN AETHER_CONFIG='{ROOT}/deploy/gateway/gateway.yaml' \
+    AETHER_JWT_KEY_FILE=deploy/secrets/signing.hs256 bin/gateway"""
 
 
 async def crash_during_the_answer(reader: Reader, section: str) -> None:
@@ -45,5 +49,6 @@ async def test_tutorial(program: str, tmp_path: Path) -> None:
             if title == "A crash of the gateway":
                 await crash_during_the_answer(reader, section)
             else:
-                await reader.follow(section.replace(PAUSE, HOLD).replace(COMPOSE, STACK))
-                await reader.repeat(section, saved_in=PAGE.replace(PAUSE, HOLD))
+                local = EXEC.sub(IN_STACK, section)
+                await reader.follow(local.replace(PAUSE, HOLD).replace(COMPOSE, STACK))
+                await reader.repeat(local, saved_in=PAGE.replace(PAUSE, HOLD))

@@ -33,6 +33,13 @@ func must(t *testing.T, err error) {
 	}
 }
 
+func readPage(t *testing.T, name string) string {
+	t.Helper()
+	page, err := os.ReadFile(filepath.Join(root, name))
+	must(t, err)
+	return string(page)
+}
+
 // project is a Compose project with its own name, image tag and ports, so that a developer's stack is safe.
 type project struct {
 	name       string
@@ -95,10 +102,10 @@ func (c clone) compose(t *testing.T, args ...string) string {
 	return c.run(t, append([]string{"docker", "compose"}, args...)...)
 }
 
-// token creates a token inside the stack.
-func (c clone) token(t *testing.T, flags string) string {
+// gateway runs a command of the gateway inside the stack.
+func (c clone) gateway(t *testing.T, command string) string {
 	t.Helper()
-	return c.compose(t, strings.Fields("exec -T gateway-1 /gateway token create "+flags)...)
+	return c.compose(t, strings.Fields("exec -T gateway-1 /gateway "+command)...)
 }
 
 func (c clone) signingKey(t *testing.T) string {

@@ -29,24 +29,25 @@ func TestCompose(t *testing.T) {
 	first.run(t, "docker", "version")
 	t.Cleanup(func() {
 		if t.Failed() {
-			t.Log(first.try("docker", "compose", "logs", "--tail", "20"))
+			t.Log(first.try("docker", "compose", "--profile", "demo", "logs", "--tail", "20"))
 		}
-		first.compose(t, "down", "--volumes")
+		first.compose(t, "--profile", "demo", "down", "--volumes")
 		first.run(t, "docker", "image", "rm", "--force", p.image())
 	})
-	first.compose(t, "up", "--wait")
+	if !t.Run("a fresh clone runs the demo", func(t *testing.T) { testDemo(t, first) }) {
+		return
+	}
 	t.Log("\n" + first.compose(t, "images"))
-	first.compose(t, "exec", "-T", "--env", "AETHER_TOKEN="+first.token(t, "--kind operator --subject ops"), "gateway-1", "/gateway", "workspace", "create", "demo")
 
-	t.Run("a fresh clone serves calls", func(t *testing.T) { testCalls(t, first) })
+	t.Run("the stack serves calls", func(t *testing.T) { testCalls(t, first) })
 	t.Run("a second up restarts no server", func(t *testing.T) {
 		before := first.compose(t, "ps", "--quiet")
-		if first.compose(t, "up", "--wait"); first.compose(t, "ps", "--quiet") != before {
+		if first.compose(t, "--profile", "demo", "up", "--wait"); first.compose(t, "ps", "--quiet") != before {
 			t.Error("the containers have changed")
 		}
 	})
 	t.Run("a second clone adopts the secrets and the data", func(t *testing.T) {
-		first.compose(t, "down")
+		first.compose(t, "--profile", "demo", "down")
 		second := p.clone(t)
 		if second.compose(t, "up", "--wait"); second.signingKey(t) != first.signingKey(t) {
 			t.Error("the signing keys differ")
@@ -67,6 +68,7 @@ func TestCompose(t *testing.T) {
 		first.compose(t, "up", "--wait")
 		testCalls(t, first)
 	})
+	t.Run("all commands read the configuration file", func(t *testing.T) { testConfiguration(t, first) })
 	t.Run("the image runs dev", func(t *testing.T) { testDev(t, first) })
 }
 
@@ -81,7 +83,7 @@ func (b bearer) RoundTrip(r *http.Request) (*http.Response, error) {
 
 // testCalls calls an agent on the host by gRPC and by A2A, and reads its card from inside the stack.
 func testCalls(t *testing.T, c clone) {
-	user, agent := c.token(t, "--kind user --user alice --workspace demo"), c.token(t, "--kind agent --workspace demo --impl shout --spec 1")
+	user, agent := c.gateway(t, "token create --kind user --user alice --workspace demo"), c.gateway(t, "token create --kind agent --workspace demo --impl shout --spec 1")
 	ctx, cancel := context.WithTimeout(t.Context(), 2*testtier.HangGuard)
 	defer cancel()
 	addr := fmt.Sprint("127.0.0.1:", c.grpc)
