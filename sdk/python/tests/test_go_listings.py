@@ -81,3 +81,10 @@ def test_the_site_shows_each_listing_in_a_tab(guide: str) -> None:
     count = len(listings(PAGES[guide]))
     assert shown.count('=== "Python"\n\n    ```python\n') == count
     assert shown.count('=== "Go"\n\n    ```go\n') == count
+
+
+def test_each_guide_to_messages_calls_and_steps_has_a_listing() -> None:
+    section = INDEX.partition("\n## Messages\n")[2].partition("\n## ")[0]
+    messages = re.findall(r"^- \[.+?\]\(\w+/([\w-]+)\.md\)", section, re.M)
+    assert "delivery" in messages
+    assert [guide for guide in [*messages, "calls", "resumable"] if guide not in GUIDES] == []
