@@ -77,3 +77,33 @@ func TestLargestReportIsCutChargedAndErased(t *testing.T) {
 		}
 	})
 }
+
+// unwrittenBeats is a store that takes no heartbeat.
+type unwrittenBeats struct{ storedTasks }
+
+type storedTasks = store.Tasks
+
+func (unwrittenBeats) BeatTasks(context.Context, []store.TaskBeat) error { return tasktest.ErrDown }
+
+func TestReportCountsBeforeItIsStored(t *testing.T) {
+	configure := func(o *task.Options) { o.Store = unwrittenBeats{o.Store} }
+	tasktest.WithBoss(t, configure, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
+		worker := c.Start("b", 0).Connect("ag::w::echo::1")
+		id := tasktest.CreateTask(t, boss, &aetherv1.CreateTaskRequest{
+			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: worker.Identity, ReportTimeoutMs: 3000,
+		})
+		worker.Next()
+		if err := tasktest.Operate(t, worker, aetherv1.TaskOperation_OP_TYPE_CLAIM, id); err != nil {
+			t.Fatal(err)
+		}
+		for range 5 {
+			worker.Node.Tasks.Turns.Beat(id)
+			time.Sleep(2 * time.Second)
+		}
+		reporting := tasktest.Stored(t, c, id).State
+		time.Sleep(3 * time.Second)
+		if silent := tasktest.Stored(t, c, id).State; reporting != store.TaskRunning || silent != store.TaskFailed {
+			t.Errorf("the task is %s while it reports, and then %s", reporting, silent)
+		}
+	})
+}
