@@ -2,7 +2,7 @@
 version: "2"
 
 run:
-  timeout: 35m # CI runs it at the lowest priority, beside the tests
+  timeout: 90m # CI runs it at the lowest priority, beside the tests
   build-tags: [compose]
 
 linters:
