@@ -97,9 +97,11 @@ func openInbox(t *testing.T, r *reader) *testservices.Child {
 	site.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = io.WriteString(w, `<!doctype html><script src="bundle.js"></script>`)
 	})
+	server := testservices.HTTPServer(t, site)
+	t.Cleanup(server.Close)
 	r.run(fmt.Sprintf("%q", inCheckout(t, "scripts/npm.sh")))
 	browser := r.start(fmt.Sprintf("AETHER_TOKEN=$(bin/gateway token create --kind user --user alice --workspace demo) node %q %s",
-		inCheckout(t, "test/protocols/grpc/testdata/visit.mjs"), testservices.HTTPServer(t, site).URL))
+		inCheckout(t, "test/protocols/grpc/testdata/visit.mjs"), server.URL))
 	must(t, browser.Await("the stream", func() bool { return strings.Contains(browser.Output(), "/Subscribe 200\n") }))
 	return browser
 }
