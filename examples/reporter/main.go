@@ -71,14 +71,14 @@ func handle(ctx context.Context, c *client.Client, m *client.Message) error {
 		_, failure := c.FailTask(ctx, id, "the reply was not sent")
 		return errors.Join(err, failure)
 	}
-	for page := range pages {
-		progress := client.Progress{TaskID: id, Completion: float64(page) / pages, Summary: fmt.Sprintf("writing page %d of %d", page+1, pages)}
-		if err := c.Report(ctx, progress); err != nil {
-			log.Printf("task %s: progress not reported: %v", id, err) // the work continues during a reconnect
-		}
+	for page := 1; page <= pages; page++ {
 		time.Sleep(timePerPage)
 		if task, err := c.Task(ctx, id); err != nil || task.Status.Over() {
 			return err // for example, an operator has cancelled the task
+		}
+		progress := client.Progress{TaskID: id, Completion: float64(page) / pages, Summary: fmt.Sprintf("wrote page %d of %d", page, pages)}
+		if err := c.Report(ctx, progress); err != nil {
+			log.Printf("task %s: progress not reported: %v", id, err) // the work continues during a reconnect
 		}
 	}
 	_, err = c.CompleteTask(ctx, id)

@@ -30,9 +30,15 @@ func testDemo(t *testing.T, c clone) {
 	if task == nil {
 		t.Fatalf("the reply is %s", reply)
 	}
-	if watched := c.gateway(t, "tasks watch "+task[1]); !strings.Contains(watched, "writing page 20 of 20") || !strings.Contains(watched, "completed") {
+	if watched := c.gateway(t, "tasks watch "+task[1]); !strings.Contains(watched, "completed") {
 		t.Errorf("tasks watch prints:\n%s", watched)
 	}
+	testwait.Succeeds(t, func() error {
+		if shown := c.gateway(t, "tasks show "+task[1]); !strings.Contains(shown, "wrote page 20 of 20") {
+			return fmt.Errorf("the last report is missing:\n%s", shown)
+		}
+		return nil
+	})
 	testwait.Eventually(t, "the launch in the log", func() bool {
 		return strings.Contains(c.compose(t, "logs", "demo-launcher"), "connected as ag::demo::reporter::acme")
 	})
