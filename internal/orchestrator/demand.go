@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -86,9 +87,13 @@ func (s *Service) Demand(ctx context.Context, pool address.Address) (Demand, err
 	return d, err
 }
 
-// The count of [Demand.Named] covers the messages of maxNamed identities of each kind. It looks up the backlogs of
-// maxNamedBacklogs, and assumes one message for each further one.
-const maxNamed, maxNamedBacklogs = 10_000, 256
+// The count of [Demand.Named] covers the messages of maxNamed identities of each kind. So that it cannot make the pool's
+// demand time out, it assumes one message for each identity beyond maxNamedBacklogs or namedTimeout.
+const (
+	maxNamed         = 10_000
+	maxNamedBacklogs = 256
+	namedTimeout     = time.Second
+)
 
 // named counts [Demand.Named] for one kind of identity.
 func (s *Service) named(ctx context.Context, kind address.Prefix, pool store.Pool) (int64, error) {
@@ -105,9 +110,11 @@ func (s *Service) named(ctx context.Context, kind address.Prefix, pool store.Poo
 		held, _ := s.o.Presence.Held(identity)
 		return held
 	})
-	counted := identities[:min(len(identities), maxNamedBacklogs)]
-	n := queued.Calls + queued.Tasks + int64(len(identities)-len(counted))
-	for _, identity := range counted {
+	n, began := queued.Calls+queued.Tasks, s.o.Now()
+	for i, identity := range identities {
+		if i >= maxNamedBacklogs || s.o.Now().Sub(began) > namedTimeout {
+			return n + int64(len(identities)-i), nil
+		}
 		a, err := address.Parse(identity)
 		if err != nil {
 			return 0, err

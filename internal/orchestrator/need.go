@@ -150,13 +150,12 @@ func (s *Service) WhyOffline(ctx context.Context, identity string) (string, erro
 	if _, supervised := s.Supervised(identity); !supervised {
 		return "", nil
 	}
-	launching := identity + " is launching"
 	n, err := s.needOf(ctx, identity)
 	switch {
 	case err != nil:
 		return "", err
 	case !n.vacant:
-		return launching, nil
+		return identity + " is launching", nil
 	case n.wait > 0 && n.failure != "":
 		return identity + " waits for its next launch, because the last ones failed: " + n.failure, nil
 	case n.wait > 0:
@@ -167,7 +166,7 @@ func (s *Service) WhyOffline(ctx context.Context, identity string) (string, erro
 	}
 	for _, l := range s.Launchers(patternOf(identity)) {
 		if err := s.checkBudgets(ctx, n.address, l.Identity); !errors.Is(err, errBudget) {
-			return launching, err
+			return identity + " waits for its turn at the launchers of " + patternOf(identity), err
 		}
 	}
 	return identity + " waits for its turn: a tasks.starts_per_* setting limits the rate of launches", nil

@@ -22,8 +22,10 @@ const (
 	// escapes all their characters.
 	noticeWaiters = 24
 	noticeEvery   = 10 * time.Millisecond
-	// A scan reads scanPage identities a second from each source, and rests for scanRest at its end.
+	// Each second, a scan reads up to scanPage identities from each source, for up to scanTime. It rests for
+	// scanRest at its end.
 	scanPage = 200
+	scanTime = 500 * time.Millisecond
 	scanRest = 3 * time.Second
 )
 
@@ -177,11 +179,16 @@ func (s *Service) scan(ctx context.Context, q *patternQueue, c *cursor, source f
 		return err
 	}
 	page = slices.DeleteFunc(page, func(identity string) bool { return !strings.HasPrefix(identity, q.prefix) })
-	for _, c.after = range page {
-		if q.has(c.after) {
+	began := s.o.Now()
+	for _, identity := range page {
+		if s.o.Now().Sub(began) > scanTime {
+			return nil
+		}
+		c.after = identity
+		if q.has(identity) {
 			continue
 		}
-		w, wait, err := s.findWaiter(ctx, c.after)
+		w, wait, err := s.findWaiter(ctx, identity)
 		if err != nil {
 			return err
 		}

@@ -95,7 +95,12 @@ func (s *Service) report(ctx context.Context, c *access.Caller, scope Scope, r *
 	// An announcement is due every few seconds, and a restarted launcher's first report makes one.
 	review := s.announce(l)
 	if scope.IsPattern() {
-		return status, s.reportPattern(ctx, c, scope, r, status, review)
+		err = s.reportPattern(ctx, c, scope, r, status, review)
+		if status.GetStart() != nil { // the reasons of the waiting identities depend on the room
+			l.Replicas++
+			s.announce(l)
+		}
+		return status, err
 	}
 	return status, s.reportAddress(ctx, c, scope, r, status, review)
 }

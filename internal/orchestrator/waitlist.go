@@ -4,6 +4,7 @@ import (
 	"container/list"
 	"hash/fnv"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -25,10 +26,10 @@ type waiter struct {
 	HTTP bool
 }
 
-// waiterOf counts all windows of a user as one sender.
+// waiterOf counts all windows of a user as one sender, also as the owner of a call, whose name ends in "::".
 func waiterOf(identity, sender string) waiter {
 	h := fnv.New64a()
-	h.Write([]byte(address.Owner(sender)))
+	h.Write([]byte(strings.TrimSuffix(address.Owner(sender), "::")))
 	return waiter{Identity: identity, Sender: h.Sum64()}
 }
 

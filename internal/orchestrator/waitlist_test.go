@@ -22,7 +22,7 @@ func takeAll(l *waitlist) (order []string) {
 
 func TestWaitlistServesSendersInTurn(t *testing.T) {
 	var l waitlist
-	for _, entry := range []string{"a us::ann::1", "b us::ann::2", "c us::ann::3", "d us::ann::1", "a us::ann::1", "d us::bob::1", "e us::bob::1"} {
+	for _, entry := range []string{"a us::ann::1", "b us::ann::2", "c us::ann::", "d us::ann::1", "a us::ann::1", "d us::bob::1", "e us::bob::1"} {
 		identity, sender, _ := strings.Cut(entry, " ")
 		l.add(waiterOf(identity, sender))
 	}

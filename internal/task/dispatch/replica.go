@@ -60,7 +60,7 @@ func (d *Dispatcher) handleExited(_ context.Context, session []byte) []byte {
 	d.workers.mu.Unlock()
 	if w != nil && w.Token.Task != "" {
 		w.Leave()
-		w.Revoke("its launcher has reported its exit")
+		w.Revoke("its launcher has reported its exit, or is offline")
 	}
 	return nil
 }
