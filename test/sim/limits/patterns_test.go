@@ -106,6 +106,13 @@ func inVariant(t *testing.T, variant any, test func(*testing.T, *world.World)) {
 	t.Run(fmt.Sprint(variant), func(t *testing.T) { inWorld(t, 2, test) })
 }
 
+// forAMinute bounds a wait, which would otherwise last for ever in virtual time.
+func forAMinute(t *testing.T) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	t.Cleanup(cancel)
+	return ctx
+}
+
 func userAt(w *world.World, g *world.Gateway, name string) *client.Client {
 	return w.Host(name).MustConnect(client.Options{Identity: client.User(name, "tab"), Workspace: world.Workspace}, g)
 }
@@ -154,7 +161,7 @@ func TestPatternLaunchesForAMessageACallAndATask(t *testing.T) {
 			answer, err := boss.Call(t.Context(), prefix+"call", "work")
 			check(t, err)
 			now(t).within(time.Second, "the launch for the call", f.started.has(2))
-			if text, err := answer.Text(t.Context()); text != "call at attempt 1" {
+			if text, err := answer.Text(forAMinute(t)); text != "call at attempt 1" {
 				t.Errorf("the answer is %q, %v", text, err)
 			}
 			_, err = boss.CreateTask(t.Context(), client.TaskSpec{For: prefix + "task", Type: "work", Attempts: 1})
@@ -183,7 +190,7 @@ func TestIdentitiesTakeTurnsBySender(t *testing.T) {
 			if !launcherFirst {
 				f = startFleet(t, w, w.Gateways[0], "launcher", everyone, 1)
 			}
-			now(t).within(time.Minute, "idle processes give way to all", f.handled.has(12))
+			now(t).within(20*time.Second, "idle processes give way to all", f.handled.has(12))
 			if order := f.handled.all(); slices.Index(order, "bob1") > 4 || len(f.started.all()) != 12 {
 				t.Errorf("%d processes served %v", len(f.started.all()), order)
 			}
@@ -213,7 +220,7 @@ func TestWaitingIdentitiesSayWhyAndLoseNoAttempt(t *testing.T) {
 			t.Errorf("%d processes started, and %v exited", len(f.started.all()), f.exited.all())
 		}
 		startFleet(t, w, w.Gateways[1], "second", everyone, 16)
-		if text, err := answer.Text(t.Context()); text != "late39 at attempt 1" {
+		if text, err := answer.Text(forAMinute(t)); text != "late39 at attempt 1" {
 			t.Errorf("the answer is %q, %v", text, err)
 		}
 	})
