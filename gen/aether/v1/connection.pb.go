@@ -1117,9 +1117,11 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:files  files in calls
 //	urn:aether:live   output that reaches readers before it is stored
 //	urn:aether:journal  the order in which a resumable handler did and saw things
+//	urn:aether:deploys  versions of a handler, and the details of a held call
+//	urn:aether:reports  the report timeout of a task
 //	urn:aether:http   flow control and cancellation of HTTP calls
 //	urn:aether:http:server  the client serves HTTP calls
-//	urn:aether:launcher  an orchestrator runs the replicas of one address
+//	urn:aether:launcher  an orchestrator runs the replicas of one address or pattern
 type ExtensionDeclaration struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Uri     string                 `protobuf:"bytes,1,opt,name=uri,proto3" json:"uri,omitempty"`

@@ -487,9 +487,11 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *   urn:aether:files  files in calls
  *   urn:aether:live   output that reaches readers before it is stored
  *   urn:aether:journal  the order in which a resumable handler did and saw things
+ *   urn:aether:deploys  versions of a handler, and the details of a held call
+ *   urn:aether:reports  the report timeout of a task
  *   urn:aether:http   flow control and cancellation of HTTP calls
  *   urn:aether:http:server  the client serves HTTP calls
- *   urn:aether:launcher  an orchestrator runs the replicas of one address
+ *   urn:aether:launcher  an orchestrator runs the replicas of one address or pattern
  *
  * @generated from message aether.v1.ExtensionDeclaration
  */
