@@ -1,6 +1,7 @@
 package orchestrator
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -26,9 +27,12 @@ func ParseScope(text string) (Scope, error) {
 		member = prefix + "::x"
 	}
 	a, err := address.Parse(member)
+	invalid, _ := errors.AsType[*address.ParseError](err)
 	switch {
-	case strings.Contains(member, anySpecifier), pattern && (strings.Count(text, "::") != 3 || err == nil && !isNamed(a)):
-		return Scope{}, fmt.Errorf("%.256q is not a pattern: only the whole specifier of an ag or tu address can be *, as in ag::WORKSPACE::IMPLEMENTATION::*", text)
+	case strings.Contains(member, anySpecifier), pattern && (strings.Count(text, "::") != 3 || patternOf(text) == ""):
+		return Scope{}, fmt.Errorf("%.256q is not a pattern such as ag::WORKSPACE::IMPLEMENTATION::*: only the whole specifier of an ag or tu address can be *", text)
+	case pattern && invalid != nil: // its own text would quote the member
+		return Scope{}, fmt.Errorf("%.256q is not a pattern: %v", text, invalid.Reason)
 	case err != nil:
 		return Scope{}, fmt.Errorf("%.256q: %w", text, err)
 	case !canLaunch(a):

@@ -11,10 +11,10 @@ func TestParseScope(t *testing.T) {
 		"ag::w::i::*": "", "tu::w::i::*": "", "ag::w::i::s": "", "tb::w::i": "",
 		"*": misplaced, "ag::*": misplaced, "ag::w::*": misplaced, "ag::*::i::*": misplaced, "ag::w::*::s": misplaced, "ag::w::i::c*": misplaced,
 		"ag::w::i::**": misplaced, "ag::w::i::s::*": misplaced, "tb::w::*": misplaced, "ta::w::i::*": misplaced, "us::ann::*": misplaced,
-		"ag::w::::*": "empty", "us::ann::1": "expected a pool",
+		"tb::w::i::*": misplaced, "ag::w::::*": "empty", "us::ann::1": "expected a pool",
 	} {
 		_, err := ParseScope(text)
-		if want == "" && err != nil || want != "" && (err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), text)) {
+		if want == "" && err != nil || want != "" && (err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), text) || strings.Contains(err.Error(), "::x")) {
 			t.Errorf("%s: %v", text, err)
 		}
 	}
