@@ -52,6 +52,9 @@ func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 	if step := p.GetStep(); step != nil {
 		step.Detail = diagnostic.Clean(step.GetDetail(), limit)
 	}
+	if p.GetTaskId() != "" {
+		s.worker.HeardReport()
+	}
 	r := &s.reports
 	known := p.GetTaskId() == "" || p.GetTaskId() == r.task && s.m.o.Now().Sub(r.at) < ownerCacheTTL
 	switch {

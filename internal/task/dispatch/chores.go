@@ -5,6 +5,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/chore"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // later has the dispatcher's background work. Each function queues a call of the method with its name,
@@ -24,6 +25,7 @@ type later struct {
 	requeue         func(ownedTurn)
 	checkTurn       func(ownedTurn)
 	acquit          func(store.CallQueue)
+	doubt           func(machine.Holder)
 	endSleep        func(sleeper)
 	adoptNew        func()
 	release         func(endedAssignment)
@@ -81,6 +83,7 @@ func (d *Dispatcher) defineChores() {
 		checkTurn:    chore.Define(q, func(ctx context.Context, x ownedTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
 		requeue:      chore.Define(q, func(ctx context.Context, x ownedTurn) { d.requeue(ctx, x.worker, x.id) }),
 		acquit:       chore.Define(q, d.acquit),
+		doubt:        chore.Define(q, d.doubt),
 		endSleep:     chore.Define(q, d.endSleep),
 		adoptNew:     chore.DefineSingle(q, d.adoptNew),
 		release:      chore.Define(q, func(ctx context.Context, x endedAssignment) { d.release(ctx, x.id, x.end) }),

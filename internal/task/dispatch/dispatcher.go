@@ -144,6 +144,7 @@ func (d *Dispatcher) Open(readers Readers) {
 	d.o.Peers.Handle(kindOccupancy, d.handleOccupancy)
 	d.o.Peers.Handle(kindLingers, d.handleLingers)
 	d.o.Peers.Handle(kindHeard, d.handleHeard)
+	d.o.Peers.Handle(kindDoubt, d.handleDoubt)
 	d.o.Peers.Handle(kindAwaited, d.handleAwaited)
 	d.o.Peers.Handle(kindRelease, d.handleRelease)
 	d.o.Peers.Handle(kindActivity, d.handleActivity)

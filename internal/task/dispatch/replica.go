@@ -70,7 +70,7 @@ type Activity struct {
 	// Load counts the work that it has. Total rises whenever it gets work.
 	Load  int    `json:"load"`
 	Total uint64 `json:"total"`
-	// Hung reports that it has no work, and has not responded for the grace window. Ending it loses nothing.
+	// Hung reports that it runs no work, and has not responded for the grace window. Ending it loses nothing.
 	Hung bool `json:"hung,omitempty"`
 }
 
@@ -132,9 +132,13 @@ func (ws *workers) activity(session string) (*Worker, Activity) {
 	}
 	calls := &w.lanes[laneCalls]
 	load := w.lanes[laneTasks].used + calls.used + calls.lingering
-	hung := w.silent && load == calls.lingering && time.Since(w.silentSince) >= w.d.o.Machine.Grace
+	running := load - calls.lingering
+	if w.doubted {
+		running -= len(w.unclaimedTasks())
+	}
+	hung := w.silent && running == 0 && time.Since(w.silentSince) >= w.d.o.Machine.Grace
 	if w.silent { // it counts as full, so that its launcher starts another replica for the queue
-		load = max(load, calls.limit)
+		load = max(load, calls.limit, 1)
 	}
 	return w, Activity{Load: load, Total: w.taken, Hung: hung}
 }

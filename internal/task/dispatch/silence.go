@@ -3,8 +3,6 @@ package dispatch
 import (
 	"context"
 	"encoding/json"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -13,6 +11,7 @@ import (
 
 const (
 	kindHeard = "task.heard" // since when has the worker of this task been able to report, without doing so?
+	kindDoubt = "task.doubt" // an attempt of this session has had a report timeout
 	// heardTimeout is short, because the sweep waits for the response.
 	heardTimeout = 500 * time.Millisecond
 )
@@ -28,11 +27,6 @@ func (d *Dispatcher) silenceOf(ctx context.Context, t *store.Task) (s machine.Si
 	defer cancel()
 	response, err := d.o.Peers.Call(ctx, t.HolderGateway, kindHeard, []byte(t.ID))
 	s.Unsure = err != nil || json.Unmarshal(response, &s.Heard) != nil
-	if t.State == store.TaskAssigned {
-		avoided := slices.Concat(strings.Fields(t.Missed), strings.Fields(t.SilentWorkers))
-		others, _ := d.candidates(ctx, candidateRequest{Pool: t.Queue().Pool, Missed: avoided})
-		s.OtherWorker = len(others) > 0
-	}
 	return s
 }
 
@@ -42,6 +36,21 @@ func (d *Dispatcher) handleHeard(_ context.Context, id []byte) []byte {
 		heard = at
 	}
 	return encode(heard)
+}
+
+// doubt tells a worker's gateway that the worker may hang; see [workers.doubt].
+func (d *Dispatcher) doubt(ctx context.Context, worker machine.Holder) {
+	// If this fails, the worker's gateway learns it when it assigns the next attempt to that worker.
+	_, _ = d.o.Peers.Call(ctx, worker.Gateway, kindDoubt, []byte(worker.Session))
+}
+
+func (d *Dispatcher) handleDoubt(_ context.Context, session []byte) []byte {
+	d.workers.mu.Lock()
+	defer d.workers.mu.Unlock()
+	if w := d.workers.sessions[string(session)]; w != nil {
+		d.workers.doubt(w)
+	}
+	return nil
 }
 
 // Holds reports whether a task is assigned to the worker's session, as far as this gateway knows without the store.

@@ -125,6 +125,9 @@ func (d *Dispatcher) RunEffects(before, after *store.Task, effects machine.Effec
 	if effects.Has(machine.AcquitSuspects) {
 		d.later.acquit(after.Queue())
 	}
+	if effects.Has(machine.DoubtWorker) {
+		d.later.doubt(machine.Holder{Session: before.HolderSession, Gateway: before.HolderGateway})
+	}
 	if machine.Suspended(after.State) && isShortWait(after) {
 		d.setTimer(after)
 	}

@@ -2,6 +2,8 @@ package dispatch
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -17,6 +19,10 @@ import (
 // ended, so it sends its claim when it runs again. The claim fails, and shows that the worker is back.
 //
 // A call to one identity has nowhere else to go, so it stays assigned.
+//
+// A worker may claim its other tasks when it likes, for example one after the other. It owes an answer to
+// their assignments only while it is doubted: from the report timeout of an attempt until its next request
+// or report.
 
 const (
 	// claimTimeout is how long a worker may take to answer. It doubles with each miss in a row, up to
@@ -30,8 +36,10 @@ const (
 
 // responsiveness is what the dispatcher knows of a worker's answers. workers.mu guards it.
 type responsiveness struct {
-	// askedAt is the time of the first assignment of a pool's call since the worker's last request, or zero.
+	// askedAt is the time of the first assignment since the worker's last request to which it owes an answer, or zero.
 	askedAt time.Time
+	// doubted reports that an attempt of the worker has had a report timeout, and it has made no request since.
+	doubted bool
 	// silent reports that the worker has missed an answer, and has made no request since.
 	silent      bool
 	silentSince time.Time
@@ -45,7 +53,13 @@ func (ws *workers) markSent(w *Worker, t *store.Task) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	x := w.slots[t.ID]
-	if x == nil || x.lane != laneCalls {
+	if x == nil || x.lane == laneLaunches {
+		return
+	}
+	if x.lane == laneTasks {
+		if w.doubted || slices.Contains(strings.Fields(t.SilentWorkers), w.Identity) {
+			ws.doubt(w)
+		}
 		return
 	}
 	x.sent, x.sentTurn = time.Now(), t.Turn
@@ -55,6 +69,30 @@ func (ws *workers) markSent(w *Worker, t *store.Task) {
 		w.askedAt = cmp.Or(w.askedAt, x.sent)
 		ws.asked[w] = struct{}{}
 	}
+}
+
+// doubt makes a worker owe an answer for each task that it has not begun. The caller holds ws.mu.
+func (ws *workers) doubt(w *Worker) {
+	w.doubted = true
+	now := time.Now()
+	for _, x := range w.unclaimedTasks() {
+		if x.row.Mode == store.TaskPool && x.claimBy.IsZero() {
+			x.claimBy, x.unanswered = now.Add(w.patience()), true
+		}
+		w.askedAt = cmp.Or(w.askedAt, now)
+		ws.asked[w] = struct{}{}
+	}
+}
+
+// unclaimedTasks returns the slots of the tasks that the worker has not begun, without calls. The caller
+// holds workers.mu.
+func (w *Worker) unclaimedTasks() (unclaimed []*slot) {
+	for _, x := range w.slots {
+		if x.lane == laneTasks && x.counts && x.row != nil && x.row.State == store.TaskAssigned {
+			unclaimed = append(unclaimed, x)
+		}
+	}
+	return unclaimed
 }
 
 // markUnsent undoes markSent after a failed delivery, to which the worker owes no answer.
@@ -76,6 +114,12 @@ func (w *Worker) Heard(op *aetherv1.TaskOperation) {
 	}
 	w.d.workers.mu.Lock()
 	defer w.d.workers.mu.Unlock()
+	if w.doubted {
+		w.doubted = false
+		for _, x := range w.unclaimedTasks() {
+			x.claimBy, x.unanswered = time.Time{}, false
+		}
+	}
 	if x := w.slots[op.GetTaskId()]; x != nil && !x.claimBy.IsZero() && (op.GetTurn() == 0 || op.GetTurn() == uint64(x.sentTurn)) {
 		if x.unanswered && time.Since(x.sent) < claimTimeout {
 			w.misses = 0
@@ -90,11 +134,25 @@ func (w *Worker) Heard(op *aetherv1.TaskOperation) {
 	}
 }
 
-// withdrawUnclaimed returns the calls to their pools whose workers have not claimed them in time. That
-// costs a call neither an attempt nor a loss.
+// HeardReport records a report on a task from the worker, which may be nil. A report can take the place of a
+// claim, so it ends a doubt as a request does. It does not block.
+func (w *Worker) HeardReport() {
+	if w == nil || w.d == nil {
+		return
+	}
+	w.d.workers.mu.Lock()
+	doubted := w.doubted
+	w.d.workers.mu.Unlock()
+	if doubted {
+		w.Heard(nil)
+	}
+}
+
+// withdrawUnclaimed returns the calls and tasks to their pools whose workers have not claimed them in time. That
+// costs them neither an attempt nor a loss.
 func (d *Dispatcher) withdrawUnclaimed() {
 	for _, w := range d.workers.findUnclaimed(time.Now()) {
-		d.o.Logger.Warn("a worker does not claim its calls; it gets no more from its pool until it responds", "identity", w.Identity)
+		d.o.Logger.Warn("a worker does not claim its calls or tasks; it gets no more from its pool until it responds", "identity", w.Identity)
 	}
 }
 

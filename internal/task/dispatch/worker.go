@@ -120,7 +120,7 @@ type slot struct {
 	unstored      *unstored   // of a call that is delivered but not yet stored
 	sent          time.Time   // when the worker got the call's assignment
 	sentTurn      int64       // the turn of that assignment
-	claimBy       time.Time   // of a pool's call that is not claimed yet: when it returns to the queue
+	claimBy       time.Time   // if the worker owes a claim to its pool: when the task returns to the queue
 	steps         []string    // of a call: some names of its stored steps
 	quiet         quiet
 	loan

@@ -3,7 +3,7 @@ package machine
 import "github.com/aether-gateway/gateway/internal/store"
 
 // Effects is a set of actions that follow the write of a change. A sweep or a poll makes up for
-// those that a dying gateway loses, apart from StopWorker and the records of Ended.
+// those that a dying gateway loses, apart from StopWorker, DoubtWorker and the records of Ended.
 type Effects uint16
 
 // The effects.
@@ -33,6 +33,8 @@ const (
 	WakeDependents
 	// AcquitSuspects lets the other suspects of a queue share workers, after a call has failed for its lost workers.
 	AcquitSuspects
+	// DoubtWorker checks whether the previous worker still claims its tasks, after its attempt had a report timeout.
+	DoubtWorker
 )
 
 // Has reports whether the set contains an effect.

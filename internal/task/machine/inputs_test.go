@@ -201,7 +201,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 		}
 	}
 	deadline := Deadline{Rev: t.Rev, Worker: presence, Lingers: d.flip(), AcceptingSince: oneOf(r, time.Time{}, time.Time{}, d.now)}
-	deadline.Silence = Silence{Heard: oneOf(r, time.Time{}, time.Time{}, d.now), Unsure: d.rarely(), OtherWorker: d.flip()}
+	deadline.Silence = Silence{Heard: oneOf(r, time.Time{}, time.Time{}, d.now), Unsure: d.rarely()}
 	add(!t.DueAt.IsZero(), deadline, deadline, deadline)
 	add(t.Mode == store.TaskTargeted && !t.IsCall(), BecomeLaunch{})
 	add(IsReplica(t), ReplicaExited{Failure: oneOf(r, "", "exit status 1\nits output")})

@@ -48,12 +48,6 @@ func reportTimeout(t *store.Task) time.Duration {
 	return time.Duration(SpecOf(t).ReportTimeoutMS) * time.Millisecond
 }
 
-// awaitsReport reports whether a report timeout applies in the task's state. It also applies before the claim if the
-// worker has been silent before, because a worker that still hangs would keep the task for ever.
-func awaitsReport(t *store.Task) bool {
-	return t.State == store.TaskRunning || t.State == store.TaskAssigned && slices.Contains(strings.Fields(t.SilentWorkers), t.AssignedTo)
-}
-
 // SilenceEnds returns when a task's report timeout expires, as far as the stored task shows. It is zero while
 // the clock is stopped.
 func SilenceEnds(t *store.Task) time.Time {
@@ -79,7 +73,7 @@ func (c *Change) ensureReportDeadline() {
 	if c.moved() {
 		t.SilentSince = time.Time{}
 	}
-	if t.SilentSince.IsZero() && awaitsReport(t) && t.HolderGateway != "" {
+	if t.SilentSince.IsZero() && t.State == store.TaskRunning && t.HolderGateway != "" {
 		t.SilentSince = c.now
 	}
 	if end := SilenceEnds(t); !end.IsZero() && (t.DueAt.IsZero() || end.Before(t.DueAt) && end.After(c.now)) {
@@ -104,8 +98,6 @@ type Silence struct {
 	// end of its last outage. Unsure reports that this gateway has not responded.
 	Heard  time.Time
 	Unsure bool
-	// OtherWorker reports that a worker that has not been silent could take the task. It is needed before the claim.
-	OtherWorker bool
 }
 
 // expireSilence handles the deadline of a task whose clock runs. It reports false if the deadline is that of an absent worker.
@@ -114,7 +106,7 @@ func (c *Change) expireSilence(in Deadline) (handled bool, err error) {
 	t.SilentSince = latest(t.SilentSince, in.AcceptingSince, in.Silence.Heard)
 	expired, absent := !SilenceEnds(t).After(c.now), t.HolderGateway == ""
 	switch graceEnds := t.DisconnectedAt.Add(c.m.Grace); {
-	case absent && (t.State == store.TaskAssigned || !expired && !graceEnds.After(c.now)):
+	case !expired && absent && !graceEnds.After(c.now):
 		return false, nil
 	case !expired && absent:
 		t.DueAt = graceEnds
@@ -122,12 +114,8 @@ func (c *Change) expireSilence(in Deadline) (handled bool, err error) {
 		t.DueAt = time.Time{}
 	case in.Silence.Unsure:
 		t.DueAt = c.now.Add(reportDelay)
-	case t.State == store.TaskRunning:
-		return true, c.failSilent()
-	case in.Silence.OtherWorker:
-		return true, c.move(Requeue, "its worker has not claimed it since the report_timeout")
 	default:
-		t.SilentSince, t.DueAt = c.now, time.Time{}
+		return true, c.failSilent()
 	}
 	return true, nil
 }
@@ -138,6 +126,9 @@ func (c *Change) failSilent() error {
 	if t.Mode == store.TaskPool {
 		others := slices.DeleteFunc(strings.Fields(t.SilentWorkers), func(w string) bool { return w == t.AssignedTo })
 		t.SilentWorkers = appendWord(strings.Join(others, " "), t.AssignedTo, maxSilentWorkers)
+	}
+	if t.HolderGateway != "" {
+		c.extra |= DoubtWorker
 	}
 	if t.AssignedTo != t.Creator { // the creator gets a notice anyway
 		c.extra |= StopWorker
