@@ -1,7 +1,7 @@
 -- +goose Up
 -- The columns are described with store.Task. A column with a constant default rewrites no row.
 alter table tasks add column last_report bytea not null default '';
-alter table tasks add column silent_since bigint not null default 0;
+alter table tasks add column silent_since text not null default '';
 alter table tasks add column silent_workers text not null default '';
 
 -- Release 0.6.0 sends task_insert_v2 and task_update_v2 by position, so these replace them.
@@ -15,7 +15,7 @@ create type task_insert_v3 as (
 	turn bigint, rev bigint, told bigint, write_id text, payload bytea, tree_id text, link text, root_caller text, conversation_owner text,
 	resumable bigint, needs_resumable bigint, plain bigint, steps bigint, losses bigint, repeated_bytes bigint, deadline_at bigint,
 	parent_attempt bigint, kept bigint, precedence bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint, polling bigint,
-	held_below bigint, spared text, is_exclusive bigint, silent_since bigint, silent_workers text
+	held_below bigint, spared text, is_exclusive bigint, silent_since text, silent_workers text
 );
 create type task_update_v3 as (
 	id text, rev bigint, max_attempts bigint, state text, attempt bigint, assigned_to text, holder text, holder_session text,
@@ -23,7 +23,7 @@ create type task_update_v3 as (
 	started_at bigint, ended_at bigint, disconnected_at bigint, paused_at bigint, due_at bigint, holder_instance text, operations text,
 	turn bigint, told bigint, write_id text, resumable bigint, needs_resumable bigint, plain bigint, steps bigint, losses bigint,
 	repeated_bytes bigint, deadline_at bigint, parent_attempt bigint, gate text, needs_journal bigint, keeps_state bigint, version bigint,
-	polling bigint, held_below bigint, spared text, is_exclusive bigint, silent_since bigint, silent_workers text
+	polling bigint, held_below bigint, spared text, is_exclusive bigint, silent_since text, silent_workers text
 );
 
 -- A report counts against the storage quota until its task is deleted, whichever release does that.

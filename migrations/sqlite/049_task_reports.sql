@@ -1,7 +1,7 @@
 -- +goose Up
 -- The columns are described with store.Task.
 alter table tasks add column last_report blob not null default x'';
-alter table tasks add column silent_since integer not null default 0;
+alter table tasks add column silent_since text not null default '';
 alter table tasks add column silent_workers text not null default '';
 
 -- A report counts against the storage quota until its task is deleted, whichever release does that.

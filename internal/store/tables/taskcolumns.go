@@ -17,7 +17,7 @@ type taskRow struct {
 	parent  string // see parentState
 }
 
-// taskColumn maps a column to a field: a pointer to a text, an integer, a bool, a time or bytes.
+// taskColumn maps a column to a field: a pointer to a text, an integer, a bool, a time, a [rareTime] or bytes.
 type taskColumn struct {
 	name    string
 	mutable bool
@@ -106,7 +106,7 @@ var taskColumns = []taskColumn{
 	{"held_below", mutable, func(t *taskRow) any { return &t.HeldBelow }},
 	{"spared", mutable, func(t *taskRow) any { return &t.Spared }},
 	{"is_exclusive", mutable, func(t *taskRow) any { return &t.Exclusive }},
-	{"silent_since", mutable, func(t *taskRow) any { return &t.SilentSince }},
+	{"silent_since", mutable, func(t *taskRow) any { return (*rareTime)(&t.SilentSince) }},
 	{"silent_workers", mutable, func(t *taskRow) any { return &t.SilentWorkers }},
 }
 
@@ -153,6 +153,8 @@ func argsOf(columns []taskColumn, task *store.Task, writeID string) []any {
 			args[i] = *v
 		case *time.Time:
 			args[i] = millis(*v)
+		case *rareTime:
+			args[i] = v.text()
 		case *bool:
 			args[i] = flag(*v)
 		}
@@ -234,8 +236,11 @@ func checkTask(t *store.Task) error {
 func rounded(t store.Task) store.Task {
 	row := &taskRow{Task: &t}
 	for _, c := range readColumns {
-		if at, ok := c.field(row).(*time.Time); ok {
+		switch at := c.field(row).(type) {
+		case *time.Time:
 			*at = timeOf(millis(*at))
+		case *rareTime:
+			*at = rareTime(timeOf(millis(time.Time(*at))))
 		}
 	}
 	return t
