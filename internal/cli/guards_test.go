@@ -253,3 +253,13 @@ func TestTheRoleViewerOfAnOperatorGetsAWarning(t *testing.T) {
 		t.Errorf("exit code %d: %s", code, stderr)
 	}
 }
+
+func TestHelpSaysThatARoleGrantsNothing(t *testing.T) {
+	t.Parallel()
+	for _, credential := range []string{"token", "key"} {
+		help := strings.Join(strings.Fields(succeed(t, nil, credential, "create", "--help")), " ")
+		if !strings.Contains(help, "No permission or rule depends on it") {
+			t.Errorf("%s create: %s", credential, help)
+		}
+	}
+}

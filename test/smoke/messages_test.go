@@ -89,3 +89,14 @@ func TestPoolSharesItsJobsAndRunsEachOnce(t *testing.T) {
 		t.Errorf("the runs of each job are %v, want one", got)
 	}
 }
+
+func TestBroadcastToAgentsReachesNoReplica(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	agent, alice := s.agent("billing", client.Options{}), s.user("alice")
+	replica := s.connect("--kind agent --spec * --impl writer", client.Options{Identity: client.AgentReplica("demo", "writer")})
+	s.send(alice, "ga::demo", "to all agents")
+	s.expect(agent, "us::alice::tab", "to all agents")
+	s.send(alice, "tb::demo::writer", "to one replica")
+	s.expect(replica, "us::alice::tab", "to one replica")
+}
