@@ -58,8 +58,9 @@ class Tasks:
             separate_launch: Launch an offline target with a task of its own, so that the end of
                 this task leaves the target's session open.
             report_timeout: Fail a running attempt whose worker does not `report` on the task for
-                this many seconds, from 1 to 7 days. The worker gets a `Progressed` notice, and the
-                next attempt prefers another worker. It needs `gateway migrate finalize`.
+                this many seconds. The range is one second to seven days. The worker gets a
+                `Progressed` notice, and the next attempt prefers another worker. It needs
+                `gateway migrate finalize`.
         """
         if target and pool:
             raise InvalidArgument("a task has a target or a pool, not both")
