@@ -1209,8 +1209,12 @@ type MessagePlace struct {
 	Position    uint64 `protobuf:"varint,8,opt,name=position,proto3" json:"position,omitempty"`
 	// The position of its dead letter, if the state is given_up.
 	DeadLetterPosition uint64 `protobuf:"varint,9,opt,name=dead_letter_position,json=deadLetterPosition,proto3" json:"dead_letter_position,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	Subject            string `protobuf:"bytes,10,opt,name=subject,proto3" json:"subject,omitempty"`
+	// For an event, the outcome of each trigger that reads its address. The state above is then that
+	// of the workflow engine.
+	Triggers      []*TriggerOutcome `protobuf:"bytes,11,rep,name=triggers,proto3" json:"triggers,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MessagePlace) Reset() {
@@ -1304,6 +1308,20 @@ func (x *MessagePlace) GetDeadLetterPosition() uint64 {
 		return x.DeadLetterPosition
 	}
 	return 0
+}
+
+func (x *MessagePlace) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
+func (x *MessagePlace) GetTriggers() []*TriggerOutcome {
+	if x != nil {
+		return x.Triggers
+	}
+	return nil
 }
 
 // PeekMailRequest names an address.
@@ -5723,7 +5741,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1eaether/admin/v1/triggers.proto\x1a\x1baether/admin/v1/users.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/events.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1eaether/admin/v1/triggers.proto\x1a\x1baether/admin/v1/users.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"\x7f\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -5825,7 +5843,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\bmessages\x18\x01 \x03(\v2\x1d.aether.admin.v1.MessagePlaceR\bmessages\x12\x1e\n" +
 	"\n" +
 	"incomplete\x18\x02 \x01(\bR\n" +
-	"incomplete\"\x9a\x02\n" +
+	"incomplete\"\xf1\x02\n" +
 	"\fMessagePlace\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12\x16\n" +
@@ -5838,7 +5856,10 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x06reason\x18\x06 \x01(\tR\x06reason\x12!\n" +
 	"\ftimestamp_ms\x18\a \x01(\x03R\vtimestampMs\x12\x1a\n" +
 	"\bposition\x18\b \x01(\x04R\bposition\x120\n" +
-	"\x14dead_letter_position\x18\t \x01(\x04R\x12deadLetterPosition\"g\n" +
+	"\x14dead_letter_position\x18\t \x01(\x04R\x12deadLetterPosition\x12\x18\n" +
+	"\asubject\x18\n" +
+	" \x01(\tR\asubject\x12;\n" +
+	"\btriggers\x18\v \x03(\v2\x1f.aether.admin.v1.TriggerOutcomeR\btriggers\"g\n" +
 	"\x0fPeekMailRequest\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1b\n" +
 	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +
@@ -6202,7 +6223,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"stepNumber\x12\x1f\n" +
 	"\vtotal_steps\x18\n" +
 	" \x01(\x05R\n" +
-	"totalSteps2\xa8-\n" +
+	"totalSteps2\x88.\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6226,6 +6247,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"DeletePool\x12\".aether.admin.v1.DeletePoolRequest\x1a#.aether.admin.v1.DeletePoolResponse\x12[\n" +
 	"\fListTriggers\x12$.aether.admin.v1.ListTriggersRequest\x1a%.aether.admin.v1.ListTriggersResponse\x12^\n" +
+	"\rReplayTrigger\x12%.aether.admin.v1.ReplayTriggerRequest\x1a&.aether.admin.v1.ReplayTriggerResponse\x12^\n" +
 	"\rListSchedules\x12%.aether.admin.v1.ListSchedulesRequest\x1a&.aether.admin.v1.ListSchedulesResponse\x12a\n" +
 	"\x0eDeleteSchedule\x12&.aether.admin.v1.DeleteScheduleRequest\x1a'.aether.admin.v1.DeleteScheduleResponse\x12R\n" +
 	"\tCreateKey\x12!.aether.admin.v1.CreateKeyRequest\x1a\".aether.admin.v1.CreateKeyResponse\x12O\n" +
@@ -6375,73 +6397,76 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*TaskProgress)(nil),                   // 77: aether.admin.v1.TaskProgress
 	nil,                                    // 78: aether.admin.v1.StoredMessage.MetadataEntry
 	nil,                                    // 79: aether.admin.v1.Task.MetadataEntry
-	(*CallFile)(nil),                       // 80: aether.admin.v1.CallFile
-	(*ListBacklogsRequest)(nil),            // 81: aether.admin.v1.ListBacklogsRequest
-	(*TotalsRequest)(nil),                  // 82: aether.admin.v1.TotalsRequest
-	(*ListPoolsRequest)(nil),               // 83: aether.admin.v1.ListPoolsRequest
-	(*DeletePoolRequest)(nil),              // 84: aether.admin.v1.DeletePoolRequest
-	(*ListTriggersRequest)(nil),            // 85: aether.admin.v1.ListTriggersRequest
-	(*ListSchedulesRequest)(nil),           // 86: aether.admin.v1.ListSchedulesRequest
-	(*DeleteScheduleRequest)(nil),          // 87: aether.admin.v1.DeleteScheduleRequest
-	(*RegisterImplementationRequest)(nil),  // 88: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 89: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 90: aether.admin.v1.RemoveImplementationRequest
-	(*ListAgentsRequest)(nil),              // 91: aether.admin.v1.ListAgentsRequest
-	(*PutCardRequest)(nil),                 // 92: aether.admin.v1.PutCardRequest
-	(*RemoveCardRequest)(nil),              // 93: aether.admin.v1.RemoveCardRequest
-	(*ControlAgentRequest)(nil),            // 94: aether.admin.v1.ControlAgentRequest
-	(*ListAgentControlsRequest)(nil),       // 95: aether.admin.v1.ListAgentControlsRequest
-	(*ListGrantsRequest)(nil),              // 96: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 97: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 98: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 99: aether.admin.v1.ListTaskQueuesRequest
-	(*ListCallsRequest)(nil),               // 100: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 101: aether.admin.v1.CancelCallsRequest
-	(*RetryCallsRequest)(nil),              // 102: aether.admin.v1.RetryCallsRequest
-	(*GetTranscriptRequest)(nil),           // 103: aether.admin.v1.GetTranscriptRequest
-	(*ContinueCallRequest)(nil),            // 104: aether.admin.v1.ContinueCallRequest
-	(*ListCallFailuresRequest)(nil),        // 105: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallStepsRequest)(nil),           // 106: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 107: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 108: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 109: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 110: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 111: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 112: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 113: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 114: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 115: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 116: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 117: aether.admin.v1.DeletePoolResponse
-	(*ListTriggersResponse)(nil),           // 118: aether.admin.v1.ListTriggersResponse
-	(*ListSchedulesResponse)(nil),          // 119: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 120: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 121: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 122: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 123: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 124: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 125: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 126: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 127: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 128: aether.admin.v1.ListAgentControlsResponse
-	(*ListGrantsResponse)(nil),             // 129: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 130: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 131: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 132: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 133: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 134: aether.admin.v1.CancelCallsResponse
-	(*RetryCallsResponse)(nil),             // 135: aether.admin.v1.RetryCallsResponse
-	(*GetTranscriptResponse)(nil),          // 136: aether.admin.v1.GetTranscriptResponse
-	(*ContinueCallResponse)(nil),           // 137: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 138: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 139: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 140: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 141: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 142: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 143: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 144: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 145: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 146: aether.admin.v1.OpenConsoleResponse
+	(*TriggerOutcome)(nil),                 // 80: aether.admin.v1.TriggerOutcome
+	(*CallFile)(nil),                       // 81: aether.admin.v1.CallFile
+	(*ListBacklogsRequest)(nil),            // 82: aether.admin.v1.ListBacklogsRequest
+	(*TotalsRequest)(nil),                  // 83: aether.admin.v1.TotalsRequest
+	(*ListPoolsRequest)(nil),               // 84: aether.admin.v1.ListPoolsRequest
+	(*DeletePoolRequest)(nil),              // 85: aether.admin.v1.DeletePoolRequest
+	(*ListTriggersRequest)(nil),            // 86: aether.admin.v1.ListTriggersRequest
+	(*ReplayTriggerRequest)(nil),           // 87: aether.admin.v1.ReplayTriggerRequest
+	(*ListSchedulesRequest)(nil),           // 88: aether.admin.v1.ListSchedulesRequest
+	(*DeleteScheduleRequest)(nil),          // 89: aether.admin.v1.DeleteScheduleRequest
+	(*RegisterImplementationRequest)(nil),  // 90: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 91: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 92: aether.admin.v1.RemoveImplementationRequest
+	(*ListAgentsRequest)(nil),              // 93: aether.admin.v1.ListAgentsRequest
+	(*PutCardRequest)(nil),                 // 94: aether.admin.v1.PutCardRequest
+	(*RemoveCardRequest)(nil),              // 95: aether.admin.v1.RemoveCardRequest
+	(*ControlAgentRequest)(nil),            // 96: aether.admin.v1.ControlAgentRequest
+	(*ListAgentControlsRequest)(nil),       // 97: aether.admin.v1.ListAgentControlsRequest
+	(*ListGrantsRequest)(nil),              // 98: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 99: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 100: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 101: aether.admin.v1.ListTaskQueuesRequest
+	(*ListCallsRequest)(nil),               // 102: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 103: aether.admin.v1.CancelCallsRequest
+	(*RetryCallsRequest)(nil),              // 104: aether.admin.v1.RetryCallsRequest
+	(*GetTranscriptRequest)(nil),           // 105: aether.admin.v1.GetTranscriptRequest
+	(*ContinueCallRequest)(nil),            // 106: aether.admin.v1.ContinueCallRequest
+	(*ListCallFailuresRequest)(nil),        // 107: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 108: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 109: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 110: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 111: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 112: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 113: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 114: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 115: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 116: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 117: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 118: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 119: aether.admin.v1.DeletePoolResponse
+	(*ListTriggersResponse)(nil),           // 120: aether.admin.v1.ListTriggersResponse
+	(*ReplayTriggerResponse)(nil),          // 121: aether.admin.v1.ReplayTriggerResponse
+	(*ListSchedulesResponse)(nil),          // 122: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 123: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 124: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 125: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 126: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 127: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 128: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 129: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 130: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 131: aether.admin.v1.ListAgentControlsResponse
+	(*ListGrantsResponse)(nil),             // 132: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 133: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 134: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 135: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 136: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 137: aether.admin.v1.CancelCallsResponse
+	(*RetryCallsResponse)(nil),             // 138: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 139: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 140: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 141: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 142: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 143: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 144: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 145: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 146: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 147: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 148: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 149: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6451,169 +6476,172 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	10,  // 4: aether.admin.v1.StoredMessage.progress:type_name -> aether.admin.v1.StoredProgress
 	13,  // 5: aether.admin.v1.ListTopicsResponse.topics:type_name -> aether.admin.v1.Topic
 	16,  // 6: aether.admin.v1.FindMessageResponse.messages:type_name -> aether.admin.v1.MessagePlace
-	9,   // 7: aether.admin.v1.PeekMailResponse.messages:type_name -> aether.admin.v1.StoredMessage
-	9,   // 8: aether.admin.v1.DeadLetter.message:type_name -> aether.admin.v1.StoredMessage
-	23,  // 9: aether.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> aether.admin.v1.DeadLetter
-	23,  // 10: aether.admin.v1.GetDeadLetterResponse.dead_letter:type_name -> aether.admin.v1.DeadLetter
-	32,  // 11: aether.admin.v1.CreateKeyRequest.key:type_name -> aether.admin.v1.Key
-	32,  // 12: aether.admin.v1.CreateKeyResponse.key:type_name -> aether.admin.v1.Key
-	32,  // 13: aether.admin.v1.ListKeysResponse.keys:type_name -> aether.admin.v1.Key
-	32,  // 14: aether.admin.v1.RevokeKeyResponse.key:type_name -> aether.admin.v1.Key
-	42,  // 15: aether.admin.v1.Workspace.storage:type_name -> aether.admin.v1.WorkspaceStorage
-	41,  // 16: aether.admin.v1.CreateWorkspaceResponse.workspace:type_name -> aether.admin.v1.Workspace
-	41,  // 17: aether.admin.v1.ListWorkspacesResponse.workspaces:type_name -> aether.admin.v1.Workspace
-	49,  // 18: aether.admin.v1.ListMembersResponse.members:type_name -> aether.admin.v1.Member
-	54,  // 19: aether.admin.v1.AddRuleRequest.rule:type_name -> aether.admin.v1.Rule
-	54,  // 20: aether.admin.v1.AddRuleResponse.rule:type_name -> aether.admin.v1.Rule
-	57,  // 21: aether.admin.v1.AddRuleResponse.warnings:type_name -> aether.admin.v1.RuleWarning
-	54,  // 22: aether.admin.v1.ListRulesResponse.rules:type_name -> aether.admin.v1.Rule
-	54,  // 23: aether.admin.v1.RemoveRuleResponse.rule:type_name -> aether.admin.v1.Rule
-	54,  // 24: aether.admin.v1.ExplainSendResponse.rules:type_name -> aether.admin.v1.Rule
-	66,  // 25: aether.admin.v1.ListAuditResponse.records:type_name -> aether.admin.v1.AuditRecord
-	79,  // 26: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
-	77,  // 27: aether.admin.v1.Task.last_report:type_name -> aether.admin.v1.TaskProgress
-	67,  // 28: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
-	67,  // 29: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
-	72,  // 30: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
-	72,  // 31: aether.admin.v1.GetTaskResponse.request:type_name -> aether.admin.v1.StoredEvent
-	77,  // 32: aether.admin.v1.GetTaskResponse.unkept_report:type_name -> aether.admin.v1.TaskProgress
-	80,  // 33: aether.admin.v1.StoredEvent.files:type_name -> aether.admin.v1.CallFile
-	67,  // 34: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
-	67,  // 35: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
-	77,  // 36: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
-	0,   // 37: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
-	3,   // 38: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
-	5,   // 39: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
-	7,   // 40: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
-	11,  // 41: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
-	81,  // 42: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
-	82,  // 43: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
-	14,  // 44: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
-	17,  // 45: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
-	19,  // 46: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
-	21,  // 47: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
-	24,  // 48: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
-	26,  // 49: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
-	28,  // 50: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
-	30,  // 51: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	83,  // 52: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
-	84,  // 53: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	85,  // 54: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
-	86,  // 55: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
-	87,  // 56: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
-	33,  // 57: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	35,  // 58: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	37,  // 59: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	39,  // 60: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	43,  // 61: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	45,  // 62: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	47,  // 63: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	50,  // 64: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	52,  // 65: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	55,  // 66: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	58,  // 67: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	60,  // 68: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	62,  // 69: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	88,  // 70: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	89,  // 71: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	90,  // 72: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	91,  // 73: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
-	92,  // 74: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
-	93,  // 75: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	94,  // 76: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
-	95,  // 77: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
-	64,  // 78: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	96,  // 79: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	97,  // 80: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	98,  // 81: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	68,  // 82: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	99,  // 83: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	70,  // 84: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	73,  // 85: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	75,  // 86: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	100, // 87: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	101, // 88: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	102, // 89: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	103, // 90: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
-	104, // 91: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	105, // 92: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	106, // 93: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	107, // 94: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	108, // 95: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	109, // 96: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	110, // 97: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	111, // 98: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	112, // 99: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	113, // 100: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 101: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 102: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 103: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 104: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 105: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	114, // 106: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	115, // 107: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 108: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 109: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 110: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 111: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 112: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 113: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 114: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 115: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	116, // 116: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	117, // 117: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	118, // 118: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
-	119, // 119: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	120, // 120: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 121: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 122: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 123: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 124: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 125: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 126: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 127: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 128: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 129: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 130: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 131: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 132: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 133: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	121, // 134: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	122, // 135: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	123, // 136: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	124, // 137: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	125, // 138: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	126, // 139: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	127, // 140: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	128, // 141: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	65,  // 142: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	129, // 143: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	130, // 144: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	131, // 145: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 146: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	132, // 147: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 148: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 149: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 150: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	133, // 151: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	134, // 152: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	135, // 153: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	136, // 154: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	137, // 155: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	138, // 156: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	139, // 157: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	140, // 158: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	141, // 159: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	142, // 160: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	143, // 161: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	144, // 162: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	145, // 163: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	146, // 164: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	101, // [101:165] is the sub-list for method output_type
-	37,  // [37:101] is the sub-list for method input_type
-	37,  // [37:37] is the sub-list for extension type_name
-	37,  // [37:37] is the sub-list for extension extendee
-	0,   // [0:37] is the sub-list for field type_name
+	80,  // 7: aether.admin.v1.MessagePlace.triggers:type_name -> aether.admin.v1.TriggerOutcome
+	9,   // 8: aether.admin.v1.PeekMailResponse.messages:type_name -> aether.admin.v1.StoredMessage
+	9,   // 9: aether.admin.v1.DeadLetter.message:type_name -> aether.admin.v1.StoredMessage
+	23,  // 10: aether.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> aether.admin.v1.DeadLetter
+	23,  // 11: aether.admin.v1.GetDeadLetterResponse.dead_letter:type_name -> aether.admin.v1.DeadLetter
+	32,  // 12: aether.admin.v1.CreateKeyRequest.key:type_name -> aether.admin.v1.Key
+	32,  // 13: aether.admin.v1.CreateKeyResponse.key:type_name -> aether.admin.v1.Key
+	32,  // 14: aether.admin.v1.ListKeysResponse.keys:type_name -> aether.admin.v1.Key
+	32,  // 15: aether.admin.v1.RevokeKeyResponse.key:type_name -> aether.admin.v1.Key
+	42,  // 16: aether.admin.v1.Workspace.storage:type_name -> aether.admin.v1.WorkspaceStorage
+	41,  // 17: aether.admin.v1.CreateWorkspaceResponse.workspace:type_name -> aether.admin.v1.Workspace
+	41,  // 18: aether.admin.v1.ListWorkspacesResponse.workspaces:type_name -> aether.admin.v1.Workspace
+	49,  // 19: aether.admin.v1.ListMembersResponse.members:type_name -> aether.admin.v1.Member
+	54,  // 20: aether.admin.v1.AddRuleRequest.rule:type_name -> aether.admin.v1.Rule
+	54,  // 21: aether.admin.v1.AddRuleResponse.rule:type_name -> aether.admin.v1.Rule
+	57,  // 22: aether.admin.v1.AddRuleResponse.warnings:type_name -> aether.admin.v1.RuleWarning
+	54,  // 23: aether.admin.v1.ListRulesResponse.rules:type_name -> aether.admin.v1.Rule
+	54,  // 24: aether.admin.v1.RemoveRuleResponse.rule:type_name -> aether.admin.v1.Rule
+	54,  // 25: aether.admin.v1.ExplainSendResponse.rules:type_name -> aether.admin.v1.Rule
+	66,  // 26: aether.admin.v1.ListAuditResponse.records:type_name -> aether.admin.v1.AuditRecord
+	79,  // 27: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
+	77,  // 28: aether.admin.v1.Task.last_report:type_name -> aether.admin.v1.TaskProgress
+	67,  // 29: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
+	67,  // 30: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
+	72,  // 31: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
+	72,  // 32: aether.admin.v1.GetTaskResponse.request:type_name -> aether.admin.v1.StoredEvent
+	77,  // 33: aether.admin.v1.GetTaskResponse.unkept_report:type_name -> aether.admin.v1.TaskProgress
+	81,  // 34: aether.admin.v1.StoredEvent.files:type_name -> aether.admin.v1.CallFile
+	67,  // 35: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
+	67,  // 36: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
+	77,  // 37: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
+	0,   // 38: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
+	3,   // 39: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
+	5,   // 40: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
+	7,   // 41: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
+	11,  // 42: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
+	82,  // 43: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
+	83,  // 44: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
+	14,  // 45: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
+	17,  // 46: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
+	19,  // 47: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
+	21,  // 48: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
+	24,  // 49: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
+	26,  // 50: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
+	28,  // 51: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
+	30,  // 52: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
+	84,  // 53: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	85,  // 54: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	86,  // 55: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
+	87,  // 56: aether.admin.v1.Admin.ReplayTrigger:input_type -> aether.admin.v1.ReplayTriggerRequest
+	88,  // 57: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
+	89,  // 58: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
+	33,  // 59: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	35,  // 60: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	37,  // 61: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	39,  // 62: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	43,  // 63: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	45,  // 64: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	47,  // 65: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	50,  // 66: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	52,  // 67: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	55,  // 68: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	58,  // 69: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	60,  // 70: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	62,  // 71: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	90,  // 72: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	91,  // 73: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	92,  // 74: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	93,  // 75: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	94,  // 76: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	95,  // 77: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	96,  // 78: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
+	97,  // 79: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
+	64,  // 80: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	98,  // 81: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	99,  // 82: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	100, // 83: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 84: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	101, // 85: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 86: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 87: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	75,  // 88: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	102, // 89: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	103, // 90: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	104, // 91: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	105, // 92: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	106, // 93: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	107, // 94: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	108, // 95: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	109, // 96: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	110, // 97: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	111, // 98: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	112, // 99: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	113, // 100: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	114, // 101: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	115, // 102: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 103: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 104: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 105: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 106: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 107: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	116, // 108: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	117, // 109: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 110: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 111: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 112: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 113: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 114: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 115: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 116: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 117: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	118, // 118: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	119, // 119: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	120, // 120: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	121, // 121: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
+	122, // 122: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	123, // 123: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 124: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 125: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 126: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 127: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 128: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 129: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 130: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 131: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 132: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 133: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 134: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 135: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 136: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	124, // 137: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	125, // 138: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	126, // 139: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	127, // 140: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	128, // 141: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	129, // 142: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	130, // 143: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	131, // 144: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 145: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	132, // 146: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	133, // 147: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	134, // 148: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 149: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	135, // 150: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 151: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 152: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 153: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	136, // 154: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	137, // 155: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	138, // 156: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	139, // 157: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	140, // 158: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	141, // 159: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	142, // 160: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	143, // 161: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	144, // 162: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	145, // 163: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	146, // 164: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	147, // 165: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	148, // 166: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	149, // 167: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	103, // [103:168] is the sub-list for method output_type
+	38,  // [38:103] is the sub-list for method input_type
+	38,  // [38:38] is the sub-list for extension type_name
+	38,  // [38:38] is the sub-list for extension extendee
+	0,   // [0:38] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_admin_proto_init() }
@@ -6624,6 +6652,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	file_aether_admin_v1_agents_proto_init()
 	file_aether_admin_v1_calls_proto_init()
 	file_aether_admin_v1_console_proto_init()
+	file_aether_admin_v1_events_proto_init()
 	file_aether_admin_v1_grants_proto_init()
 	file_aether_admin_v1_implementations_proto_init()
 	file_aether_admin_v1_pools_proto_init()

@@ -43,6 +43,7 @@ const (
 	Admin_ListPools_FullMethodName              = "/aether.admin.v1.Admin/ListPools"
 	Admin_DeletePool_FullMethodName             = "/aether.admin.v1.Admin/DeletePool"
 	Admin_ListTriggers_FullMethodName           = "/aether.admin.v1.Admin/ListTriggers"
+	Admin_ReplayTrigger_FullMethodName          = "/aether.admin.v1.Admin/ReplayTrigger"
 	Admin_ListSchedules_FullMethodName          = "/aether.admin.v1.Admin/ListSchedules"
 	Admin_DeleteSchedule_FullMethodName         = "/aether.admin.v1.Admin/DeleteSchedule"
 	Admin_CreateKey_FullMethodName              = "/aether.admin.v1.Admin/CreateKey"
@@ -144,6 +145,9 @@ type AdminClient interface {
 	DeletePool(ctx context.Context, in *DeletePoolRequest, opts ...grpc.CallOption) (*DeletePoolResponse, error)
 	// ListTriggers lists the triggers of this gateway's configuration, with their progress.
 	ListTriggers(ctx context.Context, in *ListTriggersRequest, opts ...grpc.CallOption) (*ListTriggersResponse, error)
+	// ReplayTrigger counts the events that match a trigger and have no call, and makes those calls if asked to.
+	// It is safe to repeat. FAILED_PRECONDITION: the calls of that period can no longer be recognised.
+	ReplayTrigger(ctx context.Context, in *ReplayTriggerRequest, opts ...grpc.CallOption) (*ReplayTriggerResponse, error)
 	// ListSchedules lists the schedules of all callers.
 	ListSchedules(ctx context.Context, in *ListSchedulesRequest, opts ...grpc.CallOption) (*ListSchedulesResponse, error)
 	// DeleteSchedule deletes a schedule. Its calls continue. NOT_FOUND: there is no such schedule.
@@ -438,6 +442,16 @@ func (c *adminClient) ListTriggers(ctx context.Context, in *ListTriggersRequest,
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListTriggersResponse)
 	err := c.cc.Invoke(ctx, Admin_ListTriggers_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ReplayTrigger(ctx context.Context, in *ReplayTriggerRequest, opts ...grpc.CallOption) (*ReplayTriggerResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ReplayTriggerResponse)
+	err := c.cc.Invoke(ctx, Admin_ReplayTrigger_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -975,6 +989,9 @@ type AdminServer interface {
 	DeletePool(context.Context, *DeletePoolRequest) (*DeletePoolResponse, error)
 	// ListTriggers lists the triggers of this gateway's configuration, with their progress.
 	ListTriggers(context.Context, *ListTriggersRequest) (*ListTriggersResponse, error)
+	// ReplayTrigger counts the events that match a trigger and have no call, and makes those calls if asked to.
+	// It is safe to repeat. FAILED_PRECONDITION: the calls of that period can no longer be recognised.
+	ReplayTrigger(context.Context, *ReplayTriggerRequest) (*ReplayTriggerResponse, error)
 	// ListSchedules lists the schedules of all callers.
 	ListSchedules(context.Context, *ListSchedulesRequest) (*ListSchedulesResponse, error)
 	// DeleteSchedule deletes a schedule. Its calls continue. NOT_FOUND: there is no such schedule.
@@ -1139,6 +1156,9 @@ func (UnimplementedAdminServer) DeletePool(context.Context, *DeletePoolRequest) 
 }
 func (UnimplementedAdminServer) ListTriggers(context.Context, *ListTriggersRequest) (*ListTriggersResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListTriggers not implemented")
+}
+func (UnimplementedAdminServer) ReplayTrigger(context.Context, *ReplayTriggerRequest) (*ReplayTriggerResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ReplayTrigger not implemented")
 }
 func (UnimplementedAdminServer) ListSchedules(context.Context, *ListSchedulesRequest) (*ListSchedulesResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListSchedules not implemented")
@@ -1612,6 +1632,24 @@ func _Admin_ListTriggers_Handler(srv interface{}, ctx context.Context, dec func(
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(AdminServer).ListTriggers(ctx, req.(*ListTriggersRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ReplayTrigger_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ReplayTriggerRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ReplayTrigger(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ReplayTrigger_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ReplayTrigger(ctx, req.(*ReplayTriggerRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -2504,6 +2542,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ListTriggers",
 			Handler:    _Admin_ListTriggers_Handler,
+		},
+		{
+			MethodName: "ReplayTrigger",
+			Handler:    _Admin_ReplayTrigger_Handler,
 		},
 		{
 			MethodName: "ListSchedules",
