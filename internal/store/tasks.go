@@ -297,6 +297,8 @@ type TaskFilter struct {
 	Phase TaskPhase
 	// ByChange orders [Tasks.Tasks] by ChangedAt, which is then the time of a [TaskPage].
 	ByChange bool
+	// OldestFirst reverses the order of [Tasks.Tasks], unless that is ByID.
+	OldestFirst bool `json:",omitempty"`
 }
 
 // TaskPage is a position in a list of tasks: the time and id of the last task read. The zero

@@ -78,6 +78,8 @@ type TaskRestart struct {
 	// JournalLength is the number of records from which Repeated was derived, or nil if no worker can add one.
 	// A record changes no revision, so the transaction checks it, and fails with [ErrJournalGrew].
 	JournalLength *int64
+	// Empty deletes the call's journal, its steps, and its view of the state with its pending writes.
+	Empty bool
 }
 
 // ErrJournalGrew rejects a restart that a worker's record has overtaken.

@@ -1185,8 +1185,11 @@ type CallTrigger struct {
 	// The trigger's name in the configuration.
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// The verified sender of the event, and its subject.
-	Source        string `protobuf:"bytes,2,opt,name=source,proto3" json:"source,omitempty"`
-	Subject       string `protobuf:"bytes,3,opt,name=subject,proto3" json:"subject,omitempty"`
+	Source  string `protobuf:"bytes,2,opt,name=source,proto3" json:"source,omitempty"`
+	Subject string `protobuf:"bytes,3,opt,name=subject,proto3" json:"subject,omitempty"`
+	// The event's message id, and when the gateway accepted it. A call that release 0.6.0 has made has neither.
+	EventId       string `protobuf:"bytes,4,opt,name=event_id,json=eventId,proto3" json:"event_id,omitempty"`
+	AtMs          int64  `protobuf:"varint,5,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1240,6 +1243,20 @@ func (x *CallTrigger) GetSubject() string {
 		return x.Subject
 	}
 	return ""
+}
+
+func (x *CallTrigger) GetEventId() string {
+	if x != nil {
+		return x.EventId
+	}
+	return ""
+}
+
+func (x *CallTrigger) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
 }
 
 // Question is what a question has beside its text.
@@ -4821,11 +4838,13 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x10LINK_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
 	"LINK_CHILD\x10\x01\x12\x11\n" +
-	"\rLINK_DETACHED\x10\x02\"S\n" +
+	"\rLINK_DETACHED\x10\x02\"\x83\x01\n" +
 	"\vCallTrigger\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06source\x18\x02 \x01(\tR\x06source\x12\x18\n" +
-	"\asubject\x18\x03 \x01(\tR\asubject\"\xf5\x01\n" +
+	"\asubject\x18\x03 \x01(\tR\asubject\x12\x19\n" +
+	"\bevent_id\x18\x04 \x01(\tR\aeventId\x12\x13\n" +
+	"\x05at_ms\x18\x05 \x01(\x03R\x04atMs\"\xf5\x01\n" +
 	"\bQuestion\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x01 \x01(\tR\tmediaType\x12\x12\n" +

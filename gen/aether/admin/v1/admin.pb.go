@@ -13,6 +13,7 @@
 package adminv1
 
 import (
+	v1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
@@ -5181,7 +5182,11 @@ type GetTaskResponse struct {
 	Request *StoredEvent `protobuf:"bytes,4,opt,name=request,proto3" json:"request,omitempty"`
 	// Set for an operator if a later report than Task.last_report was not kept, as one with a recipient
 	// is not. It has only the time and the age.
-	UnkeptReport  *TaskProgress `protobuf:"bytes,5,opt,name=unkept_report,json=unkeptReport,proto3" json:"unkept_report,omitempty"`
+	UnkeptReport *TaskProgress `protobuf:"bytes,5,opt,name=unkept_report,json=unkeptReport,proto3" json:"unkept_report,omitempty"`
+	// Set if a trigger has made the call.
+	Trigger *v1.CallTrigger `protobuf:"bytes,6,opt,name=trigger,proto3" json:"trigger,omitempty"`
+	// Names the events that a failed or cancelled call has left unhandled, or is empty.
+	Warning       string `protobuf:"bytes,7,opt,name=warning,proto3" json:"warning,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5249,6 +5254,20 @@ func (x *GetTaskResponse) GetUnkeptReport() *TaskProgress {
 		return x.UnkeptReport
 	}
 	return nil
+}
+
+func (x *GetTaskResponse) GetTrigger() *v1.CallTrigger {
+	if x != nil {
+		return x.Trigger
+	}
+	return nil
+}
+
+func (x *GetTaskResponse) GetWarning() string {
+	if x != nil {
+		return x.Warning
+	}
+	return ""
 }
 
 // StoredEvent is an event in the stored history of a task; see aether.v1.StoredEvent.
@@ -5477,8 +5496,10 @@ func (x *MoveTaskRequest) GetReason() string {
 
 // MoveTaskResponse is the updated task.
 type MoveTaskResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Task          *Task                  `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Task  *Task                  `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
+	// As GetTaskResponse.warning after a cancellation, and RetriedCall.warning after a retry.
+	Warning       string `protobuf:"bytes,2,opt,name=warning,proto3" json:"warning,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5518,6 +5539,13 @@ func (x *MoveTaskResponse) GetTask() *Task {
 		return x.Task
 	}
 	return nil
+}
+
+func (x *MoveTaskResponse) GetWarning() string {
+	if x != nil {
+		return x.Warning
+	}
+	return ""
 }
 
 // WatchTaskRequest names a task.
@@ -5741,7 +5769,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/events.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1eaether/admin/v1/triggers.proto\x1a\x1baether/admin/v1/users.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/events.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1faether/admin/v1/schedules.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1eaether/admin/v1/triggers.proto\x1a\x1baether/admin/v1/users.proto\x1a\x14aether/v1/task.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"\x7f\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -6170,14 +6198,16 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12%\n" +
 	"\x0einclude_events\x18\x02 \x01(\bR\rincludeEvents\x12\x1b\n" +
 	"\tafter_seq\x18\x03 \x01(\x04R\bafterSeq\x12'\n" +
-	"\x0finclude_request\x18\x04 \x01(\bR\x0eincludeRequest\"\x8f\x02\n" +
+	"\x0finclude_request\x18\x04 \x01(\bR\x0eincludeRequest\"\xdb\x02\n" +
 	"\x0fGetTaskResponse\x12)\n" +
 	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x124\n" +
 	"\x06events\x18\x02 \x03(\v2\x1c.aether.admin.v1.StoredEventR\x06events\x12\x1f\n" +
 	"\vmore_events\x18\x03 \x01(\bR\n" +
 	"moreEvents\x126\n" +
 	"\arequest\x18\x04 \x01(\v2\x1c.aether.admin.v1.StoredEventR\arequest\x12B\n" +
-	"\runkept_report\x18\x05 \x01(\v2\x1d.aether.admin.v1.TaskProgressR\funkeptReport\"\xb1\x03\n" +
+	"\runkept_report\x18\x05 \x01(\v2\x1d.aether.admin.v1.TaskProgressR\funkeptReport\x120\n" +
+	"\atrigger\x18\x06 \x01(\v2\x16.aether.v1.CallTriggerR\atrigger\x12\x18\n" +
+	"\awarning\x18\a \x01(\tR\awarning\"\xb1\x03\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x12\n" +
@@ -6200,9 +6230,10 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x0fMoveTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
 	"\x06action\x18\x02 \x01(\tR\x06action\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"=\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"W\n" +
 	"\x10MoveTaskResponse\x12)\n" +
-	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\"+\n" +
+	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x12\x18\n" +
+	"\awarning\x18\x02 \x01(\tR\awarning\"+\n" +
 	"\x10WatchTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\"y\n" +
 	"\x11WatchTaskResponse\x12)\n" +
@@ -6398,75 +6429,76 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	nil,                                    // 78: aether.admin.v1.StoredMessage.MetadataEntry
 	nil,                                    // 79: aether.admin.v1.Task.MetadataEntry
 	(*TriggerOutcome)(nil),                 // 80: aether.admin.v1.TriggerOutcome
-	(*CallFile)(nil),                       // 81: aether.admin.v1.CallFile
-	(*ListBacklogsRequest)(nil),            // 82: aether.admin.v1.ListBacklogsRequest
-	(*TotalsRequest)(nil),                  // 83: aether.admin.v1.TotalsRequest
-	(*ListPoolsRequest)(nil),               // 84: aether.admin.v1.ListPoolsRequest
-	(*DeletePoolRequest)(nil),              // 85: aether.admin.v1.DeletePoolRequest
-	(*ListTriggersRequest)(nil),            // 86: aether.admin.v1.ListTriggersRequest
-	(*ReplayTriggerRequest)(nil),           // 87: aether.admin.v1.ReplayTriggerRequest
-	(*ListSchedulesRequest)(nil),           // 88: aether.admin.v1.ListSchedulesRequest
-	(*DeleteScheduleRequest)(nil),          // 89: aether.admin.v1.DeleteScheduleRequest
-	(*RegisterImplementationRequest)(nil),  // 90: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 91: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 92: aether.admin.v1.RemoveImplementationRequest
-	(*ListAgentsRequest)(nil),              // 93: aether.admin.v1.ListAgentsRequest
-	(*PutCardRequest)(nil),                 // 94: aether.admin.v1.PutCardRequest
-	(*RemoveCardRequest)(nil),              // 95: aether.admin.v1.RemoveCardRequest
-	(*ControlAgentRequest)(nil),            // 96: aether.admin.v1.ControlAgentRequest
-	(*ListAgentControlsRequest)(nil),       // 97: aether.admin.v1.ListAgentControlsRequest
-	(*ListGrantsRequest)(nil),              // 98: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 99: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 100: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 101: aether.admin.v1.ListTaskQueuesRequest
-	(*ListCallsRequest)(nil),               // 102: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 103: aether.admin.v1.CancelCallsRequest
-	(*RetryCallsRequest)(nil),              // 104: aether.admin.v1.RetryCallsRequest
-	(*GetTranscriptRequest)(nil),           // 105: aether.admin.v1.GetTranscriptRequest
-	(*ContinueCallRequest)(nil),            // 106: aether.admin.v1.ContinueCallRequest
-	(*ListCallFailuresRequest)(nil),        // 107: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallStepsRequest)(nil),           // 108: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 109: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 110: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 111: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 112: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 113: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 114: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 115: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 116: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 117: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 118: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 119: aether.admin.v1.DeletePoolResponse
-	(*ListTriggersResponse)(nil),           // 120: aether.admin.v1.ListTriggersResponse
-	(*ReplayTriggerResponse)(nil),          // 121: aether.admin.v1.ReplayTriggerResponse
-	(*ListSchedulesResponse)(nil),          // 122: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 123: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 124: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 125: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 126: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 127: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 128: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 129: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 130: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 131: aether.admin.v1.ListAgentControlsResponse
-	(*ListGrantsResponse)(nil),             // 132: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 133: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 134: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 135: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 136: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 137: aether.admin.v1.CancelCallsResponse
-	(*RetryCallsResponse)(nil),             // 138: aether.admin.v1.RetryCallsResponse
-	(*GetTranscriptResponse)(nil),          // 139: aether.admin.v1.GetTranscriptResponse
-	(*ContinueCallResponse)(nil),           // 140: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 141: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 142: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 143: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 144: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 145: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 146: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 147: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 148: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 149: aether.admin.v1.OpenConsoleResponse
+	(*v1.CallTrigger)(nil),                 // 81: aether.v1.CallTrigger
+	(*CallFile)(nil),                       // 82: aether.admin.v1.CallFile
+	(*ListBacklogsRequest)(nil),            // 83: aether.admin.v1.ListBacklogsRequest
+	(*TotalsRequest)(nil),                  // 84: aether.admin.v1.TotalsRequest
+	(*ListPoolsRequest)(nil),               // 85: aether.admin.v1.ListPoolsRequest
+	(*DeletePoolRequest)(nil),              // 86: aether.admin.v1.DeletePoolRequest
+	(*ListTriggersRequest)(nil),            // 87: aether.admin.v1.ListTriggersRequest
+	(*ReplayTriggerRequest)(nil),           // 88: aether.admin.v1.ReplayTriggerRequest
+	(*ListSchedulesRequest)(nil),           // 89: aether.admin.v1.ListSchedulesRequest
+	(*DeleteScheduleRequest)(nil),          // 90: aether.admin.v1.DeleteScheduleRequest
+	(*RegisterImplementationRequest)(nil),  // 91: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 92: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 93: aether.admin.v1.RemoveImplementationRequest
+	(*ListAgentsRequest)(nil),              // 94: aether.admin.v1.ListAgentsRequest
+	(*PutCardRequest)(nil),                 // 95: aether.admin.v1.PutCardRequest
+	(*RemoveCardRequest)(nil),              // 96: aether.admin.v1.RemoveCardRequest
+	(*ControlAgentRequest)(nil),            // 97: aether.admin.v1.ControlAgentRequest
+	(*ListAgentControlsRequest)(nil),       // 98: aether.admin.v1.ListAgentControlsRequest
+	(*ListGrantsRequest)(nil),              // 99: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 100: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 101: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 102: aether.admin.v1.ListTaskQueuesRequest
+	(*ListCallsRequest)(nil),               // 103: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 104: aether.admin.v1.CancelCallsRequest
+	(*RetryCallsRequest)(nil),              // 105: aether.admin.v1.RetryCallsRequest
+	(*GetTranscriptRequest)(nil),           // 106: aether.admin.v1.GetTranscriptRequest
+	(*ContinueCallRequest)(nil),            // 107: aether.admin.v1.ContinueCallRequest
+	(*ListCallFailuresRequest)(nil),        // 108: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 109: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 110: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 111: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 112: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 113: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 114: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 115: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 116: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 117: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 118: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 119: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 120: aether.admin.v1.DeletePoolResponse
+	(*ListTriggersResponse)(nil),           // 121: aether.admin.v1.ListTriggersResponse
+	(*ReplayTriggerResponse)(nil),          // 122: aether.admin.v1.ReplayTriggerResponse
+	(*ListSchedulesResponse)(nil),          // 123: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 124: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 125: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 126: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 127: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 128: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 129: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 130: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 131: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 132: aether.admin.v1.ListAgentControlsResponse
+	(*ListGrantsResponse)(nil),             // 133: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 134: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 135: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 136: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 137: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 138: aether.admin.v1.CancelCallsResponse
+	(*RetryCallsResponse)(nil),             // 139: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 140: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 141: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 142: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 143: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 144: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 145: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 146: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 147: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 148: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 149: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 150: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6503,145 +6535,146 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	72,  // 31: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
 	72,  // 32: aether.admin.v1.GetTaskResponse.request:type_name -> aether.admin.v1.StoredEvent
 	77,  // 33: aether.admin.v1.GetTaskResponse.unkept_report:type_name -> aether.admin.v1.TaskProgress
-	81,  // 34: aether.admin.v1.StoredEvent.files:type_name -> aether.admin.v1.CallFile
-	67,  // 35: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
-	67,  // 36: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
-	77,  // 37: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
-	0,   // 38: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
-	3,   // 39: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
-	5,   // 40: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
-	7,   // 41: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
-	11,  // 42: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
-	82,  // 43: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
-	83,  // 44: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
-	14,  // 45: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
-	17,  // 46: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
-	19,  // 47: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
-	21,  // 48: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
-	24,  // 49: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
-	26,  // 50: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
-	28,  // 51: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
-	30,  // 52: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	84,  // 53: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
-	85,  // 54: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	86,  // 55: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
-	87,  // 56: aether.admin.v1.Admin.ReplayTrigger:input_type -> aether.admin.v1.ReplayTriggerRequest
-	88,  // 57: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
-	89,  // 58: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
-	33,  // 59: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	35,  // 60: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	37,  // 61: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	39,  // 62: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	43,  // 63: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	45,  // 64: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	47,  // 65: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	50,  // 66: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	52,  // 67: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	55,  // 68: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	58,  // 69: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	60,  // 70: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	62,  // 71: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	90,  // 72: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	91,  // 73: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	92,  // 74: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	93,  // 75: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
-	94,  // 76: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
-	95,  // 77: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	96,  // 78: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
-	97,  // 79: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
-	64,  // 80: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	98,  // 81: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	99,  // 82: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	100, // 83: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	68,  // 84: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	101, // 85: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	70,  // 86: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	73,  // 87: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	75,  // 88: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	102, // 89: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	103, // 90: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	104, // 91: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	105, // 92: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
-	106, // 93: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	107, // 94: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	108, // 95: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	109, // 96: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	110, // 97: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	111, // 98: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	112, // 99: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	113, // 100: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	114, // 101: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	115, // 102: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 103: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 104: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 105: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 106: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 107: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	116, // 108: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	117, // 109: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 110: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 111: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 112: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 113: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 114: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 115: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 116: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 117: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	118, // 118: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	119, // 119: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	120, // 120: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
-	121, // 121: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
-	122, // 122: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	123, // 123: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 124: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 125: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 126: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 127: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 128: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 129: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 130: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 131: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 132: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 133: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 134: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 135: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 136: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	124, // 137: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	125, // 138: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	126, // 139: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	127, // 140: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	128, // 141: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	129, // 142: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	130, // 143: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	131, // 144: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	65,  // 145: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	132, // 146: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	133, // 147: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	134, // 148: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 149: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	135, // 150: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 151: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 152: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 153: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	136, // 154: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	137, // 155: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	138, // 156: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	139, // 157: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	140, // 158: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	141, // 159: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	142, // 160: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	143, // 161: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	144, // 162: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	145, // 163: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	146, // 164: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	147, // 165: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	148, // 166: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	149, // 167: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	103, // [103:168] is the sub-list for method output_type
-	38,  // [38:103] is the sub-list for method input_type
-	38,  // [38:38] is the sub-list for extension type_name
-	38,  // [38:38] is the sub-list for extension extendee
-	0,   // [0:38] is the sub-list for field type_name
+	81,  // 34: aether.admin.v1.GetTaskResponse.trigger:type_name -> aether.v1.CallTrigger
+	82,  // 35: aether.admin.v1.StoredEvent.files:type_name -> aether.admin.v1.CallFile
+	67,  // 36: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
+	67,  // 37: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
+	77,  // 38: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
+	0,   // 39: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
+	3,   // 40: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
+	5,   // 41: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
+	7,   // 42: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
+	11,  // 43: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
+	83,  // 44: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
+	84,  // 45: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
+	14,  // 46: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
+	17,  // 47: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
+	19,  // 48: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
+	21,  // 49: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
+	24,  // 50: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
+	26,  // 51: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
+	28,  // 52: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
+	30,  // 53: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
+	85,  // 54: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	86,  // 55: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	87,  // 56: aether.admin.v1.Admin.ListTriggers:input_type -> aether.admin.v1.ListTriggersRequest
+	88,  // 57: aether.admin.v1.Admin.ReplayTrigger:input_type -> aether.admin.v1.ReplayTriggerRequest
+	89,  // 58: aether.admin.v1.Admin.ListSchedules:input_type -> aether.admin.v1.ListSchedulesRequest
+	90,  // 59: aether.admin.v1.Admin.DeleteSchedule:input_type -> aether.admin.v1.DeleteScheduleRequest
+	33,  // 60: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	35,  // 61: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	37,  // 62: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	39,  // 63: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	43,  // 64: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	45,  // 65: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	47,  // 66: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	50,  // 67: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	52,  // 68: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	55,  // 69: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	58,  // 70: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	60,  // 71: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	62,  // 72: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	91,  // 73: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	92,  // 74: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	93,  // 75: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	94,  // 76: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	95,  // 77: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	96,  // 78: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	97,  // 79: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
+	98,  // 80: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
+	64,  // 81: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	99,  // 82: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	100, // 83: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	101, // 84: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 85: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	102, // 86: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 87: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 88: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	75,  // 89: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	103, // 90: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	104, // 91: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	105, // 92: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	106, // 93: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	107, // 94: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	108, // 95: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	109, // 96: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	110, // 97: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	111, // 98: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	112, // 99: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	113, // 100: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	114, // 101: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	115, // 102: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	116, // 103: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 104: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 105: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 106: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 107: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 108: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	117, // 109: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	118, // 110: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 111: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 112: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 113: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 114: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 115: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 116: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 117: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 118: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	119, // 119: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	120, // 120: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	121, // 121: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	122, // 122: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
+	123, // 123: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	124, // 124: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 125: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 126: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 127: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 128: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 129: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 130: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 131: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 132: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 133: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 134: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 135: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 136: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 137: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	125, // 138: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	126, // 139: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	127, // 140: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	128, // 141: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	129, // 142: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	130, // 143: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	131, // 144: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	132, // 145: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 146: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	133, // 147: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	134, // 148: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	135, // 149: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 150: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	136, // 151: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 152: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 153: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 154: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	137, // 155: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	138, // 156: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	139, // 157: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	140, // 158: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	141, // 159: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	142, // 160: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	143, // 161: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	144, // 162: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	145, // 163: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	146, // 164: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	147, // 165: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	148, // 166: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	149, // 167: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	150, // 168: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	104, // [104:169] is the sub-list for method output_type
+	39,  // [39:104] is the sub-list for method input_type
+	39,  // [39:39] is the sub-list for extension type_name
+	39,  // [39:39] is the sub-list for extension extendee
+	0,   // [0:39] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_admin_proto_init() }

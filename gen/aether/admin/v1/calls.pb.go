@@ -1299,6 +1299,8 @@ type CancelCallsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Cancelled     int64                  `protobuf:"varint,1,opt,name=cancelled,proto3" json:"cancelled,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// One for each call that had read further events of its trigger.
+	Warnings      []string `protobuf:"bytes,3,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1345,6 +1347,13 @@ func (x *CancelCallsResponse) GetNextPageToken() string {
 		return x.NextPageToken
 	}
 	return ""
+}
+
+func (x *CancelCallsResponse) GetWarnings() []string {
+	if x != nil {
+		return x.Warnings
+	}
+	return nil
 }
 
 // ListCallStepsRequest asks for a page of a call's steps.
@@ -1980,7 +1989,11 @@ type RetriedCall struct {
 	CallId string                 `protobuf:"bytes,1,opt,name=call_id,json=callId,proto3" json:"call_id,omitempty"`
 	Target string                 `protobuf:"bytes,2,opt,name=target,proto3" json:"target,omitempty"`
 	// Why the call was not retried, or empty.
-	Skipped       string `protobuf:"bytes,3,opt,name=skipped,proto3" json:"skipped,omitempty"`
+	Skipped string `protobuf:"bytes,3,opt,name=skipped,proto3" json:"skipped,omitempty"`
+	// A trigger's call starts again, with an empty journal and the current state.
+	StartsAgain bool `protobuf:"varint,4,opt,name=starts_again,json=startsAgain,proto3" json:"starts_again,omitempty"`
+	// What the retry may leave undone, or empty.
+	Warning       string `protobuf:"bytes,5,opt,name=warning,proto3" json:"warning,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2032,6 +2045,20 @@ func (x *RetriedCall) GetTarget() string {
 func (x *RetriedCall) GetSkipped() string {
 	if x != nil {
 		return x.Skipped
+	}
+	return ""
+}
+
+func (x *RetriedCall) GetStartsAgain() bool {
+	if x != nil {
+		return x.StartsAgain
+	}
+	return false
+}
+
+func (x *RetriedCall) GetWarning() string {
+	if x != nil {
+		return x.Warning
 	}
 	return ""
 }
@@ -2476,10 +2503,11 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x06filter\x18\x01 \x01(\v2\x1b.aether.admin.v1.CallFilterR\x06filter\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x03 \x01(\tR\tpageToken\"[\n" +
+	"page_token\x18\x03 \x01(\tR\tpageToken\"w\n" +
 	"\x13CancelCallsResponse\x12\x1c\n" +
 	"\tcancelled\x18\x01 \x01(\x03R\tcancelled\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\x8e\x01\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x1a\n" +
+	"\bwarnings\x18\x03 \x03(\tR\bwarnings\"\x8e\x01\n" +
 	"\x14ListCallStepsRequest\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12!\n" +
 	"\finclude_data\x18\x02 \x01(\bR\vincludeData\x12\x1b\n" +
@@ -2527,11 +2555,13 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"page_token\x18\b \x01(\tR\tpageToken\"p\n" +
 	"\x12RetryCallsResponse\x122\n" +
 	"\x05calls\x18\x01 \x03(\v2\x1c.aether.admin.v1.RetriedCallR\x05calls\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"X\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\x95\x01\n" +
 	"\vRetriedCall\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x16\n" +
 	"\x06target\x18\x02 \x01(\tR\x06target\x12\x18\n" +
-	"\askipped\x18\x03 \x01(\tR\askipped\"\xae\x01\n" +
+	"\askipped\x18\x03 \x01(\tR\askipped\x12!\n" +
+	"\fstarts_again\x18\x04 \x01(\bR\vstartsAgain\x12\x18\n" +
+	"\awarning\x18\x05 \x01(\tR\awarning\"\xae\x01\n" +
 	"\n" +
 	"CallCounts\x12\x18\n" +
 	"\arunning\x18\x01 \x01(\x03R\arunning\x12\x16\n" +

@@ -157,14 +157,18 @@ class CallSubscription(_message.Message):
     def __init__(self, subscription_id: _Optional[str] = ..., max_bytes: _Optional[int] = ..., live: bool = ..., explain_queue: bool = ...) -> None: ...
 
 class CallTrigger(_message.Message):
-    __slots__ = ["name", "source", "subject"]
+    __slots__ = ["at_ms", "event_id", "name", "source", "subject"]
+    AT_MS_FIELD_NUMBER: _ClassVar[int]
+    EVENT_ID_FIELD_NUMBER: _ClassVar[int]
     NAME_FIELD_NUMBER: _ClassVar[int]
     SOURCE_FIELD_NUMBER: _ClassVar[int]
     SUBJECT_FIELD_NUMBER: _ClassVar[int]
+    at_ms: int
+    event_id: str
     name: str
     source: str
     subject: str
-    def __init__(self, name: _Optional[str] = ..., source: _Optional[str] = ..., subject: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., source: _Optional[str] = ..., subject: _Optional[str] = ..., event_id: _Optional[str] = ..., at_ms: _Optional[int] = ...) -> None: ...
 
 class CreateTaskRequest(_message.Message):
     __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "idempotency_key", "launch_param_overrides", "metadata", "payload", "priority", "report_timeout_ms", "request_id", "retry_policy", "root_task_id", "separate_launch", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "workspace"]
