@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/router/forward"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
@@ -47,6 +48,7 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 		return
 	}
 	examineStore(ctx, r, cfg, s, d.Placement, x)
+	examineTriggers(ctx, r, cfg, s, d.Sharing)
 	if x.noStreams && (d.Exclusive || len(d.Sharing) > 0) {
 		r.add(levelProblem, "gateways run on this database, but this broker and virtual host have none of their streams",
 			"use the rabbitmq.stream_url of the running gateways")
@@ -80,6 +82,23 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 	}
 	if x.files {
 		examineStoredFiles(ctx, r, s, x.blobs)
+	}
+}
+
+// examineTriggers compares the triggers of the configuration and of the running gateways, which have the given process ids.
+func examineTriggers(ctx context.Context, r *report, cfg *config.Config, s store.Store, running []string) {
+	const fix = "give all gateways the same triggers, and restart those that differ"
+	for _, t := range cfg.Triggers {
+		record, err := forward.ReadRecord(ctx, s, t.ID(), func(id string) bool { return slices.Contains(running, id) })
+		if r.failed(err) {
+			return
+		}
+		switch live := record.Live(); {
+		case len(live) > 1:
+			r.add(levelWarning, "trigger "+t.Name+": "+record.Disagreement(), fix)
+		case len(live) == 1 && live[0].Declared.String() != t.Declaration().String():
+			r.add(levelWarning, fmt.Sprintf("trigger %s: this configuration has %s, but the running gateways have %s", t.Name, t.Declaration(), live[0].Declared), fix)
+		}
 	}
 }
 

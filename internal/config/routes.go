@@ -96,6 +96,11 @@ func parseFilter(f *fields) *subject.Pattern {
 
 // parseFilterIn reads a filter in the grammar with a name.
 func parseFilterIn(f *fields, name string) *subject.Pattern {
+	if _, lost := f.values["filter"].(lostInComment); lost {
+		f.get("filter")
+		f.fault("filter", topology.Missing, quoteFilter)
+		return nil
+	}
 	s, ok := f.text("filter", "a subject pattern")
 	if !ok {
 		return nil

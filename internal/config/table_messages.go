@@ -202,7 +202,7 @@ var messageKeys = []Key{
 	},
 	{
 		Name: "triggers", Type: TypeTriggers,
-		Doc: "The rules that make a call of each event: a list of `{name: …, from: …, filter: …, call: …, key: …, when_busy: …, since: …, principal: …}`. " +
+		Doc: "The rules that make a call of each event: a list of `{name: …, from: …, source: …, filter: …, call: …, key: …, when_busy: …, since: …, principal: …, renamed_from: …}`. " +
 			"One of the gateways that know a trigger runs it for all. See [events.md](../build/events.md).",
 		field: func(c *Config) any { return &c.Triggers },
 	},

@@ -35,14 +35,19 @@ func parseTrigger(f *fields) topology.Trigger {
 	}
 	option(f.required, "name", "a name of up to 64 letters, digits, - and _", func(s string) bool {
 		t.Name = s
-		t.Principal, _ = address.Service("trigger", s)
 		return triggerName.MatchString(s)
 	})
+	option(f.text, "renamed_from", "the first name that the trigger had", func(s string) bool {
+		t.RenamedFrom = s
+		return triggerName.MatchString(s)
+	})
+	t.Principal, _ = address.Service("trigger", t.ID())
 	option(f.required, "from", "the event address of one workspace, such as event::shop", func(s string) bool {
 		t.From, _ = topology.ParseSource(s)
 		workspace, isEvent := strings.CutPrefix(s, address.EventPrefix)
 		return isEvent && address.ValidWorkspace(workspace) == nil
 	})
+	t.Sources = parseSources(f)
 	t.Filter = parseFilterIn(f, subject.Segmented.String())
 	option(f.required, "call", "a pool, an agent or a unique task, such as tb::shop::chaser", func(s string) bool {
 		t.To, _ = address.Parse(s)
@@ -52,11 +57,16 @@ func parseTrigger(f *fields) topology.Trigger {
 		t.Principal, _ = address.Parse(s)
 		return t.Principal.Prefix() == address.PrefixService
 	})
-	const keyForm = "subject, a segment such as subject.2, or a JSON pointer such as /order/id"
-	option(f.text, "key", keyForm, func(s string) bool {
-		t.Key = topology.EventKey(s)
-		return t.Key.Valid()
-	})
+	const keyForm = "subject, a segment such as subject.2, a JSON pointer such as /order/id, or a list of these"
+	for _, s := range f.list("key", keyForm) {
+		t.Key = append(t.Key, topology.EventKey(s))
+		if !topology.EventKey(s).Valid() {
+			f.fault("key", topology.UnknownValue, "is %s; expected %s", describe(s), keyForm)
+		}
+	}
+	if list, isList := f.values["key"].([]any); isList && len(list) == 0 {
+		f.fault("key", topology.Missing, "is empty; expected %s", keyForm)
+	}
 	oneOf(f, "when_busy", &t.WhenBusy, topology.BusyQueue, topology.BusyExclusive, topology.BusyInterrupt, topology.BusyJoin)
 	if t.WhenBusy != topology.BusyQueue && !f.given["key"] {
 		f.fault("key", topology.Missing, "is not set, but when_busy: %s concerns the calls of one key; expected %s", t.WhenBusy, keyForm)
@@ -68,24 +78,50 @@ func parseTrigger(f *fields) topology.Trigger {
 	return t
 }
 
+// senderPrefix matches the first segments of an address that can send events.
+var senderPrefix = regexp.MustCompile(`^((ag|tu|ta)(::[^:*#,]+(:[^:*#,]+)*){0,3}|(br|sv|us|wfe)(::[^:*#,]+(:[^:*#,]+)*){0,2})$`)
+
+// parseSources rejects an empty value, which would allow every sender.
+func parseSources(f *fields) []string {
+	const form = "the first whole segments of a sender's address, such as br::hook::payments or ta::shop::packer, or a list of these"
+	if value, named := f.values["source"]; named && isEmpty(value) && value != "" {
+		f.fault("source", topology.Missing, "is empty; expected %s", form)
+	}
+	sources := f.list("source", form)
+	for i, s := range sources {
+		sources[i] = strings.TrimSuffix(s, "::")
+		if !senderPrefix.MatchString(sources[i]) {
+			f.fault("source", topology.UnknownValue, "is %s; expected %s", describe(s), form)
+		}
+	}
+	return sources
+}
+
+// foreignWildcard matches what NATS, MQTT, SQL, shells and regular expressions have in their patterns.
+var foreignWildcard = regexp.MustCompile(`[>+%?,|{}()\[\]^$\\ ]`)
+
+// triggerNotes returns a note for each filter that was probably written for another system.
+func triggerNotes(triggers []topology.Trigger, source Source) (notes Problems) {
+	for i, t := range triggers {
+		if t.Filter == nil {
+			continue
+		}
+		if mark := foreignWildcard.FindString(t.Filter.String()); mark != "" {
+			notes = append(notes, Problem{Key: fmt.Sprintf("triggers[%d].filter", i), Source: source, Text: fmt.Sprintf(
+				"is %s, in which %q matches only itself; a filter is one pattern, with * for one segment and a final # for the rest", describe(t.Filter.String()), mark)})
+		}
+	}
+	return notes
+}
+
 // triggersText formats the triggers in YAML's flow form, which parseTriggers accepts.
 func triggersText(triggers []topology.Trigger) string {
 	if len(triggers) == 0 {
 		return ""
 	}
 	list := make([]string, len(triggers))
-	for i, t := range triggers {
-		text := fmt.Sprintf("name: %q, from: %q, call: %q, principal: %q", t.Name, t.From, t.To, t.Principal)
-		if t.Filter != nil {
-			text += fmt.Sprintf(", filter: %q", t.Filter)
-		}
-		if t.Key != "" {
-			text += fmt.Sprintf(", key: %q, when_busy: %s", t.Key, t.WhenBusy)
-		}
-		if t.Since != 0 {
-			text += fmt.Sprintf(", since: %s", t.Since)
-		}
-		list[i] = "{" + text + "}"
+	for i := range triggers {
+		list[i] = triggers[i].Declaration().String()
 	}
 	return "[" + strings.Join(list, ", ") + "]"
 }

@@ -22,12 +22,18 @@ const (
 )
 
 var (
-	errTooDeep  = fmt.Errorf("is nested more than %d levels deep, which is the limit", maxDepth)
-	errTooMany  = fmt.Errorf("has more than %d values after its aliases are expanded", maxNodes)
-	leadingZero = regexp.MustCompile(`^[+-]?0[0-9_]+$`)
-	braced      = regexp.MustCompile(`\$\{\w+(:-[^}\n]*)?\}`)
-	errorLine   = regexp.MustCompile(`^yaml: line (\d+):`)
+	errTooDeep      = fmt.Errorf("is nested more than %d levels deep, which is the limit", maxDepth)
+	errTooMany      = fmt.Errorf("has more than %d values after its aliases are expanded", maxNodes)
+	leadingZero     = regexp.MustCompile(`^[+-]?0[0-9_]+$`)
+	braced          = regexp.MustCompile(`\$\{\w+(:-[^}\n]*)?\}`)
+	errorLine       = regexp.MustCompile(`^yaml: line (\d+):`)
+	commentedFilter = regexp.MustCompile(`\bfilter: +#[.*]\S`)
 )
+
+// lostInComment is the value of a filter such as #.paid, which YAML reads as a comment.
+type lostInComment struct{}
+
+const quoteFilter = "begins with #, which starts a comment in YAML; put it in quotes, and write * for a first segment, as in '*.paid'"
 
 // literal is an unquoted scalar that YAML reads as a number, a boolean or a
 // date. The key's type decides which of the two counts.
@@ -116,6 +122,8 @@ func syntaxError(err error, text string) error {
 		case n < from-1 || n > from+1:
 		case strings.ContainsRune(content, '\u00a0'):
 			return fmt.Errorf("is not valid YAML: line %d contains a no-break space; use plain spaces", n)
+		case commentedFilter.MatchString(line):
+			return fmt.Errorf("is not valid YAML: the filter on line %d %s", n, quoteFilter)
 		case strings.HasPrefix(line, "```"):
 			return fmt.Errorf("is not valid YAML: line %d is a Markdown code fence; remove it", n)
 		}
@@ -264,13 +272,16 @@ func pairs(mapping *yamlv3.Node) []pair {
 	return own
 }
 
-// valueOf converts a checked node to nil, a string, a [literal], a []any or a map[string]any.
+// valueOf converts a checked node to nil, a string, a [literal], [lostInComment], a []any or a map[string]any.
 func valueOf(n *yamlv3.Node) any {
 	switch n = target(n); n.Kind {
 	case yamlv3.MappingNode:
 		values := map[string]any{}
 		for _, p := range pairs(n) {
 			values[p.key.Value] = valueOf(p.value)
+			if isNull(p.value) && commentedFilter.MatchString(p.key.Value+": "+p.key.LineComment+p.value.LineComment) {
+				values[p.key.Value] = lostInComment{}
+			}
 		}
 		return values
 	case yamlv3.SequenceNode:

@@ -3,12 +3,16 @@ package gateway
 import (
 	"context"
 	"slices"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/router/forward"
 	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/create"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -16,19 +20,23 @@ import (
 
 // startTriggers follows startOrchestration, because a call may launch its target.
 func (g *Gateway) startTriggers(o Options, forwarding forward.Options) {
+	forwarding.Records, forwarding.Gateways = o.Store, o.Presence
 	for _, declared := range o.Triggers {
-		g.Triggers = append(g.Triggers, forward.StartTrigger(forwarding, declared, triggerCalls{g.Tasks.Creation}))
+		g.Triggers = append(g.Triggers, forward.StartTrigger(forwarding, declared, triggerCalls{g.Tasks.Creation, o.Store}))
 	}
 	g.Router.DeadLetters().SetTriggers(g.replayToTrigger)
+	g.Maintenance.Add(maintenance.Job{Name: "find removed triggers", Every: time.Minute, AtStart: true, Run: func(ctx context.Context) error {
+		return forward.WarnOfRemovedTriggers(ctx, forwarding, o.Triggers)
+	}})
 }
 
 func (g *Gateway) replayToTrigger(ctx context.Context, name string, v *envelope.View) (string, *wireerr.Error) {
 	for _, t := range g.Triggers {
-		if t.Name == name {
+		if t.ID() == name || t.Name == name {
 			return t.Replay(ctx, v)
 		}
 	}
-	return "", wireerr.New(wireerr.NotFound, "this gateway's configuration has no trigger %q", name)
+	return "", wireerr.New(wireerr.NotFound, "this gateway's configuration has no trigger %q; if you have renamed it, set renamed_from", name)
 }
 
 // hasTrigger reports whether a trigger reads an address.
@@ -46,7 +54,7 @@ func (g *Gateway) countTriggers(c *metrics.Counts) {
 			Called: t.Stats().Forwarded.Load(), DeadLettered: t.Stats().Rejected.Load(),
 		}
 		if status.Running {
-			failed, err := g.Tasks.Creation.FailedTriggerCalls(ctx, t.Name, t.To)
+			failed, err := g.Admin.FailedTriggerCalls(ctx, t)
 			if err == nil {
 				counted.FailedCalls = &failed
 			}
@@ -57,7 +65,10 @@ func (g *Gateway) countTriggers(c *metrics.Counts) {
 }
 
 // triggerCalls adapts the task service to [forward.Calls].
-type triggerCalls struct{ creation *create.Service }
+type triggerCalls struct {
+	creation *create.Service
+	tasks    store.Tasks
+}
 
 var triggerWhenBusy = map[topology.WhenBusy]aetherv1.WhenBusy{
 	topology.BusyQueue:     aetherv1.WhenBusy_WHEN_BUSY_QUEUE,
@@ -77,4 +88,14 @@ func (c triggerCalls) Call(ctx context.Context, t *topology.Trigger, e forward.E
 		Caller:  t.Sender(), To: t.To, WhenBusy: triggerWhenBusy[t.WhenBusy],
 		IdempotencyKey: e.IdempotencyKey, ContextID: e.ContextID, Payload: e.Payload, Hops: e.Hops, Traceparent: string(traceparent),
 	})
+}
+
+func (c triggerCalls) Find(ctx context.Context, t *topology.Trigger, idempotencyKey string) (string, *wireerr.Error) {
+	ctx, cancel := context.WithTimeout(ctx, writer.StoreTimeout)
+	defer cancel()
+	call, _, err := c.tasks.ExistingTask(ctx, &store.Task{Owner: t.Principal.String(), Workspace: t.To.Workspace(), IdempotencyKey: idempotencyKey})
+	if err != nil {
+		return "", wireerr.New(wireerr.Unavailable, "looking for an event's call failed: %v", err)
+	}
+	return call.ID, nil
 }

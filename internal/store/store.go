@@ -89,6 +89,7 @@ type Store interface {
 	KV
 	Files
 	Webhooks
+	TriggerRecords
 	// RequireFinal returns a [NotFinalError] while a gateway that lacks a migration can still use the database.
 	// A feature calls it if such a gateway would undo the feature, or fail to enforce it.
 	RequireFinal(ctx context.Context, version int64, feature string) error

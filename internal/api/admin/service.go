@@ -28,7 +28,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/schedule"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Sessions manages the sessions of this gateway.
@@ -75,9 +74,8 @@ type Options struct {
 	Rules       Rules
 	Spaces      Spaces
 	Schedules   *schedule.Service
-	// Triggers are those of the configuration. FailedTriggerCalls counts the failed calls of one.
-	Triggers           []*forward.Trigger
-	FailedTriggerCalls func(ctx context.Context, name string, to address.Address) (int, error)
+	// Triggers are those of the configuration.
+	Triggers []*forward.Trigger
 	// Store and Files hold the data of users.
 	Store store.Store
 	Files *file.Service

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -10,12 +11,15 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/router/forward"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 const (
-	// kindTrigger asks for the progress of a trigger, by its name. Only the gateway that runs it has a response.
+	// kindTrigger asks for the progress of a trigger, by its stored identity. Only the gateway that runs it has a response.
 	kindTrigger = "admin.trigger"
 	// triggersAtOnce stays below the requests that a peer serves at a time.
 	triggersAtOnce = 4
@@ -34,32 +38,54 @@ func (s *Service) ListTriggers(ctx context.Context, _ *adminv1.ListTriggersReque
 	}
 	err := group.Wait()
 	if err != nil {
-		s.o.Logger.Warn("counting the failed calls of triggers failed", "error", err)
-		return nil, status.Error(codes.Unavailable, "the store could not count the failed calls; try again in a moment")
+		s.o.Logger.Warn("counting the calls of triggers failed", "error", err)
+		return nil, status.Error(codes.Unavailable, "the store could not count the calls; try again in a moment")
 	}
 	return &adminv1.ListTriggersResponse{Triggers: list}, nil
 }
 
 func (s *Service) describeTrigger(ctx context.Context, t *forward.Trigger) (*adminv1.Trigger, error) {
-	failed, err := s.o.FailedTriggerCalls(ctx, t.Name, t.To)
-	if err != nil {
-		return nil, err
-	}
-	described := &adminv1.Trigger{Name: t.Name, From: t.From.String(), Call: t.To.String(), Principal: t.Principal.String(), FailedCalls: int64(failed)}
+	described := &adminv1.Trigger{Name: t.Name, From: t.From.String(), Call: t.To.String(), Principal: t.Principal.String()}
 	if t.Filter != nil {
 		described.Filter = t.Filter.String()
 	}
-	responses, _ := s.o.Peers.CallAll(ctx, kindTrigger, []byte(t.Name))
+	responses, _ := s.o.Peers.CallAll(ctx, kindTrigger, []byte(t.ID()))
 	for _, response := range responses {
 		var progress adminv1.Trigger
 		if proto.Unmarshal(response.Payload, &progress) == nil {
 			proto.Merge(described, &progress)
 		}
 	}
-	if described.GetLastError() == "" {
+	err := s.addStoredFacts(ctx, t, described)
+	if err == nil && described.GetLastError() == "" {
 		err = s.noteUnknownTarget(ctx, described)
 	}
 	return described, err
+}
+
+// addStoredFacts follows the request to the peers, on which they store their counts.
+func (s *Service) addStoredFacts(ctx context.Context, t *forward.Trigger, described *adminv1.Trigger) error {
+	record, err := t.Record(ctx)
+	if err != nil {
+		return err
+	}
+	failed, err := s.FailedTriggerCalls(ctx, t)
+	if err != nil {
+		return err
+	}
+	held, err := s.countTriggerCalls(ctx, t, store.TaskFilter{Active: true, ShowsHold: true})
+	if err != nil {
+		return err
+	}
+	described.Calls, described.SkippedEvents, described.FailedCalls, described.HeldCalls = record.Calls, record.Skipped, int64(failed), int64(held)
+	described.Warnings, err = s.formerTargets(ctx, t)
+	if text := record.Disagreement(); text != "" {
+		described.Warnings = append(described.Warnings, text)
+	}
+	if !s.o.Spaces.Exists(strings.TrimPrefix(t.From.String(), address.EventPrefix)) {
+		described.Warnings = append(described.Warnings, "it reads "+t.From.String()+", whose workspace does not exist")
+	}
+	return err
 }
 
 // noteUnknownTarget reports a target that may be misspelt. The trigger itself has no error, because it stores its calls.
@@ -75,11 +101,15 @@ func (s *Service) noteUnknownTarget(ctx context.Context, t *adminv1.Trigger) err
 	return err
 }
 
-func (s *Service) serveTrigger(_ context.Context, name []byte) []byte {
+func (s *Service) serveTrigger(ctx context.Context, id []byte) []byte {
+	ctx, cancel := context.WithTimeout(ctx, rpc.DefaultTimeout/2)
+	defer cancel()
 	for _, t := range s.o.Triggers {
-		if now := t.Status(); t.Name == string(name) && now.Running {
+		if now := t.Status(); t.ID() == string(id) && now.Running {
+			_, _ = t.Record(ctx) // after a failure, the counts are a few seconds old
 			response, _ := proto.Marshal(&adminv1.Trigger{
 				Gateway: s.o.Name, LagMs: now.Lag.Milliseconds(), LastError: now.LastError, LastErrorAtMs: max(now.LastErrorAt.UnixMilli(), 0),
+				WaitReason: now.WaitReason, LastSkippedSubject: now.SkippedSubject, LastSkippedReason: now.SkippedReason,
 			})
 			return response
 		}

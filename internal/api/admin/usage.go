@@ -23,7 +23,7 @@ const (
 
 // Jobs returns the periodic work of the service.
 func (s *Service) Jobs() []maintenance.Job {
-	return []maintenance.Job{{Name: "expire daily usage", Every: time.Hour, Timeout: time.Minute, Elected: true, Run: func(ctx context.Context) error {
+	return []maintenance.Job{s.watchFormerTargets(), {Name: "expire daily usage", Every: time.Hour, Timeout: time.Minute, Elected: true, Run: func(ctx context.Context) error {
 		_, err := s.o.Store.ExpireCallTotals(ctx, s.o.Now().Add(-usageRetention))
 		return err
 	}}}

@@ -10,9 +10,12 @@ import (
 // position in a partition.
 func AllEventsKey(partition int) string { return address.AllEvents + "/" + strconv.Itoa(partition) }
 
+// RoutePrefix begins each [RouteKey].
+const RoutePrefix = "route::"
+
 // RouteKey returns the key under which a route keeps its position in a partition.
 func RouteKey(partition int, route string) string {
-	return "route::" + strconv.Itoa(partition) + "::" + route
+	return RoutePrefix + strconv.Itoa(partition) + "::" + route
 }
 
 // ConsumedUpTo interprets a committed position in a generation of the log. It returns -1 if nothing

@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -21,26 +24,37 @@ const maxCalling = 64
 // pending is an event of a batch.
 type pending struct {
 	Event
+	by       *topology.Trigger // the definition that makes its call
 	position int64
 	invalid  *wireerr.Error // why it has no key
 }
 
-func (t *Trigger) pendingOf(v *envelope.View, position int64) pending {
+// IdempotencyKey returns that of an event's call.
+func (t *Trigger) IdempotencyKey(v *envelope.View) string {
 	sum := sha256.Sum256([]byte(v.Key()))
-	p := pending{Event: Event{View: v, IdempotencyKey: fmt.Sprintf("trigger:%s:%x", t.Name, sum[:16])}, position: position}
+	return fmt.Sprintf("trigger:%s:%x", t.ID(), sum[:16])
+}
+
+func (t *Trigger) pendingOf(by *topology.Trigger, v *envelope.View, position int64) pending {
+	p := pending{Event: Event{View: v, IdempotencyKey: t.IdempotencyKey(v)}, by: by, position: position}
 	var err error
-	p.ContextID, err = t.Key.Of(string(v.Subject), v.Payload)
+	p.ContextID, err = by.Key.Of(string(v.Subject), v.Payload)
 	if err != nil {
 		p.invalid = wireerr.New(wireerr.InvalidArgument, "%v", err)
 	}
 	return p
 }
 
-// byKey groups a batch into the sequences that must keep their order. Of an event and its repeats, it keeps the first.
+// byKey groups the matches of a batch into the sequences that must keep their order. Of an event and its repeats, it keeps the first.
 func (t *Trigger) byKey(list []match) (sequences [][]pending) {
 	seen, indexes := map[string]bool{}, map[string]int{}
+	definitions := t.known.Load()
 	for i := range list {
-		p := t.pendingOf(&list[i].view, list[i].position)
+		by := t.choose(definitions, &list[i].view)
+		if by == nil {
+			continue
+		}
+		p := t.pendingOf(by, &list[i].view, list[i].position)
 		if seen[p.IdempotencyKey] || t.obsolete(p.View) {
 			continue
 		}
@@ -58,32 +72,49 @@ func (t *Trigger) byKey(list []match) (sequences [][]pending) {
 // callAll makes a call or a dead letter of each event. After a failure, it waits and continues with the
 // events that are left. It reports false if ctx ends or the lease is lost first.
 func (t *Trigger) callAll(ctx context.Context, r *reader, list []match) bool {
-	sequences := t.byKey(list)
 	for n := 0; ; n++ {
-		group, unfailed := errgroup.WithContext(ctx)
-		group.SetLimit(maxCalling)
-		for i := range sequences {
-			group.Go(func() error {
-				for ; len(sequences[i]) > 0; sequences[i] = sequences[i][1:] {
-					if unfailed.Err() != nil || r.lease.Lost() {
-						return context.Canceled
-					}
-					err := t.settle(ctx, &sequences[i][0])
-					if err != nil {
-						t.noteError(ctx, err)
-						return err
-					}
-				}
-				return nil
-			})
+		var err *wireerr.Error
+		list, err = t.callUntilFailure(ctx, r, list)
+		t.noteWait(r, err)
+		if err != nil {
+			t.noteError(ctx, err)
 		}
-		if group.Wait() == nil {
+		if len(list) == 0 {
 			return true
 		}
 		if r.lease.Lost() || !delay.Sleep(ctx, backoff.Delay(n)) {
 			return false
 		}
 	}
+}
+
+// callUntilFailure returns the events that are left, in order. It chooses their definitions each time, so that a
+// faulty one delays the trigger only until it is replaced.
+func (t *Trigger) callUntilFailure(ctx context.Context, r *reader, list []match) (left []match, failure *wireerr.Error) {
+	if !t.known.Load().fresh() {
+		if _, err := t.Record(ctx); err != nil {
+			return list, wireerr.New(wireerr.Unavailable, "reading the trigger's definitions failed: %v", err)
+		}
+	}
+	sequences := t.byKey(list)
+	group, unfailed := errgroup.WithContext(ctx)
+	group.SetLimit(maxCalling)
+	for i := range sequences {
+		group.Go(func() error {
+			for ; len(sequences[i]) > 0 && unfailed.Err() == nil && !r.lease.Lost(); sequences[i] = sequences[i][1:] {
+				if err := t.settle(ctx, &sequences[i][0]); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+	}
+	failure, _ = errors.AsType[*wireerr.Error](group.Wait())
+	for _, p := range slices.Concat(sequences...) {
+		left = append(left, match{view: *p.View, position: p.position})
+	}
+	slices.SortFunc(left, func(a, b match) int { return cmp.Compare(a.position, b.position) })
+	return left, failure
 }
 
 // settle makes a call of an event, or a dead letter if the fault lies in the event. Any other error would meet
@@ -104,15 +135,30 @@ func (t *Trigger) settle(ctx context.Context, p *pending) *wireerr.Error {
 }
 
 func (t *Trigger) call(ctx context.Context, p *pending) (id string, rejected *wireerr.Error) {
-	if err := cmp.Or(t.mayObserve(&t.principals[0], p.View), p.invalid); err != nil {
+	if err := cmp.Or(t.mayObserve(new(p.by.Sender()), p.View), p.invalid); err != nil {
 		return "", err
 	}
-	return t.calls.Call(ctx, &t.Trigger, p.Event)
+	// The store recognises a repeat only for the same principal and workspace.
+	searched := []*topology.Trigger{p.by}
+	for _, d := range t.Definitions() {
+		if d.From != p.by.From || slices.ContainsFunc(searched, d.SharesKeys) {
+			continue
+		}
+		searched = append(searched, &d.Trigger)
+		if id, err := t.calls.Find(ctx, &d.Trigger, p.IdempotencyKey); id != "" || err != nil {
+			return id, err
+		}
+	}
+	id, rejected = t.calls.Call(ctx, p.by, p.Event)
+	if rejected == nil {
+		t.unsavedCalls.Add(1)
+	}
+	return id, rejected
 }
 
 // deadLetter returns once the queue has an event. One that the queue can never take is only logged.
 func (t *Trigger) deadLetter(ctx context.Context, p *pending, cause *wireerr.Error) *wireerr.Error {
-	failure := deadletter.Failure{Reason: deadletter.Trigger, Original: uint64(p.position), Attempts: 1, LastError: cause.Message, FailedBy: t.Name}
+	failure := deadletter.Failure{Reason: deadletter.Trigger, Original: uint64(p.position), Attempts: 1, LastError: cause.Message, FailedBy: t.ID()}
 	outcomes := make(chan streams.Outcome, 2) // Unknown, then Stored
 	err := t.o.Router.DeadLetters().Append(p.Raw(), failure, func(o streams.Outcome) { outcomes <- o })
 	if deadletter.Permanent(err) {
@@ -138,6 +184,9 @@ func (t *Trigger) deadLetter(ctx context.Context, p *pending, cause *wireerr.Err
 
 // Replay makes the call of one of the trigger's dead letters, on any gateway, and returns its id.
 func (t *Trigger) Replay(ctx context.Context, v *envelope.View) (id string, rejected *wireerr.Error) {
-	p := t.pendingOf(v, 0)
+	if option := t.Mismatch(v.Topic, v.Source, v.Subject); option == "from" || option == "source" {
+		return "", wireerr.New(wireerr.PermissionDenied, "the trigger %s has changed: %s", t.Name, t.WhyNot(v.Topic, v.Source, v.Subject))
+	}
+	p := t.pendingOf(&t.Trigger, v, 0)
 	return t.call(ctx, &p)
 }

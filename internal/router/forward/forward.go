@@ -15,6 +15,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -29,6 +30,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 const (
@@ -61,6 +63,24 @@ type Options struct {
 	Positions store.Positions
 	Leases    Leases
 	Logger    *slog.Logger
+	// Only triggers need Records and Gateways.
+	Records  store.TriggerRecords
+	Gateways presence.Directory
+}
+
+// selector says which partitions and messages a route reads, by its index.
+type selector interface {
+	reads(route, partition int) bool
+	takes(route int, v *envelope.View) bool
+}
+
+func (o *Options) reads(route, partition int) bool {
+	name, single := o.Routes[route].From.Address()
+	return !single || o.Placement.Of(name) == partition
+}
+
+func (o *Options) takes(route int, v *envelope.View) bool {
+	return o.Routes[route].Takes(v.Topic, v.Subject)
 }
 
 // Stats are a forwarder's counters.
@@ -76,9 +96,8 @@ type Forwarder struct {
 	// identity names its lease, and owns its positions.
 	identity string
 	// consume runs a reader until the context ends or the lease is lost.
-	consume func(context.Context, *reader)
-	// skipped, unless it is nil, gets each new message that a route does not take.
-	skipped func(topic, subject []byte)
+	consume  func(context.Context, *reader)
+	selector selector
 
 	principals []acl.Principal // by route
 	stats      Stats
@@ -100,6 +119,7 @@ func Start(o Options) *Forwarder {
 func newForwarder(o Options, identity string) *Forwarder {
 	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
 	f := &Forwarder{o: o, identity: identity, done: make(chan struct{})}
+	f.selector = &f.o
 	for i := range o.Routes {
 		f.principals = append(f.principals, o.Routes[i].Sender())
 	}
@@ -210,6 +230,9 @@ func (f *Forwarder) commitWhileHeld(ctx context.Context, lease presence.Lease, r
 			f.o.Logger.Warn("forwarding stopped on this gateway", "error", errLeaseLost)
 			return nil
 		}
+		if f.lacksReader(readers) {
+			return nil
+		}
 		switch err := f.commit(ctx, lease, readers); {
 		case errors.Is(err, errRewritten):
 			return err
@@ -217,6 +240,16 @@ func (f *Forwarder) commitWhileHeld(ctx context.Context, lease presence.Lease, r
 			f.o.Logger.Warn("committing route positions failed; retrying", "error", err)
 		}
 	}
+}
+
+// lacksReader reports whether a trigger has got a definition whose address is in another partition.
+func (f *Forwarder) lacksReader(readers []*reader) bool {
+	for partition := range f.o.Placement.Count() {
+		if f.selector.reads(0, partition) && !slices.ContainsFunc(readers, func(r *reader) bool { return r.partition == partition }) {
+			return true
+		}
+	}
+	return false
 }
 
 // commit stores the routes' positions. After a failure, the next commit includes them.

@@ -20,7 +20,7 @@ func (t *Trigger) nearMissWarning() func(topic, subject []byte) {
 	}
 	var warned atomic.Bool
 	return func(topic, subject []byte) {
-		if !warned.Load() && t.From.TakesBytes(topic) && loose.Match(subject) && !warned.Swap(true) {
+		if !warned.Load() && t.From.TakesBytes(topic) && loose.Match(subject) && !t.Filter.MatchBytes(subject) && !warned.Swap(true) {
 			t.o.Logger.Warn(`a trigger skips an event whose subject has a dot where its filter has "*"; keep ids with dots in the payload`,
 				"filter", t.Filter.String())
 		}

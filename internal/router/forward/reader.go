@@ -77,7 +77,7 @@ func (f *Forwarder) newReader(partition int, lease presence.Lease) *reader {
 		queued: make(chan struct{}, 1), dequeued: make(chan struct{}, 1), windowMoved: make(chan struct{}, 1),
 	}
 	for i := range f.o.Routes {
-		if name, single := f.o.Routes[i].From.Address(); !single || f.o.Placement.Of(name) == partition {
+		if f.selector.reads(i, partition) {
 			r.routes = append(r.routes, i)
 		}
 	}
@@ -120,13 +120,7 @@ func (r *reader) enqueue(ctx context.Context, e streams.Entry) {
 		position := int64(streams.At(e.Offset, it.Index()))
 		var kept envelope.View
 		for _, route := range r.routes {
-			if position <= r.after[route] {
-				continue
-			}
-			if !r.f.o.Routes[route].Takes(v.Topic, v.Subject) {
-				if r.f.skipped != nil {
-					r.f.skipped(v.Topic, v.Subject)
-				}
+			if position <= r.after[route] || !r.f.selector.takes(route, &v) {
 				continue
 			}
 			if kept.Raw() == nil {

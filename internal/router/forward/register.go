@@ -2,24 +2,110 @@ package forward
 
 import (
 	"context"
+	"slices"
+	"strings"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/router/backlog"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
-// register stores the position at which a new trigger begins to read: the end of the log, or an earlier position
+// register stores the trigger's position and definition. It returns once the gateway that runs the trigger follows them.
+func (t *Trigger) register(ctx context.Context) error {
+	if err := t.o.awaitDirectory(ctx); err != nil {
+		return err
+	}
+	if err := t.begin(ctx); err != nil {
+		return err
+	}
+	var returned, changed bool
+	r, err := t.update(ctx, func(r *Record) {
+		t.member, returned, changed = true, r.Removed, r.find(&t.Trigger) == nil
+		if !t.beganAt.IsZero() {
+			r.BeganAt = t.beganAt
+		}
+	})
+	if err != nil {
+		return err
+	}
+	continues := t.beganAt.IsZero()
+	if continues && returned {
+		t.o.Logger.Warn("a removed trigger is configured again; it continues where it stopped, and makes calls of the events since then")
+	}
+	if continues && changed && t.Since > 0 {
+		t.o.Logger.Warn("since has no effect, because the trigger has started before; `gateway triggers replay` makes the calls of earlier events")
+	}
+	if !continues && t.RenamedFrom != "" {
+		t.o.Logger.Warn("renamed_from names no stored trigger, so this one starts as a new trigger; it must be the trigger's first name", "renamed_from", t.RenamedFrom)
+	}
+	own := r.find(&t.Trigger)
+	if slices.ContainsFunc(r.Definitions, func(d *Definition) bool { return d != own && len(d.Members) > 0 }) {
+		delay.Sleep(ctx, snapshotLife)
+	}
+	return ctx.Err()
+}
+
+// unregister lets the definition lapse at once, if this is its last gateway. After a failure, it lapses as after a crash.
+func (t *Trigger) unregister() {
+	_, _ = t.update(context.Background(), func(r *Record) {
+		t.member = false
+		r.leave(t.o.Gateways.Self().Name)
+	})
+}
+
+// awaitDirectory waits until this gateway has joined the others.
+func (o *Options) awaitDirectory(ctx context.Context) error {
+	for {
+		if _, certain := o.Gateways.Instances(); certain || !delay.Sleep(ctx, backoff.First) {
+			return ctx.Err()
+		}
+	}
+}
+
+// WarnOfRemovedTriggers warns once of each stored trigger that neither this gateway nor another running one has.
+func WarnOfRemovedTriggers(ctx context.Context, o Options, configured []topology.Trigger) error {
+	if err := o.awaitDirectory(ctx); err != nil {
+		return err
+	}
+	positions, err := o.Positions.PositionsUnder(ctx, backlog.RoutePrefix)
+	for _, p := range positions {
+		id, isTrigger := strings.CutPrefix(p.Identity, store.TriggerPrefix)
+		held, _ := o.Gateways.Held(p.Identity) // release 0.6.0 stores no definition
+		if !isTrigger || held || slices.ContainsFunc(configured, func(t topology.Trigger) bool { return t.ID() == id }) {
+			continue
+		}
+		r, err := ReadRecord(ctx, o.Records, id, o.mayRun)
+		if err != nil {
+			return err
+		}
+		if r.Removed || len(r.Live()) > 0 {
+			continue
+		}
+		if o.Logger != nil {
+			o.Logger.Warn("a stored trigger is gone from the configuration, so its events get no calls; if you have renamed it, set renamed_from", "trigger", id)
+		}
+		r.Removed = true
+		if _, err := r.save(ctx, o.Records, id); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// begin stores the position at which a new trigger begins to read: the end of the log, or an earlier position
 // if Since is set. It leaves a stored position as it is. It takes no lease, so that no gateway waits for another
 // one before it is ready.
 //
 // Gateways that start together may therefore each store a position, and the store keeps the highest. That skips no
 // event that was sent after one of them was ready. Each gateway finds the end of the log first, and only then sees
 // that there is no position, so no gateway was ready when it found that end.
-func (t *Trigger) register(ctx context.Context) error {
+func (t *Trigger) begin(ctx context.Context) error {
 	partition := t.o.Placement.Of(t.From.String())
-	key := backlog.RouteKey(partition, t.Name)
+	key := backlog.RouteKey(partition, t.ID())
 	// The store ignores a commit if the log has changed meanwhile, so the loop ends only when it reads a position back.
 	for {
 		log, err := t.o.Router.Log(ctx, partition)
@@ -34,8 +120,9 @@ func (t *Trigger) register(ctx context.Context) error {
 		if err != nil || known {
 			return err
 		}
+		t.beganAt = time.Now().UTC().Add(-t.Since)
 		if t.Since > 0 {
-			position, err = t.positionBefore(ctx, partition, time.Now().Add(-t.Since), position)
+			position, err = t.positionBefore(ctx, partition, t.beganAt, position)
 			if err != nil {
 				return err
 			}

@@ -1,6 +1,7 @@
 package forward
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"sync/atomic"
@@ -30,6 +31,8 @@ type Calls interface {
 	Check(ctx context.Context) *wireerr.Error
 	// Call returns the id of an event's call, which it stores unless the idempotency key is known.
 	Call(ctx context.Context, t *topology.Trigger, e Event) (id string, rejected *wireerr.Error)
+	// Find returns the id of the call that has an idempotency key, or "".
+	Find(ctx context.Context, t *topology.Trigger, idempotencyKey string) (id string, failed *wireerr.Error)
 }
 
 // Trigger is a forwarder that makes calls. It has a lease and a reader of its own, so it delays no
@@ -39,33 +42,61 @@ type Trigger struct {
 	*Forwarder
 	calls Calls
 
-	registered chan struct{}          // closed when the store has its position
-	reader     atomic.Pointer[reader] // nil unless this gateway runs it
+	registered chan struct{} // closed when the store has its position and definition
+	beganAt    time.Time     // zero unless this gateway has stored the first position
+	nearMiss   func(topic, subject []byte)
+
+	known                      atomic.Pointer[snapshot]
+	unsavedCalls, unsavedSkips atomic.Int64
+
+	updating store.Lock
+	member   bool                 // whether this gateway belongs in the record
+	seenAt   map[string]time.Time // when each member of the record last seemed to run
 
 	mu          sync.Mutex
+	waits       map[*reader]string // the running readers, each with the reason why it waits
 	lastError   string
 	lastErrorAt time.Time
+	lastSkipped struct {
+		by              *topology.Trigger
+		source, subject []byte
+	}
 }
 
 // StartTrigger is [Start] for a trigger. It ignores o.Routes.
 func StartTrigger(o Options, declared topology.Trigger, calls Calls) *Trigger {
-	o.Routes = []topology.Route{declared.Route}
-	t := &Trigger{Trigger: declared, Forwarder: newForwarder(o, store.TriggerPrefix+declared.Name), calls: calls, registered: make(chan struct{})}
+	o.Routes = []topology.Route{{Name: declared.ID()}}
+	t := &Trigger{
+		Trigger: declared, Forwarder: newForwarder(o, store.TriggerPrefix+declared.ID()), calls: calls,
+		registered: make(chan struct{}), waits: map[*reader]string{},
+	}
 	t.o.Logger = t.o.Logger.With("trigger", t.Name)
 	t.rejections = rejectionLog{log: t.o.Logger, message: "a trigger cannot make a call"}
-	t.consume, t.skipped = t.makeCalls, t.nearMissWarning()
+	t.consume, t.selector, t.nearMiss = t.makeCalls, t, t.nearMissWarning()
+	t.known.Store(&snapshot{Record: &Record{}})
 	t.start(func(ctx context.Context) {
 		for n := 0; ctx.Err() == nil; n++ {
 			err := t.register(ctx)
 			if err == nil {
 				close(t.registered)
-				t.run(ctx)
+				t.serve(ctx)
 			} else if delay.Sleep(ctx, backoff.Delay(n)) {
-				t.o.Logger.Warn("storing the first position of a trigger failed; retrying", "error", err)
+				t.o.Logger.Warn("storing the position and definition of a trigger failed; retrying", "error", err)
 			}
 		}
 	})
 	return t
+}
+
+// serve competes for the lease and refreshes the record, until ctx ends.
+func (t *Trigger) serve(ctx context.Context) {
+	var running sync.WaitGroup
+	running.Go(func() { t.run(ctx) })
+	for delay.Sleep(ctx, refreshInterval) {
+		_, _ = t.Record(ctx) // callAll reports a failure that delays an event
+	}
+	running.Wait()
+	t.unregister()
 }
 
 // Registered is closed once the trigger will get every later event, whichever gateway runs it.
@@ -73,10 +104,15 @@ func (t *Trigger) Registered() <-chan struct{} { return t.registered }
 
 // makeCalls runs a reader until ctx ends or the lease is lost.
 func (t *Trigger) makeCalls(ctx context.Context, r *reader) {
-	t.reader.Store(r)
-	defer t.reader.Store(nil)
+	t.noteWait(r, nil)
+	defer func() {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		delete(t.waits, r)
+	}()
 	for ctx.Err() == nil {
 		err := t.calls.Check(ctx)
+		t.noteWait(r, err)
 		if err == nil {
 			r.run(ctx, func(ctx context.Context, list []match) bool { return t.callAll(ctx, r, list) })
 			return
@@ -95,15 +131,22 @@ type TriggerStatus struct {
 	// LastError is what has last delayed the trigger or made a dead letter.
 	LastError   string
 	LastErrorAt time.Time
+	// WaitReason is what delays it now, or empty.
+	WaitReason string
+	// SkippedSubject and SkippedReason describe the last event that no definition has matched.
+	SkippedSubject, SkippedReason string
 }
 
 // Status does not block.
 func (t *Trigger) Status() (s TriggerStatus) {
-	if r := t.reader.Load(); r != nil {
-		s.Running, s.Lag = true, r.lag()
-	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	for r, reason := range t.waits {
+		s.Running, s.Lag, s.WaitReason = true, max(s.Lag, r.lag()), cmp.Or(s.WaitReason, reason)
+	}
+	if last := &t.lastSkipped; last.by != nil {
+		s.SkippedSubject, s.SkippedReason = string(last.subject), last.by.WhyNot([]byte(last.by.From.String()), last.source, last.subject)
+	}
 	s.LastError, s.LastErrorAt = t.lastError, t.lastErrorAt
 	return s
 }
@@ -117,4 +160,25 @@ func (t *Trigger) noteError(ctx context.Context, err *wireerr.Error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.lastError, t.lastErrorAt = diagnostic.Clean(err.Message, maxLastError), time.Now()
+}
+
+// noteWait records why a reader waits, or with nil that it does not.
+func (t *Trigger) noteWait(r *reader, cause *wireerr.Error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.waits[r] = ""
+	if cause != nil {
+		t.waits[r] = diagnostic.Clean(cause.Message, maxLastError)
+	}
+}
+
+func (t *Trigger) noteSkipped(by *topology.Trigger, v *envelope.View) {
+	t.unsavedSkips.Add(1)
+	if t.nearMiss != nil {
+		t.nearMiss(v.Topic, v.Subject)
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	last := &t.lastSkipped
+	last.by, last.source, last.subject = by, append(last.source[:0], v.Source...), append(last.subject[:0], v.Subject...)
 }

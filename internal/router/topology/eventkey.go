@@ -42,6 +42,24 @@ func (k EventKey) Of(subject string, payload []byte) (string, error) {
 	return key, nil
 }
 
+// EventKeys are the parts of a key, such as a repository and the number of a pull request.
+type EventKeys []EventKey
+
+var escapeKeyPart = strings.NewReplacer("%", "%25", ",", "%2C")
+
+// Of returns the key of an event. It joins several parts with commas, and escapes them so that different parts make different keys.
+func (keys EventKeys) Of(subject string, payload []byte) (string, error) {
+	parts := make([]string, len(keys))
+	for i, k := range keys {
+		part, err := k.Of(subject, payload)
+		if err != nil || len(keys) == 1 {
+			return part, err
+		}
+		parts[i] = escapeKeyPart.Replace(part)
+	}
+	return strings.Join(parts, ","), nil
+}
+
 // inPayload returns a number as it is written, so that a large id keeps all its digits.
 func (k EventKey) inPayload(payload []byte) (string, error) {
 	if !json.Valid(payload) {

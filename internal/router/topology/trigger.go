@@ -1,6 +1,10 @@
 package topology
 
 import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -25,11 +29,50 @@ const (
 // Trigger is a route from an event address that makes a call to its target of each event.
 type Trigger struct {
 	Route
+	// RenamedFrom is its first name, or empty.
+	RenamedFrom string
+	// Sources limits it to the senders whose address begins with the whole segments of one of them. Nil allows all.
+	Sources []string
 	// Key selects the conversation of a call.
-	Key      EventKey
+	Key      EventKeys
 	WhenBusy WhenBusy
 	// Since is how far back its first start reads.
 	Since time.Duration
+}
+
+// ID returns the stored identity, which names the lease, position, idempotency keys, default principal and dead letters.
+func (t *Trigger) ID() string { return cmp.Or(t.RenamedFrom, t.Name) }
+
+// Mismatch returns the first of the options "from", "source" and "filter" that excludes an event, or "".
+func (t *Trigger) Mismatch(topic, source, subject []byte) string {
+	hasSent := func(prefix string) bool { return strings.HasPrefix(string(source)+"::", prefix+"::") }
+	switch {
+	case !t.From.TakesBytes(topic):
+		return "from"
+	case len(t.Sources) > 0 && !slices.ContainsFunc(t.Sources, hasSent):
+		return "source"
+	case t.Filter != nil && !t.Filter.MatchBytes(subject):
+		return "filter"
+	}
+	return ""
+}
+
+// WhyNot explains [Trigger.Mismatch] to an operator. It returns "" for an event that matches.
+func (t *Trigger) WhyNot(topic, source, subject []byte) string {
+	switch t.Mismatch(topic, source, subject) {
+	case "from":
+		return fmt.Sprintf("the event was sent to %s, but the trigger reads %s", topic, t.From)
+	case "source":
+		return fmt.Sprintf("the sender of %q, %s, does not match the source %s", subject, source, strings.Join(t.Sources, " or "))
+	case "filter":
+		return fmt.Sprintf("the subject %q does not match the filter %q", subject, t.Filter)
+	}
+	return ""
+}
+
+// SharesKeys reports whether an idempotency key names the same call for both triggers.
+func (t *Trigger) SharesKeys(other *Trigger) bool {
+	return t.Principal == other.Principal && t.To.Workspace() == other.To.Workspace()
 }
 
 // Sender returns the service under whose permissions the route reads and sends.
@@ -43,7 +86,7 @@ func Callable(a address.Address) bool {
 	return p == address.PrefixAgent || p == address.PrefixUniqueTask || p == address.PrefixTaskBroadcast
 }
 
-// CheckTriggers returns the faults of a list of triggers: too many, or a repeated name.
+// CheckTriggers returns the faults of a list of triggers: too many, or a repeated name or stored identity.
 func CheckTriggers(triggers []Trigger) (faults []Fault) {
 	if len(triggers) > MaxTriggers {
 		faults = append(faults, faultf("", OutOfRange, "%d triggers are too many; expected at most %d", len(triggers), MaxTriggers))
@@ -56,6 +99,13 @@ func CheckTriggers(triggers []Trigger) (faults []Fault) {
 		} else {
 			seen[name] = i
 		}
+	}
+	for i := range triggers {
+		former := triggers[i].RenamedFrom
+		if other, taken := seen[former]; taken && other != i && former != "" {
+			faults = append(faults, faultf(at(i)+".renamed_from", Twice, "%q belongs to triggers%s; expected a name that no other trigger has or had", former, at(other)))
+		}
+		seen[former] = i
 	}
 	return faults
 }

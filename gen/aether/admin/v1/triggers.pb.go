@@ -41,7 +41,19 @@ type Trigger struct {
 	LastError     string `protobuf:"bytes,8,opt,name=last_error,json=lastError,proto3" json:"last_error,omitempty"`
 	LastErrorAtMs int64  `protobuf:"varint,9,opt,name=last_error_at_ms,json=lastErrorAtMs,proto3" json:"last_error_at_ms,omitempty"`
 	// Its stored calls that have failed. The count stops at 10,000.
-	FailedCalls   int64 `protobuf:"varint,10,opt,name=failed_calls,json=failedCalls,proto3" json:"failed_calls,omitempty"`
+	FailedCalls int64 `protobuf:"varint,10,opt,name=failed_calls,json=failedCalls,proto3" json:"failed_calls,omitempty"`
+	// Its calls that wait for a handler that fits their journal. The count stops at 10,000.
+	HeldCalls int64 `protobuf:"varint,11,opt,name=held_calls,json=heldCalls,proto3" json:"held_calls,omitempty"`
+	// The calls that it has made, and the events at its address that it has not matched. A crash can make both inexact.
+	Calls         int64 `protobuf:"varint,12,opt,name=calls,proto3" json:"calls,omitempty"`
+	SkippedEvents int64 `protobuf:"varint,13,opt,name=skipped_events,json=skippedEvents,proto3" json:"skipped_events,omitempty"`
+	// The last event that its gateway has skipped, and why.
+	LastSkippedSubject string `protobuf:"bytes,14,opt,name=last_skipped_subject,json=lastSkippedSubject,proto3" json:"last_skipped_subject,omitempty"`
+	LastSkippedReason  string `protobuf:"bytes,15,opt,name=last_skipped_reason,json=lastSkippedReason,proto3" json:"last_skipped_reason,omitempty"`
+	// Why it makes no calls at the moment. It is empty unless the trigger waits.
+	WaitReason string `protobuf:"bytes,16,opt,name=wait_reason,json=waitReason,proto3" json:"wait_reason,omitempty"`
+	// What needs an operator, such as gateways that define it differently.
+	Warnings      []string `protobuf:"bytes,17,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -146,6 +158,55 @@ func (x *Trigger) GetFailedCalls() int64 {
 	return 0
 }
 
+func (x *Trigger) GetHeldCalls() int64 {
+	if x != nil {
+		return x.HeldCalls
+	}
+	return 0
+}
+
+func (x *Trigger) GetCalls() int64 {
+	if x != nil {
+		return x.Calls
+	}
+	return 0
+}
+
+func (x *Trigger) GetSkippedEvents() int64 {
+	if x != nil {
+		return x.SkippedEvents
+	}
+	return 0
+}
+
+func (x *Trigger) GetLastSkippedSubject() string {
+	if x != nil {
+		return x.LastSkippedSubject
+	}
+	return ""
+}
+
+func (x *Trigger) GetLastSkippedReason() string {
+	if x != nil {
+		return x.LastSkippedReason
+	}
+	return ""
+}
+
+func (x *Trigger) GetWaitReason() string {
+	if x != nil {
+		return x.WaitReason
+	}
+	return ""
+}
+
+func (x *Trigger) GetWarnings() []string {
+	if x != nil {
+		return x.Warnings
+	}
+	return nil
+}
+
 // ListTriggersRequest asks for all triggers.
 type ListTriggersRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -232,7 +293,7 @@ var File_aether_admin_v1_triggers_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_triggers_proto_rawDesc = "" +
 	"\n" +
-	"\x1eaether/admin/v1/triggers.proto\x12\x0faether.admin.v1\"\x97\x02\n" +
+	"\x1eaether/admin/v1/triggers.proto\x12\x0faether.admin.v1\"\x92\x04\n" +
 	"\aTrigger\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04from\x18\x02 \x01(\tR\x04from\x12\x16\n" +
@@ -245,7 +306,16 @@ const file_aether_admin_v1_triggers_proto_rawDesc = "" +
 	"last_error\x18\b \x01(\tR\tlastError\x12'\n" +
 	"\x10last_error_at_ms\x18\t \x01(\x03R\rlastErrorAtMs\x12!\n" +
 	"\ffailed_calls\x18\n" +
-	" \x01(\x03R\vfailedCalls\"\x15\n" +
+	" \x01(\x03R\vfailedCalls\x12\x1d\n" +
+	"\n" +
+	"held_calls\x18\v \x01(\x03R\theldCalls\x12\x14\n" +
+	"\x05calls\x18\f \x01(\x03R\x05calls\x12%\n" +
+	"\x0eskipped_events\x18\r \x01(\x03R\rskippedEvents\x120\n" +
+	"\x14last_skipped_subject\x18\x0e \x01(\tR\x12lastSkippedSubject\x12.\n" +
+	"\x13last_skipped_reason\x18\x0f \x01(\tR\x11lastSkippedReason\x12\x1f\n" +
+	"\vwait_reason\x18\x10 \x01(\tR\n" +
+	"waitReason\x12\x1a\n" +
+	"\bwarnings\x18\x11 \x03(\tR\bwarnings\"\x15\n" +
 	"\x13ListTriggersRequest\"L\n" +
 	"\x14ListTriggersResponse\x124\n" +
 	"\btriggers\x18\x01 \x03(\v2\x18.aether.admin.v1.TriggerR\btriggersB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/triggers.proto.
  */
 export const file_aether_admin_v1_triggers: GenFile = /*@__PURE__*/
-  fileDesc("Ch5hZXRoZXIvYWRtaW4vdjEvdHJpZ2dlcnMucHJvdG8SD2FldGhlci5hZG1pbi52MSK7AQoHVHJpZ2dlchIMCgRuYW1lGAEgASgJEgwKBGZyb20YAiABKAkSDgoGZmlsdGVyGAMgASgJEgwKBGNhbGwYBCABKAkSEQoJcHJpbmNpcGFsGAUgASgJEg8KB2dhdGV3YXkYBiABKAkSDgoGbGFnX21zGAcgASgDEhIKCmxhc3RfZXJyb3IYCCABKAkSGAoQbGFzdF9lcnJvcl9hdF9tcxgJIAEoAxIUCgxmYWlsZWRfY2FsbHMYCiABKAMiFQoTTGlzdFRyaWdnZXJzUmVxdWVzdCJCChRMaXN0VHJpZ2dlcnNSZXNwb25zZRIqCgh0cmlnZ2VycxgBIAMoCzIYLmFldGhlci5hZG1pbi52MS5UcmlnZ2VyQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw");
+  fileDesc("Ch5hZXRoZXIvYWRtaW4vdjEvdHJpZ2dlcnMucHJvdG8SD2FldGhlci5hZG1pbi52MSLYAgoHVHJpZ2dlchIMCgRuYW1lGAEgASgJEgwKBGZyb20YAiABKAkSDgoGZmlsdGVyGAMgASgJEgwKBGNhbGwYBCABKAkSEQoJcHJpbmNpcGFsGAUgASgJEg8KB2dhdGV3YXkYBiABKAkSDgoGbGFnX21zGAcgASgDEhIKCmxhc3RfZXJyb3IYCCABKAkSGAoQbGFzdF9lcnJvcl9hdF9tcxgJIAEoAxIUCgxmYWlsZWRfY2FsbHMYCiABKAMSEgoKaGVsZF9jYWxscxgLIAEoAxINCgVjYWxscxgMIAEoAxIWCg5za2lwcGVkX2V2ZW50cxgNIAEoAxIcChRsYXN0X3NraXBwZWRfc3ViamVjdBgOIAEoCRIbChNsYXN0X3NraXBwZWRfcmVhc29uGA8gASgJEhMKC3dhaXRfcmVhc29uGBAgASgJEhAKCHdhcm5pbmdzGBEgAygJIhUKE0xpc3RUcmlnZ2Vyc1JlcXVlc3QiQgoUTGlzdFRyaWdnZXJzUmVzcG9uc2USKgoIdHJpZ2dlcnMYASADKAsyGC5hZXRoZXIuYWRtaW4udjEuVHJpZ2dlckI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM");
 
 /**
  * Trigger describes a trigger and its progress.
@@ -81,6 +81,51 @@ export type Trigger = Message<"aether.admin.v1.Trigger"> & {
    * @generated from field: int64 failed_calls = 10;
    */
   failedCalls: bigint;
+
+  /**
+   * Its calls that wait for a handler that fits their journal. The count stops at 10,000.
+   *
+   * @generated from field: int64 held_calls = 11;
+   */
+  heldCalls: bigint;
+
+  /**
+   * The calls that it has made, and the events at its address that it has not matched. A crash can make both inexact.
+   *
+   * @generated from field: int64 calls = 12;
+   */
+  calls: bigint;
+
+  /**
+   * @generated from field: int64 skipped_events = 13;
+   */
+  skippedEvents: bigint;
+
+  /**
+   * The last event that its gateway has skipped, and why.
+   *
+   * @generated from field: string last_skipped_subject = 14;
+   */
+  lastSkippedSubject: string;
+
+  /**
+   * @generated from field: string last_skipped_reason = 15;
+   */
+  lastSkippedReason: string;
+
+  /**
+   * Why it makes no calls at the moment. It is empty unless the trigger waits.
+   *
+   * @generated from field: string wait_reason = 16;
+   */
+  waitReason: string;
+
+  /**
+   * What needs an operator, such as gateways that define it differently.
+   *
+   * @generated from field: repeated string warnings = 17;
+   */
+  warnings: string[];
 };
 
 /**
