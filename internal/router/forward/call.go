@@ -184,8 +184,10 @@ func (t *Trigger) deadLetter(ctx context.Context, p *pending, cause *wireerr.Err
 
 // Replay makes the call of one of the trigger's dead letters, on any gateway, and returns its id.
 func (t *Trigger) Replay(ctx context.Context, v *envelope.View) (id string, rejected *wireerr.Error) {
-	if option := t.Mismatch(v.Topic, v.Source, v.Subject); option == "from" || option == "source" {
-		return "", wireerr.New(wireerr.PermissionDenied, "the trigger %s has changed: %s", t.Name, t.WhyNot(v.Topic, v.Source, v.Subject))
+	unfiltered := t.Trigger // the operator has chosen the event, but the name may now be that of another workspace's trigger
+	unfiltered.Filter = nil
+	if why := unfiltered.WhyNot(v.Topic, v.Source, v.Subject); why != "" {
+		return "", wireerr.New(wireerr.PermissionDenied, "the trigger %s has changed: %s", t.Name, why)
 	}
 	p := t.pendingOf(&t.Trigger, v, 0)
 	return t.call(ctx, &p)

@@ -43,16 +43,19 @@ type Trigger struct {
 // ID returns the stored identity, which names the lease, position, idempotency keys, default principal and dead letters.
 func (t *Trigger) ID() string { return cmp.Or(t.RenamedFrom, t.Name) }
 
-// Mismatch returns the first of the options "from", "source" and "filter" that excludes an event, or "".
+func (t *Trigger) accepts(source []byte) bool {
+	return len(t.Sources) == 0 || slices.ContainsFunc(t.Sources, func(prefix string) bool { return strings.HasPrefix(string(source)+"::", prefix+"::") })
+}
+
+// Mismatch returns the first of the options "from", "filter" and "source" that excludes an event, or "".
 func (t *Trigger) Mismatch(topic, source, subject []byte) string {
-	hasSent := func(prefix string) bool { return strings.HasPrefix(string(source)+"::", prefix+"::") }
 	switch {
 	case !t.From.TakesBytes(topic):
 		return "from"
-	case len(t.Sources) > 0 && !slices.ContainsFunc(t.Sources, hasSent):
-		return "source"
 	case t.Filter != nil && !t.Filter.MatchBytes(subject):
 		return "filter"
+	case !t.accepts(source):
+		return "source"
 	}
 	return ""
 }
