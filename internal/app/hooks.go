@@ -13,12 +13,19 @@ func openHooks(cfg *config.Config) (hooks []hook.Hook, problems config.Problems)
 	hooks = make([]hook.Hook, len(cfg.Hooks))
 	for i, entry := range cfg.Hooks {
 		to, _ := address.Parse(entry.To)
-		secret, err := ReadToken(entry.SecretFile)
-		if err == nil {
-			hooks[i], err = hook.New(entry.Name, entry.Scheme, secret, to)
-		}
-		if err != nil {
-			problems = append(problems, config.Problem{Key: fmt.Sprintf("hooks[%d].secret_file", i), Source: cfg.Source("hooks"), Text: err.Error()})
+		hooks[i], _ = hook.New(entry.Name, hook.Format(entry.HookFormat), to)
+		for j, path := range entry.SecretFiles {
+			key := fmt.Sprintf("hooks[%d].secret_file", i)
+			if len(entry.SecretFiles) > 1 {
+				key += fmt.Sprintf("[%d]", j)
+			}
+			secret, err := ReadToken(path)
+			if err == nil {
+				err = hooks[i].AddSecret(secret)
+			}
+			if err != nil {
+				problems = append(problems, config.Problem{Key: key, Source: cfg.Source("hooks"), Text: err.Error()})
+			}
 		}
 	}
 	return hooks, problems

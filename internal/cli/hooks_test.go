@@ -29,6 +29,14 @@ func TestBadHookFailsTheCheckAndTheStartWithItsKey(t *testing.T) {
 		{"github", "standard", "hooks[0].secret_file"},
 		{"text.secret", "empty.secret", "hooks[0].secret_file"},
 		{"text.secret", "missing.secret", "hooks[0].secret_file"},
+		{"text.secret", "[text.secret, empty.secret]", "hooks[0].secret_file[1]"},
+		{"text.secret", "[]", "hooks[0].secret_file"},
+		{"github", "hmac", "hooks[0].header"},
+		{"github", "github, header: X-Signature", "hooks[0].header"},
+		{"github", "hmac, header: X-Signature, prefix: X-Timestamp", "hooks[0].prefix"},
+		{"github", "hmac, header: X-Signature, time: X-Unsigned", "hooks[0].time"},
+		{"github", "github, id: event.id", "hooks[0].id"},
+		{"github", "github, type: [/type, /a~]", "hooks[0].type"},
 		{"event::dev", "ga::dev", "hooks[0].to"},
 	} {
 		file := save("bad.yaml", "hooks: ["+strings.Replace(valid, c.old, c.changed, 1)+"]")

@@ -149,8 +149,10 @@ func (c *Config) lookBeside(k *Key, file string) {
 	list := paths(k, c)
 	switch entries := k.field(c).(type) {
 	case *[]Hook:
-		for i := range *entries {
-			list = append(list, &(*entries)[i].SecretFile)
+		for _, h := range *entries {
+			for i := range h.SecretFiles {
+				list = append(list, &h.SecretFiles[i])
+			}
 		}
 	case *[]Webhook:
 		for i := range *entries {

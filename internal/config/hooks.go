@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,16 +12,31 @@ import (
 
 const hookExample = "[{name: github, scheme: github, secret_file: github.secret, to: 'event::dev'}]"
 
-// validHookName has no dot, because the name is one segment of a subject.
-var validHookName = regexp.MustCompile(`^[\w-]{1,64}$`)
+var (
+	// validHookName has no dot, because the name is one segment of a subject.
+	validHookName = regexp.MustCompile(`^[\w-]{1,64}$`)
+	validHeader   = regexp.MustCompile(`^[\w-]+$`)
+	validPrefix   = regexp.MustCompile(`^[^{}]*(\{[\w-]+\}[^{}]*)+$`)
+	timeInPrefix  = regexp.MustCompile(`(?i)\{[\w-]*time[\w-]*\}`)
+)
 
-// Hook is an endpoint that turns signed requests into events. Package hook defines the schemes.
+// Hook is an endpoint that turns signed requests into events.
 type Hook struct {
-	Name, Scheme, SecretFile, To string
+	Name, To    string
+	SecretFiles []string
+	HookFormat
 }
 
-func (h *Hook) options() []option {
-	return []option{{"name", &h.Name}, {"scheme", &h.Scheme}, {"secret_file", &h.SecretFile}, {"to", &h.To}}
+// HookFormat has the fields of hook.Format, which defines them.
+type HookFormat struct {
+	Scheme               string
+	Header, Prefix, Time string
+	ID, Type             []string
+}
+
+// options returns those that an entry may omit.
+func (h *HookFormat) options() []option {
+	return []option{{"header", &h.Header}, {"prefix", &h.Prefix}, {"time", &h.Time}, {"id", &h.ID}, {"type", &h.Type}}
 }
 
 // parseHooks reads the entries of the key hooks.
@@ -34,11 +50,15 @@ func parseHooks(raw any) ([]Hook, error) {
 			}
 			return value
 		}
+		const paths = "the path of a file, or a list of them"
 		h := Hook{
-			Name:       read("name", "1 to 64 letters, digits, hyphens or underscores", validHookName.MatchString),
-			Scheme:     Keyword(read("scheme", "github, stripe or standard", isHookScheme)),
-			SecretFile: read("secret_file", "the path of a file", func(path string) bool { return path != "" }),
-			To:         read("to", "an event address such as event::shop", isHookTarget),
+			Name:        read("name", "1 to 64 letters, digits, hyphens or underscores", validHookName.MatchString),
+			HookFormat:  parseHookFormat(f, Keyword(read("scheme", "github, stripe, slack, standard or hmac", isHookScheme))),
+			SecretFiles: f.list("secret_file", paths),
+			To:          read("to", "an event address such as event::shop", isHookTarget),
+		}
+		if len(h.SecretFiles) == 0 || slices.Contains(h.SecretFiles, "") {
+			f.fault("secret_file", topology.Missing, "is not set; expected %s", paths)
 		}
 		if h.Name != "" && slices.ContainsFunc(hooks, func(earlier Hook) bool { return earlier.Name == h.Name }) {
 			f.fault("name", topology.UnknownValue, "is %s, like that of an earlier entry", describe(h.Name))
@@ -51,8 +71,40 @@ func parseHooks(raw any) ([]Hook, error) {
 	return hooks, nil
 }
 
+func parseHookFormat(f *fields, scheme string) HookFormat {
+	h := HookFormat{Scheme: scheme}
+	f.read(h.options())
+	check := func(option, value string, valid bool, expected string) {
+		if !valid {
+			f.fault(option, topology.UnknownValue, "is %s; expected %s", describe(value), expected)
+		}
+	}
+	isPointer := func(place string) bool { return strings.HasPrefix(place, "/") && topology.EventKey(place).Valid() }
+	checkPlaces := func(option string, places []string) {
+		for _, place := range places {
+			check(option, place, isPointer(place) || validHeader.MatchString(place), "the name of a header, or a JSON pointer such as /event/"+option)
+		}
+	}
+	checkPlaces("id", h.ID)
+	checkPlaces("type", h.Type)
+	if scheme != "hmac" {
+		for _, option := range []string{"header", "prefix", "time"} {
+			if f.values[option] != nil {
+				f.fault(option, topology.UnknownValue, "applies only to the scheme hmac")
+			}
+		}
+		return h
+	}
+	h.Time = cmp.Or(h.Time, strings.Trim(timeInPrefix.FindString(h.Prefix), "{}"))
+	signed := isPointer(h.Time) || strings.Contains(strings.ToLower(h.Prefix), "{"+strings.ToLower(h.Time)+"}")
+	check("header", h.Header, validHeader.MatchString(h.Header), "the name of the header that has the signature")
+	check("prefix", h.Prefix, h.Prefix == "" || validPrefix.MatchString(h.Prefix), "a quoted text with headers in braces, such as '{X-Timestamp}.'")
+	check("time", h.Time, h.Time == "" || signed, "a header that prefix has, or a JSON pointer, because the time must be signed")
+	return h
+}
+
 func isHookScheme(text string) bool {
-	return slices.Contains([]string{"github", "stripe", "standard"}, Keyword(text))
+	return slices.Contains([]string{"github", "stripe", "slack", "standard", "hmac"}, Keyword(text))
 }
 
 func isHookTarget(text string) bool {
@@ -67,7 +119,12 @@ func hooksText(hooks []Hook) string {
 	}
 	list := make([]string, len(hooks))
 	for i, h := range hooks {
-		list[i] = braces(optionsText(h.options()))
+		var secrets any = &h.SecretFiles
+		if len(h.SecretFiles) == 1 { // as release 0.6.0 reads it
+			secrets = &h.SecretFiles[0]
+		}
+		required := []option{{"name", &h.Name}, {"scheme", &h.Scheme}, {"secret_file", secrets}, {"to", &h.To}}
+		list[i] = braces(optionsText(append(required, h.options()...)))
 	}
 	return "[" + strings.Join(list, ", ") + "]"
 }

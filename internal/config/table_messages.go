@@ -215,7 +215,7 @@ var messageKeys = []Key{
 	{
 		Name: "hooks", Type: TypeHooks,
 		Doc: "The endpoints under `/v1/hooks/` that turn signed requests into events: a list of `{name: …, scheme: …, secret_file: …, to: …}`. " +
-			"`scheme` is `github`, `stripe` or `standard`, and `to` is an event address. See [hooks.md](../integrate/hooks.md).",
+			"`scheme` is `github`, `stripe`, `slack`, `standard` or `hmac`, and `to` is an event address. The further options are `id`, `type`, `header`, `prefix` and `time`. See [hooks.md](../integrate/hooks.md).",
 		field: func(c *Config) any { return &c.Hooks },
 	},
 }

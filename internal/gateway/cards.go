@@ -3,6 +3,7 @@ package gateway
 import (
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/api/hook"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/task/card"
 )
@@ -20,6 +21,7 @@ func (g *Gateway) startCards(o Options) {
 	}
 	g.behindFrontend = httpapi.Services{
 		Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Memory: g.memory, Audit: g.Audit, Refusals: g.refusals,
-		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Files: g.Files, Targets: g.Targets, Hooks: o.Hooks, Now: o.Now,
+		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Files: g.Files, Targets: g.Targets, Now: o.Now,
+		Hooks: o.Hooks, HookRejections: hook.NewRejections(o.Hooks, o.Logger),
 	}
 }

@@ -63,6 +63,7 @@ func (g *Gateway) countServices(c *metrics.Counts) {
 	c.AuditEvents, c.AuditOverflowed, c.AuditFailures = recorded.Recorded, recorded.Overflowed, recorded.Failures
 	c.ProxyCompleted, c.ProxyCancelled, c.ProxyFailed = proxied.Completed.Load(), proxied.Cancelled.Load(), proxied.Failed.Load()
 	c.ProxyCalls, c.ProxyBytes = g.Proxy.Load()
+	c.HookRejections = g.behindFrontend.HookRejections.Counts()
 	c.Webhooks, c.OldestWebhook = loaded(&g.Webhooks.Delivered, &g.Webhooks.Failed, &g.Webhooks.Dropped), g.Webhooks.OldestAge()
 	c.ProxyConnections = g.Proxy.Connections()
 	if t := g.Tasks; t != nil {

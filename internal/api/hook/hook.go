@@ -5,12 +5,8 @@
 package hook
 
 import (
-	"crypto/sha256"
-	"crypto/subtle"
-	"fmt"
+	"errors"
 	"net/http"
-	"slices"
-	"strconv"
 	"time"
 	"unicode/utf8"
 
@@ -29,42 +25,79 @@ const (
 	tolerance = 5 * time.Minute
 )
 
-// Hook is one configured endpoint. It is immutable.
+// Format says how a sender signs its requests, and where they have their id and their type. Package config checks it.
+// A place is the name of a header or a JSON pointer.
+type Format struct {
+	// Scheme is github, stripe, slack, standard or hmac.
+	Scheme string
+	// Only hmac has these. Header has the signature. Prefix is signed before the body, with each {NAME} replaced by
+	// that header. Time is the place of a signed time, or empty.
+	Header, Prefix, Time string
+	// ID and Type are lists of places. They replace those of the scheme, unless they are empty.
+	ID, Type []string
+}
+
+// Hook is one configured endpoint. It is immutable once it has its secrets.
 type Hook struct {
 	Name string
 	// Sender is the bridge br::hook::NAME, to which the access rules apply. To is an event address.
 	Sender acl.Principal
 	To     address.Address
 
-	scheme scheme
+	format  Format
+	schemes []scheme // one for each secret
 }
 
-// New returns a hook for the scheme github, stripe or standard. The error does not contain the secret.
-func New(name, schemeName, secret string, to address.Address) (Hook, error) {
+// New returns a hook that accepts no request until it has a secret.
+func New(name string, format Format, to address.Address) (Hook, error) {
 	source, err := address.Parse("br::hook::" + name)
-	if err != nil {
-		return Hook{}, err
-	}
-	h := Hook{Name: name, Sender: acl.Principal{Kind: acl.Bridge, Address: source}, To: to}
-	h.scheme, err = newScheme(schemeName, secret)
-	return h, err
+	return Hook{Name: name, Sender: acl.Principal{Kind: acl.Bridge, Address: source}, To: to, format: format}, err
 }
 
-// Event checks the signature of a request's raw body, and returns the event to store.
-func (h *Hook) Event(header http.Header, body []byte, now time.Time) (*envelope.Envelope, *wireerr.Error) {
-	if err := h.scheme.verify(header, body, now); err != nil {
-		return nil, err
+// AddSecret makes the hook accept the signatures of a further secret. The error does not contain the secret.
+func (h *Hook) AddSecret(secret string) error {
+	s, err := newScheme(h.format, secret)
+	if err == nil {
+		h.schemes = append(h.schemes, s)
 	}
-	d := h.scheme.read(header, body)
-	if d.id == "" {
-		return nil, wireerr.InvalidField(d.idField, "the request has no id, by which the gateway would recognise a repeat")
+	return err
+}
+
+// Verify checks the signature of a request's raw body, and its signed time.
+func (h *Hook) Verify(header http.Header, body []byte, now time.Time) *wireerr.Error {
+	err := wireerr.New(wireerr.Unauthenticated, "the hook has no secret")
+	for _, s := range h.schemes {
+		if err = s.verify(header, body, now); err == nil || !errors.Is(err, errMismatch) {
+			break
+		}
 	}
-	if len(d.id) > validate.MaxMessageID || !utf8.ValidString(d.id) {
-		d.id = fmt.Sprintf("%x", sha256.Sum256([]byte(d.id)))
+	return err
+}
+
+// Handshake returns the response to a verified request with which Slack tests the URL, and nil for any other.
+func (h *Hook) Handshake(body []byte) map[string]string {
+	if c := (content{payload: body}); h.format.Scheme == "slack" && c.at("/type") == "url_verification" {
+		return map[string]string{"challenge": c.at("/challenge")}
+	}
+	return nil
+}
+
+// Event returns the event to store for a verified request.
+func (h *Hook) Event(header http.Header, body []byte) (*envelope.Envelope, *wireerr.Error) {
+	c := h.format.contentOf(header, body)
+	id, place := h.format.idOf(c)
+	if id == "" {
+		return nil, wireerr.InvalidField(place, "the request has no id, by which the gateway would recognise a repeat")
+	}
+	parts, rejected := h.format.typeOf(c)
+	if rejected != nil {
+		return nil, rejected
 	}
 	subject := h.Name
-	if d.eventType != "" {
-		subject += "." + d.eventType
+	for _, part := range parts {
+		if part != "" {
+			subject += "." + part
+		}
 	}
 	if !utf8.ValidString(subject) {
 		return nil, wireerr.InvalidField("type", "it is not UTF-8")
@@ -75,27 +108,6 @@ func (h *Hook) Event(header http.Header, body []byte, now time.Time) (*envelope.
 	// A sender may change the body between its retries. With an agent-scoped id, the first one counts.
 	return &envelope.Envelope{
 		Source: h.Sender.Name(), Workspace: h.To.Workspace(), Type: int32(aetherv1.MessageType_MESSAGE_TYPE_EVENT),
-		Payload: d.payload, Subject: subject, MessageID: d.id, AgentScoped: true,
+		Payload: c.payload, Subject: subject, MessageID: MessageID(id), AgentScoped: true,
 	}, nil
-}
-
-// checkSignatures accepts one valid signature among several, which a sender has while it changes its secret.
-func checkSignatures(header string, given []string, valid string) *wireerr.Error {
-	isValid := func(signature string) bool { return subtle.ConstantTimeCompare([]byte(signature), []byte(valid)) == 1 }
-	if slices.ContainsFunc(given, isValid) {
-		return nil
-	}
-	return wireerr.New(wireerr.Unauthenticated, "the header %s has no valid signature of this body", header)
-}
-
-// signedTime parses the Unix seconds from a header, and rejects a time that is not current.
-func signedTime(header, text string, now time.Time) (time.Time, *wireerr.Error) {
-	seconds, err := strconv.ParseInt(text, 10, 64)
-	if err != nil {
-		return time.Time{}, wireerr.New(wireerr.Unauthenticated, "the header %s has no time in Unix seconds", header)
-	}
-	if seconds < now.Add(-tolerance).Unix() || seconds > now.Add(tolerance).Unix() {
-		return time.Time{}, wireerr.New(wireerr.Unauthenticated, "the time in the header %s is more than %s from the gateway's clock", header, tolerance)
-	}
-	return time.Unix(seconds, 0), nil
 }

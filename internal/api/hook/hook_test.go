@@ -1,6 +1,7 @@
 package hook
 
 import (
+	"errors"
 	"net/http"
 	"net/url"
 	"strings"
@@ -36,16 +37,28 @@ var (
 
 func (r request) post(t *testing.T) (*envelope.Envelope, *wireerr.Error) {
 	t.Helper()
-	h, err := New("in", r.scheme, r.secret, address.Address{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	h := newHook(t, Format{Scheme: r.scheme}, r.secret)
 	header := map[string]http.Header{
 		"github":   {"X-Hub-Signature-256": {r.signature}, "X-Github-Delivery": {r.id}, "X-Github-Event": {r.eventType}},
 		"stripe":   {"Stripe-Signature": {r.signature}},
 		"standard": {"Webhook-Signature": {r.signature}, "Webhook-Id": {r.id}, "Webhook-Timestamp": {"1614265330"}},
 	}[r.scheme]
-	return h.Event(header, []byte(r.body), time.Unix(r.signedAt, 0))
+	if err := h.Verify(header, []byte(r.body), time.Unix(r.signedAt, 0)); err != nil {
+		return nil, err
+	}
+	return h.Event(header, []byte(r.body))
+}
+
+func newHook(t *testing.T, format Format, secrets ...string) *Hook {
+	t.Helper()
+	h, err := New("in", format, address.Address{})
+	for _, secret := range secrets {
+		err = errors.Join(err, h.AddSecret(secret))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &h
 }
 
 func TestSignaturesOfTheSendersAreAccepted(t *testing.T) {

@@ -1,15 +1,15 @@
 package hook
 
 import (
-	"bytes"
 	"crypto/hmac"
 	"crypto/sha256"
+	"crypto/subtle"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -18,27 +18,29 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// scheme is the format of one kind of sender, with a secret. It is safe for concurrent use.
+// scheme checks the signatures of one kind of sender with one secret. It is safe for concurrent use.
 type scheme interface {
 	verify(header http.Header, body []byte, now time.Time) *wireerr.Error
-	// read gets only requests that verify has accepted.
-	read(header http.Header, body []byte) delivery
 }
 
-// delivery is the content of a request. idField names the place of its id, for an error.
-type delivery struct {
-	id, idField, eventType string
-	payload                []byte
-}
+// These are the causes of the errors of verify that a caller tells apart.
+var (
+	errMismatch = errors.New("hook: no signature matches")
+	errStale    = errors.New("hook: the signed time is not current")
+)
 
 // minStandardSecret is the length of 24 bytes in base64, the least that Standard Webhooks allows.
 const minStandardSecret = 32
 
-func newScheme(name, secret string) (scheme, error) {
+func newScheme(f Format, secret string) (scheme, error) {
 	if secret == "" {
 		return nil, errors.New("is empty")
 	}
-	switch name {
+	switch f.Scheme {
+	case "hmac":
+		return plainHMAC{f, secret}, nil
+	case "slack":
+		return plainHMAC{slackFormat, secret}, nil
 	case "github":
 		return github{secret}, nil
 	case "stripe":
@@ -50,7 +52,7 @@ func newScheme(name, secret string) (scheme, error) {
 		}
 		return standard{signer}, nil
 	}
-	return nil, fmt.Errorf("the scheme %q is unknown", name)
+	return nil, fmt.Errorf("the scheme %q is unknown", f.Scheme)
 }
 
 // github signs only the body.
@@ -58,18 +60,7 @@ type github struct{ secret string }
 
 func (s github) verify(header http.Header, body []byte, _ time.Time) *wireerr.Error {
 	const name = "X-Hub-Signature-256"
-	return checkSignatures(name, header.Values(name), "sha256="+hexHMAC(s.secret, "", body))
-}
-
-func (github) read(header http.Header, body []byte) delivery {
-	const idHeader = "X-GitHub-Delivery"
-	// GitHub's default content type is a form, whose only field has the JSON.
-	if field, isForm := bytes.CutPrefix(body, []byte("payload=")); isForm {
-		if decoded, err := url.QueryUnescape(string(field)); err == nil {
-			body = []byte(decoded)
-		}
-	}
-	return delivery{id: header.Get(idHeader), idField: idHeader, eventType: header.Get("X-GitHub-Event"), payload: body}
+	return checkSignatures(header, name, header.Values(name), "sha256="+hexHMAC(s.secret, "", body))
 }
 
 // stripe signs the time and the body. Its header has the form "t=TIME,v1=SIGNATURE,v1=SIGNATURE".
@@ -90,41 +81,56 @@ func (s stripe) verify(header http.Header, body []byte, now time.Time) *wireerr.
 	if _, err := signedTime(name, seconds, now); err != nil {
 		return err
 	}
-	return checkSignatures(name, signatures, hexHMAC(s.secret, seconds+".", body))
+	return checkSignatures(header, name, signatures, hexHMAC(s.secret, seconds+".", body))
 }
-
-func (stripe) read(_ http.Header, body []byte) delivery { return readJSON(body) }
 
 // standard follows the specification Standard Webhooks, which signs the id, the time and the body.
 type standard struct{ signer *standardwebhooks.Webhook }
 
 func (s standard) verify(header http.Header, body []byte, now time.Time) *wireerr.Error {
-	const timeHeader, name = standardwebhooks.HeaderWebhookTimestamp, standardwebhooks.HeaderWebhookSignature
+	prefix := standardPrefix(header)
+	timeHeader, name := prefix+"timestamp", prefix+"signature"
 	at, rejected := signedTime(timeHeader, header.Get(timeHeader), now)
 	if rejected != nil {
 		return rejected
 	}
-	valid, err := s.signer.Sign(header.Get(standardwebhooks.HeaderWebhookID), at, body)
+	valid, err := s.signer.Sign(header.Get(prefix+"id"), at, body)
 	if err != nil {
 		return wireerr.From(err)
 	}
-	return checkSignatures(name, strings.Fields(header.Get(name)), valid)
+	return checkSignatures(header, name, strings.Fields(header.Get(name)), valid)
 }
 
-func (standard) read(header http.Header, body []byte) delivery {
-	d := readJSON(body)
-	d.id, d.idField = header.Get(standardwebhooks.HeaderWebhookID), standardwebhooks.HeaderWebhookID
-	return d
-}
-
-// readJSON takes the id and the type from a body.
-func readJSON(body []byte) delivery {
-	var members struct {
-		ID   string `json:"id"`
-		Type string `json:"type"`
+// standardPrefix returns the beginning of a request's three headers. Svix has its own names for them.
+func standardPrefix(header http.Header) string {
+	if header.Get("webhook-signature") == "" && header.Get("svix-signature") != "" {
+		return "svix-"
 	}
-	_ = json.Unmarshal(body, &members) // a member that is not a string, or a body that is not JSON, leaves ""
-	return delivery{id: members.ID, idField: "id", eventType: members.Type, payload: body}
+	return "webhook-"
+}
+
+// checkSignatures accepts one valid signature among several, which a sender has while it changes its secret.
+func checkSignatures(header http.Header, name string, given []string, valid string) *wireerr.Error {
+	if len(header.Values(name)) == 0 {
+		return wireerr.New(wireerr.Unauthenticated, "the request lacks the header %s; check that the sender has a secret, and the hook the right scheme", name)
+	}
+	isValid := func(signature string) bool { return subtle.ConstantTimeCompare([]byte(signature), []byte(valid)) == 1 }
+	if slices.ContainsFunc(given, isValid) {
+		return nil
+	}
+	return wireerr.New(wireerr.Unauthenticated, "the header %s has no valid signature of this body; check that the sender and the hook have the same secret", name).Because(errMismatch)
+}
+
+// signedTime parses the Unix seconds from a place in a request, and rejects a time that is not current.
+func signedTime(place, text string, now time.Time) (time.Time, *wireerr.Error) {
+	seconds, err := strconv.ParseInt(text, 10, 64)
+	if err != nil {
+		return time.Time{}, wireerr.New(wireerr.Unauthenticated, "%s has no time in Unix seconds", place)
+	}
+	if seconds < now.Add(-tolerance).Unix() || seconds > now.Add(tolerance).Unix() {
+		return time.Time{}, wireerr.New(wireerr.Unauthenticated, "the time in %s is more than %s from the gateway's clock", place, tolerance).Because(errStale)
+	}
+	return time.Unix(seconds, 0), nil
 }
 
 // hexHMAC returns the HMAC-SHA256 of a prefix and a body.

@@ -75,6 +75,8 @@ type Services struct {
 	Files     *file.Service
 	Schedules *schedule.Service
 	Hooks     []hook.Hook
+	// HookRejections also gets the requests for hooks that are not configured.
+	HookRejections *hook.Rejections
 	// Targets returns the agents and pools of a workspace that are connected or can be launched.
 	Targets func(ctx context.Context, workspace string) ([]address.Address, error)
 	Now     func() time.Time

@@ -27,8 +27,9 @@ const hookPath = "/v1/hooks/orders"
 func startHook(t *testing.T, options ...gatewaytest.Option) (*httpapitest.Shop, func(id, body string, at time.Time) httpapitest.Client) {
 	secret := strings.Repeat("abcd", 8)
 	to, _ := address.Parse("event::shop")
-	h, err := hook.New("orders", "standard", secret, to)
+	h, err := hook.New("orders", hook.Format{Scheme: "standard"}, to)
 	httpapitest.Check(t, err)
+	httpapitest.Check(t, h.AddSecret(secret))
 	signer, err := standardwebhooks.NewWebhook(secret)
 	httpapitest.Check(t, err)
 	shop := httpapitest.Start(t, rest.New, append(options, func(o *gateway.Options) { o.Hooks, o.MaxPayload = []hook.Hook{h}, 2048 })...)

@@ -14,6 +14,8 @@ type Counts struct {
 	// Webhooks counts those delivered, failed and dropped. OldestWebhook is the age of the oldest that waits.
 	Webhooks      []uint64
 	OldestWebhook time.Duration
+	// HookRejections counts the requests that hooks have rejected.
+	HookRejections map[HookCause]uint64
 
 	Ready bool
 	// Refusals counts rejected client requests by their wireerr code.

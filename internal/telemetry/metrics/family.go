@@ -8,13 +8,16 @@ type Family struct {
 	// Label is the metric's own label, or "". Values lists all of its values.
 	Label  string
 	Values []string
-	// ByAgent adds the label "agent".
-	ByAgent bool
+	// ByAgent adds the label "agent", and ByHook the label "hook".
+	ByAgent, ByHook bool
 }
 
 func (f Family) labels() (names []string) {
 	if f.ByAgent {
 		names = append(names, "agent")
+	}
+	if f.ByHook {
+		names = append(names, "hook")
 	}
 	if f.Label != "" {
 		names = append(names, f.Label)
@@ -28,7 +31,7 @@ func Families() []Family {
 	for _, m := range table {
 		all = append(all, m.Family)
 	}
-	return slices.Concat(all, []Family{firstToken}, agentFamilies, triggerFamilies, []Family{build})
+	return slices.Concat(all, []Family{firstToken}, agentFamilies, triggerFamilies, []Family{hookRejections, build})
 }
 
 var build = Family{Name: "aether_build_info", Type: "gauge", Help: "Always 1; the label names the program's version.", Label: "version"}

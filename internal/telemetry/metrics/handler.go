@@ -27,7 +27,7 @@ func Handler(version string, read func() Counts) http.Handler {
 // collector turns the counts into metrics at each scrape.
 type collector struct {
 	read  func() Counts
-	descs []*prometheus.Desc // parallel to table, followed by those of firstToken, the agents and the triggers
+	descs []*prometheus.Desc // parallel to table, followed by those of firstToken, the hooks, the agents and the triggers
 }
 
 var _ prometheus.Collector = (*collector)(nil)
@@ -37,7 +37,7 @@ func newCollector(read func() Counts) *collector {
 	for _, m := range table {
 		c.descs = append(c.descs, m.desc())
 	}
-	c.descs = append(c.descs, firstToken.desc())
+	c.descs = append(c.descs, firstToken.desc(), hookRejections.desc())
 	for _, f := range slices.Concat(agentFamilies, triggerFamilies) {
 		c.descs = append(c.descs, f.desc())
 	}
@@ -55,6 +55,7 @@ func (c *collector) Describe(to chan<- *prometheus.Desc) {
 func (c *collector) Collect(to chan<- prometheus.Metric) {
 	now := c.read()
 	collectAgents(&now, to)
+	collectHooks(&now, to)
 	collectTriggers(&now, to)
 	to <- prometheus.MustNewConstHistogram(c.descs[len(table)], now.FirstToken.Count, now.FirstToken.Sum, now.FirstToken.Buckets)
 	for i, m := range table {

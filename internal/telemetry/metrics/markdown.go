@@ -11,7 +11,7 @@ func Markdown() string {
 	b.WriteString("# Metrics\n\n" +
 		"<!-- Generated from the table in internal/telemetry/metrics. Do not edit: run \"scripts/go.sh test ./internal/telemetry/metrics -run TestDocumentation -update\". -->\n\n" +
 		"The gateway serves Prometheus metrics at `/metrics` on the ops port (`ops_addr`), and under `gateway dev` on the HTTP port.\n" +
-		"The label `agent` has a [bounded number of values](../operate/monitoring.md#metrics-by-agent), `trigger` has the configured names, and the other labels take only the values below.\n" +
+		"The label `agent` has a [bounded number of values](../operate/monitoring.md#metrics-by-agent), `trigger` and `hook` have the configured names, and the other labels take only the values below.\n" +
 		"The standard `go_*` and `process_*` metrics are included.\n\n" +
 		"| metric | type | meaning | label |\n" +
 		"| --- | --- | --- | --- |\n")

@@ -43,13 +43,14 @@ func TestHandler(t *testing.T) {
 		Triggers:      []Trigger{{Name: "a", Running: true, Lag: time.Second, Called: 2, DeadLettered: 3, FailedCalls: new(4), LastErrorAt: time.Unix(5, 0)}},
 		FirstToken:    Histogram{Count: 98, Sum: 1, Buckets: map[float64]uint64{1: 97}},
 		Storage:       &Storage{Quota: 76, All: map[string]int64{"tasks": 77}, Fullest: map[string]int64{"keys": 78}},
-		MostOpenTasks: &Waiting{Items: 179}, OpenTaskLimit: 180,
+		MostOpenTasks: &Waiting{Items: 179}, OpenTaskLimit: 180, HookRejections: map[HookCause]uint64{{"github", "signature"}: 181},
 	})
 	for line := range strings.Lines(`aether_ready 1
 aether_dependency_up{dependency="log"} 1
 aether_dependency_up{dependency="postgres"} 0
 aether_partitions_down{what="write"} 20
 aether_partitions_down{what="read"} 21
+aether_hook_rejections_total{cause="signature",hook="github"} 181
 aether_calls_open{state="queued"} 91
 aether_calls_queued_oldest_age_seconds 93
 aether_calls_ended_total{outcome="failed"} 95

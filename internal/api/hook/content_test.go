@@ -1,0 +1,44 @@
+package hook
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+)
+
+func TestIDAndSubject(t *testing.T) {
+	t.Parallel()
+	header := http.Header{"Webhook-Id": {"w"}, "X-Github-Delivery": {"g"}, "X-Github-Event": {"issues"}}
+	standard, stripe := Format{Scheme: "standard"}, Format{Scheme: "stripe"}
+	action, pair := Format{Scheme: "github", Type: []string{"x-github-event", "/action"}}, Format{Scheme: "stripe", ID: []string{"/a", "/b"}}
+	for _, c := range []struct {
+		format     Format
+		body, want string
+	}{
+		{standard, "\ufeff" + `{"type":"paid"}`, `w in.paid {"type":"paid"}`},
+		{standard, "\xff\xfe" + strings.Join(strings.Split(`{"type":"paid"}`, ""), "\x00") + "\x00", `w in.paid {"type":"paid"}`},
+		{standard, "\ufeffplain", "w in \ufeffplain"},
+		{standard, `{"TYPE":"card","type":"paid","Type":"card"}`, "w in.paid "},
+		{standard, `{"Type":"paid"}`, "w in.paid "},
+		{standard, `{"type":5,"Type":"card"}`, "w in "},
+		{standard, `{"type":"paid","sum":NaN}`, "not valid JSON"},
+		{stripe, `{"id":"e1","ID":"e2"}`, "e1 in "},
+		{action, `{"action":"opened"}`, "g in.issues.opened "},
+		{action, `payload=%7B%22action%22%3A%22opened%22%7D`, "g in.issues.opened "},
+		{action, `{}`, "g in.issues "},
+		{action, `action=opened`, "not valid JSON"},
+		{pair, `{"a":"x:y","b":12345678901234567890}`, "x%3Ay:12345678901234567890 in "},
+		{pair, `{"a":"x"}`, "/b"},
+		{Format{Scheme: "hmac"}, "abc", "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad in abc"},
+	} {
+		e, err := newHook(t, c.format).Event(header, []byte(c.body))
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = fmt.Sprintf("%s %s %s", e.MessageID, e.Subject, e.Payload)
+		}
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%+v with %q: got %q, want %q", c.format, c.body, got, c.want)
+		}
+	}
+}
