@@ -20,6 +20,7 @@ auth:
   user_agents: [shop::assistant]
 
 # A signed request to /v1/hooks/payments becomes an event, and that event starts a call.
+# Without source, any agent of the workspace could send such an event.
 hooks:
   - name: payments
     scheme: standard
@@ -28,6 +29,7 @@ hooks:
 triggers:
   - name: ship
     from: event::shop
+    source: br::hook::payments
     filter: payments.order.paid
     call: tb::shop::shipping
     key: /order

@@ -10,7 +10,7 @@ import (
 )
 
 type messageStatusCmd struct {
-	MessageID string `arg:"" name:"message-id" help:"The message id, from a receipt or a message."`
+	MessageID string `arg:"" name:"message-id" help:"The message id, from a receipt or a message. For a hook, it is the sender's id of the delivery."`
 	Since     string `placeholder:"WHEN" help:"Search the log back to this time or by this duration, for every message with the id. By default the gateway searches its memory, and then the whole log."`
 	outputFlag
 	adminFlags
@@ -19,7 +19,8 @@ type messageStatusCmd struct {
 // Help explains the columns.
 func (*messageStatusCmd) Help() string {
 	return "DELIVERIES is the delivery count of a message that is in flight. It is - for other messages, because the gateway does not keep their count. " +
-		"For a message that was nacked and will be retried, REASON counts the nacks and gives the time of the next attempt."
+		"For a message that was nacked and will be retried, REASON counts the nacks and gives the time of the next attempt. " +
+		"For an event, a second table has the call of each trigger and its state, or why there is none."
 }
 
 // Run prints the status of a message.
@@ -47,6 +48,9 @@ func (c *messageStatusCmd) Run(p *program) error {
 				}
 			})
 		}
+		if err == nil && c.Output != "json" {
+			err = printTriggerOutcomes(p, list)
+		}
 		switch {
 		case err != nil || len(list) > 0:
 			return err
@@ -57,6 +61,20 @@ func (c *messageStatusCmd) Run(p *program) error {
 		}
 		return fmt.Errorf("the log has no message with this id")
 	})
+}
+
+func printTriggerOutcomes(p *program, list []*adminv1.MessagePlace) error {
+	var rows [][]string
+	for _, m := range list {
+		for _, t := range m.GetTriggers() {
+			rows = append(rows, []string{strconv.FormatUint(m.GetPosition(), 10), m.GetSubject(), t.GetTrigger(), t.GetState(), t.GetCallId(), t.GetReason()})
+		}
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+	fmt.Fprintln(p.stdout)
+	return printRows(p, []string{"POSITION", "SUBJECT", "TRIGGER", "STATE", "CALL", "REASON"}, rows)
 }
 
 // logTimeout is the minimum timeout of a command that reads the log.

@@ -76,7 +76,7 @@ type commands struct {
 	Topics    topicsCmd        `cmd:"" help:"List addresses with their message rate and backlog."`
 	Mail      backlogCmd       `cmd:"" name:"backlog" aliases:"mail" help:"Rank the backlogs of pending messages, or inspect, skip or replay one."`
 	Dead      deadCmd          `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
-	Triggers  triggersCmd      `cmd:"" help:"List the triggers, which make calls of events."`
+	Triggers  triggersCmd      `cmd:"" help:"List the triggers, which make calls of events, and replay missed events."`
 	Schedules schedulesCmd     `cmd:"" help:"List the schedules of all callers, or delete one."`
 	Pools     poolsCmd         `cmd:"" help:"List worker pools with their backlog, or delete a pool."`
 	Workspace workspaceCmd     `cmd:"" help:"Manage workspaces and their members."`

@@ -9,7 +9,8 @@ import (
 )
 
 type triggersCmd struct {
-	List triggersListCmd `cmd:"" help:"List the triggers with their lag, calls, skipped events and last error."`
+	List   triggersListCmd   `cmd:"" help:"List the triggers with their lag, calls, skipped events and last error."`
+	Replay triggersReplayCmd `cmd:"" help:"Count the events that match a trigger and have no call, and make those calls."`
 }
 
 type triggersListCmd struct {

@@ -56,6 +56,7 @@ func TestScenarios(t *testing.T) {
 	demo := newGateway(t, "demo", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev", "--demo", "--demo-hold")
 	operated := newGateway(t, "operated", []string{
 		"AETHER_DATA_DIR=" + t.TempDir(), "AETHER_RETRY_MAX_ATTEMPTS=2", "AETHER_RETRY_INITIAL_DELAY=1ms",
+		"AETHER_TRIGGERS=[{name: all, from: event::triggered, call: tb::triggered::clerk}, {name: paid, from: event::triggered, filter: paid, call: tb::triggered::clerk}]",
 	}, "dev")
 	if mode := os.Getenv(loadedVariable); mode != "" {
 		operated = overloadedGateway(t, mode)

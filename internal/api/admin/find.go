@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,23 +14,27 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/api/hook"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/locate"
+	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // FindMessage implements the service.
 func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest) (*adminv1.FindMessageResponse, error) {
-	if id := r.GetMessageId(); id == "" || len(id) > locate.MaxMessageID {
-		return nil, status.Errorf(codes.InvalidArgument, "the message id must have 1 to %d bytes", locate.MaxMessageID)
-	}
 	var since time.Time
 	if ms := r.GetSinceMs(); ms > 0 {
 		since = time.UnixMilli(ms)
 	}
-	list, whole, err := s.o.Finder.Stored(ctx, r.GetMessageId(), since)
+	list, whole, err := s.o.Finder.Stored(ctx, hook.MessageID(r.GetMessageId()), since)
 	if err != nil {
 		return nil, s.storeError("read the log for the message", err)
+	}
+	// Only a hook takes a longer id.
+	if id := r.GetMessageId(); id == "" || len(id) > locate.MaxMessageID && len(list) == 0 {
+		return nil, status.Errorf(codes.InvalidArgument, "the message id must have 1 to %d bytes, unless a hook has received it", locate.MaxMessageID)
 	}
 	response := &adminv1.FindMessageResponse{Incomplete: !whole}
 	for _, x := range list {
@@ -46,10 +51,15 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 		} else if why != "" && x.Reason == "" {
 			x.Reason = why
 		}
-		response.Messages = append(response.Messages, &adminv1.MessagePlace{
+		place := &adminv1.MessagePlace{
 			MessageId: x.MessageID, Source: x.Source, Topic: x.Topic, State: state, Deliveries: x.Deliveries,
 			Reason: x.Reason, TimestampMs: x.TimestampMS, Position: x.Position, DeadLetterPosition: letter.GetPosition(),
-		})
+		}
+		if stored := x.Key != ""; stored && strings.HasPrefix(x.Topic, address.EventPrefix) {
+			place.Subject = x.Subject
+			s.addTriggers(ctx, place, &x.Found)
+		}
+		response.Messages = append(response.Messages, place)
 	}
 	return response, nil
 }
@@ -63,19 +73,30 @@ func (s *Service) deadLettered(ctx context.Context, x *locate.Status) (letter *a
 	if x.State != inspect.StateAcked && x.Disposition != inspect.DeadLettered {
 		return nil, ""
 	}
-	within, cancel := context.WithTimeout(ctx, deadSearchTimeout)
-	defer cancel()
-	list, next, err := s.o.DeadLetters.List(within, 0, 1, deadletter.Filter{Prefix: x.Topic, Original: &x.Position, Stale: deadLookupStaleness})
-	switch {
-	case errors.Is(err, deadletter.ErrNoQueue):
-		return nil, ""
-	case err == nil && len(list) > 0 && list[0].Message.GetTopic() == x.Topic:
-		d := &list[0]
-		return deadLetter(d), fmt.Sprintf("dead-lettered after %d deliveries (%s): see dead letter %d", d.Attempts, d.Reason, d.Position)
-	case err != nil || next > 0:
+	list, err := s.deadLettersOf(ctx, &x.Found, deadLookupStaleness)
+	for _, d := range list {
+		if d.Reason != deadletter.Trigger {
+			return deadLetter(&d), fmt.Sprintf("dead-lettered after %d deliveries (%s): see dead letter %d", d.Attempts, d.Reason, d.Position)
+		}
+	}
+	if err != nil {
 		return nil, "acknowledged or dead-lettered; the search of the dead letters timed out"
 	}
 	return nil, ""
+}
+
+// deadLettersOf returns the dead letters of a message: that of its receiver, and those of triggers. After an error, some may be missing.
+func (s *Service) deadLettersOf(ctx context.Context, m *inspect.Found, stale time.Duration) ([]deadletter.Record, error) {
+	ctx, cancel := context.WithTimeout(ctx, deadSearchTimeout)
+	defer cancel()
+	list, next, err := s.o.DeadLetters.List(ctx, 0, topology.MaxTriggers+1, deadletter.Filter{Prefix: m.Topic, Original: &m.Position, Stale: stale})
+	if errors.Is(err, deadletter.ErrNoQueue) {
+		return nil, nil
+	}
+	if next > 0 {
+		err = cmp.Or(err, errors.New("the search of the dead letters is incomplete"))
+	}
+	return slices.DeleteFunc(list, func(d deadletter.Record) bool { return d.Message.GetTopic() != m.Topic }), err
 }
 
 func stateName(x locate.Status) string {

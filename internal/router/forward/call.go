@@ -29,14 +29,14 @@ type pending struct {
 	invalid  *wireerr.Error // why it has no key
 }
 
-// IdempotencyKey returns that of an event's call.
-func (t *Trigger) IdempotencyKey(v *envelope.View) string {
-	sum := sha256.Sum256([]byte(v.Key()))
+// idempotencyKey returns that of an event's call, from the event's [envelope.View.Key].
+func (t *Trigger) idempotencyKey(messageKey string) string {
+	sum := sha256.Sum256([]byte(messageKey))
 	return fmt.Sprintf("trigger:%s:%x", t.ID(), sum[:16])
 }
 
 func (t *Trigger) pendingOf(by *topology.Trigger, v *envelope.View, position int64) pending {
-	p := pending{Event: Event{View: v, IdempotencyKey: t.IdempotencyKey(v)}, by: by, position: position}
+	p := pending{Event: Event{View: v, IdempotencyKey: t.idempotencyKey(v.Key())}, by: by, position: position}
 	var err error
 	p.ContextID, err = by.Key.Of(string(v.Subject), v.Payload)
 	if err != nil {
@@ -127,7 +127,7 @@ func (t *Trigger) settle(ctx context.Context, p *pending) *wireerr.Error {
 	switch {
 	case err == nil:
 		t.stats.Forwarded.Add(1)
-	case err.Code == wireerr.InvalidArgument, err.Code == wireerr.PayloadTooLarge, err.Code == wireerr.CallLimit:
+	case liesInEvent(err):
 		t.noteError(ctx, err)
 		return t.deadLetter(ctx, p, err)
 	}
@@ -139,21 +139,34 @@ func (t *Trigger) call(ctx context.Context, p *pending) (id string, rejected *wi
 		return "", err
 	}
 	// The store recognises a repeat only for the same principal and workspace.
-	searched := []*topology.Trigger{p.by}
-	for _, d := range t.Definitions() {
-		if d.From != p.by.From || slices.ContainsFunc(searched, d.SharesKeys) {
-			continue
-		}
-		searched = append(searched, &d.Trigger)
-		if id, err := t.calls.Find(ctx, &d.Trigger, p.IdempotencyKey); id != "" || err != nil {
-			return id, err
-		}
+	if id, err := t.findCall(ctx, p.by.From.String(), p.IdempotencyKey, p.by); id != "" || err != nil {
+		return id, err
 	}
 	id, rejected = t.calls.Call(ctx, p.by, p.Event)
 	if rejected == nil {
 		t.unsavedCalls.Add(1)
 	}
 	return id, rejected
+}
+
+// findCall returns the id of the call that any definition has made of an event, or "". It omits the
+// definitions that share their keys with one of searched.
+func (t *Trigger) findCall(ctx context.Context, topic, idempotencyKey string, searched ...*topology.Trigger) (string, *wireerr.Error) {
+	for _, d := range t.Definitions() {
+		if !d.From.Takes(topic) || slices.ContainsFunc(searched, d.SharesKeys) {
+			continue
+		}
+		searched = append(searched, &d.Trigger)
+		if id, err := t.calls.Find(ctx, &d.Trigger, idempotencyKey); id != "" || err != nil {
+			return id, err
+		}
+	}
+	return "", nil
+}
+
+// liesInEvent reports whether an event itself is the reason why it has no call.
+func liesInEvent(err *wireerr.Error) bool {
+	return err.Code == wireerr.InvalidArgument || err.Code == wireerr.PayloadTooLarge || err.Code == wireerr.CallLimit
 }
 
 // deadLetter returns once the queue has an event. One that the queue can never take is only logged.

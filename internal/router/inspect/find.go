@@ -26,6 +26,8 @@ const (
 type Found struct {
 	MessageID, Source, Topic, Workspace string
 	Position                            uint64
+	// Key is [envelope.View.Key].
+	Subject, Key string
 	// TimestampMS is when it was accepted, and ExpiresAtMS when it expires; 0 means never.
 	TimestampMS, ExpiresAtMS int64
 	// Origin and Seq identify it among gateways.
@@ -75,6 +77,11 @@ func (x *Inspector) FindStored(ctx context.Context, id string, since time.Time) 
 		list, complete = append(list, s.found...), complete && s.complete
 	}
 	return list[:min(len(list), maxFound)], complete, nil
+}
+
+// Scan is [history.Log.Scan] of the partition that has an address.
+func (x *Inspector) Scan(ctx context.Context, topic string, from int64, visit history.Visitor) (complete bool, err error) {
+	return x.partitionOf(topic).Log.Scan(ctx, from, visit)
 }
 
 // search looks for a message id in one partition.
@@ -134,6 +141,7 @@ func (x *Inspector) appendMatch(list []Found, id string, p *Partition, v *envelo
 	obsolete := x.o.Workspaces.Obsolete(string(v.Topic))
 	return append(list, Found{
 		MessageID: id, Source: string(v.Source), Topic: string(v.Topic), Workspace: string(v.Workspace), Position: uint64(position),
+		Subject: string(v.Subject), Key: v.Key(),
 		TimestampMS: v.TimestampMS, ExpiresAtMS: v.ExpiresAtMS, Origin: v.Origin, Seq: v.Seq, Obsolete: obsolete != nil && obsolete(v),
 	})
 }

@@ -80,7 +80,7 @@ async def test_join(own_world):
     world.name, ends = "shop", asyncio.Queue()
     record = recorder(ends)
     variables = await serve(world, code, "shipper", ship_order=record, escalate=record)
-    source = await world.agent()
+    source = await world.agent("orders")
 
     async def send(order, subject):
         await source.send("event::shop", json.dumps({"order": order}), subject=f"order.{subject}")

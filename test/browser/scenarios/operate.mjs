@@ -164,6 +164,20 @@ scenario('operator: a task shows its attempts, its timeline and its output', opt
   await c.says('timeline', 'no longer needed');
 });
 
+scenario('operator: an event leads to the call of each trigger, or to the reason for none', options, async ({ page }) => {
+  const c = await Console.asOperator(page, 'live', operated);
+  const id = await say(await operated.enter('ag::triggered::shop::1'), 'event::triggered', markup);
+  await c.open(`messages/${id}`);
+  await eventually('the call', async () => {
+    await page.getByRole('button', { name: 'Look up' }).click();
+    return (await page.getByRole('link', { name: 'Open the call' }).count()) === 1;
+  });
+  await c.says('place', 'does not match the filter "paid"');
+  await usable(page);
+  await page.getByRole('link', { name: 'Open the call' }).click();
+  await c.view('call');
+});
+
 scenario('operator: a URL that names nothing says so', options, async ({ page }) => {
   const c = await Console.asOperator(page, 'live', operated);
   for (const [route, text] of [

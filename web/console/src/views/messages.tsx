@@ -1,10 +1,11 @@
-import type { MessagePlace } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { MessagePlace, TriggerOutcome } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { JSX } from "preact";
 import { Period, sinceMs } from "../list.tsx";
 import { once, useLoad } from "../load.ts";
 import { addressLink, Facts, type Link, Page, Related, Status, type ViewProps } from "../page.tsx";
 import { href } from "../route.ts";
-import { Badge, Empty, Field, Time } from "../ui.tsx";
+import { Badge, Empty, Field, Name, Time } from "../ui.tsx";
+import { statusBadge } from "./tasks.tsx";
 
 const states: Readonly<Record<string, readonly [label: string, tone: string, meaning: string]>> = {
   stored: ["stored", "amber", "The log has it. No acknowledgement is recorded."],
@@ -17,15 +18,28 @@ const states: Readonly<Record<string, readonly [label: string, tone: string, mea
   given_up: ["dead-lettered", "red", "It failed its last attempt."],
 };
 
+/** The call that a trigger has made of an event, or why there is none. */
+function Outcome({ of: t }: { of: TriggerOutcome }): JSX.Element {
+  const [label, tone] = states[t.state] ?? [t.state, "amber"];
+  return (
+    <span data-testid="trigger-outcome" data-state={t.state}>
+      {t.callId ? statusBadge(t.state) : <Badge tone={tone}>{label}</Badge>} <Name text={t.reason} />{" "}
+      {t.callId ? <a href={href(["calls", t.callId])}>Open the call</a> : null}
+      {t.state === "given_up" ? <a href={href(["dead-letters", t.deadLetterPosition.toString()])}>Open the dead letter</a> : null}
+    </span>
+  );
+}
+
 function Place({ place: m }: { place: MessagePlace }): JSX.Element {
   const [label, tone, meaning] = states[m.state] ?? [m.state, "grey", ""];
   const links: Link[] = m.state === "given_up" ? [["Open the dead letter", href(["dead-letters", m.deadLetterPosition.toString()])]] : [];
   return (
     <section class="panel" aria-label="Status" data-testid="place" data-state={m.state}>
-      <p><Badge tone={tone}>{label}</Badge> {meaning}</p>
+      <p><Badge tone={tone}>{label}</Badge> {m.state === "stored" && m.triggers.length > 0 ? "The log has it." : meaning}</p>
       <Facts facts={[
         ["Details", m.reason], ["From", addressLink(m.source)], ["To", addressLink(m.topic)], ["Sent", <Time key="sent" ms={m.timestampMs} />],
-        ["Deliveries", m.deliveries > 0 && String(m.deliveries)], ["Position", m.position > 0n && m.position.toString()],
+        ["Deliveries", m.deliveries > 0 && String(m.deliveries)], ["Position", m.position > 0n && m.position.toString()], ["Subject", m.subject],
+        ...m.triggers.map((t) => [`Trigger ${t.trigger}`, <Outcome key={t.trigger} of={t} />] as const),
       ]} />
       {links.length > 0 ? <Related links={links} /> : null}
     </section>
@@ -45,7 +59,7 @@ export function Messages({ admin, route }: ViewProps): JSX.Element {
   };
   const result = found.value;
   return (
-    <Page id="messages" title="Messages" about="Find out what happened to a message. Its id is in the sender's receipt.">
+    <Page id="messages" title="Messages" about="Find out what happened to a message. Its id is in the sender's receipt, or is that of a delivery to a hook.">
       <form class="panel toolbar" onSubmit={submit}>
         <span class="grow"><Field label="Message id" name="id" defaultValue={messageId} required /></span>
         <Period route={route} label="Search" unset="the whole log" />
