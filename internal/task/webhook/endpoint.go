@@ -64,9 +64,12 @@ func (e *Endpoint) Check() error {
 	return nil
 }
 
+func (e *Endpoint) covers(workspace string) bool {
+	return slices.Contains(e.Workspaces, workspace) || slices.Contains(e.Workspaces, allWorkspaces)
+}
+
 func (e *Endpoint) wants(workspace, eventType string) bool {
-	inWorkspace := slices.Contains(e.Workspaces, workspace) || slices.Contains(e.Workspaces, allWorkspaces)
-	return inWorkspace && (len(e.Events) == 0 || slices.Contains(e.Events, eventType))
+	return e.covers(workspace) && (len(e.Events) == 0 || slices.Contains(e.Events, eventType))
 }
 
 // request returns one signed try of a delivery.

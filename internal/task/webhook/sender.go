@@ -3,6 +3,7 @@ package webhook
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -32,6 +33,10 @@ var backoff = []time.Duration{
 	5 * time.Second, 30 * time.Second, 2 * time.Minute, 5 * time.Minute, 15 * time.Minute, 30 * time.Minute,
 	time.Hour, 2 * time.Hour, 4 * time.Hour, 8 * time.Hour, 12 * time.Hour, 20 * time.Hour, 24 * time.Hour,
 }
+
+// errWithheld fails the try of a delivery that an earlier definition of the endpoint has stored. It stays in the
+// backlog, so that a rollback of the configuration still sends it.
+var errWithheld = errors.New("it was not sent, because the endpoint no longer has the workspace")
 
 // sender sends the deliveries of one endpoint.
 type sender struct {
@@ -67,7 +72,8 @@ func (x *sender) sendDue(ctx context.Context) error {
 			x.settle(&claimed[i], failures[i])
 		}
 		err = outbox.SettleWebhooks(ctx, claimed)
-		if err != nil || !slices.Contains(failures, nil) {
+		goesOn := func(failure error) bool { return failure == nil || errors.Is(failure, errWithheld) }
+		if err != nil || !slices.ContainsFunc(failures, goesOn) {
 			return err
 		}
 	}
@@ -89,6 +95,11 @@ func (x *sender) tryAll(ctx context.Context, deliveries []store.WebhookDelivery)
 // try sends a delivery, and sets its DueMS to the time of the response's Retry-After, or to 0.
 func (x *sender) try(ctx context.Context, d *store.WebhookDelivery) error {
 	d.DueMS = 0
+	var stored event
+	_ = json.Unmarshal([]byte(d.Body), &stored) // an unreadable one has no workspace
+	if !x.covers(stored.Data.Workspace) {
+		return fmt.Errorf("%w %q", errWithheld, stored.Data.Workspace)
+	}
 	request, err := x.request(ctx, d, x.s.o.Now())
 	if err != nil {
 		return err

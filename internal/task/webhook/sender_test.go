@@ -42,7 +42,7 @@ func TestARedirectFailsAndADeliveryIsDroppedAfterThreeDays(t *testing.T) {
 	defer receiver.Close()
 	start := time.UnixMilli(1)
 	now, outbox := start, &oneDelivery{WebhookDelivery: store.WebhookDelivery{ID: "a", DueMS: 1}}
-	s := New(Options{Store: outbox, Now: func() time.Time { return now }, Endpoints: []Endpoint{{URL: receiver.URL, Secret: "AAAA"}}})
+	s := New(Options{Store: outbox, Now: func() time.Time { return now }, Endpoints: []Endpoint{{URL: receiver.URL, Secret: "AAAA", Workspaces: []string{"*"}}}})
 	defer s.Close()
 	for outbox.DueMS != 0 {
 		now = time.UnixMilli(outbox.DueMS)
@@ -68,11 +68,31 @@ func TestRetryAfterDelaysTheNextTryUpToADay(t *testing.T) {
 		}))
 		t.Cleanup(receiver.Close)
 		outbox := &oneDelivery{WebhookDelivery: store.WebhookDelivery{ID: "a", DueMS: 1}}
-		s := New(Options{Store: outbox, Now: func() time.Time { return now }, Endpoints: []Endpoint{{URL: receiver.URL, Secret: "AAAA"}}})
+		s := New(Options{Store: outbox, Now: func() time.Time { return now }, Endpoints: []Endpoint{{URL: receiver.URL, Secret: "AAAA", Workspaces: []string{"*"}}}})
 		err := s.senders[0].sendDue(t.Context())
 		s.Close()
 		if got := time.UnixMilli(outbox.DueMS).Sub(now); got != want || err != nil {
 			t.Errorf("%q: the next try is in %s, want %s: %v", header, got, want, err)
 		}
+	}
+}
+
+func TestTheBacklogOfAFormerWorkspaceWaitsForARollback(t *testing.T) {
+	t.Parallel()
+	received := make(chan string, 2)
+	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { received <- r.URL.Path }))
+	defer receiver.Close()
+	outbox := &oneDelivery{WebhookDelivery: store.WebhookDelivery{ID: "a", DueMS: 1, Body: bodyOf(&store.Task{Workspace: "first"}, CallEnded)}}
+	for _, workspace := range []string{"second", "first"} {
+		now, endpoint := time.UnixMilli(outbox.DueMS), Endpoint{URL: receiver.URL + "/" + workspace, Secret: "AAAA", Workspaces: []string{workspace}}
+		s := New(Options{Store: outbox, Now: func() time.Time { return now }, Endpoints: []Endpoint{endpoint}})
+		err := s.senders[0].sendDue(t.Context())
+		s.Close()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if len(received) != 1 || <-received != "/first" {
+		t.Error("the delivery has not gone to its own workspace's endpoint alone")
 	}
 }
