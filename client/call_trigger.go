@@ -1,6 +1,10 @@
 package client
 
-import aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+import (
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
 
 // Trigger describes the event of which a trigger has made a call. Only the gateway sets it.
 type Trigger struct {
@@ -8,11 +12,14 @@ type Trigger struct {
 	Name string
 	// Source is the verified sender of the event. Subject is its subject, or "".
 	Source, Subject string
+	// ID is the event's message id, and Time is when the gateway accepted it. Both are zero if release 0.6.0 made the call.
+	ID   string
+	Time time.Time
 }
 
 func triggerOf(t *aetherv1.CallTrigger) *Trigger {
 	if t == nil {
 		return nil
 	}
-	return &Trigger{Name: t.GetName(), Source: t.GetSource(), Subject: t.GetSubject()}
+	return &Trigger{Name: t.GetName(), Source: t.GetSource(), Subject: t.GetSubject(), ID: t.GetEventId(), Time: timeOfMS(t.GetAtMs())}
 }

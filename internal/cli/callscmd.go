@@ -157,7 +157,7 @@ func (c *callsCancelCmd) Run(p *program) error {
 		} else if !c.Yes {
 			return askForYes(ctx, o, f)
 		}
-		cancelled, err := cancelCalls(ctx, o, &adminv1.CancelCallsRequest{Filter: f, Reason: c.Reason})
+		cancelled, err := cancelCalls(ctx, p, o, &adminv1.CancelCallsRequest{Filter: f, Reason: c.Reason})
 		switch {
 		case err != nil && cancelled > 0:
 			return fmt.Errorf("cancelled at least %d; repeat the command for the other calls: %w", cancelled, err)
@@ -184,10 +184,11 @@ func askForYes(ctx context.Context, o *operator, f *adminv1.CallFilter) error {
 	return usagef("this would cancel %s; add --yes to confirm", count)
 }
 
-func cancelCalls(ctx context.Context, o *operator, r *adminv1.CancelCallsRequest) (cancelled int64, err error) {
+func cancelCalls(ctx context.Context, p *program, o *operator, r *adminv1.CancelCallsRequest) (cancelled int64, err error) {
 	for {
 		page, err := once(ctx, o, o.CancelCalls, r)
 		cancelled += page.GetCancelled()
+		printWarnings(p, page.GetWarnings()...)
 		if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
 			return cancelled, err
 		}

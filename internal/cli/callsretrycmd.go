@@ -94,6 +94,7 @@ func (c *callsRetryCmd) Run(p *program) error {
 		case c.Call != nil && skipped > 0:
 			return fmt.Errorf("the call is not retried: %s", calls[0].GetSkipped())
 		case r.GetDryRun() && !c.DryRun:
+			warnOfRetries(p, calls)
 			return usagef("this would retry %s and skip %d; add --yes to confirm, or --dry-run for a list", countOfCalls(retried), skipped)
 		case len(calls) == 0:
 			fmt.Fprintln(p.stderr, "warning: no failed call matches; check the address. If the agent failed as a child, select its roots with --error ADDRESS")
@@ -118,6 +119,18 @@ func retryCalls(ctx context.Context, o *operator, r *adminv1.RetryCallsRequest) 
 	}
 }
 
+// warnOfRetries prints each warning once, with the number of its calls.
+func warnOfRetries(p *program, calls []*adminv1.RetriedCall) {
+	counts := map[string]int64{}
+	for _, call := range calls {
+		counts[call.GetWarning()]++
+	}
+	delete(counts, "")
+	for warning, n := range counts {
+		fmt.Fprintf(p.stderr, "warning for %s: %s\n", countOfCalls(n), printable(warning))
+	}
+}
+
 // whyNoMatch returns the error for a call that the retry did not select.
 func whyNoMatch(ctx context.Context, o *operator, id string) error {
 	switch call, err := findCall(ctx, o, id); {
@@ -138,10 +151,16 @@ func (c *callsRetryCmd) print(p *program, calls []*adminv1.RetriedCall, retried 
 		done, omitted = "would retry", "would skip"
 	}
 	err := table(p, c.Output, calls, []string{"CALL", "TO", "RESULT"}, func(call *adminv1.RetriedCall) []string {
-		if call.GetSkipped() != "" {
-			return []string{call.GetCallId(), call.GetTarget(), omitted + ": " + call.GetSkipped()}
+		result := done
+		switch {
+		case call.GetSkipped() != "":
+			result = omitted + ": " + call.GetSkipped()
+		case call.GetStartsAgain():
+			result += ": it starts again, with the current state"
+		case call.GetWarning() != "":
+			result += ": " + call.GetWarning()
 		}
-		return []string{call.GetCallId(), call.GetTarget(), done}
+		return []string{call.GetCallId(), call.GetTarget(), result}
 	})
 	if err == nil && c.Output != "json" {
 		_, err = fmt.Fprintf(p.stdout, "%s %s, %s %d\n", done, countOfCalls(retried), omitted, int64(len(calls))-retried)

@@ -96,8 +96,18 @@ func (c *moveTask) move(p *program, action string) error {
 		if err != nil {
 			return err
 		}
+		printWarnings(p, r.GetWarning())
 		return printTasks(p, c.Output, []*adminv1.Task{r.GetTask()})
 	})
+}
+
+// printWarnings prints those of a gateway's warnings that are not empty.
+func printWarnings(p *program, warnings ...string) {
+	for _, warning := range warnings {
+		if warning != "" {
+			fmt.Fprintln(p.stderr, "warning:", printable(warning))
+		}
+	}
 }
 
 type tasksWatchCmd struct {

@@ -34,7 +34,7 @@ func (c *tasksShowCmd) Run(p *program) error {
 				request.AfterSeq = e.GetSeq()
 			}
 			if !r.GetMoreEvents() {
-				return h.print(p, c.Output, r.GetTask(), r.GetUnkeptReport())
+				return h.print(p, c.Output, r)
 			}
 		}
 	})
@@ -89,7 +89,9 @@ func (h *taskHistory) status(e *adminv1.StoredEvent) {
 	}
 }
 
-func (h *taskHistory) print(p *program, output string, task *adminv1.Task, unkept *adminv1.TaskProgress) error {
+func (h *taskHistory) print(p *program, output string, r *adminv1.GetTaskResponse) error {
+	task, unkept, event := r.GetTask(), r.GetUnkeptReport(), r.GetTrigger()
+	printWarnings(p, r.GetWarning())
 	if output == "json" {
 		o, text, parts := object(task), "", []map[string]any{}
 		for _, e := range h.parts {
@@ -103,10 +105,20 @@ func (h *taskHistory) print(p *program, output string, task *adminv1.Task, unkep
 		if unkept != nil {
 			o["unkept_report"] = object(unkept)
 		}
+		if event != nil {
+			o["trigger"] = object(event)
+		}
 		return json.NewEncoder(p.stdout).Encode([]map[string]any{o})
 	}
 	if err := printTasks(p, output, []*adminv1.Task{task}); err != nil {
 		return err
+	}
+	if event != nil {
+		fmt.Fprintln(p.stdout)
+		row := []string{event.GetName(), event.GetEventId(), clock(event.GetAtMs()), event.GetSource(), event.GetSubject()}
+		if err := printRows(p, []string{"TRIGGER", "EVENT", "SENT", "SOURCE", "SUBJECT"}, [][]string{row}); err != nil {
+			return err
+		}
 	}
 	if err := printReport(p, task, unkept); err != nil {
 		return err

@@ -71,6 +71,7 @@ func parseTrigger(f *fields) topology.Trigger {
 	if t.WhenBusy != topology.BusyQueue && !f.given["key"] {
 		f.fault("key", topology.Missing, "is not set, but when_busy: %s concerns the calls of one key; expected %s", t.WhenBusy, keyForm)
 	}
+	t.DefaultBusy = f.given["key"] && !f.given["when_busy"]
 	f.duration("since", &t.Since)
 	if t.Since < 0 {
 		f.fault("since", topology.OutOfRange, "is negative; expected a duration such as 24h")

@@ -23,7 +23,7 @@ func (g *Gateway) startTasks(o Options) {
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, Keep: retentionSource(o),
 		MaxOpen: o.MaxOpenTasks, MaxDepth: o.MaxTreeDepth, MaxTreeCalls: o.MaxTreeCalls, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),
 		Feed: o.Store, Tracer: o.Tracer, HideErrors: o.HideErrors, CallbackBase: o.Frontend.CallbackBase(),
-		MaxSteps: o.MaxSteps, Search: o.Search, RequireFinal: o.Store.RequireFinal,
+		MaxSteps: o.MaxSteps, Search: o.Search, RequireFinal: o.Store.RequireFinal, OnServe: whenBusyWarning(o),
 	})
 }
 

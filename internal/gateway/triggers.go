@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -82,10 +83,18 @@ func (c triggerCalls) Check(ctx context.Context) *wireerr.Error {
 }
 
 func (c triggerCalls) Call(ctx context.Context, t *topology.Trigger, e forward.Event) (string, *wireerr.Error) {
+	id := e.MessageID
+	if e.Replayed {
+		id, _ = e.Meta(envelope.ReplayOf)
+	}
+	from, _ := address.Parse(string(e.Topic)) // the router has checked it
 	traceparent, _ := e.Meta("traceparent")
 	return c.creation.CreateTriggered(ctx, &create.Triggered{
-		Trigger: machine.Trigger{Name: t.Name, Source: string(e.Source), Subject: string(e.Subject), Joins: t.WhenBusy == topology.BusyJoin},
-		Caller:  t.Sender(), To: t.To, WhenBusy: triggerWhenBusy[t.WhenBusy],
+		Trigger: machine.Trigger{
+			Name: t.Name, Source: string(e.Source), Subject: string(e.Subject), EventID: string(id), AtMS: e.TimestampMS,
+			Joins: t.WhenBusy == topology.BusyJoin,
+		},
+		Caller: t.Sender(), To: t.To, Workspace: from.Workspace(), WhenBusy: triggerWhenBusy[t.WhenBusy],
 		IdempotencyKey: e.IdempotencyKey, ContextID: e.ContextID, Payload: e.Payload, Hops: e.Hops, Traceparent: string(traceparent),
 	})
 }

@@ -75,6 +75,9 @@ func (s *Service) recordEnd(before, after *store.Task) {
 	if machine.IsCleanup(after) {
 		s.Cascades.ReportCleanup(after)
 	}
+	if machine.MayLeaveEvents(after) {
+		s.logUnhandledLater(after.ID)
+	}
 	if after.IsCall() && after.State == store.TaskCompleted {
 		return // see recordStart
 	}
@@ -82,6 +85,15 @@ func (s *Service) recordEnd(before, after *store.Task) {
 		Kind: audit.Task, Actor: cmp.Or(before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
 		Outcome: audit.OK, Detail: machine.LoggedReason(after),
 	})
+}
+
+// logUnhandled logs the events that an ended call has read and left unhandled.
+func (s *Service) logUnhandled(ctx context.Context, id string) {
+	call, err := s.Writer.Read(ctx, id)
+	s.errors.LogFailure("counting the events of an ended call failed", err)
+	if warning := s.Waits.UnhandledEvents(ctx, &call); warning != "" {
+		s.o.Logger.Warn("a trigger's call has ended before it handled its events", "trigger", machine.SpecOf(&call).Trigger.Wire().GetName(), "task", id, "detail", warning)
+	}
 }
 
 // spreadHold follows a change, and passes a hold or its end on towards the root's caller. Each later change of a

@@ -47,7 +47,7 @@ func (s *Service) newParts() {
 		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Conversations: s.conversations, Controls: s.controls, Index: s.index,
 		Traces: s.traces, Stats: &s.stats,
-		Store: o.Store, Files: o.Files, Grants: o.Grants, Rules: o.Rules, Shares: o.Shares, Audit: o.Audit,
+		Store: o.Store, Files: o.Files, Grants: o.Grants, Rules: o.Rules, Shares: o.Shares, Audit: o.Audit, Logger: o.Logger,
 		Now: o.Now, Decide: o.Router.Decide, MaxPayload: o.Router.MaxPayload, Emit: o.Emit, NewToken: o.NewToken, MaxOpen: o.MaxOpen,
 		MaxDepth: o.MaxDepth, MaxTreeCalls: o.MaxTreeCalls,
 	})
@@ -61,10 +61,10 @@ func (s *Service) newParts() {
 		Queries: s.Queries, Notices: s.Notices,
 		Machine: &s.machine, Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations, Inputs: s.inputs,
 		Traces: s.traces, Stats: &s.stats,
-		Store: o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload,
+		Store: o.Store, Now: o.Now, MaxPayload: o.Router.MaxPayload, OnServe: o.OnServe,
 	})
 	s.Operator = operator.New(operator.Options{
-		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Queries: s.Queries, Turns: s.Turns,
+		Errors: s.errors, Writer: s.Writer, Access: s.Access, Cascades: s.Cascades, Waits: s.Waits, Queries: s.Queries, Turns: s.Turns,
 		Dispatcher: s.dispatcher, Events: s.events, Journals: s.journals, Conversations: s.conversations,
 		Store: o.Store,
 	})

@@ -125,6 +125,8 @@ type Options struct {
 	MaxSteps int
 	// RequireFinal rejects a feature until the schema is finalised; nil: calls keep the limits of release 0.4.0.
 	RequireFinal func(ctx context.Context, version int64, feature string) error
+	// OnServe gets the when_busy that a worker declares. It must not block.
+	OnServe func(worker *access.Caller, whenBusy aetherv1.WhenBusy)
 	// ClaimWait is how long a new call waits for the claim of a prompt worker, so that
 	// one write stores both; default 20 ms.
 	ClaimWait time.Duration
@@ -136,6 +138,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.Exists, func(string) bool { return true }, o.Exists == nil)
 	setDefault(&o.Removed, func() []workspace.Removal { return nil }, o.Removed == nil)
 	setDefault(&o.Accepting, func() bool { return true }, o.Accepting == nil)
+	setDefault(&o.OnServe, func(*access.Caller, aetherv1.WhenBusy) {}, o.OnServe == nil)
 	setDefault(&o.Grace, 30*time.Second, o.Grace <= 0)
 	setDefault(&o.StartDeadline, time.Minute, o.StartDeadline <= 0)
 	setDefault(&o.Retention, 7*24*time.Hour, o.Retention <= 0)
@@ -191,6 +194,7 @@ type Service struct {
 	findAwaitedLater    func()
 	followEndLater      func(id string)
 	reviewChildrenLater func(id string)
+	logUnhandledLater   func(id string)
 	syncGrantLater      func(id string)
 }
 
@@ -207,6 +211,7 @@ func New(o Options) *Service {
 	s.findAwaitedLater = chore.DefineSingle(s.chores, s.findAwaited)
 	s.followEndLater = chore.Define(s.chores, s.followEnd)
 	s.reviewChildrenLater = chore.Define(s.chores, s.reviewChildren)
+	s.logUnhandledLater = chore.Define(s.chores, s.logUnhandled)
 	s.syncGrantLater = chore.Define(s.chores, s.syncGrant)
 	s.inputs.Store = o.Store
 	s.traces = calltrace.New(o.Tracer, o.Store, s.chores)

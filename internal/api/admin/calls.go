@@ -174,11 +174,11 @@ func (s *Service) CancelCalls(ctx context.Context, r *adminv1.CancelCallsRequest
 	}
 	cancelled, next, rejected := t.Operator.CancelCalls(ctx, f, r.GetPageToken(), r.GetReason())
 	err = taskStatus(rejected)
-	s.recordAction(ctx, audit.Operate, "calls cancel", fmt.Sprintf("%d calls that match {%v}", cancelled, r.GetFilter()), err)
+	s.recordAction(ctx, audit.Operate, "calls cancel", fmt.Sprintf("%d calls that match {%v}", cancelled.Count, r.GetFilter()), err)
 	if err != nil {
 		return nil, err
 	}
-	return &adminv1.CancelCallsResponse{Cancelled: int64(cancelled), NextPageToken: next}, nil
+	return &adminv1.CancelCallsResponse{Cancelled: int64(cancelled.Count), Warnings: cancelled.Warnings, NextPageToken: next}, nil
 }
 
 // ListCallSteps implements the service.

@@ -48,7 +48,7 @@ func (s *Service) RetryCalls(ctx context.Context, r *adminv1.RetryCallsRequest) 
 	results, next, rejected := t.Operator.RetryCalls(ctx, retry, r.GetPageToken())
 	response, retried := &adminv1.RetryCallsResponse{NextPageToken: next}, 0
 	for _, x := range results {
-		response.Calls = append(response.Calls, &adminv1.RetriedCall{CallId: x.ID, Target: x.Target, Skipped: x.Skipped})
+		response.Calls = append(response.Calls, &adminv1.RetriedCall{CallId: x.ID, Target: x.Target, Skipped: x.Skipped, StartsAgain: x.StartsAgain, Warning: x.Warning})
 		if x.Skipped == "" {
 			retried++
 		}

@@ -137,7 +137,7 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 	if err != nil {
 		return nil, err
 	}
-	answer := &adminv1.GetTaskResponse{Task: taskMessage(info)}
+	answer := &adminv1.GetTaskResponse{Task: taskMessage(info), Trigger: info.GetTrigger(), Warning: s.o.Tasks.Waits.UnhandledEvents(ctx, t)}
 	if at := unixMilli(t.HeartbeatAt); at > info.GetLastReport().GetAtMs() && !isViewer(ctx) {
 		answer.UnkeptReport = &adminv1.TaskProgress{TimestampMs: at, AgeMs: max(s.o.Now().UnixMilli()-at, 0)}
 	}
@@ -192,13 +192,13 @@ func (s *Service) MoveTask(ctx context.Context, r *adminv1.MoveTaskRequest) (*ad
 	default:
 		return nil, status.Errorf(codes.InvalidArgument, "unknown action %.64q; expected retry or cancel", r.GetAction())
 	}
-	info, refusal := t.Operator.Command(ctx, r.GetTaskId(), machine.Command{Event: e, Reason: r.GetReason()})
+	moved, refusal := t.Operator.Command(ctx, r.GetTaskId(), machine.Command{Event: e, Reason: r.GetReason()})
 	err = taskStatus(refusal)
 	s.recordAction(ctx, audit.Operate, "task "+r.GetAction(), r.GetTaskId(), err)
 	if err != nil {
 		return nil, err
 	}
-	return &adminv1.MoveTaskResponse{Task: taskMessage(info)}, nil
+	return &adminv1.MoveTaskResponse{Task: taskMessage(moved.TaskInfo), Warning: moved.Warning}, nil
 }
 
 // supersedes reports whether a stored report is news to a watcher whose last one was shown, which may be nil. The

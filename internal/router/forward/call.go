@@ -46,8 +46,9 @@ func (t *Trigger) pendingOf(by *topology.Trigger, v *envelope.View, position int
 }
 
 // byKey groups the matches of a batch into the sequences that must keep their order. Of an event and its repeats, it keeps the first.
+// A repeat with another subject follows the first, so that it finds that call and causes a warning.
 func (t *Trigger) byKey(list []match) (sequences [][]pending) {
-	seen, indexes := map[string]bool{}, map[string]int{}
+	seen, indexes := map[string]*pending{}, map[string]int{}
 	definitions := t.known.Load()
 	for i := range list {
 		by := t.choose(definitions, &list[i].view)
@@ -55,11 +56,12 @@ func (t *Trigger) byKey(list []match) (sequences [][]pending) {
 			continue
 		}
 		p := t.pendingOf(by, &list[i].view, list[i].position)
-		if seen[p.IdempotencyKey] || t.obsolete(p.View) {
+		first := cmp.Or(seen[p.IdempotencyKey], &p)
+		if first != &p && string(first.Subject) == string(p.Subject) || t.obsolete(p.View) {
 			continue
 		}
-		seen[p.IdempotencyKey] = true
-		key := cmp.Or(p.ContextID, p.IdempotencyKey)
+		seen[p.IdempotencyKey] = first
+		key := cmp.Or(first.ContextID, p.IdempotencyKey)
 		if _, known := indexes[key]; !known {
 			indexes[key] = len(sequences)
 			sequences = append(sequences, nil)

@@ -36,6 +36,8 @@ type Trigger struct {
 	// Key selects the conversation of a call.
 	Key      EventKeys
 	WhenBusy WhenBusy
+	// DefaultBusy reports that the configuration gives a key, but no when_busy. It is not stored.
+	DefaultBusy bool
 	// Since is how far back its first start reads.
 	Since time.Duration
 }

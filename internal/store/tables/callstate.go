@@ -35,8 +35,8 @@ const (
 	listValues = `select key, value from call_state s where ` + inView + ` and s.key >= $8 and s.key <= $9 order by s.key`
 
 	selectBase  = `select base, keys, bytes, turn from call_state_bases where task_id = $1`
-	insertBase  = `insert into call_state_bases as b (task_id, base, keys, bytes, turn) `
-	upsertBase  = insertBase + `values ($1, $2, $3, $4, $5)` + orRenewBase
+	insertBase  = `insert into call_state_bases as b (task_id, base, keys, bytes, turn, opened_in) `
+	upsertBase  = insertBase + `values ($1, $2, $3, $4, $5, $6)` + orRenewBase
 	orRenewBase = ` on conflict (task_id)
 		do update set base = excluded.base, keys = excluded.keys, bytes = excluded.bytes, turn = excluded.turn where b.turn between 1 and excluded.turn - 1`
 
@@ -51,7 +51,8 @@ const (
 	// isOutdated finds a write n that a call c has not seen, if c was retried after its end. Only a write of the same
 	// key counts if the two calls run in parallel or are in one tree, because such calls expect to be merged.
 	isOutdated = `select 1 from tasks c where id = $1
-		and exists (select 1 from task_events where task_id = $1 and kind = 'status' and name in ('failed', 'cancelled', 'rejected'))
+		and exists (select 1 from task_events where task_id = $1 and kind = 'status' and name in ('failed', 'cancelled', 'rejected')
+			and task_events.attempt >= (select opened_in from call_state_bases where task_id = $1))
 		and exists (select 1 from call_state n where n.workspace = c.workspace and n.owner = c.conversation_owner and n.context_id = c.context_id
 			and n.implementation = c.implementation and n.target = c.target
 			and n.version > (select base from call_state_bases where task_id = $1) and n.version < ` + pending + `
@@ -104,6 +105,12 @@ func stateThread(call *store.Task) store.Thread {
 // lastTurnOfBase returns [stateView.turn] for a view that a call opens now.
 func lastTurnOfBase(call *store.Task) int64 { return call.Turn * flag(call.Replay.KeepsState) }
 
+// openedIn returns the first attempt whose end outdates a view that a call opens now. A trigger's call that has
+// started again is thus merged with overlapping calls as in its first attempt.
+func openedIn(call *store.Task) int64 {
+	return int64(call.Attempt) * flag(strings.Contains(call.Spec, store.TriggerMark))
+}
+
 // viewOf returns a call's view. Its first use fixes the base, or else the first use in each turn.
 func (t *Tables) viewOf(ctx context.Context, call *store.Task) (*stateView, error) {
 	const what = "open the state of a call"
@@ -127,7 +134,7 @@ func (t *Tables) viewOf(ctx context.Context, call *store.Task) (*stateView, erro
 			return err
 		}
 		v.turn = lastTurnOfBase(call)
-		stored, err := w.Exec(upsertBase, v.call, v.base, v.keys, v.bytes, v.turn)
+		stored, err := w.Exec(upsertBase, v.call, v.base, v.keys, v.bytes, v.turn, openedIn(call))
 		if err != nil || stored > 0 {
 			return err
 		}

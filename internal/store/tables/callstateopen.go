@@ -42,8 +42,8 @@ var (
 		)
 		update call_state set version = next.state_version from next where task_id = (select id from writer) and ` + isPending}
 
-	// openView takes a thread's key, a call's id, its turn, and the last turn for which the base is valid.
-	openView = &Bulk{Rows: insertBase + `select call.id, call.base, measured.*, $8 from (
+	// openView takes a thread's key, a call's id, its turn, the last turn for which the base is valid, and openedIn.
+	openView = &Bulk{Rows: insertBase + `select call.id, call.base, measured.*, $8, $9 from (
 			select id, coalesce((select state_version ` + thisConversation + `), 0) as base from tasks
 			where id = $6 and ` + needsBase("$6", "$7") + ` and ($3 = '' or not exists (` + completedWriters + `)) for update
 		) as call, lateral (select count(*), coalesce(sum(size), 0) from ` + viewUpTo("call.base", "true") + `) as measured` + orRenewBase}
@@ -83,7 +83,7 @@ func (t *Tables) openAndList(ctx context.Context, call *store.Task, page *stateP
 		return w.Pipeline(
 			Step{lockToOpen, conversations, nil, opening},
 			Step{numberFirstWriter, conversations, nil, opening},
-			Step{openView, 1, nil, threadArgs(th, call.ID, call.Turn, lastTurnOfBase(call))},
+			Step{openView, 1, nil, threadArgs(th, call.ID, call.Turn, lastTurnOfBase(call), openedIn(call))},
 			Step{readOpenView, 1, addRow, threadArgs(th, call.ID, call.Turn, keys.Prefix, keys.After, len(keys.Known) > 0, page.rows(), maxInlineBytes)},
 		)
 	})

@@ -7,10 +7,12 @@ import (
 )
 
 const (
+	// isOnlyAnEvent matches a call that has never run, or that starts again and has read no events.
+	isOnlyAnEvent      = `(turn = 0 and attempt = 1 or version = -1 and message_bytes = 0)`
 	messagesOfReader   = ` from call_inputs where task_id = $6 and list = '')`
-	selectEventsBehind = `select id, spec, created_at, coalesce(octet_length(payload), 0),
+	selectEventsBehind = `select id, spec, created_at, attempt, coalesce(octet_length(payload), 0),
 			(select count(*)` + messagesOfReader + `, (select coalesce(max(bytes), 0)` + messagesOfReader + `
-		from tasks where ` + ofThread + ` and gate between 'queue' and 'queue' and turn = 0 and attempt = 1 and spec like '%` + store.JoinsMark + `%'
+		from tasks where ` + ofThread + ` and gate between 'queue' and 'queue' and ` + isOnlyAnEvent + ` and spec like '%` + store.JoinsMark + `%'
 		order by gate, created_at, id limit $7`
 
 	// measureMessages takes the event before the last, because the same write may have ended the reader.
@@ -27,7 +29,7 @@ var insertJoined = &Bulk{
 // EventsBehind implements [store.JoinedEvents].
 func (t *Tables) EventsBehind(ctx context.Context, call *store.Task, limit int) (q store.EventQueue, err error) {
 	columns := func(e *store.QueuedEvent) []any {
-		return []any{&e.ID, &e.Spec, &e.CreatedMS, &e.Size, &q.Read, &q.ReadBytes}
+		return []any{&e.ID, &e.Spec, &e.CreatedMS, &e.Attempt, &e.Size, &q.Read, &q.ReadBytes}
 	}
 	q.Events, err = readRows(ctx, t, "read the events behind a call", selectEventsBehind, threadArgs(call.Thread(), call.ID, limit), columns)
 	return q, err

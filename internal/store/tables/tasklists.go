@@ -17,6 +17,8 @@ type taskQuery struct {
 	split []string // a task also meets one of these; see ranges
 	args  []any
 	texts []string
+
+	ascending bool
 }
 
 // arg adds an argument and returns its placeholder.
@@ -115,7 +117,7 @@ const descendants = `with recursive below (id) as (
 		union select t.id from tasks t join below b on t.parent_id = b.id where t.parent_id <> '') `
 
 func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
-	q := &taskQuery{}
+	q := &taskQuery{ascending: f.OldestFirst}
 	if f.ParentID != "" && f.Descendants {
 		q.with = fmt.Sprintf(descendants, q.arg(f.ParentID))
 		q.where = append(q.where, "id in (select id from below)")
@@ -283,7 +285,7 @@ func (t *Tables) Tasks(ctx context.Context, f store.TaskFilter, after store.Task
 	if after != (store.TaskPage{}) {
 		q.after(order, after)
 	}
-	return t.listNewest(ctx, q, order, q.arg(max(limit, 1)))
+	return t.listFirst(ctx, q, order, q.arg(max(limit, 1)))
 }
 
 // QueuedTasks implements [store.Tasks].

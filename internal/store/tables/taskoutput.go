@@ -108,12 +108,28 @@ func (ws taskWrites) finishRestarts(w Writer, writeID string) error {
 		if err := checkJournalLength(w, write); err != nil {
 			return err
 		}
+		if write.Restart.Empty {
+			if err := emptyCall(w, write.Task.ID); err != nil {
+				return err
+			}
+		}
 		if err := w.Pipeline(restartSteps(write, writeID)...); err != nil {
 			return err
 		}
 		write.Events = nil
 	}
 	return nil
+}
+
+// emptyCall implements [store.TaskRestart.Empty].
+func emptyCall(w Writer, id string) error {
+	for _, table := range []string{"call_journal", "call_steps", "call_state_bases"} {
+		if _, err := w.Exec("delete from "+table+" where task_id = $1", id); err != nil {
+			return err
+		}
+	}
+	_, err := w.Exec("delete from call_state where task_id = $1 and "+isPending, id)
+	return err
 }
 
 // checkJournalLength follows the update of a restart, which has locked the call and has added its own record.

@@ -55,21 +55,29 @@ func (q *taskQuery) union(columns, rest string) string {
 	return strings.Join(parts, " union all ")
 }
 
-// after adds the condition that a task follows a position, in descending order of a column.
+// after adds the condition that a task follows a position, in the order of a column.
 func (q *taskQuery) after(column string, p store.TaskPage) {
-	q.where = append(q.where, "("+column+", id) < ("+q.arg(millis(p.CreatedAt))+", "+q.arg(p.ID)+")")
+	follows := "<"
+	if q.ascending {
+		follows = ">"
+	}
+	q.where = append(q.where, "("+column+", id) "+follows+" ("+q.arg(millis(p.CreatedAt))+", "+q.arg(p.ID)+")")
 }
 
-// listNewest reads the first tasks in descending order of a column. limit is an expression.
-func (t *Tables) listNewest(ctx context.Context, q *taskQuery, column, limit string) ([]store.Task, error) {
-	order := " order by " + column + " desc, id desc"
+// listFirst reads the first tasks in the order of a column. limit is an expression.
+func (t *Tables) listFirst(ctx context.Context, q *taskQuery, column, limit string) ([]store.Task, error) {
+	direction := " desc"
+	if q.ascending {
+		direction = ""
+	}
+	order := " order by " + column + direction + ", id" + direction
 	rest := order + " limit " + limit
 	if len(q.split) == 0 {
 		return t.listTasks(ctx, q.text(selectTasks, rest), q.args)
 	}
 	ofRange := rest
 	if t.o.Lateral { // the indexes lack the id, and PostgreSQL could sort a whole range to order by it
-		ofRange = " order by " + column + " desc fetch first (" + limit + ") rows with ties"
+		ofRange = " order by " + column + direction + " fetch first (" + limit + ") rows with ties"
 	}
 	ids := "select id from (" + q.union("id, "+column, ofRange) + ") as found" + rest
 	return t.listTasks(ctx, q.with+selectTasks+"where "+t.inResult("id", ids)+order, q.args)

@@ -226,7 +226,7 @@ func (t *Tables) SearchTasks(ctx context.Context, f store.TaskFilter, after stor
 		before = after.CreatedAt.Add(time.Millisecond)
 	}
 	q.follow(path, f.CreatedAfter, before)
-	tasks, err = t.listNewest(ctx, q, "created_at", q.unplannedLimit(limit))
+	tasks, err = t.listFirst(ctx, q, "created_at", q.unplannedLimit(limit))
 	if err != nil || isFirst && len(tasks) < limit || len(f.Terms) > 0 {
 		return tasks, min(len(tasks), most), err
 	}

@@ -84,8 +84,8 @@ func TestCancelCallsPagesThroughTheCallsThatMatch(t *testing.T) {
 			t.Fatal(err)
 		}
 		second, token, err := n.Tasks.Operator.CancelCalls(t.Context(), f, token, "typo")
-		if err != nil || first != taskwire.MaxPage || second != 3 || token != "" {
-			t.Errorf("cancelled %d and %d, with token %q: %v", first, second, token, err)
+		if err != nil || first.Count != taskwire.MaxPage || second.Count != 3 || token != "" {
+			t.Errorf("cancelled %d and %d, with token %q: %v", first.Count, second.Count, token, err)
 		}
 		if ann, bob := openCallsOf(t, c, "ann", "w"), openCallsOf(t, c, "bob", "w"); ann != 0 || bob != 1 {
 			t.Errorf("ann has %d open calls, and bob %d", ann, bob)

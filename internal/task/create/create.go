@@ -87,6 +87,13 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	if err := s.o.Cascades.PermitNewCall(ctx, t); err != nil {
 		return err
 	}
+	if c.Trigger != nil {
+		done, err := s.admitTriggered(ctx, t)
+		if err != nil {
+			return err
+		}
+		defer done()
+	}
 	if err := s.checkOpenLimit(ctx, t); err != nil {
 		return err
 	}
@@ -118,7 +125,9 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	if storeErr != nil {
 		return s.o.Errors.StoreError(storeErr)
 	}
-	if !created && t.IsCall() && c.Trigger == nil {
+	if !created && c.Trigger != nil {
+		s.warnOfReusedID(&stored, c.Trigger)
+	} else if !created && t.IsCall() {
 		if err := s.sameCall(ctx, &stored, t); err != nil {
 			return err
 		}

@@ -24,18 +24,16 @@ func (s *Service) CountEnded(t *store.Task) { s.open.drop(t.Workspace) }
 // checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks. Up to the ceiling, it
 // admits the call of a root caller with few, so that one caller cannot lock out the others.
 func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Error {
-	n, known := s.open.known(t.Workspace, s.o.Now())
-	if !known {
-		var err error
-		if n, err = s.o.Store.OpenTasks(ctx, t.Workspace); err != nil {
-			return s.o.Errors.StoreError(err)
-		}
-		s.open.set(t.Workspace, n, s.o.Now())
+	n, rejected := s.countOpen(ctx, t.Workspace)
+	if rejected != nil || n < s.o.MaxOpen {
+		return rejected
 	}
-	switch {
-	case n < s.o.MaxOpen:
-		return nil
-	case !t.IsCall() || n >= OpenCeiling(s.o.MaxOpen):
+	if t.IsChild() {
+		if admitted, rejected := s.mayOverflow(ctx, t, n); admitted || rejected != nil {
+			return rejected
+		}
+	}
+	if !t.IsCall() || n >= OpenCeiling(s.o.MaxOpen) {
 		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", s.o.MaxOpen)
 	}
 	// Only a count that rejects is cached, so a caller that keeps trying costs no reads.
@@ -52,6 +50,18 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 	}
 	return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks, and the caller has %d or more queued or waiting calls",
 		s.o.MaxOpen, s.fewCalls())
+}
+
+func (s *Service) countOpen(ctx context.Context, workspace string) (int, *wireerr.Error) {
+	if n, known := s.open.known(workspace, s.o.Now()); known {
+		return n, nil
+	}
+	n, err := s.o.Store.OpenTasks(ctx, workspace)
+	if err != nil {
+		return 0, s.o.Errors.StoreError(err)
+	}
+	s.open.set(workspace, n, s.o.Now())
+	return n, nil
 }
 
 // openTasks caches each workspace's number of open tasks, and adjusts it for local changes. The

@@ -2,11 +2,14 @@ package create
 
 import (
 	"context"
+	"log/slog"
+	"sync"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/base/bucket"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
@@ -58,6 +61,7 @@ type Options struct {
 	Rules        acl.Rules
 	Shares       store.Shares
 	Audit        *audit.Recorder
+	Logger       *slog.Logger
 	Now          func() time.Time
 	Decide       func(p *acl.Principal, to address.Address) acl.Decision
 	MaxPayload   func() int
@@ -76,6 +80,9 @@ type Service struct {
 	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
 	growing     growingTrees
 	triggering  *permit.Pool // all triggers together use the store as much as one session
+
+	mu       sync.Mutex
+	warnings bucket.Bucket // limits warnOfReusedID
 }
 
 // New returns a service.

@@ -12,17 +12,31 @@ import (
 
 // admitChild checks a new child against the limits of its tree. The caller calls done when it has
 // stored the child or given up.
-//
-// Children are created concurrently, so the count from the store may lack some that are on their way. A child
-// is admitted if it fits even then. Otherwise it waits for one of those, and counts again. So the limit is
-// exact unless several gateways add to a tree at the same moment.
 func (s *Service) admitChild(ctx context.Context, t *store.Task) (done func(), rejected *wireerr.Error) {
 	if machine.SpecOf(t).Depth > s.o.MaxDepth {
 		return nil, wireerr.New(wireerr.CallLimit, "the tree has reached its limit of %d levels below the root (tasks.max_tree_depth)", s.o.MaxDepth)
 	}
-	id := t.TreeID
+	return s.admit(ctx, t.TreeID, func() (int, *wireerr.Error) {
+		children, err := s.o.Store.CountChildren(ctx, t.TreeID, s.o.MaxTreeCalls)
+		if err != nil {
+			return 0, s.o.Errors.StoreError(err)
+		}
+		room := s.o.MaxTreeCalls - 1 - children // the root counts too
+		if room <= 0 {
+			return 0, wireerr.New(wireerr.CallLimit, "the tree has reached its limit of %d calls (tasks.max_tree_calls)", s.o.MaxTreeCalls)
+		}
+		return room, nil
+	})
+}
+
+// admit adds a call to a group with a limit. countRoom returns how many more fit, or an error if none does.
+//
+// Calls are created concurrently, so the count may lack some that are on their way. A call
+// is admitted if it fits even then. Otherwise it waits for one of those, and counts again. So the limit is
+// exact unless several gateways add to a group at the same moment.
+func (s *Service) admit(ctx context.Context, id string, countRoom func() (int, *wireerr.Error)) (done func(), rejected *wireerr.Error) {
 	tree := s.growing.join(id)
-	if rejected := s.awaitRoom(ctx, id, tree); rejected != nil {
+	if rejected := s.awaitRoom(ctx, tree, countRoom); rejected != nil {
 		s.growing.leave(id)
 		return nil, rejected
 	}
@@ -33,16 +47,12 @@ func (s *Service) admitChild(ctx context.Context, t *store.Task) (done func(), r
 }
 
 // awaitRoom returns nil when the tree has admitted one more child.
-func (s *Service) awaitRoom(ctx context.Context, id string, tree *growingTree) *wireerr.Error {
+func (s *Service) awaitRoom(ctx context.Context, tree *growingTree, countRoom func() (int, *wireerr.Error)) *wireerr.Error {
 	for {
 		finished, nextFinish := tree.progress()
-		children, err := s.o.Store.CountChildren(ctx, id, s.o.MaxTreeCalls)
-		if err != nil {
-			return s.o.Errors.StoreError(err)
-		}
-		room := s.o.MaxTreeCalls - 1 - children // the root counts too
-		if room <= 0 {
-			return wireerr.New(wireerr.CallLimit, "the tree has reached its limit of %d calls (tasks.max_tree_calls)", s.o.MaxTreeCalls)
+		room, rejected := countRoom()
+		if rejected != nil {
+			return rejected
 		}
 		admitted := tree.admit(room, finished)
 		if admitted {
@@ -61,7 +71,7 @@ func (s *Service) awaitRoom(ctx context.Context, id string, tree *growingTree) *
 }
 
 // growingTrees holds the trees to which this gateway is adding children. The open requests of the
-// sessions bound it.
+// sessions bound it. The calls of a workspace's triggers count as one more tree.
 type growingTrees struct {
 	mu    sync.Mutex
 	trees map[string]*growingTree // by TreeID

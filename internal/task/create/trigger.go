@@ -6,6 +6,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/base/bucket"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
@@ -15,12 +16,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-const (
-	// typeTrigger and a trigger's name are the task type of its calls.
-	typeTrigger = "trigger:"
-	// maxFailedCount is how far the failed calls of a trigger are counted.
-	maxFailedCount = 10_000
-)
+// typeTrigger and a trigger's name are the task type of its calls.
+const typeTrigger = "trigger:"
 
 // Triggered is the call that a trigger makes of an event.
 type Triggered struct {
@@ -29,6 +26,8 @@ type Triggered struct {
 	To       address.Address
 	WhenBusy aetherv1.WhenBusy
 
+	// Workspace is that of the event.
+	Workspace                 string
 	IdempotencyKey, ContextID string
 	Payload                   []byte
 	Hops                      uint32
@@ -51,6 +50,9 @@ func (s *Service) CreateTriggered(ctx context.Context, t *Triggered) (string, *w
 	if int(t.Hops) > s.o.MaxDepth {
 		return "", wireerr.New(wireerr.CallLimit, "the event is %d hops from the start of its chain of calls and events, which may be a loop; tasks.max_tree_depth is %d", t.Hops, s.o.MaxDepth)
 	}
+	if rejected := s.checkUser(t); rejected != nil {
+		return "", rejected
+	}
 	var permits permit.Request
 	if !permits.Acquire(ctx, s.triggering) {
 		return "", wireerr.New(wireerr.Unavailable, "the trigger has stopped")
@@ -61,6 +63,35 @@ func (s *Service) CreateTriggered(ctx context.Context, t *Triggered) (string, *w
 	caller := &access.Caller{Identity: t.Caller.Address.String(), Principal: t.Caller, Implementation: t.Caller.Address.Implementation(), Trigger: &t.Trigger, Hops: t.Hops}
 	created, rejected := s.CreateFor(permits.Context(ctx), caller, t.request())
 	return created.GetTaskId(), rejected
+}
+
+// checkUser rejects the completion event of a user's task unless that user may call the target, because it has the
+// user's text. The fault lies in the event, so it must not make the trigger wait.
+func (s *Service) checkUser(t *Triggered) *wireerr.Error {
+	if source, _ := address.Parse(t.Trigger.Source); source.Prefix() != address.PrefixUser {
+		return nil
+	}
+	const refusal = "the event reports the end of a user's task, and that user may not call the trigger's target: %s"
+	user, denied := s.o.Machine.Creator(t.Trigger.Source, t.Workspace)
+	if denied != nil {
+		return wireerr.New(wireerr.InvalidArgument, refusal, denied.Message)
+	}
+	if d := s.o.Decide(user, t.To); !d.Allowed {
+		return wireerr.New(wireerr.InvalidArgument, refusal, d.Message(user, t.To))
+	}
+	return nil
+}
+
+// warnOfReusedID logs an event that has the id of an earlier one, but another subject.
+func (s *Service) warnOfReusedID(call *store.Task, event *machine.Trigger) {
+	first := machine.SpecOf(call).Trigger
+	s.mu.Lock()
+	warn := first != nil && first.Subject != event.Subject && s.warnings.Take(bucket.Rate{PerSecond: 1, Burst: 10}, s.o.Now())
+	s.mu.Unlock()
+	if warn {
+		s.o.Logger.Warn("an event starts no call, because its sender has used its id for another subject; give each event its own id",
+			"trigger", event.Name, "id", event.EventID, "source", event.Source, "subject", event.Subject, "first_subject", first.Subject, "first_call", call.ID)
+	}
 }
 
 func (t *Triggered) request() *aetherv1.CreateTaskRequest {
@@ -80,13 +111,4 @@ func (t *Triggered) request() *aetherv1.CreateTaskRequest {
 		r.Call.Traceparent = t.Traceparent
 	}
 	return r
-}
-
-// FailedTriggerCalls counts the stored calls of a trigger to its target that have failed, up to 10,000.
-func (s *Service) FailedTriggerCalls(ctx context.Context, name string, to address.Address) (int, error) {
-	_, count, err := s.o.Store.SearchTasks(ctx, store.TaskFilter{
-		Calls: true, Type: typeTrigger + name, States: []store.TaskState{store.TaskFailed},
-		Workspaces: []string{to.Workspace()}, Implementation: to.Implementation(),
-	}, store.TaskPage{}, 1, maxFailedCount)
-	return count, err
 }

@@ -55,6 +55,8 @@ type Change struct {
 	Rejection error
 	// Failure is stored with the change, unless it is nil.
 	Failure *store.CallFailure
+	// Restart is nil, except after [Change.StartAgain].
+	Restart *store.TaskRestart
 
 	m     *Machine
 	now   time.Time

@@ -191,12 +191,15 @@ func (c *Change) reject(o *Operation, has Role, why string) error {
 type Command struct {
 	Event  Event
 	Reason string
+	// Exclusive makes a retried call exclusive.
+	Exclusive bool
 }
 
 func (in Command) apply(c *Change) (err error) {
 	why := diagnostic.Clean(in.Reason, diagnostic.MaxReason)
 	switch w := DecodeWait(c.Task.Wait); {
 	case in.Event == Retry:
+		c.Task.Exclusive = c.Task.Exclusive || in.Exclusive
 		err = c.retry(why)
 	case in.Event == Resume && (w.journaled() || QuestionOf(c.Task.Wait).Restricted()):
 		return wireerr.New(wireerr.InvalidArgument, "only a reply or its time ends the call's question or sleep")

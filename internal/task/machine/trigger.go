@@ -13,6 +13,9 @@ type Trigger struct {
 	Name    string `json:"name"`
 	Source  string `json:"source"`
 	Subject string `json:"subject,omitempty"`
+	// EventID and AtMS are missing if release 0.6.0 has made the call.
+	EventID string `json:"id,omitempty"`
+	AtMS    int64  `json:"at_ms,omitempty"`
 	// Joins lets the call read the events behind it, and be read by the call ahead; see [store.JoinsMark].
 	Joins bool `json:"joins,omitempty"`
 }
@@ -22,7 +25,36 @@ func (t *Trigger) Wire() *aetherv1.CallTrigger {
 	if t == nil {
 		return nil
 	}
-	return &aetherv1.CallTrigger{Name: t.Name, Source: t.Source, Subject: t.Subject}
+	return &aetherv1.CallTrigger{Name: t.Name, Source: t.Source, Subject: t.Subject, EventId: t.EventID, AtMs: t.AtMS}
+}
+
+// Triggered reports whether a trigger has made a call, without decoding its spec.
+func Triggered(t *store.Task) bool { return strings.Contains(t.Spec, store.TriggerMark) }
+
+// HasEventKey reports whether a trigger with a key has made a call.
+func HasEventKey(t *store.Task) bool { return t.InConversation() && Triggered(t) }
+
+// MayStartAgain reports whether the change retries a trigger's call whose row shows no work that must stay. Kept
+// state has counted already, a lingering step may yet finish, and only an ordered journal lists the questions.
+func (c *Change) MayStartAgain() bool {
+	t, r := c.Before, c.Before.Replay
+	retried := t.State.Over() && t.State != store.TaskCompleted && c.RestartsCall()
+	unordered := r.Plain || r.Required && !r.Journal || r.Steps > 1
+	return retried && Triggered(t) && !unordered && !r.KeepsState && !AwaitsLingering(&c.Task)
+}
+
+// StartAgain makes such a retry discard the call's journal, which has a number of records.
+func (c *Change) StartAgain(records int64) {
+	c.Task.Replay.Version = store.AnyVersion
+	c.Restart = &store.TaskRestart{Reason: c.Task.Reason, JournalLength: &records, Empty: true}
+}
+
+// StartsAgain reports whether a trigger's queued call has nothing left of its earlier attempts.
+func StartsAgain(t *store.Task) bool { return t.Replay.Version == store.AnyVersion && Triggered(t) }
+
+// MayLeaveEvents reports whether a call that could read further events has ended without completing.
+func MayLeaveEvents(t *store.Task) bool {
+	return t.State.Over() && t.State != store.TaskCompleted && t.Turn > 0 && Joins(t)
 }
 
 // Joins returns [Trigger.Joins] of a call, without decoding its spec.
@@ -40,7 +72,8 @@ type EventRead struct{ Reader *store.Task }
 
 func (in EventRead) apply(c *Change) error {
 	t, reader := &c.Task, in.Reader
-	if !Joins(t) || !Joins(reader) || t.Thread() != reader.Thread() || reader.State != store.TaskRunning || t.Turn > 0 || t.Gate == store.GateReplaced {
+	hasRun := t.Turn > 0 && (!StartsAgain(t) || t.MessageBytes > 0)
+	if !Joins(t) || !Joins(reader) || t.Thread() != reader.Thread() || reader.State != store.TaskRunning || hasRun || t.Gate == store.GateReplaced {
 		return ErrNotBehind()
 	}
 	t.Gate = store.GateReplaced

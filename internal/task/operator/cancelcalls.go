@@ -13,24 +13,39 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
+// Cancelled is the result of [Service.CancelCalls].
+type Cancelled struct {
+	Count int
+	// Warnings name the events that the calls leave unhandled.
+	Warnings []string
+}
+
 // CancelCalls cancels a page of the open calls that match a filter, newest first, for an operator.
 // next is the token of the next page; empty after the last one.
-func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, reason string) (cancelled int, next string, rejected *wireerr.Error) {
+func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, reason string) (cancelled Cancelled, next string, rejected *wireerr.Error) {
 	f.Calls, f.Active = true, true
 	key := pagetoken.KeyOf(&f)
 	after, rejected := pagetoken.Decode(token, key)
 	if rejected != nil {
-		return 0, "", rejected
+		return cancelled, "", rejected
 	}
 	calls, err := s.o.Store.Tasks(ctx, f, after, taskwire.MaxPage)
 	if err != nil {
-		return 0, "", s.o.Errors.FilterError(err)
+		return cancelled, "", s.o.Errors.FilterError(err)
 	}
 	if len(calls) == taskwire.MaxPage {
 		next = pagetoken.Encode(writer.PageAfter(calls), key)
 	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool { return machine.IsCleanup(&t) && !namesCleanup(&f, &t) })
-	cancelled, err = s.o.Writer.CancelAll(ctx, calls, f.States, reason)
+	cancelled.Count, err = s.o.Writer.CancelAll(ctx, calls, f.States, reason)
+	for i := range calls {
+		if !machine.Joins(&calls[i]) || calls[i].Turn == 0 {
+			continue
+		}
+		if warning := s.unhandledBy(ctx, calls[i].ID); warning != "" {
+			cancelled.Warnings = append(cancelled.Warnings, warning)
+		}
+	}
 	return cancelled, next, s.o.Errors.Rejection(err)
 }
 

@@ -33,8 +33,15 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 	return s.o.Queries.ExplainWith(ctx, s.o.Dispatcher.Explainer(true), &found[0]), nil
 }
 
+// Moved is a task after an operator's command.
+type Moved struct {
+	*aetherv1.TaskInfo
+	// Warning says what the command leaves undone, or is empty.
+	Warning string
+}
+
 // Command applies an operator's command to any task.
-func (s *Service) Command(ctx context.Context, id string, command machine.Command) (*aetherv1.TaskInfo, *wireerr.Error) {
+func (s *Service) Command(ctx context.Context, id string, command machine.Command) (*Moved, *wireerr.Error) {
 	if id == "" || len(id) > taskwire.MaxID {
 		return nil, machine.NoTask()
 	}
@@ -42,7 +49,11 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 	if err != nil {
 		return nil, err
 	}
-	return s.o.Queries.InfoAfterChange(t), nil
+	moved := &Moved{s.o.Queries.InfoAfterChange(t), s.o.Waits.UnhandledEvents(ctx, t)}
+	if command.Event == machine.Retry {
+		moved.Warning = retryWarning(t)
+	}
+	return moved, nil
 }
 
 // Steps returns up to limit steps of any call, for an operator. They are ordered by name, and begin

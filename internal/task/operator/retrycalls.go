@@ -42,13 +42,16 @@ type Retried struct {
 	ID, Target string
 	// Skipped says why the call was not retried, or is empty.
 	Skipped string
+	// StartsAgain is [machine.StartsAgain]. Warning says what the retry may leave undone, or is empty.
+	StartsAgain bool
+	Warning     string
 }
 
-// RetryCalls retries a page of calls, newest first, for an operator. next is the token of the next page; empty
+// RetryCalls retries a page of calls, oldest first, for an operator. next is the token of the next page; empty
 // after the last one.
 func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (results []Retried, next string, rejected *wireerr.Error) {
 	f := r.Filter
-	f.Calls, f.ByID = true, false
+	f.Calls, f.ByID, f.OldestFirst = true, false, true
 	key := pagetoken.KeyOf(&f)
 	after, rejected := pagetoken.Decode(token, key)
 	if rejected != nil {
@@ -71,15 +74,20 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 	results = make([]Retried, len(calls))
 	var group errgroup.Group
 	group.SetLimit(retriesAtOnce)
-	for i := range calls {
-		results[i] = Retried{ID: calls[i].ID, Target: machine.QueueAddress(&calls[i])}
+	for _, sequence := range byKey(calls) {
 		group.Go(func() error {
-			switch rejected := s.o.Errors.Rejection(s.retryCall(ctx, &calls[i], &r)); {
-			case rejected == nil:
-			case taskwire.ServerFault(rejected):
-				return rejected
-			default:
-				results[i].Skipped = rejected.Message
+			for _, i := range sequence {
+				result := &results[i]
+				result.ID, result.Target = calls[i].ID, machine.QueueAddress(&calls[i])
+				retried, err := s.retryCall(ctx, &calls[i], &r)
+				switch rejected := s.o.Errors.Rejection(err); {
+				case rejected != nil && taskwire.ServerFault(rejected):
+					return rejected
+				case rejected != nil:
+					result.Skipped = rejected.Message
+				case !calls[i].Held():
+					result.StartsAgain, result.Warning = machine.StartsAgain(retried), retryWarning(retried)
+				}
 			}
 			return nil
 		})
@@ -87,7 +95,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 	return results, next, s.o.Errors.Rejection(group.Wait())
 }
 
-// failedOrHeld returns a page of calls, newest first. The reason of a held one is the cause of its hold.
+// failedOrHeld returns a page of calls, oldest first. The reason of a held one is the cause of its hold.
 func (s *Service) failedOrHeld(ctx context.Context, f store.TaskFilter, after store.TaskPage) ([]store.Task, error) {
 	onlyHeld, onlyFailed := f, f
 	onlyHeld.Held, onlyFailed.States = true, []store.TaskState{store.TaskFailed}
@@ -106,14 +114,14 @@ func (s *Service) failedOrHeld(ctx context.Context, f store.TaskFilter, after st
 	}
 	failed, err := s.o.Store.Tasks(ctx, onlyFailed, after, retryPage)
 	calls = append(calls, failed...)
-	slices.SortFunc(calls, func(a, b store.Task) int { return cmp.Or(b.CreatedAt.Compare(a.CreatedAt), cmp.Compare(b.ID, a.ID)) })
+	slices.SortFunc(calls, func(a, b store.Task) int { return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), cmp.Compare(a.ID, b.ID)) })
 	return calls[:min(len(calls), retryPage)], err
 }
 
 // retryCall retries the attempt that a list has shown. A dry run makes the same decision, and stores nothing.
-func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetry) error {
+func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetry) (*store.Task, error) {
 	if listed.Link == store.LinkDetached && !machine.IsCleanup(listed) && !listed.Held() {
-		return notRetried("it is a detached child, and its parent may have acted on the failure; see `tasks retry`")
+		return nil, notRetried("it is a detached child, and its parent may have acted on the failure; see `tasks retry`")
 	}
 	u := writer.Update{Input: func(t *store.Task) (machine.Input, error) {
 		if t.Attempt != listed.Attempt {
@@ -122,40 +130,62 @@ func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetr
 		if listed.Held() {
 			return machine.RetryHeld{Reason: r.Reason}, nil
 		}
-		return machine.Command{Event: machine.Retry, Reason: r.Reason}, s.checkSafeRetry(ctx, t, r.NonResumable)
+		retry := machine.Command{Event: machine.Retry, Reason: r.Reason}
+		err := s.checkSafeRetry(ctx, t, t, r.NonResumable)
+		if err == nil && machine.HasEventKey(t) { // the key's next retry must not begin while this one sleeps
+			retry.Exclusive, err = s.hasLater(ctx, t, store.TaskFailed)
+		}
+		return retry, err
 	}}
-	if r.DryRun {
-		_, _, err := s.o.Writer.Decide(ctx, listed, u)
+	if !r.DryRun {
+		t, err := s.o.Writer.Update(ctx, listed.ID, u)
+		return &t, err
+	}
+	c, _, err := s.o.Writer.Decide(ctx, listed, u)
+	if err != nil {
+		return nil, err
+	}
+	return &c.Task, nil
+}
+
+// checkLastTurn rejects the retry of root if that would take the conversation of t back. A person's later turn
+// replaces a failed one, but each event of a trigger needs its own call.
+func (s *Service) checkLastTurn(ctx context.Context, root, t *store.Task) error {
+	if machine.Triggered(root) {
+		overtaken, err := s.hasLater(ctx, t, store.TaskCompleted)
+		if overtaken {
+			return notRetried("a later event of its key has completed; `gateway tasks retry " + root.ID + "` runs it all the same")
+		}
 		return err
 	}
-	_, err := s.o.Writer.Update(ctx, listed.ID, u)
+	newest, err := s.o.Store.Tasks(ctx, store.TaskFilter{
+		Workspaces: []string{t.Workspace}, ConversationOwner: t.ConversationOwner, ContextID: t.ContextID, Calls: true, NotReplaced: true,
+	}, store.TaskPage{}, 1)
+	if err == nil && (len(newest) == 0 || newest[0].ID != t.ID) {
+		return notRetried("its conversation has a later turn")
+	}
 	return err
 }
 
-// checkSafeRetry rejects a retry that would repeat finished work, or take a conversation back.
-func (s *Service) checkSafeRetry(ctx context.Context, t *store.Task, nonResumable bool) error {
+// checkSafeRetry rejects the retry of root if t, which is that call or a descendant, would repeat finished work or
+// take a conversation back.
+func (s *Service) checkSafeRetry(ctx context.Context, root, t *store.Task, nonResumable bool) error {
 	if t.Type == machine.TypeA2A {
 		return notRetried("it came by A2A, so a retry would be a new call without its steps")
 	}
 	if t.InConversation() {
-		newest, err := s.o.Store.Tasks(ctx, store.TaskFilter{
-			Workspaces: []string{t.Workspace}, ConversationOwner: t.ConversationOwner, ContextID: t.ContextID, Calls: true, NotReplaced: true,
-		}, store.TaskPage{}, 1)
-		if err != nil {
+		if err := s.checkLastTurn(ctx, root, t); err != nil {
 			return err
-		}
-		if len(newest) == 0 || newest[0].ID != t.ID {
-			return notRetried("its conversation has a later turn")
 		}
 	}
 	if t.Turn > 0 && !t.Replay.Required && !nonResumable {
 		return notRetried("it is not resumable, so its handler would repeat its work; see --include-non-resumable")
 	}
-	return s.checkSafeChildren(ctx, t, nonResumable)
+	return s.checkSafeChildren(ctx, root, t, nonResumable)
 }
 
 // checkSafeChildren rejects a retry that may run one of the call's children again, if that is not safe.
-func (s *Service) checkSafeChildren(ctx context.Context, parent *store.Task, nonResumable bool) error {
+func (s *Service) checkSafeChildren(ctx context.Context, root, parent *store.Task, nonResumable bool) error {
 	unfinished := store.TaskFilter{ChildrenOf: []string{parent.ID}, NotStates: []store.TaskState{store.TaskCompleted}}
 	for after := (store.TaskPage{}); ; {
 		children, err := s.o.Store.Tasks(ctx, unfinished, after, retryPage)
@@ -167,7 +197,7 @@ func (s *Service) checkSafeChildren(ctx context.Context, parent *store.Task, non
 			if child.Link == store.LinkDetached && !child.State.Over() { // it continues; the other open ones are being cancelled
 				continue
 			}
-			switch rejected := s.o.Errors.Rejection(s.checkSafeRetry(ctx, child, nonResumable)); {
+			switch rejected := s.o.Errors.Rejection(s.checkSafeRetry(ctx, root, child, nonResumable)); {
 			case rejected == nil:
 			case taskwire.ServerFault(rejected):
 				return rejected

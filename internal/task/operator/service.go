@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
 	"github.com/aether-gateway/gateway/internal/task/turn"
+	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/task/writer"
 )
 
@@ -20,6 +21,7 @@ type Options struct {
 	Writer        *writer.Service
 	Access        *access.Service
 	Cascades      *cascade.Service
+	Waits         *wait.Service
 	Queries       *query.Service
 	Turns         *turn.Service
 	Dispatcher    *dispatch.Dispatcher

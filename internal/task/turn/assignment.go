@@ -93,5 +93,6 @@ func (s *Service) ServeCalls(c *access.Caller, r *aetherv1.ServeCalls) *wireerr.
 	if err := s.o.Access.CheckWhenBusy(s.ctx, r.GetWhenBusy()); err != nil {
 		return err
 	}
+	s.o.OnServe(c, r.GetWhenBusy())
 	return c.Worker.ServeCalls(r)
 }

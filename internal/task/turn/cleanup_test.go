@@ -91,7 +91,7 @@ func TestBulkCommandsLetACleanupDoItsWork(t *testing.T) {
 		cleanup := r.cleanup()
 		r.ask("Go?", nil)
 		cancelOne := func(f store.TaskFilter) {
-			if n, _, err := s.a.Tasks.Operator.CancelCalls(s.t.Context(), f, "", "typo"); n != 1 || err != nil {
+			if n, _, err := s.a.Tasks.Operator.CancelCalls(s.t.Context(), f, "", "typo"); n.Count != 1 || err != nil {
 				s.t.Fatalf("cancelled %d calls: %v", n, err)
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/calltrace"
@@ -44,6 +45,7 @@ type Options struct {
 
 	// The options of package task describe these fields.
 	Store      store.Tasks
+	OnServe    func(*access.Caller, aetherv1.WhenBusy)
 	Now        func() time.Time
 	MaxPayload func() int
 }

@@ -3,6 +3,7 @@ package wait
 import (
 	"context"
 	"math"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
@@ -36,6 +37,11 @@ func (s *Service) ReadEvents(ctx context.Context, call *store.Task, r *aetherv1.
 	page, err := s.o.Inputs.Read(ctx, call, r)
 	if err != nil || len(page.GetInputs()) > 0 {
 		return page, err
+	}
+	// A retried event enters the queue at its old place, and shifts the events that the handler has not recorded yet.
+	retried := func(e store.QueuedEvent) bool { return e.Attempt > 1 }
+	if int64(r.GetAfter()) > queue.Read && slices.ContainsFunc(queue.Events, retried) {
+		return page, nil
 	}
 	var next []store.QueuedEvent
 	position, bytes, room := queue.Read, queue.ReadBytes, int64(taskwire.MaxPageBytes)

@@ -43,6 +43,9 @@ func (s *Service) keptOutput(ctx context.Context, c *machine.Change, last []stor
 // a question, it waits at that question again. restart returns nil if the change needs only an
 // ordinary write.
 func (s *Service) restart(ctx context.Context, c *machine.Change, events []store.TaskEvent, record *store.JournalRecord) (*store.TaskWrite, error) {
+	if c.Restart != nil {
+		return s.commitRestart(ctx, c, events, record, c.Restart)
+	}
 	length, err := s.journalLength(ctx, c.Before)
 	if err != nil {
 		return nil, err
@@ -64,9 +67,13 @@ func (s *Service) restart(ctx context.Context, c *machine.Change, events []store
 	if turns.Question != nil {
 		c.AskAgain(turns.Question)
 	}
+	return s.commitRestart(ctx, c, events, record, r)
+}
+
+func (s *Service) commitRestart(ctx context.Context, c *machine.Change, events []store.TaskEvent, record *store.JournalRecord, r *store.TaskRestart) (*store.TaskWrite, error) {
 	c.Task.NotifiedRev = s.o.Notices.NotifiedRev(c)
 	w := &store.TaskWrite{Task: c.Task, Output: events, Record: record, Restart: r, Failure: c.Failure}
-	err = s.Commit(ctx, w)
+	err := s.Commit(ctx, w)
 	if errors.Is(err, store.ErrJournalGrew) {
 		return w, nil // it is not done, as after a new revision
 	}

@@ -22,6 +22,17 @@ func IsChild(id string) bool { return strings.HasPrefix(id, "child:") }
 // IsKeyedChild reports whether an operation makes a child with an idempotency key of the handler's choice.
 func IsKeyedChild(id string) bool { return strings.HasPrefix(id, "child:key ") }
 
+// IsQuestion reports whether an operation asks a question.
+func IsQuestion(id string) bool { return strings.HasPrefix(id, "ask:") }
+
+// IsSleep reports whether an operation is a sleep.
+func IsSleep(id string) bool { return strings.HasPrefix(id, "sleep:") }
+
+// IsStateAccess reports whether an operation reads or changes the state.
+func IsStateAccess(id string) bool {
+	return strings.HasPrefix(id, "get:") || strings.HasPrefix(id, "put:")
+}
+
 // IsCallback reports whether an operation opens a callback. Its result is then a secret URL.
 func IsCallback(id string) bool { return strings.HasPrefix(id, "callback:") }
 

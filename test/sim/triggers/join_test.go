@@ -15,6 +15,10 @@ import (
 
 var joining = settings{"triggers": trigger("key: subject, when_busy: join")}
 
+func originOf(t *client.Trigger) string {
+	return fmt.Sprintf("{%s %s %s}", t.Name, t.Source, t.Subject)
+}
+
 func textOf(call *client.Call, events []client.Reply) string {
 	text := call.Text
 	for _, e := range events {
@@ -107,7 +111,7 @@ func TestTriggersWithOnePrincipalJoin(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			return s.note("%s %s %v", call.ContextID, call.Trigger.Name, *events[0].Trigger)
+			return s.note("%s %s %v", call.ContextID, call.Trigger.Name, originOf(events[0].Trigger))
 		})
 		s.send("paid", `{"id": 7}`)
 		s.send("sent.8", "")

@@ -21,7 +21,7 @@ func TestEachMatchingEventMakesOneCall(t *testing.T) {
 			if call.Text == "bad" {
 				return errors.New("no")
 			}
-			return s.note("%s %v %s %q %s", call.Caller, *call.Trigger, call.ContextID, call.Data, call.MediaType)
+			return s.note("%s %v %s %q %s", call.Caller, originOf(call.Trigger), call.ContextID, call.Data, call.MediaType)
 		})
 		s.send("order.7.late", "one", client.WithMessageID("1"))
 		s.send("order.7.paid", "other")

@@ -1,0 +1,50 @@
+package create
+
+import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// An event can wait in the log, but a rejected child fails its parent. So a trigger stops before its workspace is
+// full, and the children of its calls may go beyond that.
+
+// admitTriggered checks that a trigger's call leaves room. The caller calls done when it has stored the call or given up.
+func (s *Service) admitTriggered(ctx context.Context, t *store.Task) (done func(), rejected *wireerr.Error) {
+	return s.admit(ctx, "triggers of "+t.Workspace, func() (int, *wireerr.Error) {
+		limit, why := max(s.o.MaxOpen/2, 1), "a trigger stops at half of that, to leave room for the children of its calls"
+		if machine.Joins(t) {
+			limit, why = s.o.MaxOpen, "a trigger with when_busy: join needs room for all its open keys and their next events"
+		}
+		open, rejected := s.countOpen(ctx, t.Workspace)
+		room := limit - open
+		if rejected == nil && room <= 0 {
+			room, rejected = s.ownRoom(ctx, t)
+		}
+		if rejected == nil && room <= 0 {
+			rejected = wireerr.New(wireerr.QuotaExceeded, "the workspace has %d of its limit of %d open tasks (tasks.max_open); %s", open, s.o.MaxOpen, why)
+		}
+		return room, rejected
+	})
+}
+
+// ownRoom returns how many further calls a trigger may make although other callers have filled its workspace.
+func (s *Service) ownRoom(ctx context.Context, t *store.Task) (int, *wireerr.Error) {
+	idle, err := s.o.Store.IdleCalls(ctx, t.Workspace, t.RootCaller, s.fewCalls())
+	running := 0
+	if err == nil && idle < s.fewCalls() && !machine.Joins(t) {
+		running, err = s.o.Store.CountTasks(ctx, store.TaskFilter{
+			Workspaces: []string{t.Workspace}, Type: t.Type, States: []store.TaskState{store.TaskAssigned, store.TaskRunning},
+		}, s.fewCalls())
+	}
+	return s.fewCalls() - idle - running, s.o.Errors.Rejection(err)
+}
+
+// mayOverflow reports whether a child of a trigger's call is admitted to a full workspace. A retry knows no limit,
+// so the retried calls alone can exceed any, and only their trees' limits bound their children.
+func (s *Service) mayOverflow(ctx context.Context, child *store.Task, open int) (bool, *wireerr.Error) {
+	root, _, err := s.o.Store.Task(ctx, child.TreeID)
+	return machine.Triggered(&root) && (open < s.o.MaxOpen+s.o.MaxOpen/2 || root.Attempt > 1), s.o.Errors.Rejection(err)
+}

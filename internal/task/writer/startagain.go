@@ -1,0 +1,50 @@
+package writer
+
+import (
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/journal"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/journalid"
+)
+
+// longRun is the length of an attempt from which its sleeps are worth keeping.
+const longRun = time.Minute
+
+// startAgain makes the retry of a trigger's call begin with an empty journal, if the call has no finished step, no
+// child and no question. A send is a step. The journal would replay reads from before the key's other retries.
+func (s *Service) startAgain(ctx context.Context, c *machine.Change) error {
+	if !c.MayStartAgain() {
+		return nil
+	}
+	id := c.Before.ID
+	last, err := s.o.Store.LastJournalRecord(ctx, id, math.MaxInt64) // first, so that the write notices a late step
+	if err != nil {
+		return err
+	}
+	steps, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: id})
+	if err != nil || slices.ContainsFunc(steps, func(step store.CallStep) bool { return !step.Failed }) {
+		return err
+	}
+	children, err := s.o.Store.CountTasks(ctx, store.TaskFilter{ChildrenOf: []string{id}}, 1)
+	if err != nil || children > 0 {
+		return err
+	}
+	var asked, slept, usedState bool
+	err = journal.EachEntry(ctx, s.o.Store, id, func(e *aetherv1.JournalEntry) {
+		asked = asked || journalid.IsQuestion(e.GetId())
+		slept = slept || journalid.IsSleep(e.GetId())
+		usedState = usedState || journalid.IsStateAccess(e.GetId())
+	})
+	// A reminder must not sleep for another week if its journal has no read to replace.
+	onlyDelays := slept && !usedState && c.Before.EndedAt.Sub(c.Before.StartedAt) > longRun
+	if err == nil && !asked && !onlyDelays {
+		c.StartAgain(last.Seq)
+	}
+	return err
+}

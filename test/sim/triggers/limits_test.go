@@ -1,0 +1,79 @@
+package triggers_test
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+func TestBacklogLeavesRoomForChildren(t *testing.T) {
+	for name, c := range map[string]struct {
+		text     string
+		children int
+	}{"new events": {"!", 2}, "retried events": {"fails", 1}} {
+		t.Run(name, func(t *testing.T) {
+			inShop(t, settings{"triggers": trigger("filter: order"), "tasks.max_open": "10"}, func(s *shop) {
+				s.sendAll(slices.Repeat([]string{c.text}, 24)...)
+				s.expectText(s.status().GetLastError(), "5 of its limit of 10 open tasks (tasks.max_open); a trigger stops at half")
+				go s.connect(client.Task("w", "child")).Serve(s.ctx, sleeping(time.Second), client.ServeResumable())
+				s.serve(func(ctx context.Context, call *client.Call) error {
+					err := useDatabase(ctx, call)
+					for n := 0; n < c.children && err == nil; n++ {
+						_, err = call.Call(ctx, "tb::w::child", "")
+					}
+					if err != nil {
+						return err
+					}
+					time.Sleep(2 * time.Second)
+					return s.note("done")
+				}, client.ServeAttempts(1), client.ServeConcurrency(64))
+				time.Sleep(40 * time.Second)
+				if c.text == "fails" {
+					s.retryCalls(false)
+				}
+				s.expect(slices.Repeat([]string{"done"}, 24)...)
+			})
+		})
+	}
+}
+
+func TestJoinUsesTheWholeLimit(t *testing.T) {
+	inShop(t, settings{"triggers": joining["triggers"], "tasks.max_open": "4"}, func(s *shop) {
+		s.sendAll("1", "2", "3", "4", "5")
+		s.expectText(s.status().GetLastError(), "4 of its limit of 4 open tasks (tasks.max_open); a trigger with when_busy: join needs room")
+	})
+}
+
+func TestOtherCallersCannotLockATriggerOut(t *testing.T) {
+	inShop(t, settings{"triggers": keyed["triggers"], "tasks.max_open": "4"}, func(s *shop) {
+		for range 4 {
+			_, err := s.sender.Call(s.ctx, "tb::w::absent", "")
+			s.check(err)
+		}
+		s.noteRequests()
+		s.sendAll("1", "2")
+		s.expect("1", "2")
+	})
+}
+
+func TestCompletionEventOfAUserReachesOnlyTheUsersAgents(t *testing.T) {
+	for listed, want := range map[string][]string{"w::clerk": {"of a user", "next"}, "w::other": {"next"}} {
+		inShop(t, settings{"triggers": trigger("when_busy: queue"), "auth.user_agents": listed}, func(s *shop) {
+			s.noteRequests()
+			to, _ := address.Event("w")
+			s.Gateways[0].Core().Router.Emit(to, "us::ann::tab", []byte("of a user"))
+			time.Sleep(2 * time.Second)
+			s.sendAll("next")
+			s.expect(want...)
+			list, err := s.admin.ListDeadLetters(s.ctx, &adminv1.ListDeadLettersRequest{ErrorContains: "that user may not call the trigger's target"})
+			s.check(err)
+			s.expectText(fmt.Sprint(len(list.GetDeadLetters())+len(want)), "2")
+		})
+	}
+}
