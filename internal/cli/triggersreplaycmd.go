@@ -29,6 +29,9 @@ func (c *triggersReplayCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
+	if since == 0 {
+		return usagef("--since needs a time, or a duration such as 24h")
+	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.timeout = max(o.timeout, logTimeout)
 		r, sum := &adminv1.ReplayTriggerRequest{Name: c.Name, SinceMs: since, Confirmed: c.Yes}, &adminv1.ReplayTriggerResponse{}

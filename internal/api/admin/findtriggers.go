@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
@@ -54,7 +55,10 @@ func (s *Service) triggerOutcome(ctx context.Context, t *forward.Trigger, e *ins
 		switch {
 		case err != nil || first == nil: // it has just been deleted
 		case first.Subject == e.Subject:
-			return s.callOutcome(ctx, &call)
+			outcome, err = s.callOutcome(ctx, &call)
+			if time.UnixMilli(e.TimestampMS).Sub(call.CreatedAt) > time.Minute { // more than the gateways' clocks differ
+				outcome.Reason = strings.TrimSuffix("it repeats the id of an earlier event, whose payload counts; "+outcome.GetReason(), "; ")
+			}
 		case found.State != forward.Skipped:
 			outcome.State = "duplicate"
 			outcome.Reason = fmt.Sprintf("its sender has also used this id for the subject %q, whose call %s counts; send the event again with a new id", first.Subject, call.ID)

@@ -170,7 +170,7 @@ scenario('operator: an event leads to the call of each trigger, or to the reason
   await c.open(`messages/${id}`);
   await eventually('the call', async () => {
     await page.getByRole('button', { name: 'Look up' }).click();
-    return (await page.getByRole('link', { name: 'Open the call' }).count()) === 1;
+    return (await page.locator('[data-testid=place], .empty').innerText()).includes('Open the call');
   });
   await c.says('place', 'does not match the filter "paid"');
   await usable(page);

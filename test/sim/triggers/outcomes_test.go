@@ -126,10 +126,15 @@ func TestStatusFollowsAnEventThroughItsLife(t *testing.T) {
 		s.expect("a")
 		first := s.expectFate("e1", "completed", "")
 
+		s.send("paid", "b", client.WithMessageID("e3"))
+		s.expect("b")
 		time.Sleep(12 * time.Minute)
 		s.send("refunded", "c", client.WithMessageID("e1"))
 		s.expect()
 		s.expectFate("e1", "duplicate", `for the subject "paid", whose call `+first.GetCallId())
+		s.send("paid", "d", client.WithMessageID("e3"))
+		s.expect()
+		s.expectFate("e3", "completed", "repeats the id of an earlier event")
 	})
 }
 

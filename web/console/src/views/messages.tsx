@@ -1,4 +1,5 @@
-import type { MessagePlace, TriggerOutcome } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { MessagePlace } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { TriggerOutcome } from "@aether-gateway/sdk/gen/aether/admin/v1/events_pb";
 import type { JSX } from "preact";
 import { Period, sinceMs } from "../list.tsx";
 import { once, useLoad } from "../load.ts";
