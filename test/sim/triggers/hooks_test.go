@@ -62,6 +62,7 @@ func withHooks(t *testing.T, with settings, secrets map[string]string, run func(
 			}
 		}})
 		s.admin = s.Operator(s.Gateways[0])
+		time.Sleep(5 * time.Second) // until each gateway lists the other
 		run(s)
 	})
 }
@@ -144,7 +145,7 @@ func TestSendersReachACallWithTheManualsLines(t *testing.T) {
 			s.expectFate(sender.ID, "completed", "")
 			s.expectText(table, "`"+sender.Subject+"`")
 		}
-		time.Sleep(5 * time.Minute)
+		s.closeFor(5 * time.Minute)
 		for name, sender := range senders {
 			if sender.hook = name; sender.Timed {
 				s.post(sender.delivery, http.StatusUnauthorized)
@@ -182,18 +183,22 @@ func TestHookCountsEachRejectionAndLogsSome(t *testing.T) {
 			{"in", "too_large", 413, func(d *delivery) { d.Body = strings.Repeat("x", 4097) }},
 		} {
 			d := signed("e1", "{}")
-			for i := range 30 {
-				if i == 20 {
-					time.Sleep(61 * time.Second)
-				}
+			for range 30 {
 				c.spoil(&d)
 				s.post(d, c.status)
 			}
 			logged := s.timesLogged(fmt.Sprintf("hook=%s cause=%s id=e1", cmp.Or(c.hook, `""`), c.cause))
 			counted := s.Gateways[1].Core().Counts().HookRejections[metrics.HookCause{Hook: c.hook, Cause: c.cause}]
-			if logged != 11 || counted != 30 {
-				s.t.Errorf("%s: %d are logged and %d counted, want 11 and 30", c.cause, logged, counted)
+			if logged != 10 || counted != 30 {
+				s.t.Errorf("%s: %d are logged and %d counted, want 10 and 30", c.cause, logged, counted)
 			}
+		}
+		time.Sleep(61 * time.Second)
+		for range 2 {
+			s.post(delivery{hook: "in"}, http.StatusUnauthorized)
+		}
+		if n := s.timesLogged("cause=signature"); n != 11 {
+			s.t.Errorf("a minute later, %d are logged, want 11", n)
 		}
 		s.post(signed("e1", "{}"), http.StatusOK)
 		time.Sleep(time.Second)

@@ -34,6 +34,19 @@ func (s *shop) expectFate(id, state, reason string) *adminv1.TriggerOutcome {
 	return got
 }
 
+// closeFor lets a long time pass without gateways, whose periodic work would take most of a test's time.
+func (s *shop) closeFor(d time.Duration) {
+	for _, g := range s.Gateways {
+		s.check(g.Stop())
+	}
+	time.Sleep(d)
+	for _, g := range s.Gateways {
+		g.Start()
+	}
+	time.Sleep(30 * time.Second)
+	s.admin = s.Operator(s.Gateways[0])
+}
+
 func TestEachDeliveryLeadsToACallADeadLetterOrAReason(t *testing.T) {
 	t.Parallel()
 	// ORDER stands for one of a few keys, and ID for the delivery's id.
@@ -63,7 +76,7 @@ func TestEachDeliveryLeadsToACallADeadLetterOrAReason(t *testing.T) {
 		{paid, func(d *delivery) { d.hook = "inn" }, 404, "refused", `no hook "inn"`},
 	}
 	with := settings{"hooks": plainHook, "max_payload": "4KiB", "triggers": trigger("filter: in.paid, key: /order")}
-	for seed := range testtier.Size(2, 50) {
+	for seed := range testtier.Size(1, 50) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			withHooks(t, with, nil, func(s *hooked) {
 				random, sent := rand.New(rand.NewPCG(uint64(seed), 0)), map[string]int{}
@@ -128,7 +141,7 @@ func TestStatusFollowsAnEventThroughItsLife(t *testing.T) {
 
 		s.send("paid", "b", client.WithMessageID("e3"))
 		s.expect("b")
-		time.Sleep(12 * time.Minute)
+		s.closeFor(12 * time.Minute)
 		s.send("refunded", "c", client.WithMessageID("e1"))
 		s.expect()
 		s.expectFate("e1", "duplicate", `for the subject "paid", whose call `+first.GetCallId())

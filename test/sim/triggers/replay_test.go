@@ -37,7 +37,8 @@ func TestReplayMakesOnlyTheMissingCallsInOrder(t *testing.T) {
 	t.Parallel()
 	inShop(t, settings{"triggers": trigger("filter: order.paid")}, func(s *shop) {
 		s.send("order.packed", `[1,"too early"]`)
-		time.Sleep(2 * time.Minute)
+		time.Sleep(2 * time.Second)
+		began := time.Now()
 		want := []string{`[1,"handled"]`}
 		s.send("order.paid", want[0])
 		s.send("order.packed", "no key")
@@ -49,9 +50,9 @@ func TestReplayMakesOnlyTheMissingCallsInOrder(t *testing.T) {
 		s.correct(trigger("filter: order.*, key: /0"))
 		s.expectFate("e0", "missed", `does not match the filter "order.paid"; `+"`gateway triggers replay`")
 		for _, confirmed := range []bool{false, true} {
-			s.expectText(s.replaySince(2*time.Minute, confirmed), "handled 1, missed 260, pending 0, rejected 1: <nil>")
+			s.expectText(s.replaySince(time.Since(began), confirmed), "handled 1, missed 260, pending 0, rejected 1: <nil>")
 		}
-		s.expectText(s.replaySince(2*time.Minute, true), "handled 261, missed 0, pending 0, rejected 1: <nil>")
+		s.expectText(s.replaySince(time.Since(began), true), "handled 261, missed 0, pending 0, rejected 1: <nil>")
 		for i, call := range s.calls() {
 			payload, err := s.Database.Store().TaskPayload(s.ctx, call.ID)
 			s.check(err)
