@@ -31,6 +31,9 @@ func Setting(names ...string) string {
 // Send sends the event with a number until it is stored, or ctx or the client ends.
 func Send(ctx context.Context, c *client.Client, trigger string, key, number int) error {
 	subject, text := fmt.Sprint(trigger, ".", key), strconv.Itoa(number)
+	if trigger == Changes && IsExtra(number) {
+		subject += ".extra"
+	}
 	for {
 		_, err := c.Send(ctx, "event::w", []byte(text), client.WithSubject(subject), client.WithMessageID(subject+"."+text))
 		if err == nil || ctx.Err() != nil || c.Err() != nil {

@@ -3,7 +3,6 @@ package sim
 import (
 	"math/rand/v2"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/test/sim/world"
@@ -78,7 +77,6 @@ func lasting(least, most time.Duration, inject func(*fault)) func(*fault) {
 func (r *run) injectFaults() {
 	d := r.dice("faults")
 	kinds := slices.DeleteFunc(slices.Clone(r.plan.faults), func(kind string) bool { return faultKinds[kind].inject == nil })
-	var occupied sync.Map
 	for world.Sleep(r.storm, upTo(d, oneOf(d, time.Second, 5*time.Second, 5*time.Second, 40*time.Second))) {
 		if len(kinds) == 0 {
 			continue
@@ -89,12 +87,12 @@ func (r *run) injectFaults() {
 		if part == aGateway {
 			part = f.gateway.Name
 		}
-		if _, taken := occupied.LoadOrStore(part, true); taken {
+		if _, taken := r.occupied.LoadOrStore(part, true); taken {
 			continue
 		}
 		r.countFault(name)
 		r.faults.Go(func() {
-			defer occupied.Delete(part)
+			defer r.occupied.Delete(part)
 			r.trace.note("FAULT %s of %s begins", name, part)
 			kind.inject(f)
 			r.trace.note("FAULT %s of %s ends", name, part)
@@ -147,6 +145,7 @@ func (f *fault) restart(endProcess func()) {
 
 func (f *fault) stopGateway() {
 	began := time.Now()
+	f.stopped.Store(f.gateway.Core(), true)
 	_ = f.gateway.Stop() // it reports what other faults kept it from storing
 	if took, limit := time.Since(began), f.w.Config.Shutdown.Timeout+time.Second; took > limit {
 		f.violate("a gateway stops within shutdown.timeout", "%s took %v", f.gateway.Name, took)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -38,6 +39,7 @@ type workload interface {
 var workloads = map[string]func(*run) workload{
 	"messages": newMessages, "probes": newProbes, "tasks": newTasks, "calls": newCalls, "applications": newApplications, "bursts": newBursts,
 	"orders": newOrders, "wide": newWideTrees, eventload.Queue: newTriggered(eventload.Queue), eventload.Join: newTriggered(eventload.Join),
+	eventload.Changes: newChanges,
 }
 
 // plan is what a seed has chosen for a run.
@@ -70,6 +72,10 @@ type run struct {
 	storm, work, ctx context.Context
 	// faults and clients count the goroutines that inject faults and that run clients.
 	faults, clients sync.WaitGroup
+	// occupied has the parts that have a fault, and stopped the processes that have begun to shut down.
+	occupied, stopped sync.Map
+	// rollouts counts those of [eventload.Rollouts] that have begun.
+	rollouts atomic.Int64
 
 	mu         sync.Mutex
 	violations map[string][]string // by promise
@@ -84,7 +90,7 @@ func newRun(seed uint64, all *tally) *run {
 	d := r.dice("plan")
 	// The workloads of triggers are not drawn. They run beside the others in every eighth run.
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(workloads)), func(name string) bool {
-		return *workloadsFlag == "" && slices.Contains(eventWorkloads, name)
+		return *workloadsFlag == "" && (slices.Contains(eventWorkloads, name) || name == eventload.Changes)
 	})
 	r.plan = plan{
 		gateways: oneOf(d, 1, 2, 2, 3), partitions: oneOf(d, 1, 2, 4), cacheBytes: oneOf(d, 500, 5000, 16<<20),
@@ -99,6 +105,9 @@ func newRun(seed uint64, all *tally) *run {
 	if seed%8 == 1 && *workloadsFlag == "" {
 		r.plan.workloads = append(r.plan.workloads, eventWorkloads...)
 	}
+	if seed%8 == 5 && *workloadsFlag == "" {
+		r.plan.workloads = append(r.plan.workloads, eventload.Changes)
+	}
 	if seed%8 == 0 && seed > usualRuns {
 		r.plan.gateways = 6 // a gateway then compares only some others for a pool's call
 	}
@@ -112,7 +121,10 @@ func (r *run) run(t *testing.T) {
 	r.w = world.New(t, world.Options{
 		Gateways: r.plan.gateways, Logger: r.trace.logger(),
 		Settings: map[string]string{"streams.partitions": fmt.Sprint(r.plan.partitions), "triggers": eventload.Setting(triggers...)},
-		Proxy:    r.plan.proxy, Tune: func(o *gateway.Options) { o.CacheBytes = r.plan.cacheBytes },
+		Proxy:    r.plan.proxy, Tune: func(o *gateway.Options) {
+			o.CacheBytes = r.plan.cacheBytes
+			r.addChangingTrigger(o)
+		},
 	})
 	var endStorm, endWork, end context.CancelFunc
 	r.ctx, end = context.WithCancel(context.Background())

@@ -17,6 +17,13 @@ import (
 // eventWorkloads are named after their triggers.
 var eventWorkloads = []string{eventload.Queue, eventload.Join}
 
+// lossyFaults destroy stored events or calls.
+var lossyFaults = []string{"logend", "power", "restore", "failover"}
+
+func (r *run) mayHave(faults ...string) bool {
+	return slices.ContainsFunc(r.plan.faults, func(kind string) bool { return slices.Contains(faults, kind) })
+}
+
 // triggered is the workload of package eventload, for one of its triggers.
 type triggered struct {
 	*run
@@ -73,10 +80,7 @@ func (l *triggered) check() {
 	for _, t := range l.openCalls(l.trigger) {
 		l.violate("no call is stranded", "%v", machinetest.Stranded{Task: t, Why: t.Reason + " " + t.Wait})
 	}
-	// These faults destroy stored events or calls.
-	lossy := slices.ContainsFunc(l.plan.faults, func(kind string) bool {
-		return slices.Contains([]string{"logend", "power", "restore", "failover"}, kind)
-	})
+	lossy := l.mayHave(lossyFaults...)
 	ctx, cancel := context.WithTimeout(l.ctx, 5*time.Minute)
 	defer cancel()
 	host := l.w.Host(l.trigger + " reader")
