@@ -18,10 +18,10 @@ import (
 // The programs in testdata/market use what 0.6.0 added: triggers, call.send, joined tools and budgets.
 
 // The release takes an event's key from its payload, so an event without that field is a dead letter. The upgrade
-// corrects the triggers: the subject has the same key.
+// corrects the triggers: the subject has the same key. It also renames the first one.
 var marketFixture = openFixtureKind{
 	name: "market", needs: events, fill: leaveMarketOpen,
-	before: []string{marketTriggers("/order")}, after: []string{marketTriggers("subject.2")},
+	before: []string{marketTriggers("/order")}, after: []string{strings.Replace(marketTriggers("subject.2"), "name:", "name: renamed, renamed_from:", 1)},
 }
 
 // marketTriggers returns the setting for one trigger for each SDK.
