@@ -76,6 +76,9 @@ func (s *rollout) expectLogged(text string, want int) {
 func (s *rollout) replayFirstDeadLetter() error {
 	list, err := s.admin.ListDeadLetters(s.ctx, &adminv1.ListDeadLettersRequest{})
 	s.check(err)
+	if len(list.GetDeadLetters()) == 0 {
+		s.t.Fatal("there is no dead letter")
+	}
 	_, err = s.admin.ReplayDeadLetter(s.ctx, &adminv1.ReplayDeadLetterRequest{Position: list.GetDeadLetters()[0].GetPosition()})
 	return err
 }
