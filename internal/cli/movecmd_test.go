@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -20,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // usedSite returns a stopped site whose store has the workspace "confidential", and whose log has a message.
@@ -203,4 +205,37 @@ func TestMoveToRabbitMQNamesWhatItLoses(t *testing.T) {
 	other.serve("--migrate").stop(t)
 	other.with(broker).expect(1, "not in RabbitMQ", "serve")
 	other.with(broker).expect(1, "already has the streams", "move")
+}
+
+func TestMoveCountsOnlyTheEventsThatATriggerHasNotRead(t *testing.T) {
+	t.Parallel()
+	plain := initSite(t)
+	source := plain.with("AETHER_TRIGGERS=[{name: ship, from: 'event::w', filter: paid, call: 'tb::w::clerk'}]")
+	moved := source.with("AETHER_POSTGRES_URL="+testservices.Postgres(t).URL(), "AETHER_RABBITMQ_STREAM_URL="+testservices.NewVirtualHost(t).URL())
+	run := func(s site, calls int, subjects ...string) {
+		g := s.serve()
+		defer g.stop(t)
+		for _, subject := range subjects {
+			succeed(t, s.client(g), "send", "--as", "ag::w::shop::1", "--to", "event::w", "--subject", subject, "--text", "7")
+		}
+		var list string
+		testwait.Eventually(t, "the events have their calls", func() bool {
+			list = s.operate(g, "tasks", "list")
+			return strings.Count(list, "trigger:ship") == calls
+		})
+		shown := s.operate(g, "tasks", "show", strings.Fields(strings.Split(list, "\n")[1])[0])
+		if !strings.Contains(shown, "ag::w::shop::1  paid") {
+			t.Errorf("the call does not show its event:\n%s", shown)
+		}
+		// The trigger must have learnt of its call before it stops.
+		testwait.Eventually(t, "the trigger has no lag", func() bool {
+			return !regexp.MustCompile(`"lag_ms": *"?[1-9]`).MatchString(s.operate(g, "triggers", "list", "--output", "json"))
+		})
+	}
+	run(source, 1, "paid")
+	run(plain, 1, "paid", "other")
+	moved.expect(1, "backlog of the trigger ship: 1\npending messages: 1,", "move")
+	run(source, 2)
+	moved.expect(0, "pending messages: 0,", "move")
+	run(moved, 3, "paid")
 }

@@ -92,11 +92,27 @@ func (m *move) listLosses(ctx context.Context, r *router.Router) (lossless bool,
 		return false, err
 	}
 	var backlogs, messages uint64
-	exact, err := r.Inspector().Survey(ctx, m.opened.Store, func(b inspect.Surveyed) {
+	add := func(reader string, count uint64) {
 		backlogs++
-		messages += b.Count
+		messages += count
 		if backlogs <= listedLosses {
-			fmt.Fprintf(m.p.stdout, "backlog of %s: %d\n", printable(b.Address), b.Count)
+			fmt.Fprintf(m.p.stdout, "backlog of %s: %d\n", printable(reader), count)
+		}
+	}
+	hasTrigger := map[string]bool{}
+	for _, t := range m.cfg.Triggers {
+		unread, begun, err := r.Inspector().Unread(ctx, &t)
+		if err != nil {
+			return false, err
+		}
+		hasTrigger[unread.Address] = hasTrigger[unread.Address] || begun
+		if begun && (unread.Count > 0 || !unread.Exact) {
+			add("the trigger "+t.Name, unread.Count)
+		}
+	}
+	exact, err := r.Inspector().Survey(ctx, m.opened.Store, func(b inspect.Surveyed) {
+		if onlyTriggers := b.NoEngine && hasTrigger[b.Address]; !onlyTriggers {
+			add(b.Address, b.Count)
 		}
 	})
 	if err != nil {
