@@ -1,6 +1,9 @@
 package conformance
 
-import "strings"
+import (
+	"regexp"
+	"strings"
+)
 
 // joinTrigger is the setting for triggeredCalls, which has a gateway and a workspace of its own.
 const joinTrigger = "AETHER_TRIGGERS=[{name: orders, from: 'event::shop', call: 'tb::shop::worker', key: subject.2, when_busy: join}]"
@@ -10,8 +13,9 @@ func triggeredCalls(w *world) {
 	sender := w.connect(w.agent("a"))
 	owner := w.connectAt(w.drivers[python], 0, Frame{Identity: "sv::trigger::orders"}) // the other drivers connect services only as replicas
 	worker := w.listening(w.driver, w.worker())
-	send := func(subject, text string) { sender.do("send", Frame{To: "event::shop", Subject: subject, Text: text}) }
-	origin := func(subject string) string { return "(orders " + sender.address + " " + subject + ")" }
+	send := func(subject, text string) {
+		sender.do("send", Frame{To: "event::shop", Subject: subject, Key: "id-" + subject, Text: text})
+	}
 
 	// The last read is the handler's last operation, so only the completion stores it.
 	send("order.7.new", script(Frame{Op: "trigger"}, Frame{Op: "messages", Kind: "wait"}, step("pack", hold("pack")), Frame{Op: "messages"}))
@@ -27,10 +31,36 @@ func triggeredCalls(w *world) {
 		return len(ids) == 3
 	})
 	worker.finish(packing)
-	owner.want("read", owner.do("attach", Frame{Task: ids[2]}), Frame{Text: origin("order.7.new") + "[paid" + origin("order.7.paid") + "]pack [sent" + origin("order.7.sent") + "]"})
+	origin := func(call int, subject string) string {
+		shown := w.deployment.operate(w.T, "tasks", "show", ids[call], "--output", "json")
+		atMS := regexp.MustCompile(`"trigger":{"at_ms":"?(\d{13})`).FindStringSubmatch(shown)
+		if atMS == nil {
+			w.Fatalf("the call lacks its event's time: %s", shown)
+		}
+		return "(orders " + sender.address + " " + subject + " id-" + subject + " " + atMS[1] + ")"
+	}
+	owner.want("read", owner.do("attach", Frame{Task: ids[2]}), Frame{Text: origin(2, "order.7.new") + "[paid" + origin(1, "order.7.paid") + "]pack [sent" + origin(0, "order.7.sent") + "]"})
 	for _, id := range ids[:2] {
 		equal(w.T, "the status of an event that was read", owner.do("getTask", Frame{Task: id}).Status, "completed")
 	}
+	retriedEvents(w, owner, worker, send)
+}
+
+// retriedEvents lets two events fail after their worker has cached a journal with a read of the state.
+func retriedEvents(w *world, owner, worker *peer, send func(subject, text string)) {
+	var last Frame
+	for _, item := range []string{"a", "b"} {
+		send("order.8."+item, script(Frame{Op: "remember", Key: "basket", Text: item, Script: []Frame{{Op: "sleep", DelayMs: 1}, hold(item)}}))
+		run := worker.held(item)
+		worker.do("finish", Frame{Handle: run.Handle, Outcome: "drop", Reason: "the database is down"})
+		last = Frame{Task: run.Task}
+	}
+	waits.Await(w.T, "the failure", func() bool { return owner.do("getTask", last).Status == "failed" })
+	equal(w.T, "the calls that start again", strings.Count(w.deployment.operate(w.T, "calls", "retry", "--workspace", "shop", "--yes"), "starts again"), 2)
+	worker.finish(worker.held("a"))
+	worker.finish(worker.held("b"))
+	waits.Await(w.T, "the retries", func() bool { return owner.do("getTask", last).Status == "completed" })
+	equal(w.T, "the basket has both items", strings.Contains(w.deployment.operate(w.T, "tasks", "show", last.Task), "OUTPUT\nab\n"), true)
 }
 
 func exclusiveCalls(w *world) {

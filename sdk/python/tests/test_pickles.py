@@ -15,6 +15,7 @@ import aether
 ADDED_FIELDS: dict[str, dict[str, object]] = {
     "aether.Progress": {"age": 0, "attempt": 0},
     "aether.TaskInfo": {"report_timeout": None, "last_report": None},
+    "aether.Trigger": {"id": "", "time_ms": 0},
 }
 
 

@@ -291,5 +291,5 @@ func origin(t *client.Trigger) string {
 	if t == nil {
 		return ""
 	}
-	return fmt.Sprintf("(%s %s %s)", t.Name, t.Source, t.Subject)
+	return fmt.Sprintf("(%s %s %s %s %d)", t.Name, t.Source, t.Subject, t.ID, t.Time.UnixMilli())
 }

@@ -200,6 +200,7 @@ class Peer:
                 return await call.report(f.completion, f.text)
             case "remember":
                 value = (await call.state.get(f.key) or b"").decode() + f.text
+                await self.perform(call, f.script)
                 await call.state.put(f.key, value)
                 return value
             case _:
@@ -416,7 +417,10 @@ def summary(c):
 
 
 def origin(trigger: aether.Trigger | None) -> str:
-    return f"({trigger.name} {trigger.source} {trigger.subject})" if trigger else ""
+    if not trigger or not trigger.time:
+        return ""
+    at_ms = round(trigger.time.timestamp() * 1000)
+    return f"({trigger.name} {trigger.source} {trigger.subject} {trigger.id} {at_ms})"
 
 
 def transcript(messages):

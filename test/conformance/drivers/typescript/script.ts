@@ -177,5 +177,5 @@ async function callFrom(call: Call, c: Command, session: Session): Promise<strin
 }
 
 function originOf(trigger: Call["trigger"]): string {
-  return trigger ? `(${trigger.name} ${trigger.source} ${trigger.subject})` : "";
+  return trigger ? `(${trigger.name} ${trigger.source} ${trigger.subject} ${trigger.id} ${trigger.timestamp?.getTime()})` : "";
 }

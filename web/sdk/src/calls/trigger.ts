@@ -8,9 +8,14 @@ export interface Trigger {
   readonly source: string;
   /** The event's subject, or "". */
   readonly subject: string;
+  /** The event's message id. It and the timestamp are missing if release 0.6.0 made the call. */
+  readonly id?: string;
+  /** When the gateway accepted the event. */
+  readonly timestamp?: Date;
 }
 
 /** @internal */
 export function triggerOf(wire: CallTrigger | undefined): Trigger | undefined {
-  return wire && { name: wire.name, source: wire.source, subject: wire.subject };
+  const event = wire?.atMs ? { id: wire.eventId, timestamp: new Date(Number(wire.atMs)) } : {};
+  return wire && { name: wire.name, source: wire.source, subject: wire.subject, ...event };
 }
