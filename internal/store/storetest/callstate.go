@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -73,4 +74,26 @@ func journalsShareAWriteWithState(t *testing.T, b *fixture) {
 	if err := write(tooLarge); !errors.Is(err, store.ErrFull) {
 		t.Errorf("one byte beyond the limit: %v", err)
 	}
+}
+
+func emptiedCallGetsTheCurrentState(t *testing.T, b *fixture) {
+	var all store.StateRange
+	event := tripCall(1, "event")
+	event.Spec = "{" + store.TriggerMark + "}}"
+	b.setState(b.addCall(event), "draft=1")
+	b.endCall("event", store.TaskFailed, 2)
+	b.setState(b.addCall(tripCall(3, "earlier")), "a=earlier")
+	b.endCall("earlier", store.TaskCompleted, 4)
+
+	event = b.task("event")
+	event.State, event.Attempt, event.EndedAt = store.TaskQueued, 2, time.Time{}
+	event, _, err := Save(t.Context(), b.s, store.TaskWrite{Task: event, Restart: &store.TaskRestart{Empty: true}})
+	b.succeeds(err)
+	b.wantState(&event, all, "a=earlier")
+	b.setState(&event, "a=event")
+	b.setState(b.addCall(tripCall(5, "overlapping")), "a=overlapping")
+	b.endCall("overlapping", store.TaskCompleted, 6)
+	b.endCall("event", store.TaskCompleted, 7)
+	b.succeeds(b.s.PackOutput(t.Context(), []string{"event"}))
+	b.wantState(b.addCall(tripCall(8, "reader")), all, "a=event")
 }

@@ -22,6 +22,7 @@ var usageTests = []test{
 	{"journals are atomic with output and transitions", recordsAreAtomicWithOutputAndTransitions},
 	{"journals share a write with state", journalsShareAWriteWithState},
 	{"a first read opens the state", firstReadOpensTheState},
+	{"an emptied call gets the current state", emptiedCallGetsTheCurrentState},
 	{"journals are atomic, and count until they are purged", journalsAreAtomicAndCountUntilTheyArePurged},
 	{"held calls are found, with their last report", heldCallsAreFoundWithTheirLastReport},
 	{"a reset within a turn is charged once", resetWithinATurnIsChargedOnce},

@@ -13,6 +13,7 @@ import (
 )
 
 func TestBacklogLeavesRoomForChildren(t *testing.T) {
+	t.Parallel()
 	for name, c := range map[string]struct {
 		text     string
 		children int
@@ -44,6 +45,7 @@ func TestBacklogLeavesRoomForChildren(t *testing.T) {
 }
 
 func TestJoinUsesTheWholeLimit(t *testing.T) {
+	t.Parallel()
 	inShop(t, settings{"triggers": joining["triggers"], "tasks.max_open": "4"}, func(s *shop) {
 		s.sendAll("1", "2", "3", "4", "5")
 		s.expectText(s.status().GetLastError(), "4 of its limit of 4 open tasks (tasks.max_open); a trigger with when_busy: join needs room")
@@ -51,6 +53,7 @@ func TestJoinUsesTheWholeLimit(t *testing.T) {
 }
 
 func TestOtherCallersCannotLockATriggerOut(t *testing.T) {
+	t.Parallel()
 	inShop(t, settings{"triggers": keyed["triggers"], "tasks.max_open": "4"}, func(s *shop) {
 		for range 4 {
 			_, err := s.sender.Call(s.ctx, "tb::w::absent", "")
@@ -63,6 +66,7 @@ func TestOtherCallersCannotLockATriggerOut(t *testing.T) {
 }
 
 func TestCompletionEventOfAUserReachesOnlyTheUsersAgents(t *testing.T) {
+	t.Parallel()
 	for listed, want := range map[string][]string{"w::clerk": {"of a user", "next"}, "w::other": {"next"}} {
 		inShop(t, settings{"triggers": trigger("when_busy: queue"), "auth.user_agents": listed}, func(s *shop) {
 			s.noteRequests()

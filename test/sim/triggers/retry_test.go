@@ -3,8 +3,8 @@ package triggers_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -69,6 +69,7 @@ func (s *shop) retryCalls(dryRun bool) (calls []*adminv1.RetriedCall) {
 var keyed = settings{"triggers": trigger("key: subject")}
 
 func TestRetryRepeatsEachFailedEventInOrder(t *testing.T) {
+	t.Parallel()
 	for _, whenBusy := range []string{"queue", "exclusive", "interrupt", "join"} {
 		t.Run(whenBusy, func(t *testing.T) {
 			inShop(t, settings{"triggers": trigger("key: subject, when_busy: " + whenBusy)}, func(s *shop) {
@@ -89,17 +90,27 @@ func TestRetryRepeatsEachFailedEventInOrder(t *testing.T) {
 }
 
 func TestRetryKeepsTheOrderAcrossPages(t *testing.T) {
+	t.Parallel()
 	inShop(t, keyed, func(s *shop) {
-		s.fillBasket(useDatabase)
-		items := strings.Repeat("abcdefg", 15)
-		s.sendAll(strings.Split(items, "")...)
-		s.expect()
+		s.serve(func(_ context.Context, call *client.Call) error {
+			if call.Attempt == 1 || call.Text == "" {
+				return call.Fail("no")
+			}
+			return s.note("%s", call.Text)
+		})
+		s.sendAll("first")
+		for n := range 100 {
+			s.send(fmt.Sprint("other", n), "")
+		}
+		time.Sleep(time.Second)
+		s.sendAll("last")
 		s.retryCalls(false)
-		s.expectBasket(items)
+		s.expect("first", "last")
 	})
 }
 
 func TestRetrySkipsAnOvertakenEvent(t *testing.T) {
+	t.Parallel()
 	inShop(t, keyed, func(s *shop) {
 		s.fillBasket(useDatabase)
 		s.sendAll("1", "!", "2")
@@ -113,6 +124,7 @@ func TestRetrySkipsAnOvertakenEvent(t *testing.T) {
 }
 
 func TestLastRetryOverlapsAsAFirstAttemptDoes(t *testing.T) {
+	t.Parallel()
 	inShop(t, keyed, func(s *shop) {
 		s.fillBasket(useDatabase, func(ctx context.Context, call *client.Call) error {
 			return call.Sleep(ctx, time.Duration(call.Attempt-1)*10*time.Second)
@@ -125,6 +137,7 @@ func TestLastRetryOverlapsAsAFirstAttemptDoes(t *testing.T) {
 }
 
 func TestRetryKeepsFinishedWork(t *testing.T) {
+	t.Parallel()
 	for name, work := range map[string]client.CallHandler{
 		"send": func(ctx context.Context, call *client.Call) error {
 			return call.Send(ctx, "k", "ag::w::other::1", nil)
@@ -155,6 +168,7 @@ func TestRetryKeepsFinishedWork(t *testing.T) {
 }
 
 func TestRetryRepeatsNoLongSleepInVain(t *testing.T) {
+	t.Parallel()
 	inShop(t, keyed, func(s *shop) {
 		s.serve(func(ctx context.Context, call *client.Call) error {
 			if err := errors.Join(call.Sleep(ctx, 61*time.Second), useDatabase(ctx, call)); err != nil {
@@ -170,6 +184,7 @@ func TestRetryRepeatsNoLongSleepInVain(t *testing.T) {
 }
 
 func TestRetriedCollectorReadsTheOtherFailedEvents(t *testing.T) {
+	t.Parallel()
 	inShop(t, joining, func(s *shop) {
 		s.serve(func(ctx context.Context, call *client.Call) error {
 			if err := useDatabase(ctx, call); err != nil {
@@ -184,6 +199,7 @@ func TestRetriedCollectorReadsTheOtherFailedEvents(t *testing.T) {
 }
 
 func TestRetriedCollectorsKeepTheirEvents(t *testing.T) {
+	t.Parallel()
 	inShop(t, joining, func(s *shop) {
 		s.fillBasket(s.debounce, useDatabase)
 		s.sendAll("a", "b")
@@ -198,6 +214,7 @@ func TestRetriedCollectorsKeepTheirEvents(t *testing.T) {
 }
 
 func TestRetriedEventShiftsNoUnrecordedRead(t *testing.T) {
+	t.Parallel()
 	inShop(t, joining, func(s *shop) {
 		s.sendAll("a", "!", "b")
 		s.serve(func(ctx context.Context, call *client.Call) error {
