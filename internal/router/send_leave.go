@@ -29,13 +29,28 @@ func (s *Sender) Leave(limit time.Duration) {
 
 // Drop removes the session's sends that the log has not received, and keeps the others from being
 // resent (delivery rule P5). It does not wait. Dropped sends and all later ones fail with
-// ERR_UNAVAILABLE.
+// ERR_UNAVAILABLE, unless [Sender.leaveToResend] applies.
 func (s *Sender) Drop() {
 	s.dropped.Store(true)
 	for _, p := range s.r.parts {
 		p.drop(s)
 	}
 	s.tracking.Close()
+}
+
+// leaveToResend reports whether a failed send gets no error, because the lease is lost and the stream is about to
+// break. A client resends what has no answer by then, but would pass an error on to its program. A session that
+// waits for its answers still gets them all, because its stream may stay open for longer.
+func (s *Sender) leaveToResend() bool {
+	if !s.lease.Lost() {
+		return false
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.settled == nil {
+		s.leftToResend.Store(true)
+	}
+	return s.leftToResend.Load()
 }
 
 func (p *partition) drop(s *Sender) {

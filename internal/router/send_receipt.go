@@ -88,6 +88,9 @@ func (s *Sender) fail(a receiptRef, e *wireerr.Error) {
 		s.onResult(a, Result{Err: e})
 		return
 	}
+	if a.to == nil && s.leaveToResend() {
+		return
+	}
 	s.r.opts.Refusals.Add(e.Code)
 	s.sendFrame(a, ErrorFrame(a.requestID, e))
 }

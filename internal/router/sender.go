@@ -27,6 +27,7 @@ type Sender struct {
 
 	queuedSends, queuedBytes atomic.Int64
 	dropped                  atomic.Bool // it accepts no more sends
+	leftToResend             atomic.Bool // a failed send has got no answer
 
 	lookups  grantLookups
 	onDenied func(target string, err *wireerr.Error)
@@ -88,8 +89,8 @@ func (s *Sender) liveEligible(p *partition) (liveAfter uint64, ok bool) {
 	return part.liveAfter, true
 }
 
-// Unanswered reports whether a send waits for its answer.
-func (s *Sender) Unanswered() bool { return s.unanswered.Load() > 0 }
+// Unanswered reports whether a send waits for its answer, or for the end of the stream.
+func (s *Sender) Unanswered() bool { return s.unanswered.Load() > 0 || s.leftToResend.Load() }
 
 // Settled returns a channel that is closed when every send is answered. The session must have
 // stopped sending.

@@ -74,7 +74,11 @@ func (s *frameHandler) send(m *aetherv1.SendMessage) *wireerr.Error {
 		return s.sender.Reject(m, err)
 	}
 	if s.collector == nil || m.GetRequestId() == "" {
-		return s.sender.Send(m)
+		err := s.sender.Send(m)
+		if err != nil && s.endIfLeaseLost() {
+			return nil // the client resends it in its next session
+		}
+		return err
 	}
 	s.collector.hold()
 	err := s.sender.SendTo(m, func(frame []byte) {

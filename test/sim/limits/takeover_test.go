@@ -30,6 +30,32 @@ func TestGatewayWithoutRedisEndsItsSessionsAfterFourSeconds(t *testing.T) {
 	})
 }
 
+func TestSendInFlightSurvivesTheLossOfItsGatewaysLeases(t *testing.T) {
+	t.Parallel()
+	for name, delayLog := range map[string]func(*world.World, bool){
+		"stored":     func(w *world.World, on bool) { w.Log.HoldConfirms(on) },
+		"not stored": func(w *world.World, on bool) { w.Log.Refuse(on); w.Log.Drop() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, 2, func(t *testing.T, w *world.World) {
+				sender, receiver := w.Host("sender").MustConnect(client.Options{Identity: agent("1")}), connect(t, w, w.Gateways[1], agent("2"))
+				send := func(text string) {
+					_, err := sender.Send(t.Context(), receiver.address, []byte(text))
+					check(t, err)
+				}
+				send("before")
+				w.Gateways[0].CutOffRedis(true)
+				time.Sleep(2500 * time.Millisecond)
+				delayLog(w, true)
+				time.AfterFunc(2*time.Second, func() { delayLog(w, false) })
+				send("in flight")
+				send("after")
+				now(t).within(5*time.Second, "each message arrives once", receiver.received("before", "in flight", "after"))
+			})
+		})
+	}
+}
+
 func TestIdentityIsFreeFiveSecondsAfterItsGatewayDies(t *testing.T) {
 	t.Parallel()
 	for name, fault := range map[string]func(*world.Gateway){
