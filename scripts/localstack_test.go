@@ -17,6 +17,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // stack is a local stack in a directory of its own.
@@ -235,9 +236,11 @@ func (s *stack) round() {
 	if got := s.gateway(balancer, "connect", "--as", "ag::w::other::1", "--count", "4"); !strings.Contains(got, "after the death 3") {
 		t.Errorf("got %q", got)
 	}
-	if out, err := s.run("status"); err == nil || !strings.Contains(out, "gateway-1   not running") {
-		t.Errorf("status: %v\n%s", err, out)
-	}
+	// A killed process serves nothing more, but a busy kernel can take a while to end it.
+	testwait.Eventually(t, "status to fail, and to name the dead gateway", func() bool {
+		out, err := s.run("status")
+		return err != nil && strings.Contains(out, "gateway-1   not running")
+	})
 	if out, err := s.run("up"); err != nil {
 		t.Errorf("up again: %v\n%s", err, out)
 	}
@@ -259,6 +262,10 @@ func (s *stack) round() {
 	if err := syscall.Kill(pids["redis"], syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
+	testwait.Eventually(t, "Redis to end", func() bool {
+		_, err := s.run("status", "redis")
+		return err != nil
+	})
 	if err := os.WriteFile(filepath.Join(s.dir, "pids", "redis"), fmt.Appendf(nil, "%d 1\n", bystander.Process.Pid), 0o644); err != nil {
 		t.Fatal(err)
 	}

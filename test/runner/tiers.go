@@ -139,6 +139,7 @@ func setupsTier(c *checkout) tier {
 	return tier{
 		target:       "test-setups",
 		env:          []string{gateway, "AETHER_TEST_SETUPS=1"},
+		inMemory:     true, // a Sentinel that waits two seconds for the disk gives up its failover
 		preparations: []stage{build, installPython},
 		phases: []phase{{
 			{goTest{flags: "-count=1 -p 2 -parallel 3 -run " + setupTests}.stage("production setups", setupPackages...)},
