@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"strings"
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/input"
@@ -52,5 +53,9 @@ func devKey(dir string) (auth.KeyFile, error) {
 
 // ReadToken reads a file that holds only a token.
 func ReadToken(path string) (string, error) {
-	return input.ReadValue(path, MaxTokenFile)
+	value, err := input.ReadValue(path, MaxTokenFile)
+	if errors.Is(err, fs.ErrNotExist) && strings.Contains(path, "whsec_") {
+		return "", errors.New("names no file, and looks like the secret itself; save the secret in a file, and give that file's path")
+	}
+	return value, err
 }

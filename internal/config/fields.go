@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -106,6 +107,9 @@ func (f *fields) get(name string) (v any, ok bool) {
 	return v, true
 }
 
+// mayBeSecret matches the names of the unknown options whose values an error must not repeat.
+var mayBeSecret = regexp.MustCompile(`(?i)secret|token|pass|key|auth|credential`)
+
 // end records a fault for each option that was not read, and so is unknown.
 func (f *fields) end() {
 	for _, name := range slices.Sorted(maps.Keys(f.values)) {
@@ -116,7 +120,11 @@ func (f *fields) end() {
 		if near := suggest(name, f.known); near != "" {
 			text += "; did you mean " + near + "?"
 		}
-		f.fault(printable(name), topology.UnknownField, "is set to %s, but %s; expected one of %s", describe(f.values[name]), text, strings.Join(f.known, ", "))
+		set := "is set to " + describe(f.values[name])
+		if mayBeSecret.MatchString(name) {
+			set = "is set"
+		}
+		f.fault(printable(name), topology.UnknownField, "%s, but %s; expected one of %s", set, text, strings.Join(f.known, ", "))
 	}
 }
 
