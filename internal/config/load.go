@@ -200,5 +200,5 @@ func (c *Config) Notes() Problems {
 	if c.DataDir != "" && !c.EmbeddedLog() {
 		notes = append(notes, Problem{Key: "data_dir", Source: c.sources["data_dir"], Text: "has no effect in serve beside rabbitmq.stream_url; only `gateway move` takes data from it"})
 	}
-	return slices.Concat(notes, filterNotes(c.Routes, c.sources["routes"]), triggerNotes(c.Triggers, c.sources["triggers"]))
+	return slices.Concat(notes, filterNotes(c.Routes, c.sources["routes"]), c.triggerNotes())
 }

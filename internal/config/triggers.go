@@ -1,7 +1,6 @@
 package config
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 
@@ -96,23 +95,6 @@ func parseSources(f *fields) []string {
 		}
 	}
 	return sources
-}
-
-// foreignWildcard matches what NATS, MQTT, SQL, shells and regular expressions have in their patterns.
-var foreignWildcard = regexp.MustCompile(`[>+%?,|{}()\[\]^$\\ ]`)
-
-// triggerNotes returns a note for each filter that was probably written for another system.
-func triggerNotes(triggers []topology.Trigger, source Source) (notes Problems) {
-	for i, t := range triggers {
-		if t.Filter == nil {
-			continue
-		}
-		if mark := foreignWildcard.FindString(t.Filter.String()); mark != "" {
-			notes = append(notes, Problem{Key: fmt.Sprintf("triggers[%d].filter", i), Source: source, Text: fmt.Sprintf(
-				"is %s, in which %q matches only itself; a filter is one pattern, with * for one segment and a final # for the rest", describe(t.Filter.String()), mark)})
-		}
-	}
-	return notes
 }
 
 // triggersText formats the triggers in YAML's flow form, which parseTriggers accepts.

@@ -92,3 +92,26 @@ func TestWildcardsOfOtherSystemsGetANote(t *testing.T) {
 		}
 	}
 }
+
+func TestTriggerThatCannotMatchItsHookGetsANote(t *testing.T) {
+	const hooks = "AETHER_HOOKS=[{name: gh, scheme: github, secret_file: s, to: 'event::w'}, " +
+		"{name: pr, scheme: github, type: [X-GitHub-Event, /action], secret_file: s, to: 'event::w'}]"
+	for options, want := range map[string]string{
+		"from: 'event::w', source: 'br::hook::hg'":                                 `no hook "hg"`,
+		"from: 'event::v', source: 'br::hook::gh'":                                 "sends to event::w",
+		"from: 'event::w', source: 'br::hook::gh', filter: push":                   `begin with "gh"`,
+		"from: 'event::w', source: 'br::hook::gh', filter: gh.pull_request.opened": "/action",
+		"from: 'event::w', source: 'br::hook::pr', filter: pr.pull_request.opened": "",
+		"from: 'event::w', source: 'br::hook::gh', filter: '*.push.#'":             "",
+		"from: 'event::w', source: 'br::hook::gh', filter: '#'":                    "",
+		"from: 'event::v', source: ['br::hook', 'ag::v'], filter: push":            "",
+	} {
+		c, err := Load(Options{Mode: Dev, Environ: []string{hooks, "AETHER_TRIGGERS=[{name: a, call: 'tb::w::i', " + options + "}]"}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if notes := c.Notes(); (len(notes) == 0) != (want == "") || !strings.Contains(fmt.Sprint(notes), want) {
+			t.Errorf("%s: got %v, want %q", options, notes, want)
+		}
+	}
+}
