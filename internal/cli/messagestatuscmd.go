@@ -59,7 +59,7 @@ func (c *messageStatusCmd) Run(p *program) error {
 		case since != 0:
 			return fmt.Errorf("no message with this id was found; omit --since to search the whole log")
 		}
-		return fmt.Errorf("the log has no message with this id")
+		return fmt.Errorf("the log has no message with this id; if a hook has rejected it before a restart, search that gateway's output for the id")
 	})
 }
 

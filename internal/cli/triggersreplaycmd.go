@@ -70,6 +70,7 @@ func (c *triggersReplayCmd) print(p *program, sum *adminv1.ReplayTriggerResponse
 		fmt.Fprintf(p.stdout, "made %s\n", countOfCalls(sum.GetMissed()))
 	} else if sum.GetMissed() > 0 {
 		fmt.Fprintf(p.stdout, "add --yes to make %s\n", countOfCalls(sum.GetMissed()))
+		fmt.Fprintln(p.stdout, "if the trigger had another name, it needs renamed_from; otherwise the events that ran under that name run again")
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -93,6 +94,10 @@ func (s *Service) callOutcome(ctx context.Context, call *store.Task) (*adminv1.T
 		if reader.State.Over() && reader.State != store.TaskCompleted {
 			reason += ", but has not completed; `gateway tasks retry " + id + "` runs it again"
 		}
+	}
+	if call.State == store.TaskQueued {
+		info, _ := s.o.Tasks.Operator.Find(ctx, call.ID) // the state is worth showing without a reason
+		reason = cmp.Or(info.GetQueueReason(), reason)
 	}
 	outcome := &adminv1.TriggerOutcome{CallId: call.ID, State: call.Status(), Reason: reason}
 	if call.ShowsHold() {

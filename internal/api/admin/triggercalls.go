@@ -58,7 +58,7 @@ func (s *Service) formerTargets(ctx context.Context, t *forward.Trigger) (warnin
 			return nil, err
 		}
 		if count > 0 {
-			warnings = append(warnings, fmt.Sprintf("its former target %s still has queued calls (%d); run a worker there, or cancel them", d.To, count))
+			warnings = append(warnings, fmt.Sprintf("its former target %s still has queued calls (%d); run a worker there until they have ended, because no replay moves them", d.To, count))
 		}
 	}
 	return warnings, nil

@@ -2,7 +2,7 @@ package admin
 
 import (
 	"context"
-	"strings"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -79,10 +79,15 @@ func (s *Service) addStoredFacts(ctx context.Context, t *forward.Trigger, descri
 	}
 	described.Calls, described.SkippedEvents, described.FailedCalls, described.HeldCalls = record.Calls, record.Skipped, int64(failed), int64(held)
 	described.Warnings, err = s.formerTargets(ctx, t)
+	if err != nil {
+		return err
+	}
 	if text := record.Disagreement(); text != "" {
 		described.Warnings = append(described.Warnings, text)
 	}
-	if !s.o.Spaces.Exists(strings.TrimPrefix(t.From.String(), address.EventPrefix)) {
+	// With workspaces.auto_create, only the list shows that nobody has used a name.
+	workspaces, err := s.o.Spaces.List(ctx)
+	if !slices.ContainsFunc(workspaces, func(w store.Workspace) bool { return t.From.Takes(address.EventPrefix + w.Name) }) {
 		described.Warnings = append(described.Warnings, "it reads "+t.From.String()+", whose workspace does not exist")
 	}
 	return err

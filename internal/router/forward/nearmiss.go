@@ -21,7 +21,7 @@ func (t *Trigger) nearMissWarning() func(topic, subject []byte) {
 	var warned atomic.Bool
 	return func(topic, subject []byte) {
 		if !warned.Load() && t.From.TakesBytes(topic) && loose.Match(subject) && !t.Filter.MatchBytes(subject) && !warned.Swap(true) {
-			t.o.Logger.Warn(`a trigger skips an event whose subject has a dot where its filter has "*"; keep ids with dots in the payload`,
+			t.o.Logger.Warn(`a trigger skips an event whose subject has a dot where its filter has "*"; a final "#" matches several segments, and ids with dots belong in the payload`,
 				"filter", t.Filter.String())
 		}
 	}

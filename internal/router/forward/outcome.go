@@ -63,7 +63,7 @@ func (t *Trigger) whyNoCall(record *Record, e *inspect.Found, passed int64) (sta
 	case int64(e.Position) > passed:
 		return Pending, "the trigger has not made its call yet; `gateway triggers list` shows why it waits"
 	case sent.Before(record.BeganAt):
-		return Missed, fmt.Sprintf("the trigger began later, at %s", record.BeganAt.UTC().Format(time.RFC3339))
+		return Missed, fmt.Sprintf("the trigger began later, at %s; if it had another name before, set renamed_from, or a replay runs the event twice", record.BeganAt.UTC().Format(time.RFC3339))
 	case then >= 0 && !matches(record.Definitions[then]):
 		return Missed, "by the trigger's definition at that time, " + record.Definitions[then].WhyNot(topic, source, subject)
 	}

@@ -22,9 +22,10 @@ func (t *Trigger) register(ctx context.Context) error {
 	if err := t.begin(ctx); err != nil {
 		return err
 	}
-	var returned, changed bool
+	var returned, changed, leavesState bool
 	r, err := t.update(ctx, func(r *Record) {
 		t.member, returned, changed = true, r.Removed, r.find(&t.Trigger) == nil
+		leavesState = changed && len(r.Definitions) > 0 && t.LeavesStateOf(&r.Definitions[0].Trigger)
 		if !t.beganAt.IsZero() {
 			r.BeganAt = t.beganAt
 		}
@@ -38,6 +39,9 @@ func (t *Trigger) register(ctx context.Context) error {
 	}
 	if continues && changed && t.Since > 0 {
 		t.o.Logger.Warn("since has no effect, because the trigger has started before; `gateway triggers replay` makes the calls of earlier events")
+	}
+	if leavesState {
+		t.o.Logger.Warn("the trigger's call or principal has changed, so each key starts with an empty state, and does not wait for its earlier calls")
 	}
 	if !continues && t.RenamedFrom != "" {
 		t.o.Logger.Warn("renamed_from names no stored trigger, so this one starts as a new trigger; it must be the trigger's first name", "renamed_from", t.RenamedFrom)

@@ -180,5 +180,10 @@ func (t *Trigger) noteSkipped(by *topology.Trigger, v *envelope.View) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	last := &t.lastSkipped
+	// An event that has neither the sender nor the subject is meant for another trigger, and must not hide a closer one.
+	unrelated := !by.Accepts(v.Source) && !by.Takes(v.Topic, v.Subject)
+	if unrelated && last.by != nil {
+		return
+	}
 	last.by, last.source, last.subject = by, append(last.source[:0], v.Source...), append(last.subject[:0], v.Subject...)
 }

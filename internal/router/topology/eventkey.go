@@ -75,7 +75,7 @@ func (k EventKey) inPayload(payload []byte) (string, error) {
 		text = number.String()
 	}
 	if text == "" {
-		return "", fmt.Errorf("the event lacks its key %s: its payload has neither a text nor a number there", k)
+		return "", fmt.Errorf("the event lacks its key %s: its payload has no number there, and no text or an empty one", k)
 	}
 	return text, nil
 }

@@ -45,7 +45,8 @@ type Trigger struct {
 // ID returns the stored identity, which names the lease, position, idempotency keys, default principal and dead letters.
 func (t *Trigger) ID() string { return cmp.Or(t.RenamedFrom, t.Name) }
 
-func (t *Trigger) accepts(source []byte) bool {
+// Accepts reports whether Sources allows a sender.
+func (t *Trigger) Accepts(source []byte) bool {
 	return len(t.Sources) == 0 || slices.ContainsFunc(t.Sources, func(prefix string) bool { return strings.HasPrefix(string(source)+"::", prefix+"::") })
 }
 
@@ -56,7 +57,7 @@ func (t *Trigger) Mismatch(topic, source, subject []byte) string {
 		return "from"
 	case t.Filter != nil && !t.Filter.MatchBytes(subject):
 		return "filter"
-	case !t.accepts(source):
+	case !t.Accepts(source):
 		return "source"
 	}
 	return ""
@@ -78,6 +79,11 @@ func (t *Trigger) WhyNot(topic, source, subject []byte) string {
 // SharesKeys reports whether an idempotency key names the same call for both triggers.
 func (t *Trigger) SharesKeys(other *Trigger) bool {
 	return t.Principal == other.Principal && t.To.Workspace() == other.To.Workspace()
+}
+
+// LeavesStateOf reports whether a key's calls have another state and queue than under an earlier definition.
+func (t *Trigger) LeavesStateOf(earlier *Trigger) bool {
+	return len(earlier.Key) > 0 && (t.Principal != earlier.Principal || t.To != earlier.To)
 }
 
 // Sender returns the service under whose permissions the route reads and sends.

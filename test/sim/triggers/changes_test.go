@@ -235,7 +235,11 @@ func TestCallsToAFormerTargetStayVisible(t *testing.T) {
 		s.deploy(strings.Replace(trigger("key: subject"), "clerk", "packer", 1), 0, 1)
 		const warning = "former target tb::w::clerk still has queued calls (2)"
 		s.expectLogged(warning, 2)
-		if got := s.status(); got.GetFailedCalls() != 1 || got.GetCalls() != 3 || !strings.Contains(fmt.Sprint(got.GetWarnings()), warning) {
+		s.expectLogged("starts with an empty state", 1)
+		s.send("order", "3", client.WithMessageID("e3"))
+		s.expect()
+		s.expectFate("e3", "queued", "packer")
+		if got := s.status(); got.GetFailedCalls() != 1 || got.GetCalls() != 4 || !strings.Contains(fmt.Sprint(got.GetWarnings()), warning) {
 			s.t.Errorf("the status is %v", got)
 		}
 	})
@@ -251,6 +255,22 @@ func TestReplayedDeadLetterMustMatchFromAndSource(t *testing.T) {
 		if calls := s.calls(); len(calls) > 0 {
 			s.t.Errorf("the calls are %v", calls)
 		}
+	})
+}
+
+func TestOtherSendersDoNotHideTheLastSkippedSubject(t *testing.T) {
+	inRollout(t, trigger("source: 'ag::w::shop', filter: order"), func(s *rollout) {
+		s.send("orders", "")
+		_, err := s.connect(client.Agent("w", "mail", "1")).Send(s.ctx, "event::w", nil, client.WithSubject("bounce"))
+		s.check(err)
+		s.expect()
+		s.expectText(s.status().GetLastSkippedSubject(), "orders")
+	})
+}
+
+func TestTheListNamesAMisspeltWorkspace(t *testing.T) {
+	inRollout(t, "[{name: a, from: 'event::ww', call: 'tb::w::clerk'}]", func(s *rollout) {
+		s.expectText(fmt.Sprint(s.status().GetWarnings()), "event::ww, whose workspace does not exist")
 	})
 }
 

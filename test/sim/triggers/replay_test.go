@@ -72,6 +72,7 @@ func TestReplayInterruptsNoNewerCall(t *testing.T) {
 		s.send("order", "old", client.WithMessageID("e1"))
 		s.correct(trigger("key: subject, when_busy: interrupt"))
 		s.expectFate("e1", "missed", "the trigger began later")
+		s.expectFate("e1", "missed", "renamed_from")
 		s.serve(func(ctx context.Context, call *client.Call) error {
 			time.Sleep(4 * time.Second)
 			return s.note("%s %v", call.Text, ctx.Err())
