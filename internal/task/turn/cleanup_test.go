@@ -92,7 +92,7 @@ func TestBulkCommandsLetACleanupDoItsWork(t *testing.T) {
 		r.ask("Go?", nil)
 		cancelOne := func(f store.TaskFilter) {
 			if n, _, err := s.a.Tasks.Operator.CancelCalls(s.t.Context(), f, "", "typo"); n.Count != 1 || err != nil {
-				s.t.Fatalf("cancelled %d calls: %v", n, err)
+				s.t.Fatalf("cancelled %d calls: %v", n.Count, err)
 			}
 		}
 		cancelOne(store.TaskFilter{RootCaller: "us::alice::"})

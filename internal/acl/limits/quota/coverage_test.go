@@ -62,7 +62,7 @@ var unguardedWrites = map[string]string{
 
 	"AddRule": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
 	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator, "ChangeAgentControl": byOperator,
-	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment, "RememberRetention": byDeployment, "ReplaceTriggerRecord": byDeployment,
+	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment, "RememberRetention": byDeployment, "ReplaceTriggerRecord": byOperator,
 	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,
 	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses,
 	"AdvanceIndex": byMessages, "ResetIndex": byMessages, "ChangeRetries": byMessages,
