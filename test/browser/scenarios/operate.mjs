@@ -176,6 +176,8 @@ scenario('operator: an event leads to the call of each trigger, or to the reason
   await usable(page);
   await page.getByRole('link', { name: 'Open the call' }).click();
   await c.view('call');
+  // Later scenarios count the queued calls of this gateway.
+  await operated.run('calls', 'cancel', '--to', 'tb::triggered::clerk', '--yes');
 });
 
 scenario('operator: a URL that names nothing says so', options, async ({ page }) => {
