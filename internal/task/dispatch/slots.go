@@ -172,6 +172,7 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	if t.State != store.TaskAssigned {
 		if x.unanswered { // the claim arrived before the assignment was repeated
 			w.askedAt = time.Time{}
+			w.endDoubt()
 		}
 		x.claimBy, x.unanswered = time.Time{}, false
 	}

@@ -57,7 +57,8 @@ func (ws *workers) markSent(w *Worker, t *store.Task) {
 		return
 	}
 	if x.lane == laneTasks {
-		if w.doubted || slices.Contains(strings.Fields(t.SilentWorkers), w.Identity) {
+		unclaimed := t.State == store.TaskAssigned && x.rev <= t.Rev
+		if w.doubted || unclaimed && slices.Contains(strings.Fields(t.SilentWorkers), w.Identity) {
 			ws.doubt(w)
 		}
 		return
@@ -81,6 +82,17 @@ func (ws *workers) doubt(w *Worker) {
 		}
 		w.askedAt = cmp.Or(w.askedAt, now)
 		ws.asked[w] = struct{}{}
+	}
+}
+
+// endDoubt lets a worker claim its tasks when it likes again. The caller holds workers.mu.
+func (w *Worker) endDoubt() {
+	if !w.doubted {
+		return
+	}
+	w.doubted = false
+	for _, x := range w.unclaimedTasks() {
+		x.claimBy, x.unanswered = time.Time{}, false
 	}
 }
 
@@ -114,12 +126,7 @@ func (w *Worker) Heard(op *aetherv1.TaskOperation) {
 	}
 	w.d.workers.mu.Lock()
 	defer w.d.workers.mu.Unlock()
-	if w.doubted {
-		w.doubted = false
-		for _, x := range w.unclaimedTasks() {
-			x.claimBy, x.unanswered = time.Time{}, false
-		}
-	}
+	w.endDoubt()
 	if x := w.slots[op.GetTaskId()]; x != nil && !x.claimBy.IsZero() && (op.GetTurn() == 0 || op.GetTurn() == uint64(x.sentTurn)) {
 		if x.unanswered && time.Since(x.sent) < claimTimeout {
 			w.misses = 0
