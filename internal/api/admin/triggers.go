@@ -85,7 +85,7 @@ func (s *Service) addStoredFacts(ctx context.Context, t *forward.Trigger, descri
 	if text := record.Disagreement(); text != "" {
 		described.Warnings = append(described.Warnings, text)
 	}
-	// With workspaces.auto_create, only the list shows that nobody has used a name.
+	// With workspaces.auto_create, Exists accepts any name, so only the list reveals a misspelt one.
 	workspaces, err := s.o.Spaces.List(ctx)
 	if !slices.ContainsFunc(workspaces, func(w store.Workspace) bool { return t.From.Takes(address.EventPrefix + w.Name) }) {
 		described.Warnings = append(described.Warnings, "it reads "+t.From.String()+", whose workspace does not exist")
