@@ -34,6 +34,8 @@ type CallInput struct {
 	// SentSeq was the call's last event when the input was stored, and ReadSeq when it was first marked
 	// as read, or 0. The store sets both.
 	SentSeq, ReadSeq int64
+	// OnlyRetry treats the list as full, so that only an input that it already has is accepted. It is not stored.
+	OnlyRetry bool
 }
 
 // Size returns what an input counts in its list and in the storage quota.

@@ -45,7 +45,7 @@ func (t *Tables) AddCallInput(ctx context.Context, call *store.Task, in store.Ca
 			return store.ErrInputKey
 		case endedAt != 0:
 			return store.ErrCallEnded
-		case count >= store.MaxInputs || bytes+in.Size() > store.MaxInputBytes:
+		case in.OnlyRetry || count >= store.MaxInputs || bytes+in.Size() > store.MaxInputBytes:
 			return store.ErrFull
 		}
 		_, err = w.Exec(insertInput, call.ID, in.List, count+1, call.Workspace, in.Digest, bytes+in.Size(), in.Size(), in.Data)
