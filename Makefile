@@ -22,7 +22,7 @@ run: build ## Build the gateway and run it in dev mode with the demo
 
 .PHONY: build
 build: ## Build bin/gateway: static, with its version stamped
-	CGO_ENABLED=0 go build -trimpath -ldflags '$(LDFLAGS)' -o bin/gateway ./cmd/gateway
+	scripts/go.sh build -ldflags '$(LDFLAGS)' -o bin/gateway ./cmd/gateway
 
 .PHONY: dist
 dist: ## Build the archives and wheels for Linux and macOS, and the npm archive, in dist/ (needs Python and Node)

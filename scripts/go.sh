@@ -6,8 +6,9 @@
 #   scripts/go.sh test -race ./internal/router
 set -eu
 
-# With -trimpath, all clones share the build cache.
-GOFLAGS="$(go env GOFLAGS) -trimpath"
+# With -trimpath, all clones share the build cache. The linker drops the debugger's information, so the
+# compiler need not spend time on it. Stack traces and profiles do not use it.
+GOFLAGS="$(go env GOFLAGS) -trimpath -gcflags=all=-dwarf=false"
 CGO_ENABLED=0
 for argument; do
 	[ "$argument" = -race ] || continue

@@ -90,7 +90,7 @@ func publish(t *testing.T) []string {
 	return append(env, "GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://"+repo+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+module,
 		"GOPRIVATE="+module, "GONOPROXY="+module, "GOPROXY=off", "GOSUMDB=off", "GOMODCACHE="+cache, "GOTOOLCHAIN=local", "CGO_ENABLED=0",
 		// Only this module is compiled again, and that is faster without optimisation.
-		"GOFLAGS=-trimpath -modcacherw -ldflags=-w '-gcflags="+module+"/...=-N -l'")
+		"GOFLAGS=-trimpath -modcacherw -ldflags=-w -gcflags=all=-dwarf=false '-gcflags="+module+"/...=-N -l -dwarf=false'")
 }
 
 // start runs a command until the test ends, and returns its standard output.

@@ -96,7 +96,7 @@ async def terminal(directory: Path, addr: str) -> AsyncIterator[Terminal]:
             AETHER_HTTP_ADDR="127.0.0.1:0",
             PYTHONPATH=str(ROOT / "sdk/python/src"),
             # The configuration of scripts/go.sh, whose packages are already compiled.
-            GOFLAGS="-trimpath",
+            GOFLAGS="-trimpath -gcflags=all=-dwarf=false",
             CGO_ENABLED="0",
         ),
         stdin=asyncio.subprocess.PIPE,
