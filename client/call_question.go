@@ -29,6 +29,7 @@ type asking struct {
 	data               any
 	choices, approvers []string
 	timeoutMS          int64
+	notRootCaller      bool
 }
 
 // AskKey names a question, so that its reply stays valid if the handler does something else before it in a
@@ -48,6 +49,9 @@ func AskChoices(choices ...string) AskOption {
 func AskApprovers(users ...string) AskOption {
 	return func(a *asking) { a.approvers = append([]string{}, users...) }
 }
+
+// AskNotRootCaller keeps an operator from reassigning the question to the call's RootCaller.
+func AskNotRootCaller() AskOption { return func(a *asking) { a.notRootCaller = true } }
 
 // AskTimeout sets how long the question stays open. The default is 7 days.
 func AskTimeout(d time.Duration) AskOption {
@@ -117,7 +121,7 @@ func (call *Call) Ask(ctx context.Context, text string, opts ...AskOption) (Repl
 
 // waitSpec returns the question with the key that it has in a call of the old form.
 func (a *asking) waitSpec(text string) (*aetherv1.WaitSpec, *Error) {
-	q := &aetherv1.Question{Choices: a.choices, Approvers: a.approvers}
+	q := &aetherv1.Question{Choices: a.choices, Approvers: a.approvers, NotRootCaller: a.notRootCaller}
 	if a.data != nil {
 		data, err := canonicalJSON(a.data)
 		if err != nil {

@@ -61,10 +61,18 @@ func (t *callTurn) confirm(ctx context.Context) error {
 
 // askWhetherOwned asks the gateway whether this worker still owns the turn. It sends an empty append, which makes
 // the gateway check the turn in its store.
-func (t *callTurn) askWhetherOwned(ctx context.Context) error {
+func (t *callTurn) askWhetherOwned(ctx context.Context) error { return t.checkAtGateway(ctx, false) }
+
+// CheckPermitted returns CodePermissionDenied if a rule now denies this call to its caller, or to the person for whom
+// it is made. Open calls otherwise go on when the rules change. The result is not stored, so use it within a step.
+func (call *Call) CheckPermitted(ctx context.Context) error {
+	return call.turn.checkAtGateway(ctx, true)
+}
+
+func (t *callTurn) checkAtGateway(ctx context.Context, checkPermitted bool) error {
 	_, err := t.call.c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
-			request := &aetherv1.AppendTaskEvents{RequestId: id, TaskId: t.call.ID, Turn: t.call.Turn()}
+			request := &aetherv1.AppendTaskEvents{RequestId: id, TaskId: t.call.ID, Turn: t.call.Turn(), CheckPermitted: checkPermitted}
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_AppendTaskEvents{AppendTaskEvents: request}}
 		},
 		idempotent: always, patient: true, extension: extensionCalls,

@@ -14,6 +14,9 @@ const EventsAndPermissionsSchema = 46
 // one for the end of a grace window.
 const ReportsSchema = 49
 
+// SuccessorsSchema is the schema version for which reassignments wait. Release 0.6.0 would ask the former approver again.
+const SuccessorsSchema = 51
+
 // FinalSchema remembers which schema version is known to be final. The zero value knows none. It is safe for
 // concurrent use.
 type FinalSchema struct{ version atomic.Int64 }

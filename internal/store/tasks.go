@@ -286,8 +286,9 @@ type TaskFilter struct {
 	// these identities.
 	Launches bool
 	LaunchOf []string `json:",omitempty"`
-	// Awaits matches the tasks that have this dependency; see [Tasks.WaitTask].
-	Awaits string `json:",omitempty"`
+	// Awaits matches the tasks that have this dependency; see [Tasks.WaitTask]. OrSuccessor adds the calls
+	// that have this name among their [Tasks.Successors].
+	Awaits, OrSuccessor string `json:",omitempty"`
 	// Active matches the tasks that have not ended.
 	Active                      bool
 	CreatedBefore, CreatedAfter time.Time
@@ -397,6 +398,10 @@ type Tasks interface {
 	// of a task, ordered by id and following after.
 	WaitTask(ctx context.Context, id string, on []string) error
 	TaskWaiters(ctx context.Context, on, after string, limit int) ([]string, error)
+	// Successors returns whom a call's questions ask in place of each approver that an operator has replaced.
+	// SetSuccessor changes that for some approvers.
+	Successors(ctx context.Context, id string) (map[string]string, error)
+	SetSuccessor(ctx context.Context, id string, approvers []string, successor string) error
 	// AwaitedTasks returns those of the tasks that have a dependent, or an open child that is not detached. It
 	// also returns the calls whose thread has a blocked call.
 	AwaitedTasks(ctx context.Context, ids []string) ([]string, error)

@@ -506,9 +506,11 @@ type AppendTaskEvents struct {
 	Offset uint64 `protobuf:"varint,4,opt,name=offset,proto3" json:"offset,omitempty"`
 	// TEXT and DATA events; at most 256. Their data should total at most max_payload_bytes, so that
 	// the frame fits. An empty list only checks that the sender still holds the turn.
-	Events        []*StoredEvent `protobuf:"bytes,5,rep,name=events,proto3" json:"events,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Events []*StoredEvent `protobuf:"bytes,5,rep,name=events,proto3" json:"events,omitempty"`
+	// Fail with ERR_PERMISSION_DENIED if a rule now denies the call to its caller, or to the person for whom it is made.
+	CheckPermitted bool `protobuf:"varint,340,opt,name=check_permitted,json=checkPermitted,proto3" json:"check_permitted,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *AppendTaskEvents) Reset() {
@@ -574,6 +576,13 @@ func (x *AppendTaskEvents) GetEvents() []*StoredEvent {
 		return x.Events
 	}
 	return nil
+}
+
+func (x *AppendTaskEvents) GetCheckPermitted() bool {
+	if x != nil {
+		return x.CheckPermitted
+	}
+	return false
 }
 
 // AppendTaskEventsResponse confirms that the events are durable.
@@ -1306,14 +1315,15 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"request_id\x18\x01 \x01(\tR\trequestId\"8\n" +
 	"\tTurnEnded\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x12\n" +
-	"\x04turn\x18\x02 \x01(\x04R\x04turn\"\xa6\x01\n" +
+	"\x04turn\x18\x02 \x01(\x04R\x04turn\"\xd0\x01\n" +
 	"\x10AppendTaskEvents\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12\x16\n" +
 	"\x06offset\x18\x04 \x01(\x04R\x06offset\x12.\n" +
-	"\x06events\x18\x05 \x03(\v2\x16.aether.v1.StoredEventR\x06events\"\x86\x01\n" +
+	"\x06events\x18\x05 \x03(\v2\x16.aether.v1.StoredEventR\x06events\x12(\n" +
+	"\x0fcheck_permitted\x18\xd4\x02 \x01(\bR\x0echeckPermitted\"\x86\x01\n" +
 	"\x18AppendTaskEventsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x19\n" +

@@ -1276,7 +1276,9 @@ type Question struct {
 	// The JSON decisions of an agent framework that the question also takes; at most 64. A key is the
 	// member "type" of such a reply, or else its member "kind". The value is the matching choice.
 	// WaitSpec.key must depend on them, so that a worker that cannot read a decision asks again.
-	Decisions     map[string]string `protobuf:"bytes,20,rep,name=decisions,proto3" json:"decisions,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Decisions map[string]string `protobuf:"bytes,20,rep,name=decisions,proto3" json:"decisions,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// An operator's reassignment never makes the caller at the root of the tree an approver. Readers do not get it.
+	NotRootCaller bool `protobuf:"varint,21,opt,name=not_root_caller,json=notRootCaller,proto3" json:"not_root_caller,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1344,6 +1346,13 @@ func (x *Question) GetDecisions() map[string]string {
 		return x.Decisions
 	}
 	return nil
+}
+
+func (x *Question) GetNotRootCaller() bool {
+	if x != nil {
+		return x.NotRootCaller
+	}
+	return false
 }
 
 // CallAssignment is what a worker needs to know about a call, beside its payload.
@@ -4844,14 +4853,15 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x06source\x18\x02 \x01(\tR\x06source\x12\x18\n" +
 	"\asubject\x18\x03 \x01(\tR\asubject\x12\x19\n" +
 	"\bevent_id\x18\x04 \x01(\tR\aeventId\x12\x13\n" +
-	"\x05at_ms\x18\x05 \x01(\x03R\x04atMs\"\xf5\x01\n" +
+	"\x05at_ms\x18\x05 \x01(\x03R\x04atMs\"\x9d\x02\n" +
 	"\bQuestion\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x01 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12\x18\n" +
 	"\achoices\x18\x03 \x03(\tR\achoices\x12\x1c\n" +
 	"\tapprovers\x18\x04 \x03(\tR\tapprovers\x12@\n" +
-	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
+	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x12&\n" +
+	"\x0fnot_root_caller\x18\x15 \x01(\bR\rnotRootCaller\x1a<\n" +
 	"\x0eDecisionsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xe2\x06\n" +

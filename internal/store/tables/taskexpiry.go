@@ -109,6 +109,9 @@ func (t *Tables) ExpireTasks(ctx context.Context, now time.Time, keep store.Rete
 		}
 	}
 	return total, t.db.Write(ctx, "expire waits of tasks", func(w Writer) error {
+		if _, err := w.Exec(expireSuccessors, expireBatch); err != nil {
+			return err
+		}
 		_, err := w.Exec(expireWaits, expireBatch)
 		return err
 	})

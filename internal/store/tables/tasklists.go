@@ -129,7 +129,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	q.callers(f)
 	q.split = q.ranges(f)
 	if f.Awaits != "" {
-		q.where = append(q.where, q.awaits(f.Awaits))
+		q.where = append(q.where, q.awaits(f))
 	}
 	if f.Creator != "" {
 		q.where = append(q.where, q.identity("creator", f.Creator))

@@ -29,9 +29,13 @@ func (q *taskQuery) ranges(f *store.TaskFilter) (ranges []string) {
 	return ranges
 }
 
-// awaits returns the condition that a task has a dependency.
-func (q *taskQuery) awaits(key string) string {
-	return "id in (select task from task_waits where awaited = " + q.arg(key) + ")"
+// awaits returns the condition that a task has the dependency or the successor of a filter.
+func (q *taskQuery) awaits(f *store.TaskFilter) string {
+	ids := "select task from task_waits where awaited = " + q.arg(f.Awaits)
+	if f.OrSuccessor != "" {
+		ids += " union all select task from call_successors where successor = " + q.arg(f.OrSuccessor)
+	}
+	return "id in (" + ids + ")"
 }
 
 // fromQuestions makes a list of questions start from those of its owner or its approver. The engines could
@@ -42,7 +46,7 @@ func (q *taskQuery) fromQuestions(f *store.TaskFilter) {
 	case f.Owner != "":
 		q.where = []string{"owner = " + q.arg(f.Owner), "owner <> ''", isAsking, unplanned(q.where...)}
 	case f.Awaits != "":
-		q.where = []string{q.awaits(f.Awaits), unplanned(q.where...)}
+		q.where = []string{q.awaits(f), unplanned(q.where...)}
 	}
 }
 

@@ -51,6 +51,9 @@ func Failure(request []byte, cause, text string) (response []byte, isCall bool) 
 	return encode(message{Version: "2.0", ID: m.ID, Error: &ResponseError{Code: CodeServer, Message: text, Data: encode(map[string]string{"code": cause})}}), isCall
 }
 
+// DeniedHeader marks the response with which a connector denies a tool, so that the gateway can audit that.
+const DeniedHeader = "Aether-Tool-Denied"
+
 // Fail writes a [Failure].
 func Fail(w http.ResponseWriter, request []byte, status int, cause, text string) {
 	response, _ := Failure(request, cause, text)

@@ -6254,7 +6254,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"stepNumber\x12\x1f\n" +
 	"\vtotal_steps\x18\n" +
 	" \x01(\x05R\n" +
-	"totalSteps2\x88.\n" +
+	"totalSteps2\xe8.\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6318,7 +6318,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\bMoveTask\x12 .aether.admin.v1.MoveTaskRequest\x1a!.aether.admin.v1.MoveTaskResponse\x12T\n" +
 	"\tWatchTask\x12!.aether.admin.v1.WatchTaskRequest\x1a\".aether.admin.v1.WatchTaskResponse0\x01\x12R\n" +
 	"\tListCalls\x12!.aether.admin.v1.ListCallsRequest\x1a\".aether.admin.v1.ListCallsResponse\x12X\n" +
-	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12U\n" +
+	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12^\n" +
+	"\rReassignCalls\x12%.aether.admin.v1.ReassignCallsRequest\x1a&.aether.admin.v1.ReassignCallsResponse\x12U\n" +
 	"\n" +
 	"RetryCalls\x12\".aether.admin.v1.RetryCallsRequest\x1a#.aether.admin.v1.RetryCallsResponse\x12^\n" +
 	"\rGetTranscript\x12%.aether.admin.v1.GetTranscriptRequest\x1a&.aether.admin.v1.GetTranscriptResponse\x12[\n" +
@@ -6453,52 +6454,54 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ListTaskQueuesRequest)(nil),          // 102: aether.admin.v1.ListTaskQueuesRequest
 	(*ListCallsRequest)(nil),               // 103: aether.admin.v1.ListCallsRequest
 	(*CancelCallsRequest)(nil),             // 104: aether.admin.v1.CancelCallsRequest
-	(*RetryCallsRequest)(nil),              // 105: aether.admin.v1.RetryCallsRequest
-	(*GetTranscriptRequest)(nil),           // 106: aether.admin.v1.GetTranscriptRequest
-	(*ContinueCallRequest)(nil),            // 107: aether.admin.v1.ContinueCallRequest
-	(*ListCallFailuresRequest)(nil),        // 108: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallStepsRequest)(nil),           // 109: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 110: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 111: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 112: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 113: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 114: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 115: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 116: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 117: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 118: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 119: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 120: aether.admin.v1.DeletePoolResponse
-	(*ListTriggersResponse)(nil),           // 121: aether.admin.v1.ListTriggersResponse
-	(*ReplayTriggerResponse)(nil),          // 122: aether.admin.v1.ReplayTriggerResponse
-	(*ListSchedulesResponse)(nil),          // 123: aether.admin.v1.ListSchedulesResponse
-	(*DeleteScheduleResponse)(nil),         // 124: aether.admin.v1.DeleteScheduleResponse
-	(*RegisterImplementationResponse)(nil), // 125: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 126: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 127: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 128: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 129: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 130: aether.admin.v1.RemoveCardResponse
-	(*ControlAgentResponse)(nil),           // 131: aether.admin.v1.ControlAgentResponse
-	(*ListAgentControlsResponse)(nil),      // 132: aether.admin.v1.ListAgentControlsResponse
-	(*ListGrantsResponse)(nil),             // 133: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 134: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 135: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 136: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 137: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 138: aether.admin.v1.CancelCallsResponse
-	(*RetryCallsResponse)(nil),             // 139: aether.admin.v1.RetryCallsResponse
-	(*GetTranscriptResponse)(nil),          // 140: aether.admin.v1.GetTranscriptResponse
-	(*ContinueCallResponse)(nil),           // 141: aether.admin.v1.ContinueCallResponse
-	(*ListCallFailuresResponse)(nil),       // 142: aether.admin.v1.ListCallFailuresResponse
-	(*ListCallStepsResponse)(nil),          // 143: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 144: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 145: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 146: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 147: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 148: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 149: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 150: aether.admin.v1.OpenConsoleResponse
+	(*ReassignCallsRequest)(nil),           // 105: aether.admin.v1.ReassignCallsRequest
+	(*RetryCallsRequest)(nil),              // 106: aether.admin.v1.RetryCallsRequest
+	(*GetTranscriptRequest)(nil),           // 107: aether.admin.v1.GetTranscriptRequest
+	(*ContinueCallRequest)(nil),            // 108: aether.admin.v1.ContinueCallRequest
+	(*ListCallFailuresRequest)(nil),        // 109: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 110: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 111: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 112: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 113: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 114: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 115: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 116: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 117: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 118: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 119: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 120: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 121: aether.admin.v1.DeletePoolResponse
+	(*ListTriggersResponse)(nil),           // 122: aether.admin.v1.ListTriggersResponse
+	(*ReplayTriggerResponse)(nil),          // 123: aether.admin.v1.ReplayTriggerResponse
+	(*ListSchedulesResponse)(nil),          // 124: aether.admin.v1.ListSchedulesResponse
+	(*DeleteScheduleResponse)(nil),         // 125: aether.admin.v1.DeleteScheduleResponse
+	(*RegisterImplementationResponse)(nil), // 126: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 127: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 128: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 129: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 130: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 131: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 132: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 133: aether.admin.v1.ListAgentControlsResponse
+	(*ListGrantsResponse)(nil),             // 134: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 135: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 136: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 137: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 138: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 139: aether.admin.v1.CancelCallsResponse
+	(*ReassignCallsResponse)(nil),          // 140: aether.admin.v1.ReassignCallsResponse
+	(*RetryCallsResponse)(nil),             // 141: aether.admin.v1.RetryCallsResponse
+	(*GetTranscriptResponse)(nil),          // 142: aether.admin.v1.GetTranscriptResponse
+	(*ContinueCallResponse)(nil),           // 143: aether.admin.v1.ContinueCallResponse
+	(*ListCallFailuresResponse)(nil),       // 144: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 145: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 146: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 147: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 148: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 149: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 150: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 151: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 152: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6593,85 +6596,87 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	75,  // 89: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
 	103, // 90: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
 	104, // 91: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	105, // 92: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
-	106, // 93: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
-	107, // 94: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
-	108, // 95: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
-	109, // 96: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	110, // 97: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	111, // 98: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	112, // 99: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	113, // 100: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	114, // 101: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	115, // 102: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	116, // 103: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 104: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 105: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 106: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 107: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 108: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	117, // 109: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	118, // 110: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 111: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 112: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 113: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 114: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 115: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 116: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 117: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 118: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	119, // 119: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	120, // 120: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	121, // 121: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
-	122, // 122: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
-	123, // 123: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
-	124, // 124: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
-	34,  // 125: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 126: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 127: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 128: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 129: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 130: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 131: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 132: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 133: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 134: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 135: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 136: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 137: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	125, // 138: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	126, // 139: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	127, // 140: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	128, // 141: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	129, // 142: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	130, // 143: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	131, // 144: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
-	132, // 145: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
-	65,  // 146: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	133, // 147: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	134, // 148: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	135, // 149: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 150: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	136, // 151: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 152: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 153: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 154: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	137, // 155: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	138, // 156: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	139, // 157: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
-	140, // 158: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
-	141, // 159: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
-	142, // 160: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
-	143, // 161: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	144, // 162: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	145, // 163: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	146, // 164: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	147, // 165: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	148, // 166: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	149, // 167: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	150, // 168: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	104, // [104:169] is the sub-list for method output_type
-	39,  // [39:104] is the sub-list for method input_type
+	105, // 92: aether.admin.v1.Admin.ReassignCalls:input_type -> aether.admin.v1.ReassignCallsRequest
+	106, // 93: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	107, // 94: aether.admin.v1.Admin.GetTranscript:input_type -> aether.admin.v1.GetTranscriptRequest
+	108, // 95: aether.admin.v1.Admin.ContinueCall:input_type -> aether.admin.v1.ContinueCallRequest
+	109, // 96: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	110, // 97: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	111, // 98: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	112, // 99: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	113, // 100: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	114, // 101: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	115, // 102: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	116, // 103: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	117, // 104: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 105: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 106: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 107: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 108: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 109: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	118, // 110: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	119, // 111: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 112: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 113: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 114: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 115: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 116: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 117: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 118: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 119: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	120, // 120: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	121, // 121: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	122, // 122: aether.admin.v1.Admin.ListTriggers:output_type -> aether.admin.v1.ListTriggersResponse
+	123, // 123: aether.admin.v1.Admin.ReplayTrigger:output_type -> aether.admin.v1.ReplayTriggerResponse
+	124, // 124: aether.admin.v1.Admin.ListSchedules:output_type -> aether.admin.v1.ListSchedulesResponse
+	125, // 125: aether.admin.v1.Admin.DeleteSchedule:output_type -> aether.admin.v1.DeleteScheduleResponse
+	34,  // 126: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 127: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 128: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 129: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 130: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 131: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 132: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 133: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 134: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 135: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 136: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 137: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 138: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	126, // 139: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	127, // 140: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	128, // 141: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	129, // 142: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	130, // 143: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	131, // 144: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	132, // 145: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	133, // 146: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 147: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	134, // 148: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	135, // 149: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	136, // 150: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 151: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	137, // 152: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 153: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 154: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 155: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	138, // 156: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	139, // 157: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	140, // 158: aether.admin.v1.Admin.ReassignCalls:output_type -> aether.admin.v1.ReassignCallsResponse
+	141, // 159: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	142, // 160: aether.admin.v1.Admin.GetTranscript:output_type -> aether.admin.v1.GetTranscriptResponse
+	143, // 161: aether.admin.v1.Admin.ContinueCall:output_type -> aether.admin.v1.ContinueCallResponse
+	144, // 162: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	145, // 163: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	146, // 164: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	147, // 165: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	148, // 166: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	149, // 167: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	150, // 168: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	151, // 169: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	152, // 170: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	105, // [105:171] is the sub-list for method output_type
+	39,  // [39:105] is the sub-list for method input_type
 	39,  // [39:39] is the sub-list for extension type_name
 	39,  // [39:39] is the sub-list for extension extendee
 	0,   // [0:39] is the sub-list for field type_name

@@ -78,6 +78,7 @@ const (
 	Admin_WatchTask_FullMethodName              = "/aether.admin.v1.Admin/WatchTask"
 	Admin_ListCalls_FullMethodName              = "/aether.admin.v1.Admin/ListCalls"
 	Admin_CancelCalls_FullMethodName            = "/aether.admin.v1.Admin/CancelCalls"
+	Admin_ReassignCalls_FullMethodName          = "/aether.admin.v1.Admin/ReassignCalls"
 	Admin_RetryCalls_FullMethodName             = "/aether.admin.v1.Admin/RetryCalls"
 	Admin_GetTranscript_FullMethodName          = "/aether.admin.v1.Admin/GetTranscript"
 	Admin_ContinueCall_FullMethodName           = "/aether.admin.v1.Admin/ContinueCall"
@@ -223,6 +224,8 @@ type AdminClient interface {
 	ListCalls(ctx context.Context, in *ListCallsRequest, opts ...grpc.CallOption) (*ListCallsResponse, error)
 	// CancelCalls cancels a page of open calls, and with them their trees.
 	CancelCalls(ctx context.Context, in *CancelCallsRequest, opts ...grpc.CallOption) (*CancelCallsResponse, error)
+	// ReassignCalls moves a page of an approver's open questions to another approver.
+	ReassignCalls(ctx context.Context, in *ReassignCallsRequest, opts ...grpc.CallOption) (*ReassignCallsResponse, error)
 	// RetryCalls begins a new attempt for a page of failed root calls.
 	RetryCalls(ctx context.Context, in *RetryCallsRequest, opts ...grpc.CallOption) (*RetryCallsResponse, error)
 	// GetTranscript reads the conversation of a call.
@@ -807,6 +810,16 @@ func (c *adminClient) CancelCalls(ctx context.Context, in *CancelCallsRequest, o
 	return out, nil
 }
 
+func (c *adminClient) ReassignCalls(ctx context.Context, in *ReassignCallsRequest, opts ...grpc.CallOption) (*ReassignCallsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ReassignCallsResponse)
+	err := c.cc.Invoke(ctx, Admin_ReassignCalls_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) RetryCalls(ctx context.Context, in *RetryCallsRequest, opts ...grpc.CallOption) (*RetryCallsResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(RetryCallsResponse)
@@ -1067,6 +1080,8 @@ type AdminServer interface {
 	ListCalls(context.Context, *ListCallsRequest) (*ListCallsResponse, error)
 	// CancelCalls cancels a page of open calls, and with them their trees.
 	CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error)
+	// ReassignCalls moves a page of an approver's open questions to another approver.
+	ReassignCalls(context.Context, *ReassignCallsRequest) (*ReassignCallsResponse, error)
 	// RetryCalls begins a new attempt for a page of failed root calls.
 	RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error)
 	// GetTranscript reads the conversation of a call.
@@ -1261,6 +1276,9 @@ func (UnimplementedAdminServer) ListCalls(context.Context, *ListCallsRequest) (*
 }
 func (UnimplementedAdminServer) CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CancelCalls not implemented")
+}
+func (UnimplementedAdminServer) ReassignCalls(context.Context, *ReassignCallsRequest) (*ReassignCallsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ReassignCalls not implemented")
 }
 func (UnimplementedAdminServer) RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method RetryCalls not implemented")
@@ -2259,6 +2277,24 @@ func _Admin_CancelCalls_Handler(srv interface{}, ctx context.Context, dec func(i
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_ReassignCalls_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ReassignCallsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ReassignCalls(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ReassignCalls_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ReassignCalls(ctx, req.(*ReassignCallsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_RetryCalls_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(RetryCallsRequest)
 	if err := dec(in); err != nil {
@@ -2678,6 +2714,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "CancelCalls",
 			Handler:    _Admin_CancelCalls_Handler,
+		},
+		{
+			MethodName: "ReassignCalls",
+			Handler:    _Admin_ReassignCalls_Handler,
 		},
 		{
 			MethodName: "RetryCalls",

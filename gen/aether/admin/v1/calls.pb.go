@@ -1356,6 +1356,148 @@ func (x *CancelCallsResponse) GetWarnings() []string {
 	return nil
 }
 
+// ReassignCallsRequest replaces an approver in a page of the calls that ask that person.
+type ReassignCallsRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Selects among the calls whose own handler has asked.
+	Filter *CallFilter `protobuf:"bytes,1,opt,name=filter,proto3" json:"filter,omitempty"`
+	// Each is a user's id, or an end user such as sv::web#maria.
+	Approver    string `protobuf:"bytes,2,opt,name=approver,proto3" json:"approver,omitempty"`
+	NewApprover string `protobuf:"bytes,3,opt,name=new_approver,json=newApprover,proto3" json:"new_approver,omitempty"`
+	// Only count and check.
+	DryRun        bool   `protobuf:"varint,4,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"`
+	PageToken     string `protobuf:"bytes,5,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReassignCallsRequest) Reset() {
+	*x = ReassignCallsRequest{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReassignCallsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReassignCallsRequest) ProtoMessage() {}
+
+func (x *ReassignCallsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReassignCallsRequest.ProtoReflect.Descriptor instead.
+func (*ReassignCallsRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
+}
+
+func (x *ReassignCallsRequest) GetFilter() *CallFilter {
+	if x != nil {
+		return x.Filter
+	}
+	return nil
+}
+
+func (x *ReassignCallsRequest) GetApprover() string {
+	if x != nil {
+		return x.Approver
+	}
+	return ""
+}
+
+func (x *ReassignCallsRequest) GetNewApprover() string {
+	if x != nil {
+		return x.NewApprover
+	}
+	return ""
+}
+
+func (x *ReassignCallsRequest) GetDryRun() bool {
+	if x != nil {
+		return x.DryRun
+	}
+	return false
+}
+
+func (x *ReassignCallsRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
+// ReassignCallsResponse counts the reassigned calls of a page.
+type ReassignCallsResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Reassigned    int64                  `protobuf:"varint,1,opt,name=reassigned,proto3" json:"reassigned,omitempty"`
+	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// The reason for each call that keeps its approver.
+	Skipped       []string `protobuf:"bytes,3,rep,name=skipped,proto3" json:"skipped,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReassignCallsResponse) Reset() {
+	*x = ReassignCallsResponse{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReassignCallsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReassignCallsResponse) ProtoMessage() {}
+
+func (x *ReassignCallsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReassignCallsResponse.ProtoReflect.Descriptor instead.
+func (*ReassignCallsResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
+}
+
+func (x *ReassignCallsResponse) GetReassigned() int64 {
+	if x != nil {
+		return x.Reassigned
+	}
+	return 0
+}
+
+func (x *ReassignCallsResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
+}
+
+func (x *ReassignCallsResponse) GetSkipped() []string {
+	if x != nil {
+		return x.Skipped
+	}
+	return nil
+}
+
 // ListCallStepsRequest asks for a page of a call's steps.
 type ListCallStepsRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -1371,7 +1513,7 @@ type ListCallStepsRequest struct {
 
 func (x *ListCallStepsRequest) Reset() {
 	*x = ListCallStepsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1383,7 +1525,7 @@ func (x *ListCallStepsRequest) String() string {
 func (*ListCallStepsRequest) ProtoMessage() {}
 
 func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1396,7 +1538,7 @@ func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsRequest.ProtoReflect.Descriptor instead.
 func (*ListCallStepsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ListCallStepsRequest) GetCallId() string {
@@ -1440,7 +1582,7 @@ type ListCallStepsResponse struct {
 
 func (x *ListCallStepsResponse) Reset() {
 	*x = ListCallStepsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1452,7 +1594,7 @@ func (x *ListCallStepsResponse) String() string {
 func (*ListCallStepsResponse) ProtoMessage() {}
 
 func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1465,7 +1607,7 @@ func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsResponse.ProtoReflect.Descriptor instead.
 func (*ListCallStepsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ListCallStepsResponse) GetSteps() []*CallStep {
@@ -1503,7 +1645,7 @@ type CallDivergence struct {
 
 func (x *CallDivergence) Reset() {
 	*x = CallDivergence{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1515,7 +1657,7 @@ func (x *CallDivergence) String() string {
 func (*CallDivergence) ProtoMessage() {}
 
 func (x *CallDivergence) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1528,7 +1670,7 @@ func (x *CallDivergence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallDivergence.ProtoReflect.Descriptor instead.
 func (*CallDivergence) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{17}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *CallDivergence) GetAtMs() int64 {
@@ -1573,7 +1715,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1585,7 +1727,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1598,7 +1740,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{18}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *CallStep) GetName() string {
@@ -1674,7 +1816,7 @@ type ListCallFailuresRequest struct {
 
 func (x *ListCallFailuresRequest) Reset() {
 	*x = ListCallFailuresRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1686,7 +1828,7 @@ func (x *ListCallFailuresRequest) String() string {
 func (*ListCallFailuresRequest) ProtoMessage() {}
 
 func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1699,7 +1841,7 @@ func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresRequest.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ListCallFailuresRequest) GetCallId() string {
@@ -1719,7 +1861,7 @@ type ListCallFailuresResponse struct {
 
 func (x *ListCallFailuresResponse) Reset() {
 	*x = ListCallFailuresResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1731,7 +1873,7 @@ func (x *ListCallFailuresResponse) String() string {
 func (*ListCallFailuresResponse) ProtoMessage() {}
 
 func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1744,7 +1886,7 @@ func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresResponse.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ListCallFailuresResponse) GetFailures() []*CallFailure {
@@ -1768,7 +1910,7 @@ type CallFailure struct {
 
 func (x *CallFailure) Reset() {
 	*x = CallFailure{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1780,7 +1922,7 @@ func (x *CallFailure) String() string {
 func (*CallFailure) ProtoMessage() {}
 
 func (x *CallFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1793,7 +1935,7 @@ func (x *CallFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallFailure.ProtoReflect.Descriptor instead.
 func (*CallFailure) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *CallFailure) GetAttempt() int32 {
@@ -1846,7 +1988,7 @@ type RetryCallsRequest struct {
 
 func (x *RetryCallsRequest) Reset() {
 	*x = RetryCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1858,7 +2000,7 @@ func (x *RetryCallsRequest) String() string {
 func (*RetryCallsRequest) ProtoMessage() {}
 
 func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1871,7 +2013,7 @@ func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsRequest.ProtoReflect.Descriptor instead.
 func (*RetryCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *RetryCallsRequest) GetFilter() *CallFilter {
@@ -1941,7 +2083,7 @@ type RetryCallsResponse struct {
 
 func (x *RetryCallsResponse) Reset() {
 	*x = RetryCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1953,7 +2095,7 @@ func (x *RetryCallsResponse) String() string {
 func (*RetryCallsResponse) ProtoMessage() {}
 
 func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1966,7 +2108,7 @@ func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsResponse.ProtoReflect.Descriptor instead.
 func (*RetryCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *RetryCallsResponse) GetCalls() []*RetriedCall {
@@ -2000,7 +2142,7 @@ type RetriedCall struct {
 
 func (x *RetriedCall) Reset() {
 	*x = RetriedCall{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2012,7 +2154,7 @@ func (x *RetriedCall) String() string {
 func (*RetriedCall) ProtoMessage() {}
 
 func (x *RetriedCall) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2025,7 +2167,7 @@ func (x *RetriedCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetriedCall.ProtoReflect.Descriptor instead.
 func (*RetriedCall) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{24}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *RetriedCall) GetCallId() string {
@@ -2083,7 +2225,7 @@ type CallCounts struct {
 
 func (x *CallCounts) Reset() {
 	*x = CallCounts{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2095,7 +2237,7 @@ func (x *CallCounts) String() string {
 func (*CallCounts) ProtoMessage() {}
 
 func (x *CallCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2108,7 +2250,7 @@ func (x *CallCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallCounts.ProtoReflect.Descriptor instead.
 func (*CallCounts) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{25}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *CallCounts) GetRunning() int64 {
@@ -2167,7 +2309,7 @@ type ListReplicasRequest struct {
 
 func (x *ListReplicasRequest) Reset() {
 	*x = ListReplicasRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2179,7 +2321,7 @@ func (x *ListReplicasRequest) String() string {
 func (*ListReplicasRequest) ProtoMessage() {}
 
 func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2192,7 +2334,7 @@ func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasRequest.ProtoReflect.Descriptor instead.
 func (*ListReplicasRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{26}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *ListReplicasRequest) GetWorkspace() string {
@@ -2229,7 +2371,7 @@ type ListReplicasResponse struct {
 
 func (x *ListReplicasResponse) Reset() {
 	*x = ListReplicasResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2241,7 +2383,7 @@ func (x *ListReplicasResponse) String() string {
 func (*ListReplicasResponse) ProtoMessage() {}
 
 func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2254,7 +2396,7 @@ func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasResponse.ProtoReflect.Descriptor instead.
 func (*ListReplicasResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{27}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ListReplicasResponse) GetImplementations() []*Replicas {
@@ -2298,7 +2440,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2310,7 +2452,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2323,7 +2465,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{28}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Replicas) GetWorkspace() string {
@@ -2507,7 +2649,20 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x13CancelCallsResponse\x12\x1c\n" +
 	"\tcancelled\x18\x01 \x01(\x03R\tcancelled\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x1a\n" +
-	"\bwarnings\x18\x03 \x03(\tR\bwarnings\"\x8e\x01\n" +
+	"\bwarnings\x18\x03 \x03(\tR\bwarnings\"\xc2\x01\n" +
+	"\x14ReassignCallsRequest\x123\n" +
+	"\x06filter\x18\x01 \x01(\v2\x1b.aether.admin.v1.CallFilterR\x06filter\x12\x1a\n" +
+	"\bapprover\x18\x02 \x01(\tR\bapprover\x12!\n" +
+	"\fnew_approver\x18\x03 \x01(\tR\vnewApprover\x12\x17\n" +
+	"\adry_run\x18\x04 \x01(\bR\x06dryRun\x12\x1d\n" +
+	"\n" +
+	"page_token\x18\x05 \x01(\tR\tpageToken\"y\n" +
+	"\x15ReassignCallsResponse\x12\x1e\n" +
+	"\n" +
+	"reassigned\x18\x01 \x01(\x03R\n" +
+	"reassigned\x12&\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x18\n" +
+	"\askipped\x18\x03 \x03(\tR\askipped\"\x8e\x01\n" +
 	"\x14ListCallStepsRequest\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12!\n" +
 	"\finclude_data\x18\x02 \x01(\bR\vincludeData\x12\x1b\n" +
@@ -2604,7 +2759,7 @@ func file_aether_admin_v1_calls_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_calls_proto_rawDescData
 }
 
-var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 29)
+var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
 var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*CallFilter)(nil),               // 0: aether.admin.v1.CallFilter
 	(*Call)(nil),                     // 1: aether.admin.v1.Call
@@ -2621,21 +2776,23 @@ var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*ListCallsResponse)(nil),        // 12: aether.admin.v1.ListCallsResponse
 	(*CancelCallsRequest)(nil),       // 13: aether.admin.v1.CancelCallsRequest
 	(*CancelCallsResponse)(nil),      // 14: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsRequest)(nil),     // 15: aether.admin.v1.ListCallStepsRequest
-	(*ListCallStepsResponse)(nil),    // 16: aether.admin.v1.ListCallStepsResponse
-	(*CallDivergence)(nil),           // 17: aether.admin.v1.CallDivergence
-	(*CallStep)(nil),                 // 18: aether.admin.v1.CallStep
-	(*ListCallFailuresRequest)(nil),  // 19: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallFailuresResponse)(nil), // 20: aether.admin.v1.ListCallFailuresResponse
-	(*CallFailure)(nil),              // 21: aether.admin.v1.CallFailure
-	(*RetryCallsRequest)(nil),        // 22: aether.admin.v1.RetryCallsRequest
-	(*RetryCallsResponse)(nil),       // 23: aether.admin.v1.RetryCallsResponse
-	(*RetriedCall)(nil),              // 24: aether.admin.v1.RetriedCall
-	(*CallCounts)(nil),               // 25: aether.admin.v1.CallCounts
-	(*ListReplicasRequest)(nil),      // 26: aether.admin.v1.ListReplicasRequest
-	(*ListReplicasResponse)(nil),     // 27: aether.admin.v1.ListReplicasResponse
-	(*Replicas)(nil),                 // 28: aether.admin.v1.Replicas
-	(*v1.ConversationEntry)(nil),     // 29: aether.v1.ConversationEntry
+	(*ReassignCallsRequest)(nil),     // 15: aether.admin.v1.ReassignCallsRequest
+	(*ReassignCallsResponse)(nil),    // 16: aether.admin.v1.ReassignCallsResponse
+	(*ListCallStepsRequest)(nil),     // 17: aether.admin.v1.ListCallStepsRequest
+	(*ListCallStepsResponse)(nil),    // 18: aether.admin.v1.ListCallStepsResponse
+	(*CallDivergence)(nil),           // 19: aether.admin.v1.CallDivergence
+	(*CallStep)(nil),                 // 20: aether.admin.v1.CallStep
+	(*ListCallFailuresRequest)(nil),  // 21: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallFailuresResponse)(nil), // 22: aether.admin.v1.ListCallFailuresResponse
+	(*CallFailure)(nil),              // 23: aether.admin.v1.CallFailure
+	(*RetryCallsRequest)(nil),        // 24: aether.admin.v1.RetryCallsRequest
+	(*RetryCallsResponse)(nil),       // 25: aether.admin.v1.RetryCallsResponse
+	(*RetriedCall)(nil),              // 26: aether.admin.v1.RetriedCall
+	(*CallCounts)(nil),               // 27: aether.admin.v1.CallCounts
+	(*ListReplicasRequest)(nil),      // 28: aether.admin.v1.ListReplicasRequest
+	(*ListReplicasResponse)(nil),     // 29: aether.admin.v1.ListReplicasResponse
+	(*Replicas)(nil),                 // 30: aether.admin.v1.Replicas
+	(*v1.ConversationEntry)(nil),     // 31: aether.v1.ConversationEntry
 }
 var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	5,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
@@ -2643,23 +2800,24 @@ var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	1,  // 2: aether.admin.v1.Call.failed_descendant:type_name -> aether.admin.v1.Call
 	2,  // 3: aether.admin.v1.Call.hold:type_name -> aether.admin.v1.CallHold
 	0,  // 4: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	29, // 5: aether.admin.v1.GetTranscriptResponse.entries:type_name -> aether.v1.ConversationEntry
+	31, // 5: aether.admin.v1.GetTranscriptResponse.entries:type_name -> aether.v1.ConversationEntry
 	1,  // 6: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
 	0,  // 7: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	18, // 8: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
-	17, // 9: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
-	6,  // 10: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
-	21, // 11: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
-	0,  // 12: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	24, // 13: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
-	28, // 14: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
-	25, // 15: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
-	5,  // 16: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
-	17, // [17:17] is the sub-list for method output_type
-	17, // [17:17] is the sub-list for method input_type
-	17, // [17:17] is the sub-list for extension type_name
-	17, // [17:17] is the sub-list for extension extendee
-	0,  // [0:17] is the sub-list for field type_name
+	0,  // 8: aether.admin.v1.ReassignCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	20, // 9: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
+	19, // 10: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
+	6,  // 11: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
+	23, // 12: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
+	0,  // 13: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	26, // 14: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
+	30, // 15: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
+	27, // 16: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
+	5,  // 17: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
+	18, // [18:18] is the sub-list for method output_type
+	18, // [18:18] is the sub-list for method input_type
+	18, // [18:18] is the sub-list for extension type_name
+	18, // [18:18] is the sub-list for extension extendee
+	0,  // [0:18] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }
@@ -2676,7 +2834,7 @@ func file_aether_admin_v1_calls_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_calls_proto_rawDesc), len(file_aether_admin_v1_calls_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   29,
+			NumMessages:   31,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

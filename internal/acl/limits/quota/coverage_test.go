@@ -35,7 +35,7 @@ const (
 
 // exemptTables has the bound of each table that the view workspace_usage does not cover.
 var exemptTables = map[string]string{
-	"api_keys": byOperator, "revocations": byOperator, "rules": byOperator, "agent_controls": byOperator, "implementations": byOperator,
+	"api_keys": byOperator, "call_successors": byOperator, "revocations": byOperator, "rules": byOperator, "agent_controls": byOperator, "implementations": byOperator,
 	"gateway_schema_version": byDeployment, "gateway_schema_additions": byDeployment, "settings": byDeployment, "callback_key": byDeployment, "counters": byDeployment, "index_marks": byDeployment,
 	"positions": byAddresses, "notes": byAddresses, "marks": byAddresses, "pools": byAddresses,
 	"segments": byMessages, "retries": byMessages, "message_ids": byMessages,
@@ -60,7 +60,7 @@ var countedTables = []string{"tasks", "task_events", "call_steps", "call_failure
 var unguardedWrites = map[string]string{
 	"AppendTaskEvents": "package taskevent calls Meter.ReserveEvents for each batch",
 
-	"AddRule": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
+	"AddRule": byOperator, "SetSuccessor": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
 	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator, "ChangeAgentControl": byOperator,
 	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment, "RememberRetention": byDeployment, "ReplaceTriggerRecord": byOperator,
 	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,

@@ -15,7 +15,7 @@ from aether.proto import live_pb2 as aether_dot_v1_dot_live__pb2
 from aether.proto import task_pb2 as aether_dot_v1_dot_task__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x14\x61\x65ther/v1/call.proto\x12\taether.v1\x1a\x14\x61\x65ther/v1/live.proto\x1a\x14\x61\x65ther/v1/task.proto\"\x99\x02\n\nServeCalls\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x13\n\x0b\x63oncurrency\x18\x02 \x01(\r\x12\x14\n\x0cmax_attempts\x18\x03 \x01(\r\x12\x11\n\tlingering\x18\x04 \x01(\r\x12\x12\n\tresumable\x18\x8c\x01 \x01(\x08\x12\'\n\twhen_busy\x18\x8d\x01 \x01(\x0e\x32\x13.aether.v1.WhenBusy\x12\x10\n\x07journal\x18\xd2\x01 \x01(\x08\x12\x13\n\nkeep_state\x18\xd3\x01 \x01(\x08\x12\x11\n\x08messages\x18\xe6\x01 \x01(\x08\x12\x13\n\nhandler_id\x18\xf0\x01 \x01(\t\x12-\n\x08versions\x18\xa2\x02 \x01(\x0b\x32\x1a.aether.v1.HandlerVersions\"2\n\x0fHandlerVersions\x12\x0f\n\x07\x63urrent\x18\x01 \x01(\x05\x12\x0e\n\x06oldest\x18\x02 \x01(\x05\"(\n\x12ServeCallsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\"*\n\tTurnEnded\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\x0c\n\x04turn\x18\x02 \x01(\x04\"}\n\x10\x41ppendTaskEvents\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x0e\n\x06offset\x18\x04 \x01(\x04\x12&\n\x06\x65vents\x18\x05 \x03(\x0b\x32\x16.aether.v1.StoredEvent\"h\n\x18\x41ppendTaskEventsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x10\n\x08last_seq\x18\x02 \x01(\x04\x12&\n\x08\x61udience\x18\xaa\x01 \x01(\x0e\x32\x13.aether.v1.Audience\"\x97\x03\n\x13SubscribeTaskEvents\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x17\n\x0fsubscription_id\x18\x02 \x01(\t\x12\x0f\n\x07task_id\x18\x03 \x01(\t\x12\x11\n\tafter_seq\x18\x04 \x01(\x04\x12\x33\n\x05until\x18\x05 \x01(\x0e\x32$.aether.v1.SubscribeTaskEvents.Until\x12\x11\n\tmax_bytes\x18\x06 \x01(\x04\x12\x13\n\x0bskip_output\x18\x07 \x01(\x08\x12\x11\n\tomit_task\x18\x08 \x01(\x08\x12\x11\n\x08\x65nd_user\x18\x8c\x01 \x01(\t\x12\r\n\x04live\x18\xaa\x01 \x01(\x08\x12*\n\x08position\x18\xab\x01 \x01(\x0b\x32\x17.aether.v1.LivePosition\x12\x14\n\x0b\x61\x66ter_at_ms\x18\xc8\x01 \x01(\x03\x12\x16\n\rexplain_queue\x18\xc9\x01 \x01(\x08\"C\n\x05Until\x12\x15\n\x11UNTIL_UNSPECIFIED\x10\x00\x12\x11\n\rUNTIL_WAITING\x10\x01\x12\x10\n\x0cUNTIL_STORED\x10\x02\"f\n\x1bSubscribeTaskEventsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12!\n\x04task\x18\x02 \x01(\x0b\x32\x13.aether.v1.TaskInfo\x12\x10\n\x08last_seq\x18\x03 \x01(\x04\"0\n\x15UnsubscribeTaskEvents\x12\x17\n\x0fsubscription_id\x18\x01 \x01(\t\"\xfc\x02\n\x0eTaskEventBatch\x12\x17\n\x0fsubscription_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12&\n\x06\x65vents\x18\x03 \x03(\x0b\x32\x16.aether.v1.StoredEvent\x12*\n\x03\x65nd\x18\x04 \x01(\x0e\x32\x1d.aether.v1.TaskEventBatch.End\x12&\n\x06status\x18\x05 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12\x12\n\nerror_code\x18\x06 \x01(\t\x12\x15\n\rerror_message\x18\x07 \x01(\t\x12\x14\n\x0cqueue_reason\x18\x08 \x01(\t\x12\x16\n\x0etarget_unknown\x18\t \x01(\x08\"k\n\x03\x45nd\x12\x13\n\x0f\x45ND_UNSPECIFIED\x10\x00\x12\x10\n\x0c\x45ND_TERMINAL\x10\x01\x12\x0f\n\x0b\x45ND_WAITING\x10\x02\x12\x0e\n\nEND_STORED\x10\x03\x12\r\n\tEND_LIMIT\x10\x04\x12\r\n\tEND_ERROR\x10\x05\"\x95\x01\n\x11\x43onversationQuery\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x12\n\ncontext_id\x18\x02 \x01(\t\x12\x11\n\tworkspace\x18\x03 \x01(\t\x12\x0f\n\x07task_id\x18\x04 \x01(\t\x12\r\n\x05limit\x18\x05 \x01(\r\x12\x12\n\npage_token\x18\x06 \x01(\t\x12\x11\n\x08\x65nd_user\x18\x8c\x01 \x01(\t\"r\n\x14\x43onversationResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12-\n\x07\x65ntries\x18\x02 \x03(\x0b\x32\x1c.aether.v1.ConversationEntry\x12\x17\n\x0fnext_page_token\x18\x03 \x01(\t\"\xac\x01\n\x11\x43onversationEntry\x12!\n\x04task\x18\x01 \x01(\x0b\x32\x13.aether.v1.TaskInfo\x12\'\n\x07request\x18\x02 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12&\n\x06\x65vents\x18\x03 \x03(\x0b\x32\x16.aether.v1.StoredEvent\x12\x10\n\x08last_seq\x18\x04 \x01(\x04\x12\x11\n\ttruncated\x18\x05 \x01(\x08\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x14\x61\x65ther/v1/call.proto\x12\taether.v1\x1a\x14\x61\x65ther/v1/live.proto\x1a\x14\x61\x65ther/v1/task.proto\"\x99\x02\n\nServeCalls\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x13\n\x0b\x63oncurrency\x18\x02 \x01(\r\x12\x14\n\x0cmax_attempts\x18\x03 \x01(\r\x12\x11\n\tlingering\x18\x04 \x01(\r\x12\x12\n\tresumable\x18\x8c\x01 \x01(\x08\x12\'\n\twhen_busy\x18\x8d\x01 \x01(\x0e\x32\x13.aether.v1.WhenBusy\x12\x10\n\x07journal\x18\xd2\x01 \x01(\x08\x12\x13\n\nkeep_state\x18\xd3\x01 \x01(\x08\x12\x11\n\x08messages\x18\xe6\x01 \x01(\x08\x12\x13\n\nhandler_id\x18\xf0\x01 \x01(\t\x12-\n\x08versions\x18\xa2\x02 \x01(\x0b\x32\x1a.aether.v1.HandlerVersions\"2\n\x0fHandlerVersions\x12\x0f\n\x07\x63urrent\x18\x01 \x01(\x05\x12\x0e\n\x06oldest\x18\x02 \x01(\x05\"(\n\x12ServeCallsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\"*\n\tTurnEnded\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\x0c\n\x04turn\x18\x02 \x01(\x04\"\x97\x01\n\x10\x41ppendTaskEvents\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x0e\n\x06offset\x18\x04 \x01(\x04\x12&\n\x06\x65vents\x18\x05 \x03(\x0b\x32\x16.aether.v1.StoredEvent\x12\x18\n\x0f\x63heck_permitted\x18\xd4\x02 \x01(\x08\"h\n\x18\x41ppendTaskEventsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x10\n\x08last_seq\x18\x02 \x01(\x04\x12&\n\x08\x61udience\x18\xaa\x01 \x01(\x0e\x32\x13.aether.v1.Audience\"\x97\x03\n\x13SubscribeTaskEvents\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x17\n\x0fsubscription_id\x18\x02 \x01(\t\x12\x0f\n\x07task_id\x18\x03 \x01(\t\x12\x11\n\tafter_seq\x18\x04 \x01(\x04\x12\x33\n\x05until\x18\x05 \x01(\x0e\x32$.aether.v1.SubscribeTaskEvents.Until\x12\x11\n\tmax_bytes\x18\x06 \x01(\x04\x12\x13\n\x0bskip_output\x18\x07 \x01(\x08\x12\x11\n\tomit_task\x18\x08 \x01(\x08\x12\x11\n\x08\x65nd_user\x18\x8c\x01 \x01(\t\x12\r\n\x04live\x18\xaa\x01 \x01(\x08\x12*\n\x08position\x18\xab\x01 \x01(\x0b\x32\x17.aether.v1.LivePosition\x12\x14\n\x0b\x61\x66ter_at_ms\x18\xc8\x01 \x01(\x03\x12\x16\n\rexplain_queue\x18\xc9\x01 \x01(\x08\"C\n\x05Until\x12\x15\n\x11UNTIL_UNSPECIFIED\x10\x00\x12\x11\n\rUNTIL_WAITING\x10\x01\x12\x10\n\x0cUNTIL_STORED\x10\x02\"f\n\x1bSubscribeTaskEventsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12!\n\x04task\x18\x02 \x01(\x0b\x32\x13.aether.v1.TaskInfo\x12\x10\n\x08last_seq\x18\x03 \x01(\x04\"0\n\x15UnsubscribeTaskEvents\x12\x17\n\x0fsubscription_id\x18\x01 \x01(\t\"\xfc\x02\n\x0eTaskEventBatch\x12\x17\n\x0fsubscription_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12&\n\x06\x65vents\x18\x03 \x03(\x0b\x32\x16.aether.v1.StoredEvent\x12*\n\x03\x65nd\x18\x04 \x01(\x0e\x32\x1d.aether.v1.TaskEventBatch.End\x12&\n\x06status\x18\x05 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12\x12\n\nerror_code\x18\x06 \x01(\t\x12\x15\n\rerror_message\x18\x07 \x01(\t\x12\x14\n\x0cqueue_reason\x18\x08 \x01(\t\x12\x16\n\x0etarget_unknown\x18\t \x01(\x08\"k\n\x03\x45nd\x12\x13\n\x0f\x45ND_UNSPECIFIED\x10\x00\x12\x10\n\x0c\x45ND_TERMINAL\x10\x01\x12\x0f\n\x0b\x45ND_WAITING\x10\x02\x12\x0e\n\nEND_STORED\x10\x03\x12\r\n\tEND_LIMIT\x10\x04\x12\r\n\tEND_ERROR\x10\x05\"\x95\x01\n\x11\x43onversationQuery\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x12\n\ncontext_id\x18\x02 \x01(\t\x12\x11\n\tworkspace\x18\x03 \x01(\t\x12\x0f\n\x07task_id\x18\x04 \x01(\t\x12\r\n\x05limit\x18\x05 \x01(\r\x12\x12\n\npage_token\x18\x06 \x01(\t\x12\x11\n\x08\x65nd_user\x18\x8c\x01 \x01(\t\"r\n\x14\x43onversationResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12-\n\x07\x65ntries\x18\x02 \x03(\x0b\x32\x1c.aether.v1.ConversationEntry\x12\x17\n\x0fnext_page_token\x18\x03 \x01(\t\"\xac\x01\n\x11\x43onversationEntry\x12!\n\x04task\x18\x01 \x01(\x0b\x32\x13.aether.v1.TaskInfo\x12\'\n\x07request\x18\x02 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12&\n\x06\x65vents\x18\x03 \x03(\x0b\x32\x16.aether.v1.StoredEvent\x12\x10\n\x08last_seq\x18\x04 \x01(\x04\x12\x11\n\ttruncated\x18\x05 \x01(\x08\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'aether.proto.call_pb2', globals())
@@ -31,26 +31,26 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _SERVECALLSRESPONSE._serialized_end=455
   _TURNENDED._serialized_start=457
   _TURNENDED._serialized_end=499
-  _APPENDTASKEVENTS._serialized_start=501
-  _APPENDTASKEVENTS._serialized_end=626
-  _APPENDTASKEVENTSRESPONSE._serialized_start=628
-  _APPENDTASKEVENTSRESPONSE._serialized_end=732
-  _SUBSCRIBETASKEVENTS._serialized_start=735
-  _SUBSCRIBETASKEVENTS._serialized_end=1142
-  _SUBSCRIBETASKEVENTS_UNTIL._serialized_start=1075
-  _SUBSCRIBETASKEVENTS_UNTIL._serialized_end=1142
-  _SUBSCRIBETASKEVENTSRESPONSE._serialized_start=1144
-  _SUBSCRIBETASKEVENTSRESPONSE._serialized_end=1246
-  _UNSUBSCRIBETASKEVENTS._serialized_start=1248
-  _UNSUBSCRIBETASKEVENTS._serialized_end=1296
-  _TASKEVENTBATCH._serialized_start=1299
-  _TASKEVENTBATCH._serialized_end=1679
-  _TASKEVENTBATCH_END._serialized_start=1572
-  _TASKEVENTBATCH_END._serialized_end=1679
-  _CONVERSATIONQUERY._serialized_start=1682
-  _CONVERSATIONQUERY._serialized_end=1831
-  _CONVERSATIONRESPONSE._serialized_start=1833
-  _CONVERSATIONRESPONSE._serialized_end=1947
-  _CONVERSATIONENTRY._serialized_start=1950
-  _CONVERSATIONENTRY._serialized_end=2122
+  _APPENDTASKEVENTS._serialized_start=502
+  _APPENDTASKEVENTS._serialized_end=653
+  _APPENDTASKEVENTSRESPONSE._serialized_start=655
+  _APPENDTASKEVENTSRESPONSE._serialized_end=759
+  _SUBSCRIBETASKEVENTS._serialized_start=762
+  _SUBSCRIBETASKEVENTS._serialized_end=1169
+  _SUBSCRIBETASKEVENTS_UNTIL._serialized_start=1102
+  _SUBSCRIBETASKEVENTS_UNTIL._serialized_end=1169
+  _SUBSCRIBETASKEVENTSRESPONSE._serialized_start=1171
+  _SUBSCRIBETASKEVENTSRESPONSE._serialized_end=1273
+  _UNSUBSCRIBETASKEVENTS._serialized_start=1275
+  _UNSUBSCRIBETASKEVENTS._serialized_end=1323
+  _TASKEVENTBATCH._serialized_start=1326
+  _TASKEVENTBATCH._serialized_end=1706
+  _TASKEVENTBATCH_END._serialized_start=1599
+  _TASKEVENTBATCH_END._serialized_end=1706
+  _CONVERSATIONQUERY._serialized_start=1709
+  _CONVERSATIONQUERY._serialized_end=1858
+  _CONVERSATIONRESPONSE._serialized_start=1860
+  _CONVERSATIONRESPONSE._serialized_end=1974
+  _CONVERSATIONENTRY._serialized_start=1977
+  _CONVERSATIONENTRY._serialized_end=2149
 # @@protoc_insertion_point(module_scope)

@@ -9,18 +9,20 @@ from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Map
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class AppendTaskEvents(_message.Message):
-    __slots__ = ["events", "offset", "request_id", "task_id", "turn"]
+    __slots__ = ["check_permitted", "events", "offset", "request_id", "task_id", "turn"]
+    CHECK_PERMITTED_FIELD_NUMBER: _ClassVar[int]
     EVENTS_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
+    check_permitted: bool
     events: _containers.RepeatedCompositeFieldContainer[_task_pb2.StoredEvent]
     offset: int
     request_id: str
     task_id: str
     turn: int
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., offset: _Optional[int] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., offset: _Optional[int] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ..., check_permitted: bool = ...) -> None: ...
 
 class AppendTaskEventsResponse(_message.Message):
     __slots__ = ["audience", "last_seq", "request_id"]

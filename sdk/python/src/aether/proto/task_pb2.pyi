@@ -304,7 +304,7 @@ class HoldReport(_message.Message):
     def __init__(self, description: _Optional[str] = ..., traceback: _Optional[str] = ..., missing: _Optional[_Iterable[str]] = ..., version: _Optional[int] = ..., until_retry: bool = ..., has_failure: bool = ..., inserted: _Optional[str] = ..., keys: _Optional[_Mapping[str, str]] = ...) -> None: ...
 
 class Question(_message.Message):
-    __slots__ = ["approvers", "choices", "data", "decisions", "media_type"]
+    __slots__ = ["approvers", "choices", "data", "decisions", "media_type", "not_root_caller"]
     class DecisionsEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -317,12 +317,14 @@ class Question(_message.Message):
     DATA_FIELD_NUMBER: _ClassVar[int]
     DECISIONS_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
+    NOT_ROOT_CALLER_FIELD_NUMBER: _ClassVar[int]
     approvers: _containers.RepeatedScalarFieldContainer[str]
     choices: _containers.RepeatedScalarFieldContainer[str]
     data: bytes
     decisions: _containers.ScalarMap[str, str]
     media_type: str
-    def __init__(self, media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., choices: _Optional[_Iterable[str]] = ..., approvers: _Optional[_Iterable[str]] = ..., decisions: _Optional[_Mapping[str, str]] = ...) -> None: ...
+    not_root_caller: bool
+    def __init__(self, media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., choices: _Optional[_Iterable[str]] = ..., approvers: _Optional[_Iterable[str]] = ..., decisions: _Optional[_Mapping[str, str]] = ..., not_root_caller: bool = ...) -> None: ...
 
 class RetryPolicy(_message.Message):
     __slots__ = ["backoff", "honor_retry_after", "initial_delay_ms", "jitter_factor", "max_attempts", "max_delay_ms", "retryable_status_codes", "schedule_ms"]
