@@ -1414,6 +1414,8 @@ type CallStateOperation struct {
 	KnownSha256 []byte `protobuf:"bytes,213,opt,name=known_sha256,json=knownSha256,proto3" json:"known_sha256,omitempty"`
 	// With GET or LIST: asks for CallStateResponse.open_calls.
 	ListOpenCalls bool `protobuf:"varint,214,opt,name=list_open_calls,json=listOpenCalls,proto3" json:"list_open_calls,omitempty"`
+	// With GET: asks for CallStateResponse.stopped_tool.
+	StoppedTool   *StoppedToolQuery `protobuf:"bytes,330,opt,name=stopped_tool,json=stoppedTool,proto3" json:"stopped_tool,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1532,6 +1534,132 @@ func (x *CallStateOperation) GetListOpenCalls() bool {
 	return false
 }
 
+func (x *CallStateOperation) GetStoppedTool() *StoppedToolQuery {
+	if x != nil {
+		return x.StoppedTool
+	}
+	return nil
+}
+
+// StoppedToolQuery names a use of a joined MCP server's tool, whose call has ended without the result.
+type StoppedToolQuery struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// A call of the same conversation to the same target.
+	CallId string `protobuf:"bytes,1,opt,name=call_id,json=callId,proto3" json:"call_id,omitempty"`
+	// The metadata "aether/tool-call-id" of its child.
+	ToolCallId string `protobuf:"bytes,2,opt,name=tool_call_id,json=toolCallId,proto3" json:"tool_call_id,omitempty"`
+	// How often the model has used that id in the call. The query is about the last use.
+	Uses          uint32 `protobuf:"varint,3,opt,name=uses,proto3" json:"uses,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StoppedToolQuery) Reset() {
+	*x = StoppedToolQuery{}
+	mi := &file_aether_v1_application_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StoppedToolQuery) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StoppedToolQuery) ProtoMessage() {}
+
+func (x *StoppedToolQuery) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_application_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StoppedToolQuery.ProtoReflect.Descriptor instead.
+func (*StoppedToolQuery) Descriptor() ([]byte, []int) {
+	return file_aether_v1_application_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *StoppedToolQuery) GetCallId() string {
+	if x != nil {
+		return x.CallId
+	}
+	return ""
+}
+
+func (x *StoppedToolQuery) GetToolCallId() string {
+	if x != nil {
+		return x.ToolCallId
+	}
+	return ""
+}
+
+func (x *StoppedToolQuery) GetUses() uint32 {
+	if x != nil {
+		return x.Uses
+	}
+	return 0
+}
+
+// StoppedTool is what the connector has stored about a use of a tool.
+type StoppedTool struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// If false, the tool has not run.
+	Finished bool `protobuf:"varint,1,opt,name=finished,proto3" json:"finished,omitempty"`
+	// MCP's result as JSON; empty if it exceeds 1 MiB.
+	Result        []byte `protobuf:"bytes,2,opt,name=result,proto3" json:"result,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StoppedTool) Reset() {
+	*x = StoppedTool{}
+	mi := &file_aether_v1_application_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StoppedTool) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StoppedTool) ProtoMessage() {}
+
+func (x *StoppedTool) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_application_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StoppedTool.ProtoReflect.Descriptor instead.
+func (*StoppedTool) Descriptor() ([]byte, []int) {
+	return file_aether_v1_application_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *StoppedTool) GetFinished() bool {
+	if x != nil {
+		return x.Finished
+	}
+	return false
+}
+
+func (x *StoppedTool) GetResult() []byte {
+	if x != nil {
+		return x.Result
+	}
+	return nil
+}
+
 // CallStateResponse answers a CallStateOperation.
 type CallStateResponse struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -1546,14 +1674,16 @@ type CallStateResponse struct {
 	// or has failed. The caller may then have seen something that is not in the state.
 	FollowsStopped bool `protobuf:"varint,211,opt,name=follows_stopped,json=followsStopped,proto3" json:"follows_stopped,omitempty"`
 	// The ids of the conversation's calls to this target that have not ended; at most 1,000.
-	OpenCalls     []string `protobuf:"bytes,212,rep,name=open_calls,json=openCalls,proto3" json:"open_calls,omitempty"`
+	OpenCalls []string `protobuf:"bytes,212,rep,name=open_calls,json=openCalls,proto3" json:"open_calls,omitempty"`
+	// Absent if the outcome is unknown, or if the call does not have one child for each use.
+	StoppedTool   *StoppedTool `protobuf:"bytes,330,opt,name=stopped_tool,json=stoppedTool,proto3" json:"stopped_tool,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallStateResponse) Reset() {
 	*x = CallStateResponse{}
-	mi := &file_aether_v1_application_proto_msgTypes[17]
+	mi := &file_aether_v1_application_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1565,7 +1695,7 @@ func (x *CallStateResponse) String() string {
 func (*CallStateResponse) ProtoMessage() {}
 
 func (x *CallStateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_application_proto_msgTypes[17]
+	mi := &file_aether_v1_application_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1578,7 +1708,7 @@ func (x *CallStateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStateResponse.ProtoReflect.Descriptor instead.
 func (*CallStateResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_application_proto_rawDescGZIP(), []int{17}
+	return file_aether_v1_application_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *CallStateResponse) GetRequestId() string {
@@ -1623,6 +1753,13 @@ func (x *CallStateResponse) GetOpenCalls() []string {
 	return nil
 }
 
+func (x *CallStateResponse) GetStoppedTool() *StoppedTool {
+	if x != nil {
+		return x.StoppedTool
+	}
+	return nil
+}
+
 // Entry is a key with its value.
 type CallStateResponse_Entry struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1637,7 +1774,7 @@ type CallStateResponse_Entry struct {
 
 func (x *CallStateResponse_Entry) Reset() {
 	*x = CallStateResponse_Entry{}
-	mi := &file_aether_v1_application_proto_msgTypes[19]
+	mi := &file_aether_v1_application_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1649,7 +1786,7 @@ func (x *CallStateResponse_Entry) String() string {
 func (*CallStateResponse_Entry) ProtoMessage() {}
 
 func (x *CallStateResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_application_proto_msgTypes[19]
+	mi := &file_aether_v1_application_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1662,7 +1799,7 @@ func (x *CallStateResponse_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStateResponse_Entry.ProtoReflect.Descriptor instead.
 func (*CallStateResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_aether_v1_application_proto_rawDescGZIP(), []int{17, 0}
+	return file_aether_v1_application_proto_rawDescGZIP(), []int{19, 0}
 }
 
 func (x *CallStateResponse_Entry) GetKey() string {
@@ -1816,7 +1953,7 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_RENAME\x10\x01\x12\x12\n" +
-	"\x0eOP_TYPE_DELETE\x10\x02\"\xe7\x03\n" +
+	"\x0eOP_TYPE_DELETE\x10\x02\"\xa8\x04\n" +
 	"\x12CallStateOperation\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
@@ -1830,13 +1967,22 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x06sliced\x18\xd3\x01 \x01(\bR\x06sliced\x12\x17\n" +
 	"\x06offset\x18\xd4\x01 \x01(\x04R\x06offset\x12\"\n" +
 	"\fknown_sha256\x18\xd5\x01 \x01(\fR\vknownSha256\x12'\n" +
-	"\x0flist_open_calls\x18\xd6\x01 \x01(\bR\rlistOpenCalls\"i\n" +
+	"\x0flist_open_calls\x18\xd6\x01 \x01(\bR\rlistOpenCalls\x12?\n" +
+	"\fstopped_tool\x18\xca\x02 \x01(\v2\x1b.aether.v1.StoppedToolQueryR\vstoppedTool\"i\n" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_TYPE_GET\x10\x01\x12\x0f\n" +
 	"\vOP_TYPE_PUT\x10\x02\x12\x12\n" +
 	"\x0eOP_TYPE_DELETE\x10\x03\x12\x10\n" +
-	"\fOP_TYPE_LIST\x10\x04\"\xc4\x02\n" +
+	"\fOP_TYPE_LIST\x10\x04\"a\n" +
+	"\x10StoppedToolQuery\x12\x17\n" +
+	"\acall_id\x18\x01 \x01(\tR\x06callId\x12 \n" +
+	"\ftool_call_id\x18\x02 \x01(\tR\n" +
+	"toolCallId\x12\x12\n" +
+	"\x04uses\x18\x03 \x01(\rR\x04uses\"A\n" +
+	"\vStoppedTool\x12\x1a\n" +
+	"\bfinished\x18\x01 \x01(\bR\bfinished\x12\x16\n" +
+	"\x06result\x18\x02 \x01(\fR\x06result\"\x80\x03\n" +
 	"\x11CallStateResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12<\n" +
@@ -1845,7 +1991,8 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x05known\x18\xd2\x01 \x01(\bR\x05known\x12(\n" +
 	"\x0ffollows_stopped\x18\xd3\x01 \x01(\bR\x0efollowsStopped\x12\x1e\n" +
 	"\n" +
-	"open_calls\x18\xd4\x01 \x03(\tR\topenCalls\x1a]\n" +
+	"open_calls\x18\xd4\x01 \x03(\tR\topenCalls\x12:\n" +
+	"\fstopped_tool\x18\xca\x02 \x01(\v2\x16.aether.v1.StoppedToolR\vstoppedTool\x1a]\n" +
 	"\x05Entry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value\x12\x13\n" +
@@ -1865,7 +2012,7 @@ func file_aether_v1_application_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_application_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_aether_v1_application_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
+var file_aether_v1_application_proto_msgTypes = make([]protoimpl.MessageInfo, 22)
 var file_aether_v1_application_proto_goTypes = []any{
 	(ConversationOperation_OpType)(0), // 0: aether.v1.ConversationOperation.OpType
 	(CallStateOperation_OpType)(0),    // 1: aether.v1.CallStateOperation.OpType
@@ -1886,33 +2033,37 @@ var file_aether_v1_application_proto_goTypes = []any{
 	(*ConversationInfo)(nil),          // 16: aether.v1.ConversationInfo
 	(*ConversationOperation)(nil),     // 17: aether.v1.ConversationOperation
 	(*CallStateOperation)(nil),        // 18: aether.v1.CallStateOperation
-	(*CallStateResponse)(nil),         // 19: aether.v1.CallStateResponse
-	nil,                               // 20: aether.v1.CallJournal.RelayedEntry
-	(*CallStateResponse_Entry)(nil),   // 21: aether.v1.CallStateResponse.Entry
-	(*FileRef)(nil),                   // 22: aether.v1.FileRef
-	(*StoredEvent)(nil),               // 23: aether.v1.StoredEvent
+	(*StoppedToolQuery)(nil),          // 19: aether.v1.StoppedToolQuery
+	(*StoppedTool)(nil),               // 20: aether.v1.StoppedTool
+	(*CallStateResponse)(nil),         // 21: aether.v1.CallStateResponse
+	nil,                               // 22: aether.v1.CallJournal.RelayedEntry
+	(*CallStateResponse_Entry)(nil),   // 23: aether.v1.CallStateResponse.Entry
+	(*FileRef)(nil),                   // 24: aether.v1.FileRef
+	(*StoredEvent)(nil),               // 25: aether.v1.StoredEvent
 }
 var file_aether_v1_application_proto_depIdxs = []int32{
 	4,  // 0: aether.v1.CallJournal.steps:type_name -> aether.v1.CallStep
 	5,  // 1: aether.v1.CallJournal.waits:type_name -> aether.v1.EndedWait
 	6,  // 2: aether.v1.CallJournal.written:type_name -> aether.v1.WrittenOutput
-	20, // 3: aether.v1.CallJournal.relayed:type_name -> aether.v1.CallJournal.RelayedEntry
-	22, // 4: aether.v1.CallStep.files:type_name -> aether.v1.FileRef
-	23, // 5: aether.v1.EndedWait.reply:type_name -> aether.v1.StoredEvent
+	22, // 3: aether.v1.CallJournal.relayed:type_name -> aether.v1.CallJournal.RelayedEntry
+	24, // 4: aether.v1.CallStep.files:type_name -> aether.v1.FileRef
+	25, // 5: aether.v1.EndedWait.reply:type_name -> aether.v1.StoredEvent
 	4,  // 6: aether.v1.SaveStep.step:type_name -> aether.v1.CallStep
 	13, // 7: aether.v1.QuestionList.questions:type_name -> aether.v1.OpenQuestion
-	23, // 8: aether.v1.OpenQuestion.event:type_name -> aether.v1.StoredEvent
+	25, // 8: aether.v1.OpenQuestion.event:type_name -> aether.v1.StoredEvent
 	16, // 9: aether.v1.ConversationList.conversations:type_name -> aether.v1.ConversationInfo
 	13, // 10: aether.v1.ConversationInfo.question:type_name -> aether.v1.OpenQuestion
 	0,  // 11: aether.v1.ConversationOperation.op:type_name -> aether.v1.ConversationOperation.OpType
 	1,  // 12: aether.v1.CallStateOperation.op:type_name -> aether.v1.CallStateOperation.OpType
-	22, // 13: aether.v1.CallStateOperation.file:type_name -> aether.v1.FileRef
-	21, // 14: aether.v1.CallStateResponse.entries:type_name -> aether.v1.CallStateResponse.Entry
-	15, // [15:15] is the sub-list for method output_type
-	15, // [15:15] is the sub-list for method input_type
-	15, // [15:15] is the sub-list for extension type_name
-	15, // [15:15] is the sub-list for extension extendee
-	0,  // [0:15] is the sub-list for field type_name
+	24, // 13: aether.v1.CallStateOperation.file:type_name -> aether.v1.FileRef
+	19, // 14: aether.v1.CallStateOperation.stopped_tool:type_name -> aether.v1.StoppedToolQuery
+	23, // 15: aether.v1.CallStateResponse.entries:type_name -> aether.v1.CallStateResponse.Entry
+	20, // 16: aether.v1.CallStateResponse.stopped_tool:type_name -> aether.v1.StoppedTool
+	17, // [17:17] is the sub-list for method output_type
+	17, // [17:17] is the sub-list for method input_type
+	17, // [17:17] is the sub-list for extension type_name
+	17, // [17:17] is the sub-list for extension extendee
+	0,  // [0:17] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_application_proto_init() }
@@ -1928,7 +2079,7 @@ func file_aether_v1_application_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_application_proto_rawDesc), len(file_aether_v1_application_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   20,
+			NumMessages:   22,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

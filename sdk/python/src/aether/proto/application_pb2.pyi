@@ -40,7 +40,7 @@ class CallJournal(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., steps: _Optional[_Iterable[_Union[CallStep, _Mapping]]] = ..., waits: _Optional[_Iterable[_Union[EndedWait, _Mapping]]] = ..., written: _Optional[_Iterable[_Union[WrittenOutput, _Mapping]]] = ..., relayed: _Optional[_Mapping[str, int]] = ..., next_page_token: _Optional[str] = ..., last_record: _Optional[int] = ...) -> None: ...
 
 class CallStateOperation(_message.Message):
-    __slots__ = ["after", "file", "key", "known_sha256", "list_open_calls", "offset", "op", "request_id", "sliced", "task_id", "turn", "value"]
+    __slots__ = ["after", "file", "key", "known_sha256", "list_open_calls", "offset", "op", "request_id", "sliced", "stopped_tool", "task_id", "turn", "value"]
     class OpType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     AFTER_FIELD_NUMBER: _ClassVar[int]
@@ -57,6 +57,7 @@ class CallStateOperation(_message.Message):
     OP_TYPE_UNSPECIFIED: CallStateOperation.OpType
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     SLICED_FIELD_NUMBER: _ClassVar[int]
+    STOPPED_TOOL_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
     VALUE_FIELD_NUMBER: _ClassVar[int]
@@ -69,13 +70,14 @@ class CallStateOperation(_message.Message):
     op: CallStateOperation.OpType
     request_id: str
     sliced: bool
+    stopped_tool: StoppedToolQuery
     task_id: str
     turn: int
     value: bytes
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., op: _Optional[_Union[CallStateOperation.OpType, str]] = ..., key: _Optional[str] = ..., value: _Optional[bytes] = ..., after: _Optional[str] = ..., file: _Optional[_Union[_file_pb2.FileRef, _Mapping]] = ..., sliced: bool = ..., offset: _Optional[int] = ..., known_sha256: _Optional[bytes] = ..., list_open_calls: bool = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., op: _Optional[_Union[CallStateOperation.OpType, str]] = ..., key: _Optional[str] = ..., value: _Optional[bytes] = ..., after: _Optional[str] = ..., file: _Optional[_Union[_file_pb2.FileRef, _Mapping]] = ..., sliced: bool = ..., offset: _Optional[int] = ..., known_sha256: _Optional[bytes] = ..., list_open_calls: bool = ..., stopped_tool: _Optional[_Union[StoppedToolQuery, _Mapping]] = ...) -> None: ...
 
 class CallStateResponse(_message.Message):
-    __slots__ = ["entries", "follows_stopped", "known", "more", "open_calls", "request_id"]
+    __slots__ = ["entries", "follows_stopped", "known", "more", "open_calls", "request_id", "stopped_tool"]
     class Entry(_message.Message):
         __slots__ = ["key", "sha256", "size", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -93,13 +95,15 @@ class CallStateResponse(_message.Message):
     MORE_FIELD_NUMBER: _ClassVar[int]
     OPEN_CALLS_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    STOPPED_TOOL_FIELD_NUMBER: _ClassVar[int]
     entries: _containers.RepeatedCompositeFieldContainer[CallStateResponse.Entry]
     follows_stopped: bool
     known: bool
     more: bool
     open_calls: _containers.RepeatedScalarFieldContainer[str]
     request_id: str
-    def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ..., known: bool = ..., follows_stopped: bool = ..., open_calls: _Optional[_Iterable[str]] = ...) -> None: ...
+    stopped_tool: StoppedTool
+    def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ..., known: bool = ..., follows_stopped: bool = ..., open_calls: _Optional[_Iterable[str]] = ..., stopped_tool: _Optional[_Union[StoppedTool, _Mapping]] = ...) -> None: ...
 
 class CallStep(_message.Message):
     __slots__ = ["data", "duration_ms", "failed", "files", "media_type", "name", "tries"]
@@ -265,6 +269,24 @@ class SaveStep(_message.Message):
     task_id: str
     turn: int
     def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., step: _Optional[_Union[CallStep, _Mapping]] = ..., offset: _Optional[int] = ...) -> None: ...
+
+class StoppedTool(_message.Message):
+    __slots__ = ["finished", "result"]
+    FINISHED_FIELD_NUMBER: _ClassVar[int]
+    RESULT_FIELD_NUMBER: _ClassVar[int]
+    finished: bool
+    result: bytes
+    def __init__(self, finished: bool = ..., result: _Optional[bytes] = ...) -> None: ...
+
+class StoppedToolQuery(_message.Message):
+    __slots__ = ["call_id", "tool_call_id", "uses"]
+    CALL_ID_FIELD_NUMBER: _ClassVar[int]
+    TOOL_CALL_ID_FIELD_NUMBER: _ClassVar[int]
+    USES_FIELD_NUMBER: _ClassVar[int]
+    call_id: str
+    tool_call_id: str
+    uses: int
+    def __init__(self, call_id: _Optional[str] = ..., tool_call_id: _Optional[str] = ..., uses: _Optional[int] = ...) -> None: ...
 
 class VoidOutput(_message.Message):
     __slots__ = ["child_id", "request_id", "step", "task_id", "text_of_steps", "turn"]

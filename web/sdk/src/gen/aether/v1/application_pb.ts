@@ -41,7 +41,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/application.proto.
  */
 export const file_aether_v1_application: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvdjEvYXBwbGljYXRpb24ucHJvdG8SCWFldGhlci52MSJUCgtSZWFkSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBISCgpwYWdlX3Rva2VuGAQgASgJIqoCCgtDYWxsSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEiIKBXN0ZXBzGAIgAygLMhMuYWV0aGVyLnYxLkNhbGxTdGVwEiMKBXdhaXRzGAMgAygLMhQuYWV0aGVyLnYxLkVuZGVkV2FpdBIpCgd3cml0dGVuGAQgAygLMhguYWV0aGVyLnYxLldyaXR0ZW5PdXRwdXQSNAoHcmVsYXllZBgFIAMoCzIjLmFldGhlci52MS5DYWxsSm91cm5hbC5SZWxheWVkRW50cnkSFwoPbmV4dF9wYWdlX3Rva2VuGAYgASgJEhQKC2xhc3RfcmVjb3JkGNIBIAEoBBouCgxSZWxheWVkRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgEOgI4ASKSAQoIQ2FsbFN0ZXASDAoEbmFtZRgBIAEoCRISCgptZWRpYV90eXBlGAIgASgJEgwKBGRhdGEYAyABKAwSDgoGZmFpbGVkGAQgASgIEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBXRyaWVzGAYgASgNEiIKBWZpbGVzGKEBIAMoCzISLmFldGhlci52MS5GaWxlUmVmIj8KCUVuZGVkV2FpdBILCgNrZXkYASABKAkSJQoFcmVwbHkYAiABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQiQAoNV3JpdHRlbk91dHB1dBIMCgRuYW1lGAEgASgJEhIKCnRleHRfYnl0ZXMYAiABKAQSDQoFcGFydHMYAyABKAQicQoIU2F2ZVN0ZXASEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSIQoEc3RlcBgEIAEoCzITLmFldGhlci52MS5DYWxsU3RlcBIPCgZvZmZzZXQYyAEgASgEInYKClZvaWRPdXRwdXQSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSDAoEc3RlcBgEIAEoCRIQCghjaGlsZF9pZBgFIAEoCRIVCg10ZXh0X29mX3N0ZXBzGBQgAygJIh4KCENhbGxEb25lEhIKCnJlcXVlc3RfaWQYASABKAkiWAoLUmVsZWFzZUNhbGwSDwoHdGFza19pZBgBIAEoCRIMCgR0dXJuGAIgASgEEhUKDW9wdGlvbmFsX3R1cm4YAyABKAQSEwoLcGFya2VkX3R1cm4YBCABKAQiawoNTGlzdFF1ZXN0aW9ucxISCgpyZXF1ZXN0X2lkGAEgASgJEhEKCXdvcmtzcGFjZRgCIAEoCRIQCghlbmRfdXNlchgDIAEoCRINCgVsaW1pdBgEIAEoDRISCgpwYWdlX3Rva2VuGAUgASgJImcKDFF1ZXN0aW9uTGlzdBISCgpyZXF1ZXN0X2lkGAEgASgJEioKCXF1ZXN0aW9ucxgCIAMoCzIXLmFldGhlci52MS5PcGVuUXVlc3Rpb24SFwoPbmV4dF9wYWdlX3Rva2VuGAMgASgJIo0BCgxPcGVuUXVlc3Rpb24SDwoHdGFza19pZBgBIAEoCRIlCgVldmVudBgCIAEoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIOCgZ0YXJnZXQYAyABKAkSEQoJd29ya3NwYWNlGAQgASgJEhIKCmNvbnRleHRfaWQYBSABKAkSDgoGY2FsbGVyGAYgASgJIm8KEUxpc3RDb252ZXJzYXRpb25zEhIKCnJlcXVlc3RfaWQYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEhAKCGVuZF91c2VyGAMgASgJEg0KBWxpbWl0GAQgASgNEhIKCnBhZ2VfdG9rZW4YBSABKAkicwoQQ29udmVyc2F0aW9uTGlzdBISCgpyZXF1ZXN0X2lkGAEgASgJEjIKDWNvbnZlcnNhdGlvbnMYAiADKAsyGy5hZXRoZXIudjEuQ29udmVyc2F0aW9uSW5mbxIXCg9uZXh0X3BhZ2VfdG9rZW4YAyABKAkimQEKEENvbnZlcnNhdGlvbkluZm8SEgoKY29udGV4dF9pZBgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkSDQoFdGl0bGUYAyABKAkSDgoGdGFyZ2V0GAQgASgJEhQKDGxhc3RfdXNlZF9tcxgFIAEoAxIpCghxdWVzdGlvbhgGIAEoCzIXLmFldGhlci52MS5PcGVuUXVlc3Rpb24i8wEKFUNvbnZlcnNhdGlvbk9wZXJhdGlvbhISCgpyZXF1ZXN0X2lkGAEgASgJEjMKAm9wGAIgASgOMicuYWV0aGVyLnYxLkNvbnZlcnNhdGlvbk9wZXJhdGlvbi5PcFR5cGUSEgoKY29udGV4dF9pZBgDIAEoCRIRCgl3b3Jrc3BhY2UYBCABKAkSEAoIZW5kX3VzZXIYBSABKAkSDQoFdGl0bGUYBiABKAkiSQoGT3BUeXBlEhcKE09QX1RZUEVfVU5TUEVDSUZJRUQQABISCg5PUF9UWVBFX1JFTkFNRRABEhIKDk9QX1RZUEVfREVMRVRFEAIihQMKEkNhbGxTdGF0ZU9wZXJhdGlvbhISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIwCgJvcBgEIAEoDjIkLmFldGhlci52MS5DYWxsU3RhdGVPcGVyYXRpb24uT3BUeXBlEgsKA2tleRgFIAEoCRINCgV2YWx1ZRgGIAEoDBINCgVhZnRlchgHIAEoCRIhCgRmaWxlGNIBIAEoCzISLmFldGhlci52MS5GaWxlUmVmEg8KBnNsaWNlZBjTASABKAgSDwoGb2Zmc2V0GNQBIAEoBBIVCgxrbm93bl9zaGEyNTYY1QEgASgMEhgKD2xpc3Rfb3Blbl9jYWxscxjWASABKAgiaQoGT3BUeXBlEhcKE09QX1RZUEVfVU5TUEVDSUZJRUQQABIPCgtPUF9UWVBFX0dFVBABEg8KC09QX1RZUEVfUFVUEAISEgoOT1BfVFlQRV9ERUxFVEUQAxIQCgxPUF9UWVBFX0xJU1QQBCLuAQoRQ2FsbFN0YXRlUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRIzCgdlbnRyaWVzGAIgAygLMiIuYWV0aGVyLnYxLkNhbGxTdGF0ZVJlc3BvbnNlLkVudHJ5EgwKBG1vcmUYAyABKAgSDgoFa25vd24Y0gEgASgIEhgKD2ZvbGxvd3Nfc3RvcHBlZBjTASABKAgSEwoKb3Blbl9jYWxscxjUASADKAkaQwoFRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMEg0KBHNpemUY0gEgASgEEg8KBnNoYTI1NhjTASABKAxCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_file, file_aether_v1_task]);
+  fileDesc("ChthZXRoZXIvdjEvYXBwbGljYXRpb24ucHJvdG8SCWFldGhlci52MSJUCgtSZWFkSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBISCgpwYWdlX3Rva2VuGAQgASgJIqoCCgtDYWxsSm91cm5hbBISCgpyZXF1ZXN0X2lkGAEgASgJEiIKBXN0ZXBzGAIgAygLMhMuYWV0aGVyLnYxLkNhbGxTdGVwEiMKBXdhaXRzGAMgAygLMhQuYWV0aGVyLnYxLkVuZGVkV2FpdBIpCgd3cml0dGVuGAQgAygLMhguYWV0aGVyLnYxLldyaXR0ZW5PdXRwdXQSNAoHcmVsYXllZBgFIAMoCzIjLmFldGhlci52MS5DYWxsSm91cm5hbC5SZWxheWVkRW50cnkSFwoPbmV4dF9wYWdlX3Rva2VuGAYgASgJEhQKC2xhc3RfcmVjb3JkGNIBIAEoBBouCgxSZWxheWVkRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgEOgI4ASKSAQoIQ2FsbFN0ZXASDAoEbmFtZRgBIAEoCRISCgptZWRpYV90eXBlGAIgASgJEgwKBGRhdGEYAyABKAwSDgoGZmFpbGVkGAQgASgIEhMKC2R1cmF0aW9uX21zGAUgASgDEg0KBXRyaWVzGAYgASgNEiIKBWZpbGVzGKEBIAMoCzISLmFldGhlci52MS5GaWxlUmVmIj8KCUVuZGVkV2FpdBILCgNrZXkYASABKAkSJQoFcmVwbHkYAiABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQiQAoNV3JpdHRlbk91dHB1dBIMCgRuYW1lGAEgASgJEhIKCnRleHRfYnl0ZXMYAiABKAQSDQoFcGFydHMYAyABKAQicQoIU2F2ZVN0ZXASEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSIQoEc3RlcBgEIAEoCzITLmFldGhlci52MS5DYWxsU3RlcBIPCgZvZmZzZXQYyAEgASgEInYKClZvaWRPdXRwdXQSEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEgwKBHR1cm4YAyABKAQSDAoEc3RlcBgEIAEoCRIQCghjaGlsZF9pZBgFIAEoCRIVCg10ZXh0X29mX3N0ZXBzGBQgAygJIh4KCENhbGxEb25lEhIKCnJlcXVlc3RfaWQYASABKAkiWAoLUmVsZWFzZUNhbGwSDwoHdGFza19pZBgBIAEoCRIMCgR0dXJuGAIgASgEEhUKDW9wdGlvbmFsX3R1cm4YAyABKAQSEwoLcGFya2VkX3R1cm4YBCABKAQiawoNTGlzdFF1ZXN0aW9ucxISCgpyZXF1ZXN0X2lkGAEgASgJEhEKCXdvcmtzcGFjZRgCIAEoCRIQCghlbmRfdXNlchgDIAEoCRINCgVsaW1pdBgEIAEoDRISCgpwYWdlX3Rva2VuGAUgASgJImcKDFF1ZXN0aW9uTGlzdBISCgpyZXF1ZXN0X2lkGAEgASgJEioKCXF1ZXN0aW9ucxgCIAMoCzIXLmFldGhlci52MS5PcGVuUXVlc3Rpb24SFwoPbmV4dF9wYWdlX3Rva2VuGAMgASgJIo0BCgxPcGVuUXVlc3Rpb24SDwoHdGFza19pZBgBIAEoCRIlCgVldmVudBgCIAEoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIOCgZ0YXJnZXQYAyABKAkSEQoJd29ya3NwYWNlGAQgASgJEhIKCmNvbnRleHRfaWQYBSABKAkSDgoGY2FsbGVyGAYgASgJIm8KEUxpc3RDb252ZXJzYXRpb25zEhIKCnJlcXVlc3RfaWQYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEhAKCGVuZF91c2VyGAMgASgJEg0KBWxpbWl0GAQgASgNEhIKCnBhZ2VfdG9rZW4YBSABKAkicwoQQ29udmVyc2F0aW9uTGlzdBISCgpyZXF1ZXN0X2lkGAEgASgJEjIKDWNvbnZlcnNhdGlvbnMYAiADKAsyGy5hZXRoZXIudjEuQ29udmVyc2F0aW9uSW5mbxIXCg9uZXh0X3BhZ2VfdG9rZW4YAyABKAkimQEKEENvbnZlcnNhdGlvbkluZm8SEgoKY29udGV4dF9pZBgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkSDQoFdGl0bGUYAyABKAkSDgoGdGFyZ2V0GAQgASgJEhQKDGxhc3RfdXNlZF9tcxgFIAEoAxIpCghxdWVzdGlvbhgGIAEoCzIXLmFldGhlci52MS5PcGVuUXVlc3Rpb24i8wEKFUNvbnZlcnNhdGlvbk9wZXJhdGlvbhISCgpyZXF1ZXN0X2lkGAEgASgJEjMKAm9wGAIgASgOMicuYWV0aGVyLnYxLkNvbnZlcnNhdGlvbk9wZXJhdGlvbi5PcFR5cGUSEgoKY29udGV4dF9pZBgDIAEoCRIRCgl3b3Jrc3BhY2UYBCABKAkSEAoIZW5kX3VzZXIYBSABKAkSDQoFdGl0bGUYBiABKAkiSQoGT3BUeXBlEhcKE09QX1RZUEVfVU5TUEVDSUZJRUQQABISCg5PUF9UWVBFX1JFTkFNRRABEhIKDk9QX1RZUEVfREVMRVRFEAIiuQMKEkNhbGxTdGF0ZU9wZXJhdGlvbhISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIwCgJvcBgEIAEoDjIkLmFldGhlci52MS5DYWxsU3RhdGVPcGVyYXRpb24uT3BUeXBlEgsKA2tleRgFIAEoCRINCgV2YWx1ZRgGIAEoDBINCgVhZnRlchgHIAEoCRIhCgRmaWxlGNIBIAEoCzISLmFldGhlci52MS5GaWxlUmVmEg8KBnNsaWNlZBjTASABKAgSDwoGb2Zmc2V0GNQBIAEoBBIVCgxrbm93bl9zaGEyNTYY1QEgASgMEhgKD2xpc3Rfb3Blbl9jYWxscxjWASABKAgSMgoMc3RvcHBlZF90b29sGMoCIAEoCzIbLmFldGhlci52MS5TdG9wcGVkVG9vbFF1ZXJ5ImkKBk9wVHlwZRIXChNPUF9UWVBFX1VOU1BFQ0lGSUVEEAASDwoLT1BfVFlQRV9HRVQQARIPCgtPUF9UWVBFX1BVVBACEhIKDk9QX1RZUEVfREVMRVRFEAMSEAoMT1BfVFlQRV9MSVNUEAQiRwoQU3RvcHBlZFRvb2xRdWVyeRIPCgdjYWxsX2lkGAEgASgJEhQKDHRvb2xfY2FsbF9pZBgCIAEoCRIMCgR1c2VzGAMgASgNIi8KC1N0b3BwZWRUb29sEhAKCGZpbmlzaGVkGAEgASgIEg4KBnJlc3VsdBgCIAEoDCKdAgoRQ2FsbFN0YXRlUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRIzCgdlbnRyaWVzGAIgAygLMiIuYWV0aGVyLnYxLkNhbGxTdGF0ZVJlc3BvbnNlLkVudHJ5EgwKBG1vcmUYAyABKAgSDgoFa25vd24Y0gEgASgIEhgKD2ZvbGxvd3Nfc3RvcHBlZBjTASABKAgSEwoKb3Blbl9jYWxscxjUASADKAkSLQoMc3RvcHBlZF90b29sGMoCIAEoCzIWLmFldGhlci52MS5TdG9wcGVkVG9vbBpDCgVFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAwSDQoEc2l6ZRjSASABKAQSDwoGc2hhMjU2GNMBIAEoDEI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_file, file_aether_v1_task]);
 
 /**
  * ReadJournal returns a page of what the earlier turns of a resumable call have stored. The sender
@@ -833,6 +833,13 @@ export type CallStateOperation = Message<"aether.v1.CallStateOperation"> & {
    * @generated from field: bool list_open_calls = 214;
    */
   listOpenCalls: boolean;
+
+  /**
+   * With GET: asks for CallStateResponse.stopped_tool.
+   *
+   * @generated from field: aether.v1.StoppedToolQuery stopped_tool = 330;
+   */
+  stoppedTool?: StoppedToolQuery | undefined;
 };
 
 /**
@@ -883,6 +890,69 @@ export const CallStateOperation_OpTypeSchema: GenEnum<CallStateOperation_OpType>
   enumDesc(file_aether_v1_application, 16, 0);
 
 /**
+ * StoppedToolQuery names a use of a joined MCP server's tool, whose call has ended without the result.
+ *
+ * @generated from message aether.v1.StoppedToolQuery
+ */
+export type StoppedToolQuery = Message<"aether.v1.StoppedToolQuery"> & {
+  /**
+   * A call of the same conversation to the same target.
+   *
+   * @generated from field: string call_id = 1;
+   */
+  callId: string;
+
+  /**
+   * The metadata "aether/tool-call-id" of its child.
+   *
+   * @generated from field: string tool_call_id = 2;
+   */
+  toolCallId: string;
+
+  /**
+   * How often the model has used that id in the call. The query is about the last use.
+   *
+   * @generated from field: uint32 uses = 3;
+   */
+  uses: number;
+};
+
+/**
+ * Describes the message aether.v1.StoppedToolQuery.
+ * Use `create(StoppedToolQuerySchema)` to create a new message.
+ */
+export const StoppedToolQuerySchema: GenMessage<StoppedToolQuery> = /*@__PURE__*/
+  messageDesc(file_aether_v1_application, 17);
+
+/**
+ * StoppedTool is what the connector has stored about a use of a tool.
+ *
+ * @generated from message aether.v1.StoppedTool
+ */
+export type StoppedTool = Message<"aether.v1.StoppedTool"> & {
+  /**
+   * If false, the tool has not run.
+   *
+   * @generated from field: bool finished = 1;
+   */
+  finished: boolean;
+
+  /**
+   * MCP's result as JSON; empty if it exceeds 1 MiB.
+   *
+   * @generated from field: bytes result = 2;
+   */
+  result: Uint8Array;
+};
+
+/**
+ * Describes the message aether.v1.StoppedTool.
+ * Use `create(StoppedToolSchema)` to create a new message.
+ */
+export const StoppedToolSchema: GenMessage<StoppedTool> = /*@__PURE__*/
+  messageDesc(file_aether_v1_application, 18);
+
+/**
  * CallStateResponse answers a CallStateOperation.
  *
  * @generated from message aether.v1.CallStateResponse
@@ -928,6 +998,13 @@ export type CallStateResponse = Message<"aether.v1.CallStateResponse"> & {
    * @generated from field: repeated string open_calls = 212;
    */
   openCalls: string[];
+
+  /**
+   * Absent if the outcome is unknown, or if the call does not have one child for each use.
+   *
+   * @generated from field: aether.v1.StoppedTool stopped_tool = 330;
+   */
+  stoppedTool?: StoppedTool | undefined;
 };
 
 /**
@@ -935,7 +1012,7 @@ export type CallStateResponse = Message<"aether.v1.CallStateResponse"> & {
  * Use `create(CallStateResponseSchema)` to create a new message.
  */
 export const CallStateResponseSchema: GenMessage<CallStateResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_application, 17);
+  messageDesc(file_aether_v1_application, 19);
 
 /**
  * Entry is a key with its value.
@@ -971,5 +1048,5 @@ export type CallStateResponse_Entry = Message<"aether.v1.CallStateResponse.Entry
  * Use `create(CallStateResponse_EntrySchema)` to create a new message.
  */
 export const CallStateResponse_EntrySchema: GenMessage<CallStateResponse_Entry> = /*@__PURE__*/
-  messageDesc(file_aether_v1_application, 17, 0);
+  messageDesc(file_aether_v1_application, 19, 0);
 
