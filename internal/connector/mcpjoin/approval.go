@@ -11,18 +11,20 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/base/keyorder"
 )
 
 // runIfApproved asks the approvers. The gateway takes a reply from no other principal.
 func (u *toolUse) runIfApproved(ctx context.Context, approvers []string) (object, error) {
-	u.Arguments = unambiguous(u.Arguments)
+	shown := unambiguous(u.Arguments) // its bytes identify the question
+	u.Arguments = keyorder.Apply(shown, keyorder.Of(u.Arguments))
 	question := fmt.Sprintf("Run the tool %s for %s?", visible(u.Name), visible(u.call.RootCaller))
-	text := question + " " + string(u.Arguments)
+	text := question + " " + string(shown)
 	if len(text) > diagnostic.MaxReason {
-		text = fmt.Sprintf("%s Its arguments have %d bytes; read them in the question's data.", question, len(u.Arguments))
+		text = fmt.Sprintf("%s Its arguments have %d bytes; read them in the question's data.", question, len(shown))
 	}
 	// The framework adapters ask in the same form, which chats show as a tool's approval.
-	data := map[string]any{"tool_call": object{"id": encode(u.call.ID), "name": encode(u.Name), "arguments": u.Arguments}, "reads_note": true}
+	data := map[string]any{"tool_call": object{"id": encode(u.call.ID), "name": encode(u.Name), "arguments": shown}, "reads_note": true}
 	options := []client.AskOption{client.AskData(data), client.AskChoices("approve", "deny"), client.AskApprovers(approvers...)}
 	if u.policy.ApprovalTimeout > 0 {
 		options = append(options, client.AskTimeout(u.policy.ApprovalTimeout))

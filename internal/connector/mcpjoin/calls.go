@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/keyorder"
 )
 
 const (
@@ -86,6 +87,7 @@ func (t *toolbox) answer(ctx context.Context, call *client.Call, marking *semaph
 	if err := errors.Join(invalid, unknown); err != nil {
 		return call.Reject(err.Error())
 	}
+	request.Arguments = keyorder.Apply(request.Arguments, call.Metadata[keyorder.MetadataKey])
 	u := &toolUse{toolbox: t, toolRequest: request, call: call, host: h, client: t.clientFor(h, call.Traceparent), marking: marking}
 	perform := u.perform
 	if request.List {
