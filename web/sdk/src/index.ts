@@ -21,7 +21,7 @@ export type { Trigger } from "./calls/trigger.js";
 export type { Question, QuestionOptions, WaitOptions } from "./calls/question.js";
 export { Call } from "./worker/call.js";
 export type { CallHandler } from "./worker/call.js";
-export type { McpToolOptions, McpToolResult } from "./worker/mcptool.js";
+export type { McpTool, McpToolOptions, McpToolResult } from "./worker/mcptool.js";
 export type { CallSendOptions } from "./worker/callsend.js";
 export type { Config } from "./connection/config.js";
 export type { Metric, MetricEntry } from "./messages/metric.js";

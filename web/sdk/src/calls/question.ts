@@ -140,7 +140,8 @@ function checkedList(what: string, list: readonly string[] | undefined): string[
   return [...list];
 }
 
-function sortedJson(value: unknown): string {
+/** Is equal for equal JSON values. @internal */
+export function sortedJson(value: unknown): string {
   const sorted = (_: string, v: unknown): unknown =>
     typeof v === "object" && v !== null && !Array.isArray(v) ? Object.fromEntries(Object.entries(v).sort(([a], [b]): number => (a < b ? -1 : 1))) : v;
   try {

@@ -20,7 +20,7 @@ import type { ChildOptions } from "./children.js";
 import { Children } from "./children.js";
 import type { Callback, MessagesOptions } from "./input.js";
 import { Inputs } from "./input.js";
-import type { McpToolOptions, McpToolResult } from "./mcptool.js";
+import type { McpTool, McpToolOptions, McpToolResult } from "./mcptool.js";
 import { toolRequest } from "./mcptool.js";
 import type { Run } from "./run.js";
 
@@ -235,8 +235,15 @@ export class Call extends ActivityWriter {
    * does. A denied or expired approval and an unknown outcome are results with `isError`. Only a resumable handler waits for an approval.
    */
   async tool(to: string, name: string, args: Readonly<Record<string, unknown>> = {}, options: McpToolOptions = {}): Promise<McpToolResult> {
-    const child: Answer = await this.call(to, toolRequest(name, args), options);
+    const named = options.toolCallId && { metadata: { "aether/tool-call-id": options.toolCallId } };
+    const child: Answer = await this.call(to, toolRequest(name, args), { ...options, ...named });
     return (await child.json(options)) as McpToolResult;
+  }
+
+  /** Lists the tools of a joined MCP server in a child call. Each run of the handler gets the same list. */
+  async tools(to: string, options: Omit<McpToolOptions, "toolCallId"> = {}): Promise<McpTool[]> {
+    const child: Answer = await this.call(to, { mediaType: "application/json", data: new TextEncoder().encode('{"list":true}') }, options);
+    return ((await child.json(options)) as { tools: McpTool[] | null }).tools ?? [];
   }
 
   /** Reads a page of a call and the earlier calls of its conversation. @internal */

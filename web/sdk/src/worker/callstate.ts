@@ -84,6 +84,11 @@ export class CallState {
     return (await this.#send({ op: Op.GET, key: "/", after: "", listOpenCalls: true }, {})).openCalls;
   }
 
+  /** Returns what the connector knows of a tool call whose call has ended without its result; see StoppedToolQuery. @internal */
+  async stoppedTool(callId: string, toolCallId: string, uses: number): Promise<CallStateResponse["stoppedTool"]> {
+    return (await this.#send({ op: Op.GET, key: "/", after: "", stoppedTool: { callId, toolCallId, uses } }, {})).stoppedTool;
+  }
+
   async #change(change: StateChange, options: CallOptions): Promise<void> {
     const { engine, step } = this.#run;
     checkLabel("the key", change.key);
@@ -159,7 +164,7 @@ export class CallState {
     return page;
   }
 
-  #send(query: Query & { offset?: bigint; listOpenCalls?: boolean }, options: CallOptions): Promise<CallStateResponse> {
+  #send(query: Query & { offset?: bigint; listOpenCalls?: boolean; stoppedTool?: { callId: string; toolCallId: string; uses: number } }, options: CallOptions): Promise<CallStateResponse> {
     return this.#run.request({ case: "callStateOp", value: { ...this.#run.fence, ...query, sliced: true } }, "callState", options);
   }
 }
