@@ -18,6 +18,7 @@ type callsCmd struct {
 	Errors   callsErrorsCmd   `cmd:"" help:"Show the causes and tracebacks of a call's failed attempts, and why it is held."`
 	Retry    callsRetryCmd    `cmd:"" help:"Retry a failed root call or a held call, or all that match. Finished steps do not run again."`
 	Continue callsContinueCmd `cmd:"" help:"Show what the handler of a held call has not repeated, and let the call go on without that."`
+	Reassign callsReassignCmd `cmd:"" help:"Move the open questions of an approver to another person. Repeat it after a failure."`
 	Cancel   callsCancelCmd   `cmd:"" help:"Cancel a call, or all open calls that match, with their trees."`
 }
 
@@ -177,11 +178,14 @@ func askForYes(ctx context.Context, o *operator, f *adminv1.CallFilter) error {
 	if err != nil {
 		return err
 	}
-	count := countOfCalls(page.GetTotal())
+	return usagef("this would cancel %s; add --yes to confirm", totalOfCalls(page))
+}
+
+func totalOfCalls(page *adminv1.ListCallsResponse) string {
 	if !page.GetTotalExact() {
-		count = "at least " + count
+		return "at least " + countOfCalls(page.GetTotal())
 	}
-	return usagef("this would cancel %s; add --yes to confirm", count)
+	return countOfCalls(page.GetTotal())
 }
 
 func cancelCalls(ctx context.Context, p *program, o *operator, r *adminv1.CancelCallsRequest) (cancelled int64, err error) {

@@ -261,3 +261,41 @@ func TestCallsAreListedByConversation(t *testing.T) {
 	}
 	failing(t, 2, "--conversation is empty", "calls", "list", "--data-dir", dir, "--conversation", "")
 }
+
+func TestCallsOfThoseWhoLeaveAreReassignedOrEnded(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	servePool(t, g, dir, "bank", func(ctx context.Context, call *client.Call) error {
+		_, err := call.Call(ctx, "tb::demo::typo", "facts", client.Detached())
+		if err == nil {
+			_, err = call.Ask(ctx, "Pay?", client.AskApprovers("maria"))
+		}
+		return err
+	}, client.ServeResumable())
+	mustCall(t, connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann"), "tb::demo::bank")
+	mustCall(t, connectTo(t, g, dir, client.User("bob", "tab"), "--kind", "user", "--user", "bob"), "tb::demo::typo")
+	testwait.Eventually(t, "the question", func() bool { return len(rowsOf(t, dir, "calls", "list", "--state", "waiting")) == 1 })
+	reassign := func(flags string) []string {
+		return append(strings.Fields("calls reassign --approver maria --new-approver "+flags), "--data-dir", dir)
+	}
+	failing(t, 2, "this would reassign 1 call; add --yes", reassign("gus")...)
+	failing(t, 2, "must differ", reassign("maria --yes")...)
+	failing(t, 2, "is not a user id", reassign("us::gus --yes")...)
+	failing(t, 2, "--to is empty", reassign("gus --yes --to=")...)
+	for _, c := range [][2]string{{"--to typo", "0 calls"}, {"--workspace other", "0 calls"}, {"--to tb::demo::bank", "1 call"}, {"", "0 calls"}} {
+		if out := succeed(t, nil, reassign("gus --yes "+c[0])...); out != "reassigned "+c[1]+"\n" {
+			t.Errorf("reassign %s: %q", c[0], out)
+		}
+	}
+
+	out := succeed(t, nil, "token", "revoke", "--user", "ann", "--data-dir", dir)
+	hint := regexp.MustCompile("has 2 calls open.*`\\S+ (.*)`").FindStringSubmatch(out)
+	if hint == nil {
+		t.Fatalf("the revocation prints %q", out)
+	}
+	succeed(t, nil, strings.Fields(hint[1])...)
+	if rows := rowsOf(t, dir, "calls", "list", "--state", "open"); len(rows) != 1 || rows[0]["caller"] != "us::bob" {
+		t.Errorf("after %q, these calls are open: %v", hint[1], rows)
+	}
+}

@@ -178,8 +178,23 @@ func (c *tokenRevokeCmd) Run(p *program) error {
 		}
 		// Tokens are not stored, so the gateway cannot know whether any matches.
 		_, err := fmt.Fprintf(p.stdout, "revoked %s; the affected sessions end\n", what)
+		if c.User != "" {
+			c.reportOpenCalls(ctx, p, o)
+		}
 		return err
 	})
+}
+
+// reportOpenCalls names the command that ends the user's calls, which outlive the credentials.
+func (c *tokenRevokeCmd) reportOpenCalls(ctx context.Context, p *program, o *operator) {
+	cancel := p.suggest(operatorFlags, "calls cancel --user=%s --yes", c.User)
+	page, err := once(ctx, o, o.ListCalls, &adminv1.ListCallsRequest{Filter: &adminv1.CallFilter{User: c.User, Open: true}, PageSize: 1})
+	switch {
+	case err != nil:
+		printWarnings(p, fmt.Sprintf("could not count the user's open calls, which %s ends: %v", cancel, err))
+	case page.GetTotal() > 0:
+		fmt.Fprintf(p.stdout, "the user still has %s open, including children; %s ends them\n", totalOfCalls(page), cancel)
+	}
 }
 
 // token returns the id of an argument that may be the token itself. The token is not sent.

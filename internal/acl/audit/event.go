@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"fmt"
 	"strings"
 	"unicode/utf8"
 )
@@ -42,6 +43,16 @@ type Event struct {
 	Outcome, Reason string
 	// Detail is free text for the reader.
 	Detail string
+	// Tool is the result of [ToolFor]. It precedes the detail, and only events with the same one share a record.
+	Tool string
+}
+
+// ToolFor describes a tool and its user. It returns "" without a tool.
+func ToolFor(tool, user string) string {
+	if tool == "" {
+		return ""
+	}
+	return fmt.Sprintf("the tool %.128q for %.256q: ", tool, user)
 }
 
 // mergeKey returns the fields that events must share to be counted in one record, which keeps

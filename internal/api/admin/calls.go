@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/query"
+	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -179,6 +180,31 @@ func (s *Service) CancelCalls(ctx context.Context, r *adminv1.CancelCallsRequest
 		return nil, err
 	}
 	return &adminv1.CancelCallsResponse{Cancelled: int64(cancelled.Count), Warnings: cancelled.Warnings, NextPageToken: next}, nil
+}
+
+// ReassignCalls implements the service.
+func (s *Service) ReassignCalls(ctx context.Context, r *adminv1.ReassignCallsRequest) (*adminv1.ReassignCallsResponse, error) {
+	t, err := s.tasks()
+	if err != nil {
+		return nil, err
+	}
+	f, err := callFilter(r.GetFilter())
+	if err != nil {
+		return nil, err
+	}
+	change := wait.Reassignment{Approver: r.GetApprover(), Successor: r.GetNewApprover(), DryRun: r.GetDryRun()}
+	done, next, rejected := t.Operator.ReassignCalls(ctx, f, r.GetPageToken(), change)
+	err = taskStatus(rejected)
+	if !change.DryRun {
+		people := fmt.Sprintf("from %.200q to %.200q", change.Approver, change.Successor)
+		for _, id := range done.Calls {
+			s.recordActionDetail(ctx, audit.Operate, "calls reassign", id, people, nil)
+		}
+		if err != nil || len(done.Calls) == 0 {
+			s.recordAction(ctx, audit.Operate, "calls reassign", people, err)
+		}
+	}
+	return &adminv1.ReassignCallsResponse{Reassigned: int64(len(done.Calls)), Skipped: done.Skipped, NextPageToken: next}, err
 }
 
 // ListCallSteps implements the service.

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -293,6 +294,16 @@ func (c *Caller) watch(parent context.Context, closing <-chan struct{}, w *write
 func (c *Caller) denied(action, target string, err *wireerr.Error) error {
 	c.s.record(c.Identity, action, target, err)
 	return err
+}
+
+// RecordTool records in the audit that a joined server has got the caller's request for a tool, or that this was denied.
+func (c *Caller) RecordTool(server, tool string, denied bool) {
+	e := audit.Event{Kind: audit.Task, Actor: c.Identity, Action: "call tool", Target: server, Outcome: audit.OK, Detail: "at the MCP URL"}
+	e.Tool = audit.ToolFor(tool, cmp.Or(c.s.Tasks.Access.Person(c.task), c.Identity))
+	if denied {
+		e.Kind, e.Outcome, e.Reason = audit.Refusal, audit.Refused, string(wireerr.PermissionDenied)
+	}
+	c.s.Audit.Record(e)
 }
 
 func (s *Services) record(actor, action, target string, err *wireerr.Error) {

@@ -54,6 +54,9 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 	}
 	ctx, c := r.Context(), httpapi.CallerOf(r.Context())
 	entry, err := c.Card(ctx, to)
+	if err != nil && wireerr.From(err).Code == wireerr.PermissionDenied {
+		recordTool(c, to, body, true)
+	}
 	if err == nil && entry.Card.GetProtocol() != aetherv1.AgentCard_PROTOCOL_MCP {
 		err = wireerr.New(wireerr.NotFound, "%s is not an MCP server; the tool ask at %sws/%s calls it", to, Path, to.Workspace())
 	}
@@ -96,8 +99,16 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 		return
 	}
 	defer response.Body.Close()
+	recordTool(c, to, body, response.Header.Get(catalog.DeniedHeader) != "")
 	c.Release()
 	respond(ctx, w, body, response)
+}
+
+// recordTool audits a request if it calls a tool.
+func recordTool(c *httpapi.Caller, to address.Address, body []byte, denied bool) {
+	if tool := catalog.CalledTool(body); tool != "" {
+		c.RecordTool(to.String(), tool, denied)
+	}
 }
 
 // whenOnline repeats a call while its connector is offline. The directory lists a connector during

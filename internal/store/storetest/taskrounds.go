@@ -167,6 +167,35 @@ func taskWaiters(t *testing.T, b *fixture) {
 	want("c", "", "w1", "w3")
 }
 
+func successors(t *testing.T, b *fixture) {
+	ctx := context.Background()
+	over := task(0, "over")
+	over.EndedAt = sec(1)
+	b.createTask(over, task(0, "moved"), task(0, "named"), task(0, "other"))
+	for _, err := range []error{
+		b.s.SetSuccessor(ctx, "over", []string{"maria"}, "hal"),
+		b.s.SetSuccessor(ctx, "moved", []string{"maria", "bob"}, "hal"),
+		b.s.SetSuccessor(ctx, "moved", []string{"maria"}, "gus"),
+		b.s.WaitTask(ctx, "named", []string{"us::gus"}),
+	} {
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if diff := cmp.Diff([]string{"named", "moved"}, b.listed(store.TaskFilter{Awaits: "us::gus", OrSuccessor: "gus"})); diff != "" {
+		t.Error(diff)
+	}
+	if _, err := b.s.ExpireTasks(ctx, sec(3), store.Retention{}); err != nil {
+		t.Fatal(err)
+	}
+	for id, want := range map[string]map[string]string{"over": {}, "moved": {"maria": "gus", "bob": "hal"}} {
+		got, err := b.s.Successors(ctx, id)
+		if diff := cmp.Diff(want, got); diff != "" || err != nil {
+			t.Error(id, diff, err)
+		}
+	}
+}
+
 func beatTasks(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"), task(0, "c"))
 	for _, beats := range [][]store.TaskBeat{

@@ -32,6 +32,7 @@ var taskTests = []test{
 	{"DueTasks", dueTasks},
 	{"MarkNotified", markNotified},
 	{"TaskWaiters", taskWaiters},
+	{"Successors", successors},
 	{"BeatTasks", beatTasks},
 	{"ExpireTasks", expireTasks},
 	{"PurgeTasks", purgeTasks},

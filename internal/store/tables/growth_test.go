@@ -54,7 +54,7 @@ func idsOf(tasks []store.Task) (ids []string) {
 
 // questions is ListQuestions of package query.
 func (e *engine) questions(s *tables.Tables) (n int) {
-	for _, f := range []filter{{Owner: "us::bob::"}, {Awaits: "root us::bob::"}, {Awaits: "us::bob"}} {
+	for _, f := range []filter{{Owner: "us::bob::"}, {Awaits: "root us::bob::"}, {Awaits: "us::bob", OrSuccessor: "bob"}} {
 		f.Phase, f.ByID, f.Workspaces = store.PhaseAsking, true, []string{"demo"}
 		for _, id := range idsOf(e.tasks(s, f)) {
 			_, _, err := s.LastTaskEvent(e.t.Context(), id, store.EventStatus)

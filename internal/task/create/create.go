@@ -1,6 +1,7 @@
 package create
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -13,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/catalog"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -36,7 +38,7 @@ func (s *Service) CreateFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 func (s *Service) CreateWithHistory(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest, history []conversation.Exchange) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
 	if err := s.createFor(ctx, c, r, history, response); err != nil {
-		s.o.Errors.RecordRejection(c.Identity, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+		s.o.Errors.RecordToolRejection(c.Identity, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), s.rejectedTool(ctx, c, r), err)
 		return &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId(), ErrorCode: string(err.Code), ErrorMessage: err.Message}, err
 	}
 	response.Success = true
@@ -133,7 +135,7 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 		}
 	}
 	if created || stored.ID == firstID { // the response to a delegation may be lost
-		s.recordStart(c, &stored, to)
+		s.recordStart(c, &stored, to, r.GetPayload())
 		s.o.Index.Observe(&stored)
 	}
 	switch {
@@ -178,14 +180,29 @@ func describe(t *store.Task, response *aetherv1.CreateTaskResponse) {
 
 // recordStart records a new task in the audit. Calls are as frequent as messages, and a record for
 // each would use up the audit's rate for tasks. A caller's calls to an address thus share one a second.
-func (s *Service) recordStart(c *access.Caller, t *store.Task, to address.Address) {
+func (s *Service) recordStart(c *access.Caller, t *store.Task, to address.Address, payload []byte) {
 	e := audit.Event{Kind: audit.Task, Actor: c.Identity, Outcome: audit.OK}
 	if t.IsCall() {
 		e.Action, e.Target, e.Detail = "call", to.String(), t.ID
+		if bytes.Contains(payload, []byte(`"arguments"`)) { // other calls need no decoding
+			tool, _ := catalog.ToolRequest(payload)
+			e.Tool = audit.ToolFor(tool, machine.RootCallerOf(t))
+		}
 	} else {
 		e.Action, e.Target, e.Detail = "create task", t.ID, string(t.Mode)+" "+cmp.Or(t.Target, t.Implementation)
 	}
 	s.o.Audit.Record(e)
+}
+
+// rejectedTool returns the [audit.Event.Tool] of a request that has not become a call.
+func (s *Service) rejectedTool(ctx context.Context, c *access.Caller, r *aetherv1.CreateTaskRequest) string {
+	tool, _ := catalog.ToolRequest(r.GetPayload())
+	if id := r.GetCall().GetParent().GetTaskId(); tool != "" && id != "" {
+		if parent, err := s.o.Access.Visible(ctx, c, id); err == nil {
+			return audit.ToolFor(tool, machine.RootCallerOf(parent))
+		}
+	}
+	return audit.ToolFor(tool, cmp.Or(s.o.Access.Person(c), c.Identity))
 }
 
 // sameRequest reports whether two tasks have the same idempotency key.

@@ -42,6 +42,14 @@ func IsEndUser(approver string) bool {
 	return ok
 }
 
+// CheckApprover validates the name of an approver.
+func CheckApprover(name string) *wireerr.Error {
+	if _, ok := address.ParseUser("us::" + name); !ok && !IsEndUser(name) {
+		return wireerr.New(wireerr.InvalidArgument, "approver %.64q is not a user id, such as maria, or a service's end user, such as sv::web#maria", name)
+	}
+	return nil
+}
+
 // serviceOf returns the service of an approver who is an end user.
 func serviceOf(approver string) (service address.Address, ok bool) {
 	name, endUser, _ := strings.Cut(approver, store.EndUserMark)

@@ -51,3 +51,20 @@ func (m *Machine) CheckCallRules(t *store.Task) *wireerr.Error {
 	}
 	return nil
 }
+
+// CheckOpenCall denies an open call if a rule now denies its agent to its person or to its creator.
+func (m *Machine) CheckOpenCall(t *store.Task) *wireerr.Error {
+	if denied := m.CheckCallRules(t); denied != nil || m.Creator == nil {
+		return denied
+	}
+	p, err := m.Creator(t.Creator, t.Workspace)
+	if err != nil {
+		return err
+	}
+	to, _ := WorkerAddress(t) // every call has one
+	// The creator's credential is not stored, so only a rule counts.
+	if d := acl.Permit(p, acl.ActionSend, to, acl.Decision{Allowed: true}, m.Rules); !d.Allowed {
+		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(p, to))
+	}
+	return nil
+}

@@ -44,6 +44,8 @@ type Operation struct {
 	Interjected bool
 	// Approver is set by the machine: the name under which the question has accepted the reply, or empty.
 	Approver string
+	// Answered is set by the machine: the question that the reply has met, or nil.
+	Answered *Question
 }
 
 func (o *Operation) apply(c *Change) error {

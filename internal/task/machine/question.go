@@ -9,7 +9,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -80,6 +79,9 @@ type Questions struct {
 	Standing string
 }
 
+// Stand sets the question that is open although the call was woken.
+func (q *Questions) Stand(id uint64, w *Wait) { q.Open, q.Standing = id, w.encode() }
+
 // ChildQuestion is the question of a child, which a call asks in its place.
 type ChildQuestion struct {
 	// ID is the child, and Question the id of its question.
@@ -126,8 +128,8 @@ func (w *Wait) addApplication(p *aetherv1.WaitSpec, now time.Time) *wireerr.Erro
 		return bad("the question has %d approvers; the limit is %d", len(q.GetApprovers()), maxApprovers)
 	}
 	for _, user := range q.GetApprovers() {
-		if _, ok := address.ParseUser("us::" + user); !ok && !IsEndUser(user) {
-			return bad("approver %.64q is not a user id, such as maria, or a service's end user, such as sv::web#maria", user)
+		if err := CheckApprover(user); err != nil {
+			return err
 		}
 	}
 	if len(q.GetData())+len(q.GetMediaType())+len(q.GetChoices())+len(q.GetApprovers()) > 0 {
@@ -161,7 +163,7 @@ func (c *Change) mayAsk(o *Operation) error {
 	case w.Question != nil && !t.IsCall():
 		return wireerr.New(wireerr.InvalidArgument, "only a call can have wait_spec.question")
 	}
-	if !w.Question.Restricted() || w.Child != nil { // the child was checked when it asked
+	if !w.HasOwnApprovers() { // a child was checked when it asked
 		return nil
 	}
 	for _, user := range w.Question.Approvers {
@@ -193,7 +195,7 @@ func (c *Change) byApprover(o *Operation) bool {
 // resume handles RESUME. A reply reaches only the question that it names. Without a reply, a
 // question that follows an earlier reply stays open, because the handler could only start over.
 func (c *Change) resume(o *Operation, why string) error {
-	o.Selection, o.Interjected, o.Approver = nil, false, "" // after a conflict, the operation may meet another question
+	o.Selection, o.Interjected, o.Approver, o.Answered = nil, false, "", nil // after a conflict, the operation may meet another question
 	t, r := &c.Task, o.Request
 	wait := cmp.Or(o.Questions.Standing, t.Wait)
 	hasInput, named, w := len(r.GetEvents()) > 0, r.GetQuestion(), DecodeWait(wait)
@@ -235,6 +237,7 @@ func (c *Change) accepts(o *Operation, q *Question) error {
 	if q.Restricted() {
 		o.Approver = o.By.Person()
 	}
+	o.Answered = q
 	var err error
 	o.Selection, err = q.Select(o.Request.GetEvents()[0])
 	return err

@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"slices"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -38,7 +39,10 @@ func (w *Wait) addOrder(p *aetherv1.WaitSpec, now time.Time) *wireerr.Error {
 
 // Continue gives a wait the token and the deadline of an earlier one at the same question.
 func (w *Wait) Continue(earlier *Wait) {
-	w.Token = earlier.Token
+	w.Token, w.Reassignments = earlier.Token, earlier.Reassignments
+	if w.Named != nil && !slices.Equal(w.Question.Approvers, earlier.Question.Wire().GetApprovers()) {
+		w.Reassignments++ // while the call was awake
+	}
 	if earlier.TimeoutMS > 0 {
 		w.TimeoutMS = min(w.TimeoutMS, earlier.TimeoutMS)
 	}

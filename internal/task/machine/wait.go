@@ -49,6 +49,13 @@ type Wait struct {
 	Callbacks map[string]uint32 `json:"callbacks,omitempty"`
 	// Parked reports that all of DependsOn were found [Parked].
 	Parked bool `json:"parked,omitempty"`
+	// AskedBy is the worker that has asked approvers, and NotRootCaller is that of its question.
+	AskedBy       string `json:"asked_by,omitempty"`
+	NotRootCaller bool   `json:"not_root_caller,omitempty"`
+	// Named has the approvers that the worker has named, if the call has [Successors]. Reassignments counts how
+	// often those of the open question have changed.
+	Named         []string `json:"named,omitempty"`
+	Reassignments int      `json:"reassignments,omitempty"`
 }
 
 func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }

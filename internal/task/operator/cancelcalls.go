@@ -23,20 +23,12 @@ type Cancelled struct {
 // CancelCalls cancels a page of the open calls that match a filter, newest first, for an operator.
 // next is the token of the next page; empty after the last one.
 func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, reason string) (cancelled Cancelled, next string, rejected *wireerr.Error) {
-	f.Calls, f.Active = true, true
-	key := pagetoken.KeyOf(&f)
-	after, rejected := pagetoken.Decode(token, key)
+	calls, next, rejected := s.openCalls(ctx, f, token)
 	if rejected != nil {
 		return cancelled, "", rejected
 	}
-	calls, err := s.o.Store.Tasks(ctx, f, after, taskwire.MaxPage)
-	if err != nil {
-		return cancelled, "", s.o.Errors.FilterError(err)
-	}
-	if len(calls) == taskwire.MaxPage {
-		next = pagetoken.Encode(writer.PageAfter(calls), key)
-	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool { return machine.IsCleanup(&t) && !namesCleanup(&f, &t) })
+	var err error
 	cancelled.Count, err = s.o.Writer.CancelAll(ctx, calls, f.States, reason)
 	for i := range calls {
 		if !machine.Joins(&calls[i]) || calls[i].Turn == 0 {
@@ -47,6 +39,24 @@ func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, re
 		}
 	}
 	return cancelled, next, s.o.Errors.Rejection(err)
+}
+
+// openCalls returns a page of the open calls that match a filter, and the token of the next page.
+func (s *Service) openCalls(ctx context.Context, f store.TaskFilter, token string) (calls []store.Task, next string, rejected *wireerr.Error) {
+	f.Calls, f.Active = true, true
+	key := pagetoken.KeyOf(&f)
+	after, rejected := pagetoken.Decode(token, key)
+	if rejected != nil {
+		return nil, "", rejected
+	}
+	calls, err := s.o.Store.Tasks(ctx, f, after, taskwire.MaxPage)
+	if err != nil {
+		return nil, "", s.o.Errors.FilterError(err)
+	}
+	if len(calls) == taskwire.MaxPage {
+		next = pagetoken.Encode(writer.PageAfter(calls), key)
+	}
+	return calls, next, nil
 }
 
 // namesCleanup reports whether a filter means a clean-up that it matches: by its id, or by an agent that is not also

@@ -30,7 +30,7 @@ func (s *Service) ListQuestions(ctx context.Context, c *access.Caller, r *aether
 		filters = append(filters, store.TaskFilter{Owner: owner}, store.TaskFilter{Awaits: wait.RootCallerKey(owner)})
 	}
 	if a.Person() != "" {
-		filters = append(filters, store.TaskFilter{Awaits: wait.ApproverKey(a.Person())})
+		filters = append(filters, store.TaskFilter{Awaits: wait.ApproverKey(a.Person()), OrSuccessor: a.Person()})
 	}
 	var calls []store.Task
 	for _, f := range filters {
@@ -75,13 +75,16 @@ func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Tas
 		return nil, nil
 	}
 	open := &aetherv1.OpenQuestion{TaskId: t.ID, Event: taskevent.Wire(&event), Target: machine.QueueAddress(t), Workspace: t.Workspace, Caller: machine.CallerOf(t)}
-	if own {
+	switch {
+	case own:
 		open.ContextId = t.ContextID
-	} else if a.IsOwner(t.RootCaller) {
+	case a.IsOwner(t.RootCaller):
 		above, err := s.listedAbove(ctx, t)
 		if err != nil || above {
 			return nil, err
 		}
+	case machine.AskedFor(t) != nil: // an earlier question of this call was reassigned to the actor
+		return nil, nil
 	}
 	return open, nil
 }

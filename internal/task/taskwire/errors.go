@@ -62,11 +62,16 @@ const retryAfter = time.Second
 
 // RecordRejection records a rejected request in the audit log, unless the server is at fault.
 func (e *Errors) RecordRejection(actor, action, target string, err *wireerr.Error) {
+	e.RecordToolRejection(actor, action, target, "", err)
+}
+
+// RecordToolRejection is [Errors.RecordRejection] with an [audit.Event.Tool], which may be empty.
+func (e *Errors) RecordToolRejection(actor, action, target, tool string, err *wireerr.Error) {
 	if ServerFault(err) {
 		return
 	}
 	e.audit.Record(audit.Event{
-		Kind: audit.Refusal, Actor: actor, Action: action, Target: target, Outcome: audit.Refused, Reason: string(err.Code), Detail: err.Message,
+		Kind: audit.Refusal, Actor: actor, Action: action, Target: target, Outcome: audit.Refused, Reason: string(err.Code), Detail: err.Message, Tool: tool,
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
+	"github.com/aether-gateway/gateway/internal/task/wait"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -83,5 +84,38 @@ func TestEndUserApprovesOnlyThroughTheNamedService(t *testing.T) {
 		}
 		s.operate(s.b, maria, replyOp(r.id, id, "yes"), "")
 		s.begin(r.x).wantJournal("pay?>yes@sv::web#maria")
+	})
+}
+
+func TestReassignmentNeedsTheFinalSchema(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		c := tasktest.NewCluster(t)
+		c.Configure = func(o *task.Options) {
+			o.RequireFinal = func(_ context.Context, version int64, feature string) error {
+				if version < store.SuccessorsSchema {
+					return nil
+				}
+				return &store.NotFinalError{Feature: feature}
+			}
+		}
+		_, _, err := c.Start("a", 0).Tasks.Operator.ReassignCalls(t.Context(), store.TaskFilter{}, "", wait.Reassignment{Approver: "maria", Successor: "gus"})
+		if err == nil || err.Code != wireerr.NotImplemented {
+			t.Errorf("got %v", err)
+		}
+	})
+}
+
+func TestOtherApproverRepliesUnderTheIDBeforeAReassignment(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		c := tasktest.NewCluster(t)
+		s := &stage{c, t, c.Start("a", 0), c.Start("b", 0)}
+		r := s.planned()
+		id := r.ask("pay?", &aetherv1.Question{Approvers: []string{"maria", "bob"}}) // without an ordered journal
+		done, _, err := s.a.Tasks.Operator.ReassignCalls(t.Context(), store.TaskFilter{}, "", wait.Reassignment{Approver: "maria", Successor: "gus"})
+		if err != nil || len(done.Calls) != 1 {
+			t.Fatal(done, err)
+		}
+		s.operate(s.b, tasktest.Person("maria"), replyOp(r.id, id, "yes"), wireerr.NotFound)
+		s.operate(s.b, tasktest.Person("bob"), replyOp(r.id, id, "yes"), "")
 	})
 }

@@ -4,17 +4,39 @@ import (
 	"context"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/task/taskwire"
+	"github.com/aether-gateway/gateway/internal/wire/catalog"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Append stores output of a task whose turn the caller owns, and returns its last seq.
 func (s *Service) Append(ctx context.Context, c *access.Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error) {
+	if r.GetCheckPermitted() {
+		if err := s.checkPermitted(ctx, c, r.GetTaskId()); err != nil {
+			return 0, err
+		}
+	}
 	return s.appendWith(ctx, c, r, nil)
+}
+
+// checkPermitted checks an open call against the present rules, and audits a denial.
+func (s *Service) checkPermitted(ctx context.Context, c *access.Caller, id string) *wireerr.Error {
+	t, err := s.o.Access.Visible(ctx, c, id)
+	if err != nil {
+		return err
+	}
+	denied := s.o.Machine.CheckOpenCall(t)
+	if denied != nil {
+		payload, _ := s.o.Store.TaskPayload(ctx, id) // without it, the record names only the call
+		tool, _ := catalog.ToolRequest(payload)
+		s.o.Errors.RecordToolRejection(t.Creator, "continue call", id, audit.ToolFor(tool, machine.RootCallerOf(t)), denied)
+	}
+	return denied
 }
 
 // appendWith validates and stores output. If commit is not nil, it makes the write, so that a journal's record

@@ -1,7 +1,9 @@
 package wait
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 
@@ -51,7 +53,7 @@ func (s *Service) Reply(ctx context.Context, in *machine.Operation) (*store.Task
 	}
 	rejected := s.o.Errors.Rejection(err)
 	if !retry && !interjects {
-		s.recordReply(in, rejected)
+		s.recordReply(&t, in, rejected)
 	}
 	if rejected != nil {
 		return nil, rejected
@@ -62,8 +64,13 @@ func (s *Service) Reply(ctx context.Context, in *machine.Operation) (*store.Task
 
 // recordReply records a permitted reply in the audit log. A write that the store has not confirmed
 // may have taken effect, so such a reply is recorded too.
-func (s *Service) recordReply(in *machine.Operation, err *wireerr.Error) {
+func (s *Service) recordReply(t *store.Task, in *machine.Operation, err *wireerr.Error) {
 	e := audit.Event{Kind: audit.Task, Actor: in.By.Identity, Action: "reply", Target: in.Request.GetTaskId(), Outcome: audit.OK, Detail: replyDetail(in)}
+	var approval struct {
+		ToolCall struct{ Name string } `json:"tool_call"`
+	}
+	_ = json.Unmarshal(in.Answered.Wire().GetData(), &approval) // any other question names no tool
+	e.Tool = audit.ToolFor(approval.ToolCall.Name, machine.RootCallerOf(t))
 	if err != nil {
 		if !taskwire.ServerFault(err) {
 			return // see RecordRejection
@@ -92,7 +99,7 @@ func (s *Service) ReadQuestions(ctx context.Context, t *store.Task, in *machine.
 	var e store.TaskEvent
 	switch r := in.Request; {
 	case r.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
-		err = s.continueShowing(ctx, t, in)
+		err = cmp.Or(s.applySuccessors(ctx, t, in.Wait), s.continueShowing(ctx, t, in))
 	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Person() == "" && s.o.Machine.Roles(in.By, t) == 0 && !machine.AsksRootCaller(t):
 	case r.GetQuestion() != 0:
 		e, err = s.o.Writer.OpenQuestion(ctx, t.ID)

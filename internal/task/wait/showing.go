@@ -26,26 +26,39 @@ func (s *Service) continueShowing(ctx context.Context, t *store.Task, in *machin
 	return err
 }
 
+// standingQuestion returns the id and the wait of the question that stands, with its present approvers. The wait
+// is nil if there is none.
+func (s *Service) standingQuestion(ctx context.Context, t *store.Task) (uint64, *machine.Wait, error) {
+	if !t.Replay.Required || machine.Suspended(t.State) && !machine.DecodeWait(t.Wait).IsHold() {
+		return 0, nil, nil
+	}
+	record, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
+	if err != nil || record.Showing == "" {
+		return 0, nil, err
+	}
+	last, err := s.o.Events.LastShowing(ctx, t.ID)
+	if err != nil || last == nil || last.Wait.Showing != record.Showing || !last.TakesReply(t.Attempt, s.o.Now()) {
+		return 0, nil, err
+	}
+	return uint64(last.Event.Seq), last.Wait, s.applySuccessors(ctx, t, last.Wait)
+}
+
 // readStanding adds to the questions of a reply: the one that stands, and an earlier id of the open one.
 func (s *Service) readStanding(ctx context.Context, t *store.Task, in *machine.Operation) error {
-	if !t.Replay.Required || t.State.Over() || in.Request.GetInterject() && in.Request.GetQuestion() == 0 {
+	if t.State.Over() || in.Request.GetInterject() && in.Request.GetQuestion() == 0 {
 		return nil
 	}
-	open := machine.DecodeWait(t.Wait)
-	if !machine.Suspended(t.State) || open.IsHold() {
-		record, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
-		if err != nil || record.Showing == "" {
-			return err
-		}
-		last, err := s.o.Events.LastShowing(ctx, t.ID)
-		if err != nil || last == nil || last.Wait.Showing != record.Showing || !last.TakesReply(t.Attempt, s.o.Now()) {
-			return err
-		}
-		open = last.Wait
-		in.Questions.Open, in.Questions.Standing = uint64(last.Event.Seq), last.Event.Detail.Wait
+	id, open, err := s.standingQuestion(ctx, t)
+	switch {
+	case err != nil:
+		return err
+	case open != nil:
+		in.Questions.Stand(id, open)
+	case machine.Suspended(t.State):
+		open = machine.DecodeWait(t.Wait)
 	}
 	named := in.Request.GetQuestion()
-	if named == 0 || named == in.Questions.Open || open == nil || !open.Ordered || open.Token == "" {
+	if named == 0 || named == in.Questions.Open || open == nil || !open.Ordered && open.Reassignments == 0 || open.Token == "" {
 		return nil
 	}
 	e, err := s.o.Events.At(ctx, t.ID, int64(min(named, 1<<60)))

@@ -75,6 +75,9 @@ func (s *Service) PrepareWait(ctx context.Context, c *access.Caller, in *machine
 	if err := s.checkDependencies(ctx, c, in); err != nil {
 		return err
 	}
+	if w.HasOwnApprovers() {
+		w.AskedBy, w.NotRootCaller = c.Identity, q.GetNotRootCaller()
+	}
 	on := slices.Clone(w.DependsOn)
 	for _, user := range q.GetApprovers() {
 		on = append(on, ApproverKey(user))

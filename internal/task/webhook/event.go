@@ -56,11 +56,15 @@ func typeOf(t *store.Task) string {
 	return ""
 }
 
-// idOf returns the id of a task's event. A call that waits again at the same question repeats it.
+// idOf returns the id of a task's event. A call that waits again at the same question repeats it,
+// unless the question has been reassigned.
 func idOf(t *store.Task, eventType string) string {
 	occasion := fmt.Sprint(t.Attempt, t.State, t.ChangedAt.UnixMilli())
 	if eventType == QuestionAsked {
 		occasion = cmp.Or(machine.TokenOf(t.Wait), occasion)
+		if w := machine.DecodeWait(t.Wait); w != nil && w.Reassignments > 0 {
+			occasion += fmt.Sprint(" ", w.Reassignments)
+		}
 	}
 	sum := sha256.Sum256([]byte(t.ID + " " + occasion))
 	return fmt.Sprintf("msg_%x", sum[:16])

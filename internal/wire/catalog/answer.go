@@ -51,6 +51,15 @@ func Failure(request []byte, cause, text string) (response []byte, isCall bool) 
 	return encode(message{Version: "2.0", ID: m.ID, Error: &ResponseError{Code: CodeServer, Message: text, Data: encode(map[string]string{"code": cause})}}), isCall
 }
 
+// CalledTool returns the tool that a JSON-RPC request calls, or "".
+func CalledTool(body []byte) string {
+	var request object
+	if json.Unmarshal(body, &request) != nil || member[string](request, "method") != "tools/call" {
+		return ""
+	}
+	return member[string](member[object](request, "params"), "name")
+}
+
 // DeniedHeader marks the response with which a connector denies a tool, so that the gateway can audit that.
 const DeniedHeader = "Aether-Tool-Denied"
 

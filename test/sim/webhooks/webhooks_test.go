@@ -20,6 +20,7 @@ import (
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"github.com/aether-gateway/gateway/client"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/task/webhook"
@@ -171,5 +172,18 @@ func TestNoWebhookIsLostWithItsGateways(t *testing.T) {
 		s.hanging.Store(false)
 		time.Sleep(6 * time.Minute)
 		s.want(events...)
+	})
+}
+
+func TestEachReassignmentHasAWebhook(t *testing.T) {
+	inShop(t, func(s *shop) {
+		id, operator := s.call("delegate approve"), s.Operator(s.Gateways[0])
+		for _, r := range []*adminv1.ReassignCallsRequest{{Approver: "boss", NewApprover: "gus"}, {Approver: "gus", NewApprover: "boss"}} {
+			if _, err := operator.ReassignCalls(s.t.Context(), r); err != nil {
+				s.t.Fatal(err)
+			}
+		}
+		time.Sleep(5 * time.Second)
+		s.want(asked(id, "[boss]"), asked(id, "[gus]"), asked(id, "[boss]"))
 	})
 }

@@ -1,0 +1,60 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+type callsReassignCmd struct {
+	Approver    string  `required:"" placeholder:"USER" help:"The approver to replace: a user's id, or an end user such as sv::web#maria."`
+	NewApprover string  `required:"" placeholder:"USER" help:"The person who replies instead."`
+	To          *string `placeholder:"ADDRESS" help:"Only questions that this agent or joined server has asked itself: the address of its calls, or its name."`
+	Workspace   *string `placeholder:"W" help:"Only calls in this workspace."`
+	Yes         bool    `help:"Confirm the reassignment. Without it, the command only counts and checks the calls."`
+	outputFlag
+	adminFlags
+}
+
+// Run reassigns calls, and prints their number. It fails if a call keeps its approver.
+func (c *callsReassignCmd) Run(p *program) error {
+	f, err := (&callFilterFlags{To: c.To, Workspace: c.Workspace}).filter(nil)
+	if err != nil {
+		return err
+	}
+	r := &adminv1.ReassignCallsRequest{Filter: f, Approver: c.Approver, NewApprover: c.NewApprover, DryRun: !c.Yes}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		var reassigned, skipped int64
+		for more := true; more; more = r.GetPageToken() != "" {
+			page, err := once(ctx, o, o.ReassignCalls, r)
+			if err != nil {
+				return err
+			}
+			printWarnings(p, page.GetSkipped()...)
+			reassigned += page.GetReassigned()
+			skipped += int64(len(page.GetSkipped()))
+			r.PageToken = page.GetNextPageToken()
+		}
+		return c.report(p, reassigned, skipped)
+	})
+}
+
+func (c *callsReassignCmd) report(p *program, reassigned, skipped int64) (err error) {
+	if reassigned+skipped == 0 && c.To != nil {
+		printWarnings(p, "--to must name the agent or joined server that has asked, and not one that passes the question up")
+	}
+	switch {
+	case !c.Yes:
+		return usagef("this would reassign %s; add --yes to confirm", countOfCalls(reassigned))
+	case c.Output == "json":
+		err = writeJSON(p, map[string]any{"reassigned": reassigned, "skipped": skipped})
+	default:
+		_, err = fmt.Fprintf(p.stdout, "reassigned %s\n", countOfCalls(reassigned))
+		fmt.Fprintf(p.stderr, "new calls ask %s for as long as an agent's code or the --approve of a joined server has that name\n", printable(c.Approver))
+	}
+	if skipped > 0 {
+		return fmt.Errorf("could not reassign %s", countOfCalls(skipped))
+	}
+	return err
+}

@@ -1,0 +1,89 @@
+package machine
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Successors has whom a call's questions ask in place of each approver that an operator has replaced. The approvers
+// are part of a question's identity, so each replay of the handler names the former ones again.
+type Successors map[string]string
+
+// excludes reports whether a reassignment must not make a person an approver of the wait's question.
+func (w *Wait) excludes(t *store.Task, person string) bool {
+	return w.NotRootCaller && person == RootCallerOf(t)
+}
+
+// HasOwnApprovers reports whether a wait, which may be nil, is at a question with approvers that is not a child's.
+func (w *Wait) HasOwnApprovers() bool { return w != nil && w.Child == nil && w.Question.Restricted() }
+
+// Apply replaces the approvers of a wait that [Wait.HasOwnApprovers].
+func (s Successors) Apply(t *store.Task, w *Wait) {
+	if len(s) == 0 {
+		return
+	}
+	if w.Named == nil {
+		w.Named = w.Question.Approvers
+	}
+	var approvers []string
+	for _, named := range w.Named {
+		if person := cmp.Or(s[named], named); !w.excludes(t, person) && !slices.Contains(approvers, person) {
+			approvers = append(approvers, person)
+		}
+	}
+	if approvers == nil { // without approvers, the caller could reply
+		approvers = w.Named
+	}
+	w.Question.Approvers = approvers
+}
+
+// LeadingTo returns the names for which a wait asks a person: those that the person has succeeded, and the person's
+// own unless that has a successor.
+func (s Successors) LeadingTo(t *store.Task, w *Wait, person string) (names []string) {
+	for named, successor := range s {
+		if successor == person {
+			names = append(names, named)
+		}
+	}
+	if s[person] == "" || w.excludes(t, s[person]) {
+		names = append(names, person)
+	}
+	return names
+}
+
+// MayReassign checks that the worker which has asked a question could ask a successor in place of one approver.
+func (m *Machine) MayReassign(t *store.Task, w *Wait, approver, successor string) error {
+	if w.excludes(t, successor) && !slices.ContainsFunc(w.Question.Approvers, func(other string) bool { return other != approver }) {
+		return wireerr.New(wireerr.PermissionDenied, "%s has made this request and may not approve it; choose another approver", successor)
+	}
+	if m.Creator == nil {
+		return nil
+	}
+	anyReplica := "ag::" + t.Workspace + "::" + t.Implementation + "::replica" // release 0.6.0 stores no AskedBy
+	worker, err := m.Creator(cmp.Or(w.AskedBy, t.Target, anyReplica), t.Workspace)
+	if err != nil {
+		return err
+	}
+	return m.mayReach(worker, successor, t.Workspace)
+}
+
+// Reassigned reports that a call has new successors. If it waits at its question, that gets a new status event, and
+// keeps its token and its deadline. Any other call only gets a new revision, so that a concurrent wait or reply reads
+// the successors again.
+type Reassigned struct{ Successors Successors }
+
+func (in Reassigned) apply(c *Change) error {
+	t := &c.Task
+	if w := DecodeWait(t.Wait); t.Phase() == store.PhaseAsking && w.HasOwnApprovers() {
+		in.Successors.Apply(t, w)
+		w.Reassignments++
+		t.ChangedAt = c.now // a webhook's lifetime begins there
+		t.RepeatStatus()
+		c.setWait(w)
+		c.extra |= WakeDependents // a parent copies the question again
+	}
+	return nil
+}
