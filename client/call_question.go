@@ -67,6 +67,8 @@ type Reply struct {
 	// By is who replied: a user id, or the identity of another principal.
 	By    string
 	Files []*File
+	// Time is when the gateway stored it.
+	Time time.Time
 	// Note is the comment on a choice, from a JSON reply such as {"choice": "deny", "note": "Later."}.
 	Note string
 	// Trigger is nil unless this is an event that [Call.Messages] has read.
@@ -116,7 +118,7 @@ func (call *Call) Ask(ctx context.Context, text string, opts ...AskOption) (Repl
 	case result.GetFailed():
 		return Reply{}, &Error{Code: CodeQuestionExpired, Message: "the question got no reply in time"}
 	}
-	return Reply{Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files, Note: reply.GetNote()}, nil
+	return Reply{Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files, Note: reply.GetNote(), Time: in.Time}, nil
 }
 
 // waitSpec returns the question with the key that it has in a call of the old form.

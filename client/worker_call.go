@@ -11,6 +11,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
@@ -281,6 +282,11 @@ func (s *callServer) outcomeOf(err error) *aetherv1.TaskOperation {
 	if question, asks := errors.AsType[needsInput](err); asks {
 		wait := &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_INPUT}
 		return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, Reason: string(question), WaitSpec: wait}
+	}
+	// A connector polls its server without a journal entry. With a step's key, the gateway stores no event either.
+	if later, postponed := errors.AsType[*delay.PostponedError](err); postponed {
+		wait := &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_HIBERNATION, Key: "step:1", TimeoutMs: ceilMS(later.For), Ordered: true}
+		return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, Reason: later.Reason, WaitSpec: wait}
 	}
 	f := failureOf(err)
 	final, isFinal := errors.AsType[*finalError](err)

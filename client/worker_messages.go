@@ -130,7 +130,7 @@ func (call *Call) decodeMessages(ctx context.Context, encoded []byte) (messages 
 			return nil, err
 		}
 		messages = append(messages, Reply{
-			Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files, Trigger: triggerOf(stored.GetTrigger()),
+			Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files, Time: in.Time, Trigger: triggerOf(stored.GetTrigger()),
 		})
 	}
 	return messages, nil

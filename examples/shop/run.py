@@ -80,6 +80,7 @@ def start_agents(*flags: str) -> None:
     for company, details in settings.COMPANIES.items():
         join = [GATEWAY, "join", "--as", settings.tools_address(company), "--mcp-stdio"]
         approvers = ",".join(details["managers"])
+        join += ["--tool-timeout=2m"]  # a tool that hangs would otherwise hold up its chat
         join += [f"--approve=refund={approvers}", "--", PYTHON, "tools.py", company]
         connectors.append(start(*join, stdout=subprocess.PIPE))
     launch = [GATEWAY, "run", *flags]

@@ -1,10 +1,7 @@
 package cli
 
 import (
-	"fmt"
-
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/connector/a2ajoin"
 	"github.com/aether-gateway/gateway/internal/task/card"
@@ -29,12 +26,6 @@ func (f *joinA2AFlags) protocolAt(url string) (joinProtocol, error) {
 	connector.StallTimeout, err = config.ParseDuration(f.A2AStall)
 	if err != nil || connector.StallTimeout <= 0 {
 		return joinProtocol{}, usagef("--a2a-stall-timeout: %q is not a positive duration", f.A2AStall)
-	}
-	if f.A2ATokenFile != "" {
-		connector.Token, err = input.ReadValue(f.A2ATokenFile, 64<<10)
-		if err != nil {
-			return joinProtocol{}, fmt.Errorf("--a2a-token-file: %w", err)
-		}
 	}
 	return joinProtocol{
 		flag: "--a2a", connector: connector, url: url, kinds: []address.Prefix{address.PrefixAgent, address.PrefixUniqueTask},

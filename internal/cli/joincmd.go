@@ -1,11 +1,14 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"os"
 	"os/exec"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/alecthomas/kong"
@@ -171,9 +174,10 @@ func (c *joinCmd) server(p *program, protocol joinProtocol, launched bool) (join
 	if err != nil || o.ResponseTimeout < 0 {
 		return o, usagef("--response-timeout: %q is not a duration, such as 45s", c.ResponseTimeout)
 	}
-	if o.FollowRedirects = c.MCP != ""; c.MCPTokenFile != "" {
-		if o.Token, err = input.ReadValue(c.MCPTokenFile, 64<<10); err != nil {
-			return o, fmt.Errorf("--mcp-token-file: %w", err)
+	o.FollowRedirects = c.MCP != ""
+	if file := cmp.Or(c.MCPTokenFile, c.A2ATokenFile); file != "" {
+		if o.Token, err = followTokenFile(file); err != nil {
+			return o, fmt.Errorf("%s-token-file: %w", protocol.flag, err)
 		}
 	}
 	o.Probe = c.HTTP == "" // a tool call or an A2A message can be silent until its result
@@ -184,4 +188,21 @@ func (c *joinCmd) server(p *program, protocol joinProtocol, launched bool) (join
 	}
 	o.Env = join.CommandEnv(p.environ, c.Token, c.PassEnv)
 	return o, nil
+}
+
+// followTokenFile returns a function that reads a token again, unless the file is a pipe. The last token stays
+// while the file is missing or empty.
+func followTokenFile(path string) (func() string, error) {
+	const limit = 64 << 10
+	var last atomic.Pointer[string]
+	first, err := input.ReadValue(path, limit)
+	last.Store(&first)
+	return func() string {
+		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+			if token, err := input.ReadValue(path, limit); err == nil && token != "" {
+				last.Store(&token)
+			}
+		}
+		return *last.Load()
+	}, err
 }

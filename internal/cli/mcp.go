@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -23,7 +24,9 @@ type joinMCPFlags struct {
 
 	Tools           []string `sep:"none" placeholder:"TOOL,..." help:"Offer only these tools of an MCP server, and deny all others."`
 	Approve         []string `sep:"none" placeholder:"TOOL=APPROVER,..." help:"Run this tool only after one of these people approves: a user's id, an end user such as sv::web#maria, or the word user for the person who made the request. Repeatable."`
-	ApprovalTimeout string   `placeholder:"DURATION" help:"With --approve: how long a tool call waits for its approval (default: 7d)."`
+	ApprovalTimeout string   `placeholder:"DURATION" help:"With --approve: how long a tool call waits for its approval, and after that for an unavailable server (default: 7d)."`
+	SelfApproval    string   `enum:"allow,deny" default:"allow" placeholder:"allow|deny" help:"With --approve: whether the person who made a request may approve it (default: allow)."`
+	ToolTimeout     string   `placeholder:"DURATION" help:"Cancel a tool of an MCP server that has not answered a call after this long. Its outcome is then unknown (default: no limit)."`
 }
 
 func (f *joinMCPFlags) check(c *joinCmd) error {
@@ -34,6 +37,10 @@ func (f *joinMCPFlags) check(c *joinCmd) error {
 		return usagef("--per-caller needs --mcp-stdio")
 	case f.MaxCallers != nil && (!f.PerCaller || *f.MaxCallers < 1):
 		return usagef("--max-callers needs --per-caller and a positive number")
+	case f.ToolTimeout != "" && c.MCP == "" && !c.MCPStdio:
+		return usagef("--tool-timeout needs --mcp or --mcp-stdio")
+	case f.SelfApproval == "deny" && len(f.Approve) == 0:
+		return usagef("--self-approval needs --approve")
 	case len(f.Tools)+len(f.Approve) > 0 && c.MCP == "" && !c.MCPStdio:
 		return usagef("--tools and --approve need --mcp or --mcp-stdio")
 	}
@@ -68,6 +75,11 @@ func (f *joinMCPFlags) policy() (p mcpjoin.Policy, err error) {
 		if err != nil || p.ApprovalTimeout <= 0 || len(f.Approve) == 0 {
 			return p, usagef("--approval-timeout needs --approve and a positive duration, such as 24h")
 		}
+	}
+	p.DenySelfApproval = f.SelfApproval == "deny"
+	p.ToolTimeout, err = config.ParseDuration(cmp.Or(f.ToolTimeout, "0s"))
+	if err != nil || p.ToolTimeout < 0 {
+		return p, usagef("--tool-timeout: %q is not a duration, such as 2m", f.ToolTimeout)
 	}
 	return p, nil
 }

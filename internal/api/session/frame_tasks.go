@@ -25,6 +25,7 @@ func (s *Session) newWorker(init *aetherv1.InitConnection) *dispatch.Worker {
 		w.MaxTasks = int(min(cmp.Or(init.GetMaxTasks(), dispatch.DefaultMaxTasks), dispatch.MaxTasks))
 		w.WantsRunning = init.GetRunningTasks()
 		w.Files = s.negotiated(extensionFiles)
+		w.OnlyTools = init.GetCard().GetProtocol() == aetherv1.AgentCard_PROTOCOL_MCP
 	}
 	switch s.kind {
 	case acl.Agent, acl.UniqueTask, acl.Task:

@@ -47,3 +47,11 @@ func (e Exponential) Delay(n int) time.Duration {
 func Backoff(failures int) time.Duration {
 	return Exponential{First: 50 * time.Millisecond, Max: 2 * time.Second, Jitter: 0.5}.Delay(failures)
 }
+
+// PostponedError is the result of work that cannot begin yet, and asks to be run again after some time.
+type PostponedError struct {
+	Reason string
+	For    time.Duration
+}
+
+func (e *PostponedError) Error() string { return e.Reason }

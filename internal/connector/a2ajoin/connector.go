@@ -41,8 +41,6 @@ type Connector struct {
 	StallTimeout time.Duration
 	// Public marks the card as public.
 	Public bool
-	// Token, if set, is the bearer token for the server.
-	Token string
 
 	server    *join.Server
 	remote    *a2aclient.Client

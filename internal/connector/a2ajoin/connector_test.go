@@ -177,7 +177,7 @@ func (f *fixture) join() {
 	f.t.Helper()
 	ctx, cancel := context.WithCancel(f.Ctx)
 	ready, done := make(chan *client.Client, 1), make(chan error, 1)
-	connector := &a2ajoin.Connector{Timeout: f.timeout, StallTimeout: f.stall, Patience: testtier.HangGuard, Public: true, Token: "secret"}
+	connector := &a2ajoin.Connector{Timeout: f.timeout, StallTimeout: f.stall, Patience: testtier.HangGuard, Public: true}
 	o := join.Options{
 		Connector: connector,
 		Server:    join.ServerOptions{URL: a2atest.Must(join.ParseURL(f.server.URL + f.query))(f.t), Logger: slog.New(slog.NewTextHandler(f.t.Output(), nil))},
@@ -190,6 +190,7 @@ func (f *fixture) join() {
 		},
 		Ready: func(c *client.Client) { ready <- c },
 	}
+	o.Server.Token = func() string { return "secret" }
 	go func() { done <- join.Run(ctx, o) }()
 	select {
 	case f.agent = <-ready:

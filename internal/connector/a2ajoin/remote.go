@@ -59,9 +59,6 @@ func (c *Connector) RoundTrip(r *http.Request) (*http.Response, error) {
 			}
 		}
 	}
-	if c.Token != "" {
-		r.Header.Set("Authorization", "Bearer "+c.Token)
-	}
 	// The configured query goes with every request. The library would drop it from some.
 	if configured := c.server.URL(); configured.RawQuery != "" {
 		own := r.URL.Query()

@@ -33,8 +33,8 @@ type ServerOptions struct {
 	// Probe extends ResponseTimeout while the server answers other requests. It suits a protocol
 	// whose calls are silent until their result.
 	Probe bool
-	// Token is the bearer token that the server requires; it may be empty.
-	Token string
+	// Token returns the bearer token for a request to the server; it may be nil.
+	Token func() string
 	// FollowRedirects repeats a request that the server redirects within its origin with 307 or 308.
 	FollowRedirects bool
 	// Logger may be nil.

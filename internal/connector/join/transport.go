@@ -66,9 +66,11 @@ type originOnly struct{ s *Server }
 
 // RoundTrip implements [http.RoundTripper].
 func (t originOnly) RoundTrip(req *http.Request) (*http.Response, error) {
-	if t.s.o.Token != "" {
-		req = req.Clone(req.Context())
-		req.Header.Set("Authorization", "Bearer "+t.s.o.Token)
+	if t.s.o.Token != nil {
+		if token := t.s.o.Token(); token != "" {
+			req = req.Clone(req.Context())
+			req.Header.Set("Authorization", "Bearer "+token)
+		}
 	}
 	for n := 0; ; n++ {
 		response, err := t.send(req)

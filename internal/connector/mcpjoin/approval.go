@@ -5,7 +5,9 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf16"
 
@@ -14,8 +16,36 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/keyorder"
 )
 
-// runIfApproved asks the approvers. The gateway takes a reply from no other principal.
-func (u *toolUse) runIfApproved(ctx context.Context, approvers []string) (object, error) {
+// approverHeader names the person who has approved a tool. The gateway removes it from a host's request.
+const approverHeader = "X-Aether-Approver"
+
+// approval is a call's latest approval. The zero value means that it has none.
+type approval struct {
+	by    string
+	at    time.Time
+	asked []string
+}
+
+// satisfies reports whether the approval counts for a tool's present approvers. The gateway takes a reply from a person
+// who was not asked only if an operator has reassigned the question. That person stands in for those who were asked.
+func (a approval) satisfies(approvers []string) bool {
+	isFormer := func(name string) bool { return !slices.Contains(approvers, name) }
+	return a.by != "" && (!isFormer(a.by) || !slices.ContainsFunc(a.asked, isFormer))
+}
+
+// withApprover returns a request's parameters or a result, whose _meta names this approver, or none if that is empty.
+func withApprover(o object, approver string) object {
+	switch meta := o.child("_meta"); {
+	case approver != "" && o != nil:
+		return o.with("_meta", meta.with(approverKey, approver))
+	case meta[approverKey] != nil:
+		return o.with("_meta", meta.without(approverKey))
+	}
+	return o
+}
+
+// ask records an approval and returns nil, or else returns the call's result.
+func (u *toolUse) ask(ctx context.Context, approvers []string) (object, error) {
 	shown := unambiguous(u.Arguments) // its bytes identify the question
 	u.Arguments = keyorder.Apply(shown, keyorder.Of(u.Arguments))
 	question := fmt.Sprintf("Run the tool %s for %s?", visible(u.Name), visible(u.call.RootCaller))
@@ -29,6 +59,9 @@ func (u *toolUse) runIfApproved(ctx context.Context, approvers []string) (object
 	if u.policy.ApprovalTimeout > 0 {
 		options = append(options, client.AskTimeout(u.policy.ApprovalTimeout))
 	}
+	if u.policy.DenySelfApproval {
+		options = append(options, client.AskNotRootCaller())
+	}
 	reply, err := u.call.Ask(ctx, text, options...)
 	switch {
 	case client.CodeOf(err) == client.CodeQuestionExpired:
@@ -36,7 +69,8 @@ func (u *toolUse) runIfApproved(ctx context.Context, approvers []string) (object
 	case err != nil:
 		return nil, fmt.Errorf("the tool did not run, because the connector cannot ask for its approval: %w", err)
 	case reply.Text == "approve":
-		return u.runOnce(ctx, reply.By)
+		u.approval = approval{by: reply.By, at: reply.Time, asked: approvers}
+		return nil, nil
 	case reply.Note != "":
 		return outcome(outcomeDenied, "The tool did not run: %s denied it, and said: %s", reply.By, reply.Note), nil
 	}

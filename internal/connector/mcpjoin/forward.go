@@ -50,7 +50,7 @@ func (x exchange) inRevision(result object) object {
 
 // paramsFor returns the request's parameters in the form of the link's revision.
 func (x exchange) paramsFor(l *link) object {
-	meta := x.request.Params.child("_meta").with(callerKey, x.host.caller).with(userKey, x.host.person)
+	meta := withApprover(x.request.Params, x.host.approver).child("_meta").with(callerKey, x.host.caller).with(userKey, x.host.person)
 	switch {
 	case !l.modern:
 		meta = meta.without(metaVersion, metaCapabilities, metaClient, metaLevel)

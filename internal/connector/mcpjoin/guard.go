@@ -26,7 +26,10 @@ func (t *toolbox) guard(next http.Handler) http.Handler {
 		}
 		m, problem := parseStrictly(r, body)
 		// A denial has the status 200, because a host takes 403 for a demand to sign in again.
-		deny := func(text string) { catalog.Fail(w, body, http.StatusOK, string(wireerr.PermissionDenied), text) }
+		deny := func(text string) {
+			w.Header().Set(catalog.DeniedHeader, "1")
+			catalog.Fail(w, body, http.StatusOK, string(wireerr.PermissionDenied), text)
+		}
 		reject := func(text string) { catalog.Fail(w, body, http.StatusBadRequest, string(wireerr.InvalidArgument), text) }
 		switch tool := m.Params.text("name"); {
 		case problem != "":
@@ -41,6 +44,7 @@ func (t *toolbox) guard(next http.Handler) http.Handler {
 		case m.Method == methodCallTool && t.policy.gates(tool):
 			deny(fmt.Sprintf("the tool %q needs an approval, so only a call can use it, such as call.tool in an agent", tool))
 		default:
+			m.Params = withApprover(m.Params, "")
 			r = withBody(r, m.line())
 			r.Header.Set("Content-Type", "application/json") // without a charset
 			next.ServeHTTP(w, r)

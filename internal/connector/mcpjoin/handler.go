@@ -109,7 +109,7 @@ func (h *handler) serveDeferred(w http.ResponseWriter, r *http.Request, body []b
 		}
 		out := withBody(r, body)
 		out.Header.Set(catalog.SessionHeader, id)
-		response := &sessionWriter{ResponseWriter: w, deferredID: r.Header.Get(catalog.SessionHeader), mayRepeat: mayRepeat}
+		response := &sessionWriter{ResponseWriter: w, deferredID: r.Header.Get(catalog.SessionHeader), mayRepeat: mayRepeat, method: r.Header.Get("Mcp-Method")}
 		if h.next.ServeHTTP(response, out); !response.lost {
 			return
 		}
@@ -121,7 +121,7 @@ func (h *handler) serveDeferred(w http.ResponseWriter, r *http.Request, body []b
 func identityOf(r *http.Request) http.Header {
 	identity := http.Header{}
 	for name, values := range r.Header {
-		if strings.HasPrefix(name, "X-Aether-") || strings.HasPrefix(name, "X-Auth-") {
+		if strings.HasPrefix(name, "X-Aether-") && name != approverHeader || strings.HasPrefix(name, "X-Auth-") {
 			identity[name] = values
 		}
 	}
@@ -149,12 +149,15 @@ func (s *session) forget(id string) {
 type sessionWriter struct {
 	http.ResponseWriter
 	deferredID string
+	method     string
 	mayRepeat  bool
 	lost       bool // the server does not know the session, and its response is discarded
 }
 
 func (w *sessionWriter) WriteHeader(status int) {
-	w.lost = w.mayRepeat && status == http.StatusNotFound
+	// Many servers respond to an unknown session with 400. That has other causes too, so only a harmless request is repeated.
+	harmless := w.method == "ping" || w.method == methodListTools
+	w.lost = w.mayRepeat && (status == http.StatusNotFound || status == http.StatusBadRequest && harmless)
 	if w.lost {
 		clear(w.Header())
 		return

@@ -16,6 +16,7 @@ var logLevels = []string{"debug", "info", "notice", "warning", "error", "critica
 type host struct {
 	owner, caller string
 	person        string // a user's id or an end user; may be empty
+	approver      string // set only in the request of an approved tool
 	session       string // a digest of the owner and the session's id
 	modern        bool
 	capabilities  object

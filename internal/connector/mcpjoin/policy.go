@@ -20,6 +20,10 @@ type Policy struct {
 	Approvers map[string][]string
 	// ApprovalTimeout is how long a question stays open; 0 means the gateway's default.
 	ApprovalTimeout time.Duration
+	// DenySelfApproval leaves the person who made a request out of its approvers.
+	DenySelfApproval bool
+	// ToolTimeout is how long a call waits for the server's response; 0 means no limit.
+	ToolTimeout time.Duration
 }
 
 func (p *Policy) restricts() bool { return p.Tools != nil || len(p.Approvers) > 0 }
@@ -28,13 +32,17 @@ func (p *Policy) hides(tool string) bool { return p.restricts() && !slices.Conta
 
 func (p *Policy) gates(tool string) bool { return len(p.Approvers[tool]) > 0 }
 
+func (p *Policy) excludes(approver, person string) bool {
+	return p.DenySelfApproval && approver == person
+}
+
 // approversFor returns who may approve a tool for the person at a root, who is empty if there is none.
 func (p *Policy) approversFor(tool, person string) (approvers []string) {
 	for _, name := range p.Approvers[tool] {
 		if name == RootPerson {
 			name = person
 		}
-		if name != "" && !slices.Contains(approvers, name) {
+		if name != "" && !p.excludes(name, person) && !slices.Contains(approvers, name) {
 			approvers = append(approvers, name)
 		}
 	}

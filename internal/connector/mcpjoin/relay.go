@@ -59,7 +59,7 @@ func (y *relay) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	x := exchange{relay: y, http: r, out: &stream{w: w, long: spoolsOf(r.Context())}}
 	id := r.Header.Get(catalog.SessionHeader)
 	session, hasSession := catalog.ParseDeferred(id)
-	x.host = host{owner: ownerOf(r), caller: r.Header.Get(client.HTTPCallerHeader), person: r.Header.Get(httpcall.UserHeader)}
+	x.host = host{owner: ownerOf(r), caller: r.Header.Get(client.HTTPCallerHeader), person: r.Header.Get(httpcall.UserHeader), approver: r.Header.Get(approverHeader)}
 	if y.separatesEndUsers && isEndUser(x.host.person) {
 		x.host.owner = x.host.person // the end users of a service may still share a session's id
 	}

@@ -33,6 +33,8 @@ const (
 	// callerKey holds the verified caller, and userKey the person for whom it acts.
 	callerKey = "aether/caller"
 	userKey   = "aether/user"
+	// approverKey holds the person who has approved a tool, in its request and in its result.
+	approverKey = "aether/approver"
 )
 
 // JSON-RPC error codes.

@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/connector/join"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
@@ -19,6 +21,9 @@ import (
 // seatPoll is how often a call looks for a free process beyond --max-callers.
 const seatPoll = 100 * time.Millisecond
 
+// maxListed bounds the owners whose last list of tools is kept.
+const maxListed = 64
+
 // toolbox is a server's tools under a policy. It uses them through the handler that also serves the hosts.
 type toolbox struct {
 	policy  Policy
@@ -26,10 +31,14 @@ type toolbox struct {
 	seats   *seats // nil if the server speaks streamable HTTP
 	stored  *catalog.Catalog
 	handler http.Handler
+
+	mu     sync.Mutex
+	listed fifo.Map[string, []json.RawMessage] // by owner, because a server may list other tools for each
 }
 
 // prepare binds the policy to the running server, and sets the card and the handler of the hosts.
 func (t *toolbox) prepare(ctx context.Context, o *client.Options, cost func([]byte) int64) error {
+	t.listed = fifo.New[string, []json.RawMessage](maxListed)
 	o.Card, o.HTTPHandler = cardOf(t.stored), admitting(t.handler, cost)
 	if !t.policy.restricts() {
 		return nil
@@ -68,12 +77,32 @@ func (t *toolbox) clientFor(h host, traceparent string) *catalog.Client {
 	}))
 }
 
-// list returns the visible tools.
-func (t *toolbox) list(ctx context.Context, c *catalog.Client) ([]json.RawMessage, error) {
+// list returns the visible tools. If the server is unavailable, those are the ones that it last listed for the owner,
+// or else when it joined.
+func (t *toolbox) list(ctx context.Context, c *catalog.Client, owner string) ([]json.RawMessage, error) {
+	atJoin, isStored := t.stored.Lists[methodListTools]
 	if t.policy.restricts() {
-		return t.stored.Lists[methodListTools], nil
+		return atJoin, nil
 	}
-	return c.Tools(ctx)
+	if isStored {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, outagePatience)
+		defer cancel()
+	}
+	tools, err := c.Tools(ctx)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if err == nil {
+		t.listed.Put(owner, tools)
+	} else {
+		t.server.Logger().Warn("the server does not list its tools", "error", err)
+	}
+	if last, ok := t.listed.Get(owner); ok {
+		return last, nil
+	} else if isStored {
+		return atJoin, nil
+	}
+	return nil, err
 }
 
 // describe returns the server's description of a tool, or nil if it lists none.

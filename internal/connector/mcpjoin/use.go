@@ -5,13 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 	"sync"
 
 	"golang.org/x/sync/semaphore"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 // The outcomes of a call whose result is the connector's own, and their member in its _meta.
@@ -38,104 +39,113 @@ func unknownOutcome(reason any) object {
 type toolUse struct {
 	*toolbox
 	toolRequest
-	call    *client.Call
-	host    host
-	client  *catalog.Client
-	marking *semaphore.Weighted // held from the mark until the tool's step has begun
+	call     *client.Call
+	host     host
+	client   *catalog.Client
+	marking  *semaphore.Weighted // held from the mark until the tool's step has begun
+	approval approval
+	round    int
 }
 
-// verdict is what the policy said when a call began. It is stored, so that other flags cannot undo a denial.
+// verdict is what the policy said when a round began. It is stored, so that other flags cannot undo a denial.
 type verdict struct {
 	Refusal   string   `json:"refusal,omitempty"`
 	Approvers []string `json:"approvers,omitempty"`
 }
 
 func (u *toolUse) listTools(ctx context.Context) (object, error) {
-	tools, err := u.list(ctx, u.client)
+	tools, err := u.list(ctx, u.client, u.host.owner)
 	return object{"tools": encode(tools)}, err
 }
 
-func (u *toolUse) perform(ctx context.Context) (object, error) {
-	v, err := client.RunStep(ctx, u.call, "check", func(context.Context, *client.Call) (verdict, error) { return u.check(), nil })
-	switch {
-	case err != nil:
-		return nil, err
-	case v.Refusal != "":
-		return outcome(outcomeRefused, "%s", v.Refusal), nil
-	case v.Approvers == nil:
-		return u.runOnce(ctx, "")
+// perform checks the policy, asks if necessary, and runs the tool. A round that ends without a result has certainly
+// not begun the tool, because the policy has changed or the server has just stopped. Another round follows.
+func (u *toolUse) perform(ctx context.Context) (result object, err error) {
+	for u.round = 1; result == nil && err == nil; u.round++ {
+		var v verdict
+		v, err = client.RunStep(ctx, u.call, u.step("check"), func(context.Context, *client.Call) (verdict, error) { return u.check(), nil })
+		if v.Refusal != "" {
+			result = outcome(outcomeRefused, "%s", v.Refusal)
+		} else if v.Approvers != nil {
+			result, err = u.ask(ctx, v.Approvers)
+		}
+		if result == nil && err == nil {
+			result, err = u.runOnce(ctx)
+		}
 	}
-	return u.runIfApproved(ctx, v.Approvers)
+	return result, err
 }
 
+// step returns the name of a step in this round.
+func (u *toolUse) step(name string) string {
+	if u.round == 1 {
+		return name
+	}
+	return fmt.Sprintf("%d %s", u.round, name)
+}
+
+// check returns the zero verdict if the tool may run.
 func (u *toolUse) check() verdict {
 	approvers := u.policy.approversFor(u.Name, u.host.person)
 	switch {
 	case u.policy.hides(u.Name):
 		return verdict{Refusal: fmt.Sprintf("The server has no tool %q.", u.Name)}
+	case u.policy.gates(u.Name) && approvers == nil && u.host.person != "":
+		return verdict{Refusal: "The tool did not run: its only approver has made this request, and another person must approve it."}
 	case u.policy.gates(u.Name) && approvers == nil:
 		return verdict{Refusal: "The tool did not run: it needs its user's approval, and no user or end user has made this request."}
+	case u.approval.satisfies(approvers) && !u.policy.excludes(u.approval.by, u.host.person):
+		return verdict{}
 	}
 	return verdict{Approvers: approvers}
 }
 
 // runOnce stores a mark, and then calls the tool. A run that finds the mark without a result cannot know
 // whether the server got the request. All that may fail without an effect therefore precedes the mark.
-func (u *toolUse) runOnce(ctx context.Context, approver string) (object, error) {
+func (u *toolUse) runOnce(ctx context.Context) (refusal object, err error) {
+	ctx, release := context.WithCancel(ctx)
+	defer release()
 	var header http.Header
-	release, unreachable := u.acquire(ctx, u.host)
-	if unreachable == nil {
-		defer release()
-		header, unreachable = u.greet(ctx)
+	var obstacle error
+	now := u.check() // the connector may have restarted with stricter flags
+	permitted := now.Refusal == "" && now.Approvers == nil
+	if permitted {
+		header, obstacle = u.awaitServer(ctx)
 	}
-	err := u.marking.Acquire(ctx, 1)
+	if _, postponed := errors.AsType[*delay.PostponedError](obstacle); postponed {
+		return nil, obstacle
+	}
+	err = u.marking.Acquire(ctx, 1)
 	if err != nil {
 		return nil, err
 	}
 	begun := sync.OnceFunc(func() { u.marking.Release(1) })
 	defer begun()
 	isFirst := false
-	_, err = client.RunStep(ctx, u.call, "mark", func(context.Context, *client.Call) (bool, error) {
-		if unreachable != nil {
-			u.server.Logger().Warn("a tool call cannot reach the server", "task", u.call.ID, "error", unreachable)
-			return false, errors.New("the tool did not run, because its server is unavailable; the connector's log has the reason")
+	marked, err := client.RunStep(ctx, u.call, u.step("mark"), func(context.Context, *client.Call) (bool, error) {
+		if client.CodeOf(obstacle) == client.CodePermissionDenied {
+			refusal = outcome(outcomeRefused, "The tool did not run: its user may no longer call it.")
+		} else if obstacle != nil {
+			return false, errors.New("the tool did not run, because " + unavailable)
 		}
 		isFirst = true
-		return true, nil
+		return permitted && refusal == nil, nil
 	})
-	if err != nil {
-		return nil, err
+	if !marked {
+		return refusal, err
 	}
-	result, err := client.RunStep(ctx, u.call, "tool "+u.Name, func(ctx context.Context, _ *client.Call) (object, error) {
+	result, err := client.RunStep(ctx, u.call, u.step("tool "+u.Name), func(ctx context.Context, _ *client.Call) (object, error) {
 		begun()
-		now := u.check() // the connector may have restarted with stricter flags
-		permitted := now.Refusal == "" && (now.Approvers == nil || slices.Contains(now.Approvers, approver))
-		switch {
-		case !isFirst && (!permitted || unreachable != nil || !u.mayRepeat(ctx)):
+		if !isFirst && (!permitted || obstacle != nil || !u.mayRepeat(ctx)) {
 			return unknownOutcome("the call was interrupted"), ctx.Err()
-		case !permitted:
-			return outcome(outcomeRefused, "The tool did not run: its permissions changed while the call waited."), nil
 		}
-		return u.invoke(ctx, header)
+		result, err := u.invoke(ctx, header, isFirst)
+		return withApprover(result, u.approval.by), err // the gateway reads this step if the call is stopped
 	})
 	if client.CodeOf(err) == client.CodeStepFailed { // the result could not be stored
-		return unknownOutcome(err), nil
+		result, err = unknownOutcome(err), nil
 	}
-	return result, err
-}
-
-// greet checks that the server responds, and returns the headers that the tool's request needs.
-func (u *toolUse) greet(ctx context.Context) (http.Header, error) {
-	if !u.client.Modern() {
-		return nil, u.client.Ping(ctx)
-	}
-	tool, err := describe(ctx, u.client, u.Name)
-	header := http.Header{}
-	setHeader(header, "Mcp-Name", encode(u.Name))
-	for name, value := range markedParams(tool.child("inputSchema"), objectOf(u.Arguments)) {
-		setHeader(header, name, value)
-	}
-	return header, err
+	return withApprover(result, u.approval.by), err
 }
 
 // mayRepeat reports whether the server declares a second request harmless.
@@ -145,8 +155,15 @@ func (u *toolUse) mayRepeat(ctx context.Context) bool {
 	return member[bool](hints, "readOnlyHint") || member[bool](hints, "idempotentHint")
 }
 
-func (u *toolUse) invoke(ctx context.Context, header http.Header) (result object, err error) {
-	result, err = u.client.CallTool(ctx, u.Name, u.Arguments, header)
+// invoke sends the tool's request. The result is nil if that was the first, and has certainly not reached the server.
+func (u *toolUse) invoke(ctx context.Context, header http.Header, isFirst bool) (result object, err error) {
+	if u.approval.by != "" {
+		header.Set(approverHeader, u.approval.by)
+	}
+	limited, cancel := u.withToolTimeout(ctx)
+	defer cancel()
+	result, err = u.client.CallTool(limited, u.Name, u.Arguments, header)
+	failure, failed := errors.AsType[*httpcall.Error](err)
 	response, responded := errors.AsType[*catalog.ResponseError](err)
 	switch {
 	case err == nil && result.text("resultType") == inputRequired:
@@ -155,6 +172,10 @@ func (u *toolUse) invoke(ctx context.Context, header http.Header) (result object
 		return result.without("resultType"), nil
 	case ctx.Err() != nil:
 		return nil, err
+	case limited.Err() != nil:
+		err = context.Cause(limited)
+	case isFirst && failed && failure.Kind == httpcall.DialFailed:
+		return nil, nil
 	case responded && (response.Code != catalog.CodeServer || objectOf(response.Data)["code"] == nil): // not a [failure]
 		return outcome(outcomeError, "The server returned the error %d: %s", response.Code, response.Message), nil
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/catalog"
 )
 
 // candidate is a gateway's best worker for a pool task. Identity is empty if the gateway has
@@ -24,6 +25,8 @@ type candidate struct {
 	Workers int `json:"workers,omitempty"`
 	// NoFiles reports that the worker cannot fetch files.
 	NoFiles bool `json:"no_files,omitempty"`
+	// HasTools reports that one of the gateway's workers of the pool has [Worker.OnlyTools].
+	HasTools bool `json:"has_tools,omitempty"`
 	// Seats has a candidate for each of the gateway's best free slots, if the request asks for them.
 	Seats   []candidate `json:"seats,omitempty"`
 	gateway string
@@ -44,6 +47,8 @@ type candidateRequest struct {
 	Files bool `json:"files,omitempty"`
 	// Untried narrows it to the handlers that have not held the call.
 	Untried bool `json:"untried,omitempty"`
+	// OnlyTools, if set, narrows it to the workers with that value of [Worker.OnlyTools].
+	OnlyTools *bool `json:"only_tools,omitempty"`
 }
 
 // bestOfPool returns the local worker that meets a request, has room and is the best. Its
@@ -57,7 +62,7 @@ func (ws *workers) bestOfPool(q candidateRequest) (best candidate, present bool)
 func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present bool) {
 	var withRoom []*Worker
 	for w := range ws.pools[q.Pool.Implementation] {
-		if !acl.CoversWorkspace(&w.Principal, q.Pool.Workspace) {
+		if !acl.CoversWorkspace(&w.Principal, q.Pool.Workspace) || q.OnlyTools != nil && *q.OnlyTools != w.OnlyTools {
 			continue
 		}
 		if q.Files && (!w.Files || !w.servesCalls() || slices.Contains(q.Missed, w.Identity)) {
@@ -66,7 +71,7 @@ func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present
 		if q.Untried && (!w.triesHeld(q.Missed) || !w.fits(q.needs)) {
 			continue
 		}
-		present = true
+		present, best.HasTools = true, best.HasTools || w.OnlyTools
 		if !w.accepts(q.needs) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
 			continue
 		}
@@ -178,7 +183,7 @@ func (d *Dispatcher) askGateways(ctx context.Context, v *survey, gateways []stri
 		calls.Go(func() {
 			response, err := d.o.Peers.Call(ctx, gateway, kindCandidate, encode(v.request))
 			c, isHost := candidate{gateway: gateway}, err != nil || len(response) > 0
-			if !v.request.Files && !v.request.Untried { // those requests omit some workers
+			if !v.request.Files && !v.request.Untried && v.request.OnlyTools == nil { // those requests omit some workers
 				v.route.learn(&v.search, gateway, isHost)
 			}
 			mu.Lock()
@@ -214,6 +219,18 @@ func (d *Dispatcher) candidates(ctx context.Context, q candidateRequest) (all []
 		v.route.backOff(&v.search)
 	}
 	return v.found, !v.present
+}
+
+// candidatesByPayload is [Dispatcher.candidates] for a pool with an MCP server's connector. It narrows q to the
+// connectors if the call asks for a tool, and otherwise to the other workers.
+func (d *Dispatcher) candidatesByPayload(ctx context.Context, t *store.Task, q *candidateRequest) (all []candidate, absent bool) {
+	payload, err := d.o.Store.TaskPayload(ctx, t.ID)
+	if d.o.LogFailure("reading the input of a task failed", err); err != nil {
+		return nil, false
+	}
+	_, isTool := catalog.ToolRequest(payload)
+	q.OnlyTools = &isTool
+	return d.candidates(ctx, *q)
 }
 
 // placeInPool returns the gateway that should store a new call of a pool, or "" if the call must be queued.

@@ -76,7 +76,7 @@ func (d *callDefault) gate() store.Gate { return d.declared().Gate }
 // setDefault records the default of a ServeCalls, and has it stored if it is new.
 func (w *Worker) setDefault(r *aetherv1.ServeCalls) *wireerr.Error {
 	gate, err := machine.GateOf(r.GetWhenBusy())
-	if err != nil || r.GetConcurrency() == 0 { // a worker that stops serving leaves the default
+	if err != nil || r.GetConcurrency() == 0 || w.OnlyTools { // a worker that stops serving leaves the default, and so does a connector
 		return err
 	}
 	if r.GetResumable() && r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED {

@@ -70,7 +70,7 @@ func (w *Worker) HandlerMark() string {
 
 // triesHeld reports whether the worker should get a held call with these words in its Missed. The caller holds workers.mu.
 func (w *Worker) triesHeld(missed []string) bool {
-	return w.handler.mark != "" && !w.left && w.servesCalls() && w.fits(anyJournal) && !slices.Contains(missed, w.handler.mark)
+	return w.handler.mark != "" && !w.left && !w.OnlyTools && w.servesCalls() && w.fits(anyJournal) && !slices.Contains(missed, w.handler.mark)
 }
 
 // candidatesForHeld narrows the candidates to the handlers that have not held a call, if its pool has any.

@@ -79,11 +79,12 @@ func (ws *workers) occupancy(need demand, waits bool) (o occupancy) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	ws.eachWorker(need.Queue, func(w *Worker) {
-		o.Online, o.Serving = true, o.Serving || w.servesCalls()
-		if versions := w.Versions(); versions.Announced && w.servesCalls() {
+		serves := w.servesCalls() && (!w.OnlyTools || need.Queue.Target != "") // the calls that wait in a pool are rarely for tools
+		o.Online, o.Serving = true, o.Serving || serves
+		if versions := w.Versions(); versions.Announced && serves {
 			o.Newest = max(o.Newest, versions.Newest())
 		}
-		if !w.servesCalls() || !w.fits(need.needs) {
+		if !serves || !w.fits(need.needs) {
 			return
 		}
 		if w.silent && need.Queue.Target == "" {

@@ -87,6 +87,14 @@ func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known
 		} else if all == nil || !ordinary || need.Seats > 0 || len(need.Silent) > 0 {
 			all, _ = d.candidates(ctx, need)
 		}
+		if t.IsCall() && slices.ContainsFunc(all, func(c candidate) bool { return c.HasTools }) {
+			var absent bool
+			alike, need.Seats = 1, 0
+			if all, absent = d.candidatesByPayload(ctx, t, &need); absent {
+				q.Skip, tasks = append(q.Skip, t.ID), tasks[1:]
+				continue
+			}
+		}
 		if len(all) == 0 && need.Journal {
 			d.later.holdUnserved(demandOf(t))
 		}

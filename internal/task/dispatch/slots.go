@@ -29,7 +29,9 @@ func (ws *workers) reserveNew(t *store.Task) (*Worker, *slot) {
 	w := ws.byIdentity[t.Target]
 	if t.Mode == store.TaskPool {
 		best, _ := ws.bestOfPoolLocked(candidateRequest{Pool: t.Queue().Pool, Calls: true})
-		w = best.worker
+		if !best.HasTools { // otherwise the queue sorts the calls
+			w = best.worker
+		}
 	}
 	switch {
 	case w == nil, !w.adopted, t.IsCall() && w.backlog, ws.busyThreads.mayHoldUp(t, w):

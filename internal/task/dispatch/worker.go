@@ -42,6 +42,8 @@ type Worker struct {
 	WantsRunning bool
 	// Files reports that the client can fetch files.
 	Files bool
+	// OnlyTools marks the connector of an MCP server. Of its pool's calls, it gets only the requests for tools.
+	OnlyTools bool
 	// Deliver queues a frame for the session. It returns false if the session's queue is full
 	// or the session is ending. It must not block. It is nil if the session takes no
 	// assignments.

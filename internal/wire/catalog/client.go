@@ -7,17 +7,22 @@ import (
 	"errors"
 	"maps"
 	"net/http"
+	"slices"
 	"time"
 )
 
 // cancelTimeout bounds the notification that a request is cancelled.
 const cancelTimeout = 2 * time.Second
 
+// outageStatuses say that a server takes no request at the moment, whatever its method.
+var outageStatuses = []int{http.StatusUnauthorized, http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout}
+
 // ResponseError is a JSON-RPC error in response to a request.
 type ResponseError struct {
 	Code    int             `json:"code"`
 	Message string          `json:"message"`
 	Data    json.RawMessage `json:"data,omitempty"`
+	status  int             // of the HTTP response
 }
 
 func (e *ResponseError) Error() string { return e.Message }
@@ -41,10 +46,10 @@ func (c *Catalog) Client(server http.Handler) *Client {
 // Modern reports whether the client speaks the revision in which headers repeat parts of a request.
 func (c *Client) Modern() bool { return c.header.Get(versionHeader) == modern }
 
-// Ping begins the session of a legacy client, and checks that the server responds in any way.
+// Ping begins the session of a legacy client, and checks that the server responds. It need not know the method.
 func (c *Client) Ping(ctx context.Context) error {
 	_, err := c.call(ctx, "ping", nil)
-	if _, responded := errors.AsType[*ResponseError](err); responded {
+	if e, responded := errors.AsType[*ResponseError](err); responded && !slices.Contains(outageStatuses, e.status) {
 		return nil
 	}
 	return err

@@ -10,11 +10,14 @@ import (
 	"maps"
 	"net/http"
 	"strings"
+
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 const (
 	metaPrefix        = "io.modelcontextprotocol/"
 	methodInitialized = "notifications/initialized"
+	codeNoMethod      = -32601
 	// maxResponse bounds a response that the connector reads itself.
 	maxResponse = 4 << 20
 	// maxPages bounds the pages of one list.
@@ -130,6 +133,7 @@ func (p *probe) call(ctx context.Context, method string, params object) (object,
 		switch {
 		case json.Unmarshal([]byte(text), &m) != nil || m.Method != "":
 		case m.Error != nil:
+			m.Error.status = r.status
 			return nil, fmt.Errorf("%s: %.300w", method, m.Error)
 		case bytes.Equal(m.ID, request.ID) && json.Unmarshal(m.Result, &result) == nil && result != nil:
 			return result, nil
@@ -137,6 +141,9 @@ func (p *probe) call(ctx context.Context, method string, params object) (object,
 	}
 	if ctx.Err() != nil {
 		return nil, fmt.Errorf("%s: %w", method, context.Cause(ctx))
+	}
+	if r.failure != nil {
+		return nil, fmt.Errorf("%s: %w", method, r.failure)
 	}
 	if r.full {
 		return nil, fmt.Errorf("%s: the response has more than %d bytes", method, maxResponse)
@@ -155,6 +162,7 @@ func (p *probe) send(ctx context.Context, verb, method string, body []byte) (w *
 	r.Header.Set("Accept", "application/json, text/event-stream")
 	if method != "" {
 		r.Header.Set(methodHeader, method)
+		w.onEvent = func(data string) { p.respond(ctx, data) }
 	}
 	defer func() {
 		if cause := recover(); cause != nil && cause != http.ErrAbortHandler { //nolint:errorlint // as net/http compares it
@@ -165,41 +173,69 @@ func (p *probe) send(ctx context.Context, verb, method string, body []byte) (w *
 	return w
 }
 
+// respond answers an event if that is a request of the server, which would otherwise wait for good.
+func (p *probe) respond(ctx context.Context, event string) {
+	var request message
+	if json.Unmarshal([]byte(event), &request) != nil || request.Method == "" || request.ID == nil {
+		return
+	}
+	response := message{Version: "2.0", ID: request.ID, Result: encode(object{})}
+	if request.Method != "ping" {
+		response.Result, response.Error = nil, &ResponseError{Code: codeNoMethod, Message: request.Method + ": the host does not support it"}
+	}
+	p.send(ctx, http.MethodPost, "", encode(response))
+}
+
 // recorder keeps a response of at most maxResponse bytes. A write beyond that fails.
 type recorder struct {
-	header http.Header
-	status int
-	body   bytes.Buffer
-	full   bool
+	header  http.Header
+	status  int
+	body    bytes.Buffer
+	full    bool
+	failure *httpcall.Error
+	// onEvent gets the data of each event as it arrives. If it is nil, the events are ignored.
+	onEvent func(string)
+	events  []string
+	data    []byte // of the next event
+	parsed  int    // the length of the body's complete lines
 }
 
 func (r *recorder) Header() http.Header    { return r.header }
 func (r *recorder) WriteHeader(status int) { r.status = status }
 func (r *recorder) Flush()                 {}
+func (r *recorder) Fail(e *httpcall.Error) { r.status, r.failure = e.Status(), e }
 
 func (r *recorder) Write(b []byte) (int, error) {
 	if r.body.Len()+len(b) > maxResponse {
 		r.full = true
 		return 0, errors.New("the response is too large")
 	}
-	return r.body.Write(b)
+	r.body.Write(b)
+	for r.streams() {
+		line, _, complete := bytes.Cut(r.body.Bytes()[r.parsed:], []byte("\n"))
+		if !complete {
+			break
+		}
+		r.parsed += len(line) + 1
+		if text, ok := bytes.CutPrefix(line, []byte("data:")); ok {
+			r.data = append(r.data, text...)
+		} else if len(bytes.TrimSpace(line)) == 0 && r.data != nil && r.onEvent != nil {
+			r.events, r.data = append(r.events, string(r.data)), nil
+			r.onEvent(r.events[len(r.events)-1])
+		}
+	}
+	return len(b), nil
+}
+
+func (r *recorder) streams() bool {
+	return strings.HasPrefix(r.header.Get("Content-Type"), "text/event-stream")
 }
 
 // messages returns the body, or the data of each event if the body is an event stream.
 func (r *recorder) messages() []string {
-	body := r.body.String()
-	if !strings.HasPrefix(r.header.Get("Content-Type"), "text/event-stream") {
-		return []string{body}
+	if !r.streams() {
+		return []string{r.body.String()}
 	}
-	var all []string
-	for event := range strings.SplitSeq(strings.ReplaceAll(body, "\r\n", "\n"), "\n\n") {
-		var data strings.Builder
-		for line := range strings.Lines(event) {
-			if text, ok := strings.CutPrefix(line, "data:"); ok {
-				data.WriteString(text)
-			}
-		}
-		all = append(all, data.String())
-	}
-	return all
+	_, _ = r.Write([]byte("\n\n")) // the last event may lack its end
+	return r.events
 }

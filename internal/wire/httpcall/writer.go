@@ -34,6 +34,8 @@ func Fail(w http.ResponseWriter, err *Error) {
 	switch w := w.(type) {
 	case *responseWriter:
 		w.fail(err)
+	case interface{ Fail(*Error) }:
+		w.Fail(err)
 	case interface{ Unwrap() http.ResponseWriter }:
 		Fail(w.Unwrap(), err)
 	default:

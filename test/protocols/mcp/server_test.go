@@ -20,7 +20,7 @@ const serverArgument = "mcp-server"
 var serverTools = []string{"crash", "echo", "process", "slow", "whoami"}
 
 // serverCommand returns the command of a server. args are "stdio" or an address, and then the
-// options "sessions", "sse", "legacy", "modern" and ledgerOption.
+// options "sessions", "sse", "legacy", "modern", "approvers" and ledgerOption.
 func serverCommand(t *testing.T, args ...string) []string {
 	self, err := os.Executable()
 	must(t, err)
@@ -31,6 +31,9 @@ func runServer(args []string) {
 	server := newServer(slices.Contains(args, "legacy"))
 	if slices.Contains(args, "modern") {
 		server = newServerOf(modern)
+	}
+	if slices.Contains(args, "approvers") {
+		addApproverTools(server)
 	}
 	if slices.Contains(args, ledgerOption) {
 		addShopTools(server, args[len(args)-1])

@@ -103,7 +103,8 @@ func TestOnlyAnApproverDecides(t *testing.T) {
 	must(t, question.Reply(ann.ctx, "approve"))
 	s.startConnector("--approve", "purge=maria", "--approval-timeout", "1ms")
 	wantPrefix(t, ann.read(denied), "denied")
-	wantPrefix(t, ann.read(outdated), "refused")
+	testwait.Eventually(t, "the expiry of the second question", func() bool { _, err := outdated.Text(ann.ctx); return err == nil })
+	wantPrefix(t, ann.read(outdated), "expired")
 
 	late := ann.send(assistant, "purge {}")
 	testwait.Eventually(t, "the expiry", func() bool { _, err := late.Text(ann.ctx); return err == nil })
