@@ -3,7 +3,33 @@ package client
 import (
 	"context"
 	"encoding/json"
+	"maps"
+	"slices"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/keyorder"
 )
+
+// WithToolCallID gives [Call.Tool] the id that [Call.ToolCall] has reported. A chat then shows the approval as part
+// of that tool call. It adds to the metadata, so it must follow [WithCallMetadata].
+func WithToolCallID(id string) CallOption {
+	return func(r *aetherv1.CreateTaskRequest) {
+		r.Metadata = withEntry(r.GetMetadata(), "aether/tool-call-id", id)
+	}
+}
+
+func withEntry(metadata map[string]string, key, value string) map[string]string {
+	extended := map[string]string{key: value}
+	maps.Copy(extended, metadata)
+	return extended
+}
+
+// Tools lists the tools of a joined MCP server in a child call, and returns MCP's description of each.
+func (call *Call) Tools(ctx context.Context, to string, opts ...CallOption) ([]json.RawMessage, error) {
+	var list struct{ Tools []json.RawMessage }
+	err := call.askConnector(ctx, to, []byte(`{"list":true}`), opts, &list)
+	return list.Tools, err
+}
 
 // Tool uses a tool of a joined MCP server in a child call, and returns MCP's result. arguments is nil, or
 // encodes as a JSON object. The options and errors are those of [Call.Call] and [Answer.JSON].
@@ -11,15 +37,33 @@ import (
 // The tool runs once, however often the handler does. A denied or expired approval and an unknown outcome
 // are results with isError. Only a resumable handler waits for an approval.
 func (call *Call) Tool(ctx context.Context, to, name string, arguments any, opts ...CallOption) (json.RawMessage, error) {
-	request, err := canonicalJSON(map[string]any{"name": name, "arguments": arguments})
+	sent, err := json.Marshal(arguments)
+	var request []byte
+	if err == nil { // these sorted bytes identify the child
+		request, err = canonicalJSON(map[string]any{"name": name, "arguments": json.RawMessage(sent)})
+	}
 	if err != nil {
 		return nil, refused(CodeInvalidArgument, "the tool's arguments cannot be encoded as JSON: %v", err)
 	}
-	child, err := call.Call(ctx, to, "", append([]CallOption{WithCallData(mediaJSON, request)}, opts...)...)
-	if err != nil {
-		return nil, err
+	if order := keyorder.Of(sent); order != "" {
+		opts = append(slices.Clip(opts), func(r *aetherv1.CreateTaskRequest) {
+			metadata := withEntry(r.GetMetadata(), keyorder.MetadataKey, order)
+			if e := checkMap("the metadata", metadata); e != nil {
+				call.c.opts.failureLog().Warn("the tool gets sorted keys, because their order does not fit into the metadata", "task", call.ID, "error", e)
+				return
+			}
+			r.Metadata = metadata
+		})
 	}
 	var result json.RawMessage
-	err = child.JSON(ctx, &result)
+	err = call.askConnector(ctx, to, request, opts, &result)
 	return result, err
+}
+
+func (call *Call) askConnector(ctx context.Context, to string, request []byte, opts []CallOption, result any) error {
+	child, err := call.Call(ctx, to, "", append([]CallOption{WithCallData(mediaJSON, request)}, opts...)...)
+	if err != nil {
+		return err
+	}
+	return child.JSON(ctx, result)
 }

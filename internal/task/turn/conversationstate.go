@@ -73,6 +73,12 @@ func (s *Service) CallState(ctx context.Context, c *access.Caller, r *aetherv1.C
 				return err
 			})
 		}
+		if q := r.GetStoppedTool(); q != nil && keys.Exact {
+			lookup.Go(func() (err error) {
+				response.StoppedTool, err = s.stoppedTool(ctx, &t, q)
+				return err
+			})
+		}
 		var entries []store.StateEntry
 		entries, response.More, err = s.o.Store.ReadState(ctx, &t, keys, statePage, taskwire.MaxPageBytes)
 		err = cmp.Or(lookup.Wait(), err)
@@ -131,7 +137,7 @@ func (s *Service) checkStateOperation(r *aetherv1.CallStateOperation) *wireerr.E
 	switch size, limit := len(r.GetValue()), s.o.MaxPayload(); {
 	case r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_UNSPECIFIED || !taskwire.KnownEnum(aetherv1.CallStateOperation_OpType_name, int32(r.GetOp())):
 		return wireerr.New(wireerr.InvalidArgument, "op %d of a call's state is unknown", r.GetOp())
-	case r.GetTaskId() == "" || len(r.GetTaskId()) > taskwire.MaxID:
+	case r.GetTaskId() == "" || len(r.GetTaskId()) > taskwire.MaxID || badKey(r.GetStoppedTool().GetCallId()):
 		return machine.NoTask()
 	case r.GetTurn() == 0:
 		return wireerr.New(wireerr.InvalidArgument, "turn is 0")

@@ -40,7 +40,7 @@ func (s *Service) copyQuestion(ctx context.Context, c *access.Caller, in *machin
 	}
 	in.Text, w.Child.Asker = string(question.Data), child.ID
 	if below := machine.DecodeWait(question.Detail.Wait); below != nil {
-		w.Question, w.Child.Token = below.Question, below.Token
+		w.Question, w.Child.Token = below.Question.ForParent(child), below.Token
 		if w.Ordered { // a timer can make the call pass this question up again
 			w.Token = below.Token
 		}

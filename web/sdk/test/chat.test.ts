@@ -366,6 +366,28 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     await assertReloads(chat, await open());
   });
 
+  test("a joined tool's approval is part of the model's tool call", async () => {
+    const crm = await site.agent("crm");
+    const connector: CallHandler = async (call) => {
+      const request = JSON.parse(new TextDecoder().decode(call.data));
+      if (!request.list) await call.ask("Run it?", { data: { tool_call: { id: call.id, ...request } }, choices: ["approve", "deny"] });
+      await call.writeData("application/json", JSON.stringify(request.list ? { tools: [{ name: "refund" }] } : { content: [] }));
+    };
+    await crm.serve(connector, { resumable: true });
+    const open = await serve("joined", async (call) => {
+      const [tool] = await call.tools(crm.address);
+      await call.toolCall("call_1", `crm_${tool?.name}`, { to: "me", cents: 1 });
+      const result = await call.tool(crm.address, "refund", { to: "me", cents: 1 }, { toolCallId: "call_1" });
+      await standard(call, "tool-result", { id: "call_1", result });
+    }, true);
+    const chat = await open();
+    await chat.sendMessage({ text: "go" });
+    assert.deepEqual(chat.outline, ["tool-crm_refund approval-requested"]);
+    await chat.respond(true);
+    assert.deepEqual(chat.outline, ["tool-crm_refund output-available"]);
+    await assertReloads(chat, await open());
+  });
+
   for (const readsNote of [true, false]) {
     test(`a message at an approval denies it, and reaches an agent that reads ${readsNote ? "notes" : "no notes"}`, async () => {
       const open = await serve(`typed-${readsNote}`, async (call) => {

@@ -1,6 +1,7 @@
 """An MCP server on standard input and output, which notes each use of a tool in a file.
 
-The tool `ship` returns only when that file has the line "go on".
+The tool `ship` returns only when that file has the line "go on". The argument `returns` is
+the result.
 """
 
 import json
@@ -13,12 +14,14 @@ LEDGER = Path(sys.argv[1])
 
 
 def use(params: dict[str, Any]) -> dict[str, Any]:
-    line = f"{params['name']} {json.dumps(params['arguments'])} {params['_meta']['aether/user']}"
+    arguments, user = params.get("arguments") or {}, params.get("_meta", {}).get("aether/user")
+    line = f"{params['name']} {json.dumps(arguments)} {user}"
     with LEDGER.open("a") as ledger:
         print(line, file=ledger)
     while params["name"] == "ship" and "go on" not in LEDGER.read_text():
         time.sleep(0.01)
-    return {"content": [{"type": "text", "text": f"{params['name']} done"}]}
+    done = {"content": [{"type": "text", "text": f"{params['name']} done"}]}
+    return arguments.get("returns", done)
 
 
 for request in map(json.loads, sys.stdin):

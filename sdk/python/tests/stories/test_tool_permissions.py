@@ -48,9 +48,10 @@ def through(depth: int, *uses: tuple[str, Json]) -> str:
 class Shop:
     def __init__(self, world: World, model: ScriptedModel, framework: str, victim: str) -> None:
         self.world, self.model, self.victim = world, model, victim
-        self.ledger: Path = world.gateway.directory / "ledger"
+        self.ledger: Path = world.gateway.directory / f"ledger-{world.name}"
         self.addr = ""
         self.kills = 0
+        self.approver = f"maria-{world.name}"
         self._framework = framework
         self._loop = asyncio.get_running_loop()
         self._seen: set[str] = set()
@@ -91,7 +92,7 @@ class Shop:
         world = self.world
         self._connector = await asyncio.create_subprocess_exec(
             *(world.gateway.program, "join", "--as", world.agent_address("crm"), "--mcp-stdio"),
-            *("--tools", "orders.search,refund,ship", "--approve", f"refund=maria-{world.name}"),
+            *("--tools", "orders.search,refund,ship", "--approve", f"refund={self.approver}"),
             *("--addr", self.addr, "--timeout", "60s"),
             *("--", sys.executable, Path(__file__).with_name("shop_server.py"), self.ledger),
             env=clean_environment(AETHER_TOKEN=world.agent_options("crm")["token"]),

@@ -1,6 +1,7 @@
 // Market is a strict handler written against the Go SDK of 0.6.0. market.py and market.ts do the same.
 //
 // A triggered call collects the events of an order. The request "refund" sends a message and uses a joined tool.
+// The request "use TOOL ARGUMENTS" only uses a tool.
 // Any other request is a number of model tokens, which the handler spends before each of two questions.
 // Each side effect appends a line to the file $EFFECTS.
 //
@@ -14,6 +15,7 @@ import (
 	"log"
 	"os"
 	"strconv"
+	"strings"
 
 	"github.com/aether-gateway/gateway/client"
 )
@@ -32,6 +34,13 @@ func handle(ctx context.Context, call *client.Call) error {
 		return collect(ctx, call)
 	case call.Text == "refund":
 		return refund(ctx, call)
+	case strings.HasPrefix(call.Text, "use "):
+		words := strings.SplitN(call.Text, " ", 3)
+		result, err := call.Tool(ctx, "ag::acme::till::1", words[1], json.RawMessage(words[2]))
+		if err != nil {
+			return err
+		}
+		return call.WriteData("", "application/json", result)
 	}
 	return spend(ctx, call)
 }

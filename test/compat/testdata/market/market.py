@@ -2,6 +2,7 @@
 
 import asyncio
 import itertools
+import json
 import os
 
 import aether
@@ -44,6 +45,9 @@ async def handle(call: aether.Call) -> None:
         await collect(call, call.trigger.subject)
     elif call.text == "refund":
         await refund(call)
+    elif call.text.startswith("use "):
+        _, tool, arguments = call.text.split(" ", 2)
+        await call.write_data(await call.tool("ag::acme::till::1", tool, json.loads(arguments)))
     else:
         await spend(call)
 

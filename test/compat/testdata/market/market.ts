@@ -31,8 +31,14 @@ async function spend(call: Call): Promise<void> {
   await call.write("done");
 }
 
+async function use(call: Call): Promise<void> {
+  const [, tool = "", ...words] = call.text.split(" ");
+  await call.writeData("application/json", JSON.stringify(await call.tool("ag::acme::till::1", tool, JSON.parse(words.join(" ")))));
+}
+
 function handle(call: Call): Promise<void> {
   if (call.trigger) return collect(call, call.trigger.subject);
+  if (call.text.startsWith("use ")) return use(call);
   return call.text === "refund" ? refund(call) : spend(call);
 }
 

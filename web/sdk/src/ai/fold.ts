@@ -2,6 +2,7 @@ import type { ToolUIPart } from "ai";
 import { mayReply } from "../calls/approvals.js";
 import { textOf } from "../calls/content.js";
 import type { Question } from "../calls/question.js";
+import { sortedJson } from "../calls/question.js";
 import type { CallReport, StandardEvent, ToolInvocation } from "../calls/toolevents.js";
 import { reportOf, standardEventOf, toolApprovalOf } from "../calls/toolevents.js";
 import type { LinkedEvent } from "./fileparts.js";
@@ -121,6 +122,9 @@ export class Fold {
       this.#last.parts.push(this.#last.questionPart);
       return;
     }
+    // A connector knows a tool by its server's name, and sorts the arguments. The part stays as the agent has reported it.
+    const reported: OpenTool | undefined = this.#tools.get(tool.id);
+    if (reported && sortedJson(reported.arguments) === sortedJson(tool.arguments)) Object.assign(tool, { name: reported.name, arguments: reported.arguments });
     this.#pending = { asked, tool };
     this.#tools.set(tool.id, tool);
     this.#show(tool, { state: "input-available" });

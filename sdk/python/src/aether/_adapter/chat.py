@@ -45,6 +45,10 @@ class Format:
     """Returns a stored message as it reads while its call has not ended."""
     without_thinking: Callable[[Any], Any] = lambda message: message
     """Returns a copy without Anthropic's thinking blocks, or the message itself if it has none."""
+    results: Callable[[Any], list[tuple[str, object]]] = lambda _: []
+    """Returns the id and the content of each tool result in a message."""
+    set_result: Callable[[Any, str, str, bool], None] = lambda *_: None
+    """Gives a message's result with an id a text, which may be that of an error."""
 
     def strip_thinking(self, data: bytes) -> bytes:
         message = self.decode(data)

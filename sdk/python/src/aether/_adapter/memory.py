@@ -12,6 +12,7 @@ from . import host
 from .chat import Chat, Format, apply, author_of
 from .chunks import MissingChunk
 from .records import SHARED, STANDALONE, Records, digest
+from .stoppedtools import real_outcomes
 from .thinking import Prefix
 
 # The name of a record continues with RUN/NAME. A base has the messages to which changes apply.
@@ -33,6 +34,7 @@ class Memory:
         """The digest of the messages before each turn, by chat and call."""
         self._messages = self._join_chats()
         self._open_calls: set[str] = set()
+        self._outcomes: dict[str, dict[str, bytes]] = {}
 
     async def load(self) -> Self:
         """Asks the gateway which of the unfinished calls can still continue."""
@@ -42,6 +44,16 @@ class Memory:
             response = await host.read_state(self.records.call, request)
             self._open_calls = set(response.open_calls).intersection(unfinished)
         return self
+
+    async def settle_tools(self, form: Format, *, show_results: bool = True) -> None:
+        """Precedes `chat`, and replaces the unknown outcomes that the gateway knows."""
+        for author in set(self.unfinished_calls()[-_SPARED_CALLS:]) - self._open_calls:
+            for name, messages in self._messages.items():
+                turn = {key: data for key, data in messages.items() if key.startswith(author)}
+                changed = await real_outcomes(
+                    self.records.call, author, turn, form, show_results=show_results
+                )
+                self._outcomes.setdefault(name, {}).update(changed)
 
     def chat_names(self) -> set[str]:
         return {*self._messages, *self._chats}
@@ -53,7 +65,7 @@ class Memory:
                 if author_of(key) in self._open_calls:
                     earlier[key] = form.while_open(earlier[key])
             digests = self._prefixes.get(name, {})
-            prefix = Prefix(earlier, digests, form, self._open_calls)
+            prefix = Prefix(earlier, digests, form, self._open_calls, self._outcomes.get(name, {}))
             put = functools.partial(self.records.put, f"{_CHANGE}{self._run}/{name}")
             store = functools.partial(prefix.store, put)
             chat = Chat(name, prefix.messages, form, self._run, store, self.records.memo)

@@ -7,6 +7,7 @@ from .records import Records
 NOT_RUN = "The tool was not run: it has no approval."
 UNKNOWN = "The tool was interrupted, with its outcome unknown. It may have taken effect."
 FINISHED = "The tool has finished, but the turn ended before its result was stored."
+STOPPED = "The tool was not run: the turn ended before it could start."
 DENIED = "The tool was not run: it was denied."
 
 PENDING = (

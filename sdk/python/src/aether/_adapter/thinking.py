@@ -25,10 +25,12 @@ class Prefix:
         digests: Mapping[str, str],
         form: Format,
         open_calls: Collection[str],
+        edits: Mapping[str, bytes],
     ) -> None:
         """`digests` has what each call has stored as the digest of its prefix."""
         self.messages = stored
-        self._edits: dict[str, bytes] = {}
+        self._edits = dict(edits)
+        stored.update(edits)
         valid, self.digest = _scan(stored, digests)
         for key, data in list(stored.items())[valid:]:
             stored[key] = form.strip_thinking(data)

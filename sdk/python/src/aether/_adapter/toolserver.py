@@ -1,17 +1,25 @@
 """A joined MCP server as a set of tools."""
 
+import base64
+import contextlib
 import dataclasses
 import json
 import logging
 import re
 import weakref
+import zlib
+from collections.abc import Iterator
 from typing import Any
 
+from .._calls.answer import Answer
 from .._worker.call import Call
 from ..errors import CallFailed, InvalidArgument, PermissionDenied
 from .records import digest
 
 log = logging.getLogger("aether")
+
+_MAX_ID, _MAX_ORDER = 256, 15_000
+"""In characters. Together they fit into the metadata of a call."""
 
 
 @dataclasses.dataclass(frozen=True)
@@ -44,23 +52,34 @@ class ToolServer:
         return self._lists[call]
 
     async def use(
-        self, call: Call, tool: ServerTool, arguments: object, occasion: str
+        self, call: Call, tool: ServerTool, arguments: object, occasion: str, tool_id: str
     ) -> tuple[str, bool]:
         """Returns the text for the model, and whether it is an error. An occasion runs once."""
         if not isinstance(arguments, dict):
             return "The tool needs a JSON object as its arguments.", True
-        encoded = json.dumps(arguments, sort_keys=True)  # A stored history may have another order.
-        key = digest(call.id, occasion, self.address, tool.name_at_server, encoded)
         try:
-            result = await call.tool(
-                self.address, tool.name_at_server, json.loads(encoded), key=key
-            )
+            child = await self._request(call, tool.name_at_server, arguments, occasion, tool_id)
+            return for_model(await child.json())
         except (CallFailed, PermissionDenied) as failure:
             return failure.message, True
-        parts = [_text_of(part) for part in result.get("content") or ()]
-        if not parts and "structuredContent" in result:
-            parts = [json.dumps(result["structuredContent"], ensure_ascii=False)]
-        return "\n".join(parts), bool(result.get("isError"))
+
+    async def _request(
+        self, call: Call, name: str, arguments: object, occasion: str, tool_id: str
+    ) -> Answer:
+        """The sorted arguments identify the child, so their order travels in its metadata."""
+        encoded = json.dumps(arguments, sort_keys=True)
+        key = digest(call.id, occasion, self.address, name, encoded)
+        metadata = {"aether/tool-call-id": tool_id} if 0 < len(tool_id) <= _MAX_ID else {}
+        steps = json.dumps(list(_steps(json.loads(json.dumps(arguments)))), separators=(",", ":"))
+        order = base64.b64encode(zlib.compress(steps.encode())).decode()
+        if len(order) > _MAX_ORDER:
+            with contextlib.suppress(InvalidArgument):  # Release 0.6.0 has used the key.
+                request = {"name": name, "arguments": arguments}
+                return await call.call(self.address, request, key=key, metadata=metadata)
+        elif json.dumps(arguments) != encoded:
+            metadata["aether/argument-order"] = order
+        request = {"name": name, "arguments": json.loads(encoded)}
+        return await call.call(self.address, request, key=key, metadata=metadata)
 
     async def _list(self, call: Call) -> Any:
         key = digest(call.id, "tools", self.address)
@@ -75,6 +94,37 @@ class ToolServer:
         name = re.sub(r"[^A-Za-z0-9_-]", "_", self._prefix + tool["name"])[:64]
         schema = {"type": "object", "properties": {}, **tool.get("inputSchema", {})}
         return ServerTool(name, tool["name"], tool.get("description") or "", schema)
+
+
+def _steps(value: object) -> Iterator[int]:
+    """Describes the order of all keys, as the gateway's package `keyorder` specifies."""
+    if isinstance(value, dict):
+        ranks, previous = {key: rank for rank, key in enumerate(sorted(value))}, 0
+        for key, member in value.items():
+            yield ranks[key] - previous
+            previous = ranks[key]
+            yield from _steps(member)
+    elif isinstance(value, list):
+        for item in value:
+            yield from _steps(item)
+
+
+def for_model(result: dict[str, Any]) -> tuple[str, bool]:
+    """Returns a result's text, with its data unless the text has that, and if it is an error."""
+    texts = [_text_of(part) for part in result.get("content") or ()]
+    data, values = result.get("structuredContent"), [_parsed(text) for text in texts]
+    # Servers wrap a value that is no object as `result`, and write a text for each item of a list.
+    shown = [*values, *texts, values, texts] if texts else []
+    if data is not None and not any(data in (value, {"result": value}) for value in shown):
+        texts.append(json.dumps(data, ensure_ascii=False))
+    return "\n".join(texts), bool(result.get("isError"))
+
+
+def _parsed(text: str) -> object:
+    try:
+        return json.loads(text)
+    except (ValueError, RecursionError):
+        return text
 
 
 def _text_of(part: dict[str, Any]) -> str:

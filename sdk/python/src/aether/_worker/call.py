@@ -283,12 +283,14 @@ class Call(CallFields):
         *,
         key: str = "",
         deadline: float | None = None,
+        tool_call_id: str = "",
     ) -> dict[str, Any]:
         """Uses a tool of a joined MCP server in a child call, and returns MCP's result.
 
         The tool runs once, however often the handler does. A denied or expired approval and an
         unknown outcome are results with `isError`. Only a resumable handler waits for an approval.
-        `key` and `deadline` are those of `call`.
+        `key` and `deadline` are those of `call`. With the id that `tool_call` has reported as
+        `tool_call_id`, a chat shows the approval as part of that tool call.
 
         Raises:
             PermissionDenied: A rule denies the server to this agent, or to the user at the root.
@@ -298,7 +300,8 @@ class Call(CallFields):
         if not isinstance(arguments, Mapping | None):
             raise InvalidArgument(f"arguments must be a dict, not a {type(arguments).__name__}")
         request = {"name": name, "arguments": dict(arguments or {})}
-        child = await self.call(to, request, key=key, deadline=deadline)
+        metadata = {"aether/tool-call-id": tool_call_id} if tool_call_id else None
+        child = await self.call(to, request, key=key, deadline=deadline, metadata=metadata)
         result: dict[str, Any] = await child.json()
         return result
 

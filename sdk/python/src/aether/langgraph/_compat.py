@@ -79,7 +79,9 @@ def require_private_names() -> None:
     """Checks the names that the imports above do not, before the worker takes a call."""
     purpose = "so that no tool gets the approval of another"
     LANGGRAPH_PREBUILT.require_names(ToolNode, "_parse_input", *_WRAPPERS, purpose=purpose)
-    LANGGRAPH_PREBUILT.require_names(ToolNode([]), "_messages_key")
+    LANGGRAPH_PREBUILT.require_names(
+        ToolNode([]), "_messages_key", "_wrap_tool_call", "_awrap_tool_call"
+    )
     LANGCHAIN_CORE.require_names(BaseChatModel, "_generate_with_cache", "_agenerate_with_cache")
     LANGCHAIN_CORE.require_names(BaseChatModel, "_should_stream", "_stream", "_astream")
     LANGGRAPH.require_names(PregelScratchpad, "resume", "interrupt_counter")
@@ -221,6 +223,10 @@ def hook_interrupt(hook: Callable[[Any], contextlib.AbstractContextManager[None]
     defaults = original.__kwdefaults__ = interrupt.__kwdefaults__ or {}
     interrupt.__kwdefaults__ = defaults | {"_hook": hook, "_original": original}
     interrupt.__code__ = hooked.__code__
+
+
+def has_wrapper(tools: ToolNode) -> bool:
+    return bool(tools._wrap_tool_call or tools._awrap_tool_call)
 
 
 def messages_key(tools: ToolNode) -> str:

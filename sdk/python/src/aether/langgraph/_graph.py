@@ -36,6 +36,8 @@ from ._shown import BINDS
 from ._speech import Speaker
 from ._store import Store
 from ._thread import CALL, with_whole_values
+from ._toolnodes import passes_results_unchanged
+from ._values import Values
 
 running = contextvars.ContextVar[Nodes | None]("nodes", default=None)
 
@@ -61,6 +63,8 @@ async def answer(
         if store is None:
             store = Store(client, call, shared=options.get("shared_store", False))
         saver = NodeSaver(memory, graph, thread, nodes)
+        unchanged = passes_results_unchanged(graph)
+        await memory.settle_tools(Values(saver.serde).messages, show_results=unchanged)
         await saver.open(old_records, nodes.finished, intake_of(graph, options))
         prepared = with_whole_values(graph).copy({"store": store, "checkpointer": saver})
         result = await _run(prepared, config, options, nodes, saver)

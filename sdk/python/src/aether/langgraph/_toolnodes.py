@@ -18,7 +18,7 @@ from langgraph.prebuilt import ToolNode
 from langgraph.pregel import Pregel
 from langgraph.types import Command
 
-from ._compat import Scratchpad, hook_tool_classes, hook_tool_node, messages_key
+from ._compat import Scratchpad, has_wrapper, hook_tool_classes, hook_tool_node, messages_key
 from ._messages import last_tool_ids
 from ._options import Graph
 from ._replies import own_replies
@@ -117,6 +117,12 @@ def tool_nodes(graph: Graph) -> Iterator[tuple[str, ToolNode]]:
         for inner in node.subgraphs:
             if isinstance(inner, Pregel):
                 yield from tool_nodes(inner)
+
+
+def passes_results_unchanged(graph: Graph) -> bool:
+    """A wrapper, a subclass or a node of the graph's own may redact what a tool has returned."""
+    nodes = [tools for _, tools in tool_nodes(graph)]
+    return bool(nodes) and all(type(n) is ToolNode and not has_wrapper(n) for n in nodes)
 
 
 def _observe(tools: ToolNode) -> set[str]:

@@ -1,6 +1,7 @@
 """The tools of a joined MCP server."""
 
 import asyncio
+import contextvars
 import json
 from typing import Any
 
@@ -13,6 +14,8 @@ from ..errors import InvalidArgument
 from ._graph import running
 from ._nodes import Nodes
 from ._toolnodes import tool_children
+
+_tool_id = contextvars.ContextVar("the model's id of the tool call", default="")
 
 
 async def tools(address: str, *, prefix: str = "") -> list[BaseTool]:
@@ -38,6 +41,14 @@ class _Tool(BaseTool):
         super().__init__(name=tool.name, description=tool.description, args_schema=tool.schema)
         self._server, self._tool, self.handle_tool_error = server, tool, True
 
+    def run(self, *args: Any, **options: Any) -> Any:
+        _tool_id.set(options.get("tool_call_id") or "")
+        return super().run(*args, **options)
+
+    async def arun(self, *args: Any, **options: Any) -> Any:
+        _tool_id.set(options.get("tool_call_id") or "")
+        return await super().arun(*args, **options)
+
     async def _arun(self, /, **arguments: Any) -> str:
         nodes = _running()
         node, same = nodes.current(), digest(self.name, json.dumps(arguments, sort_keys=True))
@@ -45,7 +56,9 @@ class _Tool(BaseTool):
         occasion = digest(node.task_id, same, node.requests[same])
         tool_children.get([]).append(occasion)
         async with nodes.awaiting_child(node, relay=False):
-            text, failed = await self._server.use(nodes.call, self._tool, arguments, occasion)
+            text, failed = await self._server.use(
+                nodes.call, self._tool, arguments, occasion, _tool_id.get()
+            )
         if failed:
             raise ToolException(text)
         return text

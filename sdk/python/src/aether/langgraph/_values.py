@@ -22,7 +22,13 @@ class Values:
     def __init__(self, serde: SerializerProtocol) -> None:
         self.serde = serde
         self.messages = Format(
-            self.serialize, self.decode, id_of, self._while_open, without_thinking
+            self.serialize,
+            self.decode,
+            id_of,
+            self._while_open,
+            without_thinking,
+            _results,
+            _set_result,
         )
 
     def encode(self, value: Any, depth: int = _MAX_DEPTH) -> Any:
@@ -76,6 +82,22 @@ class Values:
             case {"role": "tool", "content": str(text)} if text in WHILE_OPEN:
                 return self.serialize({**message, "content": WHILE_OPEN[text]})
         return data
+
+
+def _results(message: Any) -> list[tuple[str, object]]:
+    match message:
+        case ToolMessage():
+            return [(message.tool_call_id, message.content)]
+        case {"tool_call_id": str(tool_id), "content": content}:
+            return [(tool_id, content)]
+    return []
+
+
+def _set_result(message: Any, _: str, text: str, failed: bool) -> None:
+    if isinstance(message, ToolMessage):
+        message.content, message.status = text, "error" if failed else "success"
+    else:
+        message["content"] = text
 
 
 def id_of(message: Any) -> str | None:

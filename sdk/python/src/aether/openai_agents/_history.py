@@ -39,6 +39,8 @@ _FORMAT = Format(
     ),
     decode=json.loads,
     without_thinking=without_thinking,
+    results=lambda item: list(tool_outputs([item]).items()),
+    set_result=lambda item, _, text, failed: item.update(output=output_of(text, failed)),
 )
 _ROUNDS, _RESULT = "rounds", "result of "
 _OUTPUT = "function_call_output"
@@ -59,6 +61,11 @@ class History:
         self.outdated = outdated_steps(self.records, prefix_changed=self._chat.prefix_changed)
         if self._chat.prefix_changed and (rounds := self.records.get(_ROUNDS)):
             self.records.put(_ROUNDS, [_FORMAT.strip_thinking(item) for item in rounds])
+
+    @classmethod
+    async def open(cls, memory: Memory) -> "History":
+        await memory.settle_tools(_FORMAT)
+        return cls(memory)
 
     async def add_unstored(self, intake: Intake) -> None:
         for found in await unstored_messages(self._memory, self._chat, said, intake):
@@ -129,6 +136,10 @@ def tool_calls(items: list[Item]) -> list[Item]:
 
 def tool_outputs(items: list[Item]) -> dict[str, Any]:
     return {item["call_id"]: item["output"] for item in items if item.get("type") == _OUTPUT}
+
+
+def output_of(text: str, failed: bool) -> str:
+    return f"Error: {text}" if failed else text
 
 
 def describe(use: Item) -> dict[str, Any]:

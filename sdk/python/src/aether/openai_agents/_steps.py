@@ -110,6 +110,8 @@ class Run:
         self.tool_calls: list[dict[str, Any]] = []
         """Those of the last response."""
         self.result: object = None
+        self.tool_id = ""
+        """Of the served agent's tool call that this run performs."""
         self._path = path
         self._counts = collections.Counter[str]()
 

@@ -72,7 +72,7 @@ async def _use(tool: FunctionTool, servers: Servers, run: Run, context: Any, arg
     outcome = None
     if has_own_steps and not run.has_finished(key):
         inner = journal.runs.get(key) or Run(journal, key, agent)
-        inner.result = None
+        inner.result, inner.tool_id = None, tool_id if reporter else ""
         with entering(inner):
             outcome = await servers.invoke(tool, context, arguments)
         if _compat.interruptions_of(inner.result):

@@ -8,6 +8,7 @@ from agents import FunctionTool
 from .._adapter.records import digest
 from .._adapter.toolserver import ServerTool, ToolServer
 from ..errors import InvalidArgument
+from ._history import output_of
 from ._steps import Run, running
 from ._tools import _ChildTool
 
@@ -50,8 +51,8 @@ def _child_tool(server: ToolServer, tool: ServerTool) -> Any:
         except ValueError:
             arguments = None
         with run.journal.failing_turn():
-            text, failed = await server.use(run.journal.call, tool, arguments, run.key("child"))
-        return f"Error: {text}" if failed else text
+            call, occasion = run.journal.call, run.key("child")
+            return output_of(*await server.use(call, tool, arguments, occasion, run.tool_id))
 
     return _ChildTool(tool.name, tool.description, tool.schema, use, strict_json_schema=False)
 

@@ -44,7 +44,7 @@ async def answer(agent: Agent[Any], options: Options, cache: Cache, call: Call) 
     group = digest(conversation_of(host.assignment_of(call))) if call.context_id else call.id
     config.group_id = config.group_id or group
     guards = len(agent.input_guardrails) + len(config.input_guardrails or ())
-    history = History(memory)
+    history = await History.open(memory)
     await history.add_unstored(
         Intake(mapped="input" in options, guarded=guards > 0, history=options.get("history"))
     )

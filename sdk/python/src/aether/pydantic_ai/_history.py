@@ -35,11 +35,20 @@ def _without_thinking(message: ModelMessage) -> ModelMessage:
     return dataclasses.replace(message, parts=parts) if parts != message.parts else message
 
 
+def _set_result(message: ModelMessage, tool_id: str, text: str, failed: bool) -> None:
+    for part in message.parts:
+        if isinstance(part, ToolReturnPart) and part.tool_call_id == tool_id:
+            part.content, part.outcome = text, "failed" if failed else "success"
+
+
 _FORMAT = Format(
     encode=lambda message: ModelMessagesTypeAdapter.dump_json([message]),
     decode=lambda data: ModelMessagesTypeAdapter.validate_json(data)[0],
     without_thinking=_without_thinking,
+    results=lambda m: [(p.tool_call_id, p.content) for p in m.parts if p.part_kind in _RESULTS],
+    set_result=_set_result,
 )
+_RESULTS = ("tool-return", "retry-prompt")
 _MESSAGES, _RESULT, _CONVERSATION = "messages", "result of ", "conversation"
 _FINAL = "final results"
 """The record with the ids of the round's tool calls whose results have passed all hooks."""
@@ -69,6 +78,7 @@ class History:
         old = await read_old_conversation(memory.records)
         if old:
             memory.adopt(_MESSAGES, _FORMAT, old.messages)
+        await memory.settle_tools(_FORMAT)
         # Callers choose context ids, so only a call's id is safe as a key in other stores.
         history = cls(memory, stored_id or (old.conversation_id if old else call_id))
         if not stored_id:

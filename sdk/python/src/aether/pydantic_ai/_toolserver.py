@@ -50,7 +50,8 @@ class _Toolset(AbstractToolset[Any]):
         self, name: str, tool_args: dict[str, Any], ctx: RunContext[Any], tool: ToolsetTool[Any]
     ) -> str:
         listed, occasion = await self._server.tools(_call()), f"{ctx.run_step} {ctx.tool_call_id}"
-        text, failed = await self._server.use(_call(), listed[name], tool_args, occasion)
+        tool_id = ctx.tool_call_id or ""
+        text, failed = await self._server.use(_call(), listed[name], tool_args, occasion, tool_id)
         if failed:
             raise ToolFailed(text)
         return text

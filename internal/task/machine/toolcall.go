@@ -1,0 +1,24 @@
+package machine
+
+import (
+	"bytes"
+	"encoding/json"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// ToolCallID returns the model's id of the tool call for which a child was made, or "".
+func ToolCallID(child *store.Task) string { return SpecOf(child).Metadata["aether/tool-call-id"] }
+
+// ForParent returns a child's question as its parent shows it. An MCP connector names a tool call by the child's
+// id, and cannot change that without asking again. The parent's readers know it by the model's id.
+func (q *Question) ForParent(child *store.Task) *Question {
+	id := ToolCallID(child)
+	if q == nil || id == "" || len(id) > MaxText {
+		return q
+	}
+	quoted, _ := json.Marshal(id) // a string always encodes
+	shown := *q
+	shown.Data = bytes.Replace(q.Data, []byte(`"id":"`+child.ID+`"`), append([]byte(`"id":`), quoted...), 1)
+	return &shown
+}
