@@ -105,6 +105,9 @@ func (d *dice) newTask() (store.Task, Input) {
 		t.Link, t.ParentID = store.LinkDetached, "parent"
 		return t, AwaitParent{}
 	}
+	if d.rarely() { // few sequences lose enough workers to make a suspect
+		t.Replay.Losses = store.SuspectLosses
+	}
 	return t, oneOf[Input](d.Rand, nil, AssignNew(d.assignment()))
 }
 
@@ -184,6 +187,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 		DependenciesRead{Open: 1, ParkedAt: []time.Time{oneOf(r, d.now, time.Time{})}},
 		CallbackArrived{},
 		QuestionShown{},
+		Reassigned{Successors{"maria": "gus"}},
 		ChildQuestionClosed{},
 		Acquitted{},
 		UnreadableState{By: d.actor(t), Turn: turn},
