@@ -31,8 +31,37 @@ func (c *controlFlags) change(p *program, r *adminv1.ControlAgentRequest) error 
 		case to.Prefix() != address.PrefixTaskBroadcast:
 			fmt.Fprintf(p.stderr, "note: this changes neither the calls nor the pause and limits of the pool tb::%s::%s\n", to.Workspace(), to.Implementation())
 		}
+		warnOfOpenPool(ctx, p, o, to, changed.GetControl())
 		return printControls(p, c.Output, []*adminv1.AgentControl{changed.GetControl()})
 	})
+}
+
+// openPoolWarning takes an address with a budget, and its pool.
+const openPoolWarning = "the budget of %s does not cover calls to %s, which can reach the same process"
+
+// missingBudgets returns the flags that give a pool each budget that only its agent has, or "".
+func missingBudgets(agent, pool *adminv1.AgentControl) (flags string) {
+	if n := agent.GetTokensPerCall(); n > 0 && pool.GetTokensPerCall() == 0 {
+		flags += fmt.Sprint(" --tokens-per-call ", n)
+	}
+	if n := agent.GetTokensPerCallerDay(); n > 0 && pool.GetTokensPerCallerDay() == 0 {
+		flags += fmt.Sprint(" --tokens-per-caller-day ", n)
+	}
+	return flags
+}
+
+// warnOfOpenPool warns if a caller can avoid an agent's budget by calling its pool.
+func warnOfOpenPool(ctx context.Context, p *program, o *operator, to address.Address, agent *adminv1.AgentControl) {
+	pool, flags := "tb::"+to.Workspace()+"::"+to.Implementation(), missingBudgets(agent, nil)
+	list, _ := once(ctx, o, o.ListAgentControls, &adminv1.ListAgentControlsRequest{Workspace: to.Workspace()}) // the change has succeeded
+	for _, control := range list.GetControls() {
+		if control.GetAddress() == pool {
+			flags = missingBudgets(agent, control)
+		}
+	}
+	if flags != "" {
+		fmt.Fprintf(p.stderr, "warning: "+openPoolWarning+"; run %s\n", printable(to.String()), printable(pool), p.suggest(operatorFlags, "agents limit %s"+flags, pool))
+	}
 }
 
 func printControls(p *program, output string, controls []*adminv1.AgentControl) error {

@@ -74,6 +74,7 @@ func examineStore(ctx context.Context, r *report, cfg *config.Config, s store.St
 		}
 	}
 	r.failed(app.CheckUserAgents(ctx, cfg, s))
+	examineBudgets(ctx, r, s)
 	if x.retention {
 		examineRetention(ctx, r, cfg, s)
 	}

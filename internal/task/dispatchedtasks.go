@@ -34,7 +34,9 @@ func (x dispatchedTasks) ChangeUnstored(t *store.Task, in machine.Input) error {
 }
 
 func (x dispatchedTasks) Update(ctx context.Context, id string, cached *store.Task, input func(*store.Task) machine.Input) (store.Task, error) {
-	return x.s.Writer.Update(ctx, id, writer.Update{Cached: cached, Input: func(t *store.Task) (machine.Input, error) { return input(t), nil }})
+	return x.s.Writer.Update(ctx, id, writer.Update{Cached: cached, Input: func(t *store.Task) (machine.Input, error) {
+		return x.s.Cascades.WithinBudget(ctx, t, input(t))
+	}})
 }
 
 func (x dispatchedTasks) Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error) {

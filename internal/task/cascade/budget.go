@@ -45,7 +45,7 @@ func (s *Service) rejectOrStopOverBudget(ctx context.Context, t *store.Task) err
 	}
 	isRoot, isNew := budget.Root == t.ID, t.Rev == 0
 	if isRoot {
-		err := s.checkDailyBudget(ctx, t)
+		err := s.CheckDailyBudget(ctx, t)
 		if err != nil || isNew {
 			return err
 		}
@@ -73,9 +73,12 @@ func overBudget(spent, limit int64) *wireerr.Error {
 	return wireerr.New(wireerr.BudgetExceeded, "the request has used %d model tokens; its budget is %d", spent, limit)
 }
 
-// checkDailyBudget rejects a root call whose caller has used up today's model tokens for this agent. Days are in
-// UTC.
-func (s *Service) checkDailyBudget(ctx context.Context, root *store.Task) error {
+// CheckDailyBudget rejects a root call whose caller has used up today's model tokens for this agent. Days are in
+// UTC. It accepts any call that is not the root of a budget, without a statement.
+func (s *Service) CheckDailyBudget(ctx context.Context, root *store.Task) error {
+	if budget := machine.BudgetOf(root); budget == nil || budget.Root != root.ID {
+		return nil
+	}
 	today := store.DayOf(s.o.Now().UnixMilli())
 	for _, control := range s.o.Controls.Budgets(root.Queue()) {
 		if control.TokensPerCallerDay == 0 {

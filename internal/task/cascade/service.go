@@ -40,8 +40,9 @@ type Service struct {
 	alarm               alarm
 	sweepDeadlinesLater func()
 	parentChore         func(id string)
-	sweptParent         string                        // where SweepParents continues; only it uses this
-	removals            map[workspace.Removal]removal // only CancelCallsOfRemoved uses it
+	sweptParent         string                                 // where SweepParents continues; only it uses this
+	removals            map[workspace.Removal]removal          // only CancelCallsOfRemoved uses it
+	sweptControls       [2]map[store.Pool][]store.AgentControl // of the last two runs of SweepChangedBudgets
 }
 
 // New returns a service.

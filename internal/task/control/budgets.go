@@ -44,3 +44,6 @@ func (c *Controls) AnyBudget() bool {
 	}
 	return false
 }
+
+// ByPool returns all controls. The caller must not modify them.
+func (c *Controls) ByPool() map[store.Pool][]store.AgentControl { return *c.byPool.Load() }

@@ -39,6 +39,8 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 		return d.o.Controls.Reason(t)
 	case t.Blocked():
 		return "its conversation is busy"
+	case machine.AwaitsBudget(t):
+		return t.Reason
 	case machine.AwaitsLingering(t):
 		return "it waits for the steps that were running when it was stopped"
 	case !assignable(t):

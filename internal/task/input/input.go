@@ -32,18 +32,21 @@ type Stored struct {
 }
 
 // Add appends an input, unless the list has one with the same key and content. Without a key, the content is
-// the key. A key with other content is ERR_KEY_REUSED, and a full list is ERR_CALL_LIMIT.
-func (l Lists) Add(ctx context.Context, call *store.Task, list, key string, e *aetherv1.StoredEvent) error {
+// the key. A key with other content is ERR_KEY_REUSED, and a full list is ERR_CALL_LIMIT. If ifNew is not nil, it
+// is the result for an input that the list does not have yet.
+func (l Lists) Add(ctx context.Context, call *store.Task, list, key string, e *aetherv1.StoredEvent, ifNew error) error {
 	data, err := proto.Marshal(e)
 	if err != nil {
 		return err
 	}
-	err = l.Store.AddCallInput(ctx, call, store.CallInput{List: list, Digest: digestOf(key, e), Data: data})
+	err = l.Store.AddCallInput(ctx, call, store.CallInput{List: list, Digest: digestOf(key, e), Data: data, OnlyRetry: ifNew != nil})
 	switch {
 	case errors.Is(err, store.ErrInputKey):
 		return wireerr.New(wireerr.KeyReused, "the key belongs to a message with other content")
 	case !errors.Is(err, store.ErrFull):
 		return err
+	case ifNew != nil:
+		return ifNew
 	case list == store.MessageList:
 		return wireerr.New(wireerr.CallLimit, "a call takes at most %d messages, of %d bytes together", store.MaxInputs, store.MaxInputBytes)
 	}

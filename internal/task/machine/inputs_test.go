@@ -15,6 +15,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 const creator, worker, orchestrator, stranger = "ag::w::boss::1", "ag::w::echo::1", "orc::test::1", "ag::w::stranger::1"
@@ -216,6 +217,7 @@ func (d *dice) anyInput(t *store.Task) Input {
 	add(t.Link != "" && d.rarely(), Spare{Parent: &store.Task{State: store.TaskCancelled}})
 	reader := *t
 	reader.State = store.TaskRunning
+	add(t.IsCall() && NeverRan(t), BudgetSpent{Cause: wireerr.New(wireerr.BudgetExceeded, "spent"), RecheckAt: d.now.Add(time.Hour)})
 	add(Joins(t), EventRead{Reader: &reader})
 	add(!t.DeadlineAt.IsZero(), Lapse{}, Lapse{}, Lapse{}, Lapse{})
 	add(t.Blocked(), &verdict{gate: store.GateAdmitted}, &verdict{gate: store.GateAdmitted})

@@ -58,6 +58,9 @@ func (c *Change) ensureLingerDeadline() {
 func (c *Change) endBackoff(workerLingers bool) {
 	t := &c.Task
 	t.DueAt = time.Time{}
+	if AwaitsBudget(t) {
+		t.Reason, t.ChangedAt = "", c.now // only now does it wait for a worker; see [QueueTimeout]
+	}
 	if !workerLingers || c.now.Sub(t.ChangedAt) >= maxLinger {
 		t.AssignedTo = ""
 	}

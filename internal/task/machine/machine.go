@@ -50,7 +50,7 @@ type Change struct {
 	// GrantCheck is not nil if the change is allowed only while the task's grant is valid. The
 	// grant's subject must also be allowed to send to that address, unless it is zero.
 	GrantCheck *address.Address
-	// Rejection is not nil if the input came too late, and the change ends the call instead. The caller
+	// Rejection is not nil if the input came too late, and the change ends or delays the call instead. The caller
 	// stores the change without the input's events, and then returns this error.
 	Rejection error
 	// Failure is stored with the change, unless it is nil.

@@ -56,7 +56,7 @@ func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aet
 	if to.Repeats {
 		key = rand.Text()
 	}
-	if err := s.o.Inputs.Add(ctx, &t, to.List, key, body); err != nil {
+	if err := s.o.Inputs.Add(ctx, &t, to.List, key, body, nil); err != nil {
 		if full := wireerr.From(err); full.Code == wireerr.CallLimit {
 			s.o.Audit.Record(audit.Event{Kind: audit.Refusal, Action: "post callback", Target: t.ID, Outcome: audit.Refused, Reason: string(full.Code), Detail: full.Message})
 		}

@@ -39,6 +39,11 @@ func (s *Service) EventsOf(ctx context.Context, in *machine.Operation, t *store.
 	default:
 		w.By, w.Operation, w.Interjected = cmp.Or(in.Approver, in.By.Author()), in.Digest(), in.Interjected
 	}
+	if w.Interjected { // a follow-up, unlike a reply
+		if err := s.o.Cascades.CheckDailyBudget(ctx, t); err != nil {
+			return nil, err
+		}
+	}
 	if err := s.o.Access.AttachFiles(ctx, in.By, t, store.FileOfCall, w.Events...); err != nil {
 		return nil, err
 	}

@@ -65,7 +65,7 @@ func (s *Service) sendToCall(ctx context.Context, c *access.Caller, r *aetherv1.
 	err = s.o.Inputs.Add(ctx, t, store.MessageList, cmp.Or(r.GetKey(), rand.Text()), &aetherv1.StoredEvent{
 		Kind: sent.GetKind(), Name: sent.GetName(), MediaType: sent.GetMediaType(), Data: sent.GetData(),
 		Files: file.Decode(file.Encode(sent.GetFiles()), t.ID), By: sender.Author(), AtMs: s.o.Now().UnixMilli(),
-	})
+	}, s.o.Cascades.CheckDailyBudget(ctx, t))
 	if err != nil {
 		return err
 	}
