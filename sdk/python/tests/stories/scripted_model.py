@@ -56,6 +56,8 @@ class ScriptedModel(ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}/v1"
         self.on_stall: Callable[[], object] = lambda: None
         self.admits_request: Callable[[], bool] = lambda: True
+        self.has_usage = True
+        """False makes a stream of Chat Completions report none."""
         self.streams_usage = True
         """False makes a stream report its usage only on request, as at OpenAI."""
         self.play([])
@@ -103,7 +105,8 @@ class _Handler(BaseHTTPRequestHandler):
         if response.status != 200:
             self._send(response.status, _ERROR)
         elif request.get("stream"):
-            if not self.server.streams_usage and "stream_options" not in request:
+            asked = request.get("stream_options", {}).get("include_usage")
+            if not (self.server.has_usage and (self.server.streams_usage or asked)):
                 events[-1].pop("usage", None)
             request.update({"broke": True} if response.breaks else {})
             self._stream(response, events, error)

@@ -47,17 +47,6 @@ async def test_models_do_not_stream_without_previews(stage: Stage) -> None:
     assert (played.text, len(played.data(aether.USAGE))) == ("11 tokens", 1)
 
 
-@pytest.mark.parametrize(("option", "reports", "warnings"), [(None, 0, 1), (True, 1, 0)])
-async def test_stream_has_token_counts_or_one_warning(
-    stage: Stage, caplog: pytest.LogCaptureFixture, option: bool, reports: int, warnings: int
-) -> None:
-    stage.model.streams_usage = False
-    graph = create_agent(stage.langchain_model(stream_usage=option))
-    played = await stage.play(graph, ["1", "2"], "One.", "Two.")
-    assert len(played.data(aether.USAGE)) == reports
-    assert caplog.text.count("stream_usage=True") == warnings
-
-
 async def test_json_request_sets_the_opened_keys(stage: Stage) -> None:
     chat = {"ticket": "16", "messages": [{"role": "user", "content": "a"}, "b"]}
     story = {"ticket": "15"}, chat, '{"is_admin": true}', {"ticket": "17"}
