@@ -21,7 +21,7 @@ def send_mail(text: str) -> str:
 
 
 tools = [aether.langgraph.tool("tb::demo::researcher"), send_mail]
-model = ChatOpenAI(model=os.environ["MODEL"], stream_usage=True)
+model = ChatOpenAI(model=os.environ["MODEL"])
 # An interrupt repeats its whole node, so each tool call gets its own.
 planner = model.bind_tools(tools, parallel_tool_calls=False)
 

@@ -17,3 +17,9 @@ def hint(call: Call, text: str) -> None:
     if text not in given:
         given.add(text)
         log.warning("call %s: %s", call.id, text)
+
+
+def hint_if_uncounted(call: Call, tokens: int, setting: str) -> None:
+    """`gateway doctor` finds the same response by its report of no tokens."""
+    if not tokens:
+        hint(call, f"a model gives no token counts, so no budget counts it; check {setting}")

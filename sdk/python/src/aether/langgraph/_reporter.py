@@ -16,7 +16,7 @@ from langgraph.config import get_config
 from langgraph.constants import START, TAG_NOSTREAM
 from langgraph.errors import GraphInterrupt, ParentCommand
 
-from .._adapter.hints import hint
+from .._adapter.hints import hint, hint_if_uncounted
 from .._adapter.modelerrors import is_refusal
 from .._adapter.records import digest
 from .._adapter.serving import excerpt, jsonable
@@ -50,7 +50,6 @@ class _Run:
     quiet: bool = False
     skippable: bool = False
     """It is a tool whose result its ToolNode keeps."""
-    streamed: bool = False
     speech: Speech | None = None
 
 
@@ -181,7 +180,6 @@ class Reporter(BaseCallbackHandler):
     @_in_loop
     def _take_piece(self, run_id: UUID, piece: BaseMessage) -> None:
         if own := self._runs.get(run_id):
-            own.streamed = True
             self._say(own, piece)
 
     @_in_loop
@@ -189,7 +187,7 @@ class Reporter(BaseCallbackHandler):
         """Precedes the second try of a model request."""
         if own := self._runs.get(run_id):
             _end_speech(own, None)
-            own.speech, own.streamed = None, False
+            own.speech = None
 
     @_in_loop
     def on_llm_end(self, response: LLMResult, **run: Any) -> None:
@@ -204,12 +202,11 @@ class Reporter(BaseCallbackHandler):
                 self._is_new(own.node, "text", str(message.text))
             if own.quiet:
                 self._internal.add(digest(str(message.text)))
-            if usage := message.usage_metadata:
-                model = message.response_metadata.get("model_name") or own.model
-                counts = usage["input_tokens"], usage["output_tokens"]
-                self._nodes.write(own.node, lambda: own.node.writer.usage(model, *counts))
-            elif own.streamed:
-                hint(self._nodes.call, "a model streams no token counts; set its stream_usage=True")
+            usage: Any = message.usage_metadata or {}
+            model = message.response_metadata.get("model_name") or own.model or "unknown"
+            counts = usage.get("input_tokens", 0), usage.get("output_tokens", 0)
+            self._nodes.write(own.node, lambda: own.node.writer.usage(model, *counts))
+            hint_if_uncounted(self._nodes.call, sum(counts), "its server and its stream_usage")
         _end_speech(own, message)
 
     @_in_loop

@@ -59,9 +59,11 @@ class _Request:
         """Its streams raise if they end early, so LangChain's cache gets no shortened response."""
         if self._reporter is None:
             return self._model
-        return with_streams(
-            self._model, self._read, self._aread, for_callbacks=not self._has_streamed
-        )
+        model = self._model
+        # A whole response has token counts, but a stream of Chat Completions only on request.
+        if not self._has_streamed and getattr(model, "stream_usage", False) is None:
+            model = model.model_copy(update={"stream_usage": True})
+        return with_streams(model, self._read, self._aread, for_callbacks=not self._has_streamed)
 
     @contextlib.contextmanager
     def first_try(self) -> Iterator[None]:

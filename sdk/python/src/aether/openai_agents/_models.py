@@ -5,10 +5,10 @@ import functools
 from collections.abc import AsyncGenerator, AsyncIterator
 from typing import Any
 
-from agents import FunctionTool, Model, ModelResponse, Usage
+from agents import FunctionTool, Model, ModelResponse, ModelSettings, Usage
 from openai.types.responses import Response, ResponseCompletedEvent
 
-from .._adapter.hints import hint
+from .._adapter.hints import hint_if_uncounted
 from .._adapter.modelerrors import BrokenStream, breaks_stream, log_repeat, require_whole_arguments
 from .._adapter.proxy import Proxy
 from .._adapter.serving import jsonable
@@ -129,11 +129,11 @@ class _Request:
         else:
             response = await self._model.get_response(*self._args, **self._kwargs)
         self.response, usage = response, response.usage
-        if streams and not usage.total_tokens:
-            hint(call, "a model streams no token counts; set ModelSettings(include_usage=True)")
+        counts = usage.input_tokens or 0, usage.output_tokens or 0
+        hint_if_uncounted(call, sum(counts), "its server and ModelSettings.include_usage")
         name = getattr(self._model, "model", None)
         label = name if name and isinstance(name, str) else "unknown"
-        await call.usage(label, usage.input_tokens or 0, usage.output_tokens or 0)
+        await call.usage(label, *counts)
         items, decisions = jsonable(response.to_input_items()), decisions_of(response)
         if reporter:
             await reporter.write_response(items)
@@ -162,7 +162,9 @@ class _Request:
         return response
 
     async def _stream(self) -> ModelResponse:
-        events = self._model.stream_response(*self._args, **self._kwargs)
+        args = [_with_usage(value) for value in self._args]
+        kwargs = {name: _with_usage(value) for name, value in self._kwargs.items()}
+        events = self._model.stream_response(*args, **kwargs)
         try:
             async for event in events:
                 self.events.append(event)
@@ -181,6 +183,13 @@ class _Request:
                 has_parameters = any(schema.get("properties") for schema in self._schemas(use.name))
                 require_whole_arguments(use.arguments, may_be_empty=not has_parameters)
         return _convert(end.response, decisions_of(end))
+
+
+def _with_usage(argument: Any) -> Any:
+    """A whole response has token counts, but a stream of Chat Completions only on request."""
+    if isinstance(argument, ModelSettings) and argument.include_usage is None:
+        return dataclasses.replace(argument, include_usage=True)
+    return argument
 
 
 def _counts(usage: object) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from pydantic_ai import RunContext, messages
 from pydantic_ai.capabilities import AbstractCapability
 from pydantic_ai.models import Model, ModelRequestContext
 
+from .._adapter.hints import hint_if_uncounted
 from .._adapter.serving import excerpt
 from ._durability import Journal
 from ._history import with_one_system_prompt
@@ -50,6 +51,7 @@ class Reporter(AbstractCapability[Any]):
         response: messages.ModelResponse,
     ) -> messages.ModelResponse:
         usage = response.usage
+        hint_if_uncounted(self._call, usage.total_tokens, "its server")
         await self._call.usage(
             response.model_name or "unknown", usage.input_tokens, usage.output_tokens
         )
