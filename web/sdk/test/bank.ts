@@ -15,6 +15,13 @@ export type Response = string | number[] | (() => Promise<{ stream: Stream }>);
 
 const usage = { inputTokens: { total: 10, noCache: 10, cacheRead: 0, cacheWrite: 0 }, outputTokens: { total: 1, text: 1, reasoning: 0 } };
 
+/** A response with tool calls, each an id, a name and the text of its arguments. */
+export const uses = (...calls: [string, string, string][]): Response => async () => {
+  const chunks: StreamPart[] = calls.map(([toolCallId, toolName, input]) => ({ type: "tool-call", toolCallId, toolName, input }));
+  chunks.push({ type: "finish", usage, finishReason: { unified: "tool-calls", raw: undefined } });
+  return { stream: simulateReadableStream({ chunks, chunkDelayInMs: null }) };
+};
+
 function chunksOf(response: string | number[], request: number): StreamPart[] {
   const amounts: number[] = typeof response === "string" ? [] : response;
   const text: string = typeof response === "string" ? response : "Wait.";

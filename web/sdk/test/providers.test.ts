@@ -1,6 +1,7 @@
 // An agent of the AI SDK meets the rules and faults of real providers, and deploys.
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
+import { createOpenAICompatible } from "@ai-sdk/openai-compatible";
 import { ToolLoopAgent, tool } from "ai";
 import { z } from "zod";
 import type { AgentOptions } from "../src/agent/index.js";
@@ -44,6 +45,21 @@ describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_
   }
   const ask = (name: string, text: string): Promise<Answer> => user.call(`tb::demo::${name}`, text, { contextId: name });
   const say = async (name: string, text: string): Promise<string> => (await ask(name, text)).text();
+
+  test("a budget stops a model that counts only on request, and the worker warns of one that may not ask", async (t) => {
+    const warn = t.mock.method(console, "warn", () => undefined);
+    const fetch = async (_: unknown, init?: RequestInit): Promise<Response> => {
+      const usage = JSON.parse(String(init?.body)).stream_options?.include_usage && { prompt_tokens: 10, completion_tokens: 1 };
+      return new Response(`data: ${JSON.stringify({ choices: [{ delta: { content: "Hi." }, finish_reason: "stop" }], usage })}\n\n`);
+    };
+    for (const [name, settings] of Object.entries({ counted: {}, declined: { includeUsage: false } })) {
+      await deploy(name, new Bank([], { model: createOpenAICompatible({ name, baseURL: "http://127.0.0.1", fetch, ...settings })(name) }));
+      await site.gateway.command("agents", "limit", `tb::demo::${name}`, "--tokens-per-caller-day", "20");
+      for (const text of ["One.", "Two."]) await say(name, text);
+    }
+    await assert.rejects(say("counted", "Three."), { code: "ERR_BUDGET_EXCEEDED" });
+    assert.deepEqual(warn.mock.calls.flatMap((call) => /(counted|declined) gives no token counts/.exec(call.arguments[0])?.[1] ?? []), ["declined"]);
+  });
 
   async function waiting(name: string): Promise<Answer> {
     const answer: Answer = await ask(name, "Pay.");

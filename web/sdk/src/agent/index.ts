@@ -5,3 +5,4 @@
  */
 export type { AgentOptions, Approvers } from "./serve.js";
 export { CALLER, serveAgent } from "./serve.js";
+export { tools } from "./toolserver.js";

@@ -5,7 +5,7 @@ import { digest } from "../journal/digests.js";
 import type { Call } from "../worker/call.js";
 import type { StateEntry } from "../worker/callstate.js";
 import { decode, encode } from "./codec.js";
-import { whileOpen } from "./messages.js";
+import { isUnknown, notRun, partsOf, storedOutput, whileOpen } from "./messages.js";
 import { validMessages } from "./thinking.js";
 
 const prefix: string = "ai/";
@@ -75,10 +75,24 @@ export class Memory {
     this.historyDigest = "";
     for (const { callId, messages, keys } of this.exchanges) {
       const pending: boolean = open.includes(callId);
+      const resolved: string[] = pending ? [] : await this.#resolveStopped(callId, messages);
       history.push(...validMessages(pending ? messages.map(whileOpen) : messages, this.historyDigest));
-      this.historyDigest = digest(this.historyDigest, keys, String(pending));
+      this.historyDigest = digest(this.historyDigest, keys, String(pending), ...resolved);
     }
     return history;
+  }
+
+  /** Replaces each unknown outcome of an ended call that a joined server's connector knows. Returns the ids of those tool calls. */
+  async #resolveStopped(callId: string, messages: readonly ModelMessage[]): Promise<string[]> {
+    const results: ToolResultPart[] = partsOf(messages).filter((part) => part.type === "tool-result");
+    const resolved: string[] = [];
+    for (const part of results.filter(({ output }) => isUnknown(output))) {
+      const stopped = await this.call.state.stoppedTool(callId, part.toolCallId, results.filter(({ toolCallId }) => toolCallId === part.toolCallId).length);
+      if (!stopped) continue;
+      part.output = stopped.finished ? storedOutput(stopped.result) : notRun;
+      resolved.push(part.toolCallId);
+    }
+    return resolved;
   }
 
   /** Makes these the messages of this call. No other step may be running. */

@@ -1,10 +1,12 @@
 // The messages of a call that may end at any moment.
 import type { ModelMessage, ToolApprovalResponse, ToolResultPart } from "ai";
+import type { McpToolResult } from "../worker/mcptool.js";
+import { textForModel } from "../worker/mcptool.js";
 
 type Output = ToolResultPart["output"];
 
 export const notRun: Output = { type: "text", value: "The tool was not run." };
-export const outcomeUnknown: Output = { type: "text", value: "The tool was interrupted, with its outcome unknown. It may have taken effect." };
+export const outcomeUnknown = { type: "text", value: "The tool was interrupted, with its outcome unknown. It may have taken effect." } as const;
 const denied: Output = { type: "text", value: "The tool was not run: it was denied." };
 
 /** A call can end without its worker, so it stores the keys. Until it ends, they read as these. */
@@ -21,6 +23,15 @@ export function whileOpen(message: ModelMessage): ModelMessage {
     return value ? { ...part, output: { type: "text" as const, value } } : part;
   });
   return { ...message, content };
+}
+
+export const isUnknown = (output: Output): boolean => output.type === "text" && output.value === outcomeUnknown.value;
+
+/** What the model reads of the result that a joined server's connector has stored. */
+export function storedOutput(json: Uint8Array): Output {
+  if (json.length === 0) return { type: "text", value: "The tool has run, but its result is too large to show." };
+  const result: McpToolResult = JSON.parse(new TextDecoder().decode(json));
+  return { type: result.isError ? "error-text" : "text", value: textForModel(result) };
 }
 
 /** Returns the parts of all messages. */

@@ -43,13 +43,14 @@ export class ModelSteps {
     private readonly call: Call,
     private readonly memory: Memory,
     private readonly strict: boolean,
+    private readonly onUncounted: (modelId: string) => void,
   ) {}
 
   /** `messages` are those of this call that precede the request. */
   wrap(named: LanguageModel, messages: readonly ModelMessage[]): Model {
     const model = typeof named === "string" ? (globalThis.AI_SDK_DEFAULT_PROVIDER ?? gateway).languageModel(named) : named;
     return wrapLanguageModel({
-      model,
+      model: withUsage(model),
       middleware: {
         wrapStream: async ({ doStream, params }): Promise<StreamResult> => {
           this.structured = params.responseFormat?.type === "json";
@@ -85,6 +86,7 @@ export class ModelSteps {
           await this.memory.save(isRefusal(error) && messages.at(-1)?.role === "user" ? messages.slice(0, -1) : messages);
           return encode({ reason: reasonOf(error) });
         }
+        if (!parts.some((part) => part.type === "finish" && (part.usage.inputTokens.total || part.usage.outputTokens.total))) this.onUncounted(modelId);
         (step as StepRun).mayRetry = false; // The memory cannot undo a write.
         await this.memory.save(closeToolCalls([...messages, ...responseOf(parts)], () => outcomeUnknown));
         const tools: string[] = offered.map(({ name }) => name).filter((name) => parts.some((part) => part.type === "tool-call" && part.toolName === name));
@@ -162,6 +164,22 @@ class Recorder {
         return undefined;
     }
   }
+}
+
+/** A whole response has token counts, but a stream of `@ai-sdk/openai-compatible` only with this setting, which no request can override. */
+function withUsage<M extends object>(model: M): M {
+  const config: object = Object((model as { config?: unknown }).config);
+  const unset: boolean = "includeUsage" in config && config.includeUsage === undefined;
+  return unset ? Object.create(model, { config: { value: { ...config, includeUsage: true } } }) : model;
+}
+
+/** Returns a function that warns once. `gateway doctor` finds the same response by its report of no tokens. */
+export function uncountedWarning(): (modelId: string) => void {
+  let warned: boolean = false;
+  return (modelId: string): void => {
+    if (!warned) console.warn(`aether: the model ${modelId} gives no token counts, so no budget counts it; check its server, and its provider's includeUsage`);
+    warned = true;
+  };
 }
 
 /** The Messages and Responses APIs must send their end event. Other servers may never mark an end. */

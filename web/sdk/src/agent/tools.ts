@@ -1,12 +1,13 @@
 import type { ModelMessage, ToolApprovalConfiguration, ToolApprovalStatus, ToolResultPart, ToolSet } from "ai";
 import { diagnostic } from "../base/text.js";
-import { reasonOf } from "../errors.js";
+import { AetherError, is, reasonOf } from "../errors.js";
 import type { StepRun } from "../journal/steprun.js";
 import type { Step } from "../journal/steps.js";
-import type { Call } from "../worker/call.js";
+import { Call } from "../worker/call.js";
 import { decode, encode } from "./codec.js";
 import type { Memory } from "./memory.js";
 import { partsOf } from "./messages.js";
+import { joined } from "./toolserver.js";
 
 type Rules = ToolApprovalConfiguration<ToolSet, Record<string, unknown>>;
 type Rule = Extract<Rules, (...args: never[]) => unknown>;
@@ -76,8 +77,17 @@ export class ToolSteps {
 
   async #execute(name: string, tool: Tool, input: unknown, options: Parameters<Execute>[1]): Promise<unknown> {
     const id: string = options.toolCallId;
+    const stepName: string = this.#stepName(`tool ${name}`, id);
+    const fail = (error: unknown): never => {
+      this.failure ??= error;
+      throw error;
+    };
+    const run = async (): Promise<unknown> => tool.execute?.(input as never, joined in tool ? Object.assign({ [joined]: stepName }, options) : options);
+    // A child may wait for days, so the step only stores its outcome. That also keeps a denial final.
+    const child: Promise<unknown> | undefined = joined in tool && !Call.hasFinished(this.call, stepName) ? run() : undefined;
+    if (child) await child.catch((error: unknown) => is(error, AetherError) && fail(error));
     const work = async (step: Step): Promise<Uint8Array> => {
-      const outcome: Outcome = await runTool(step, () => tool.execute?.(input as never, options));
+      const outcome: Outcome = await runTool(step, () => child ?? run());
       const encoded: Uint8Array = encode(outcome);
       // The AI SDK reports an error of toModelOutput when it calls that itself.
       const output = await modelOutput(tool, id, input, outcome).catch((): undefined => undefined);
@@ -86,10 +96,7 @@ export class ToolSteps {
       await step.toolResult(id, "output" in outcome ? excerpt(outcome.output) : new Error(outcome.reason));
       return encoded;
     };
-    const stored: Uint8Array = await this.call.step(this.#stepName(`tool ${name}`, id), work).catch((error: unknown): never => {
-      this.failure ??= error;
-      throw error;
-    });
+    const stored: Uint8Array = await this.call.step(stepName, work).catch(fail);
     this.#reported.add(id);
     const outcome: Outcome = decode(stored);
     if (outcome.error) throw Object.assign(new Error(), outcome.error);

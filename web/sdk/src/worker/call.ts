@@ -251,6 +251,11 @@ export class Call extends ActivityWriter {
     return call.#read((signal: AbortSignal) => readConversation(call.#run.host.rpc, { taskId: call.id, ...page }, { signal }));
   }
 
+  /** Whether a call without an order has stored a step. @internal */
+  static hasFinished(call: Call, step: string): boolean {
+    return call.#run.engine?.state.log.steps.has(step) === true;
+  }
+
   /** Runs a handler, and then relays the rest of its children. @internal */
   static async answer(run: Run, handler: CallHandler): Promise<void> {
     const { call: assigned, payload } = run.assignment;
