@@ -33,7 +33,7 @@ func (s *Service) jobs() []maintenance.Job {
 	jobs = append(jobs, s.index.Jobs()...)
 	// These work in short transactions until they are done. A limit on a run would let them fall behind the writers.
 	return append(jobs,
-		maintenance.Job{Name: "wake the calls of changed budgets", Every: time.Second, Run: s.Cascades.SweepChangedBudgets},
+		maintenance.Job{Name: "wake the calls of changed budgets", Every: time.Second, AtStart: true, Run: s.Cascades.SweepChangedBudgets},
 		maintenance.Job{Name: "pack output", Every: packEvery, Run: s.packOutput},
 		maintenance.Job{Name: "pack missed output", Every: missedAfter, Elected: true, Run: s.packMissed},
 		maintenance.Job{Name: "expire tasks", Every: time.Minute, AtStart: true, Elected: true, Run: s.expireTasks},

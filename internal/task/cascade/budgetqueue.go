@@ -27,19 +27,18 @@ func (s *Service) WithinBudget(ctx context.Context, t *store.Task, in machine.In
 }
 
 // SweepChangedBudgets returns the calls that wait for a budget to their queues, after their agent's controls have
-// changed. It handles each change in two runs, because a wait under the old budget may still be in flight. Every
+// changed. It compares with the run before the last, and so handles a change twice,
+// because a wait under the old budget may still be in flight. Every
 // gateway runs it, because one that is elected later would not know of a removed budget.
 func (s *Service) SweepChangedBudgets(ctx context.Context) error {
-	before, now := s.sweptControls[0], s.o.Controls.ByPool()
-	changed := map[store.Pool]bool{}
-	for _, byPool := range []map[store.Pool][]store.AgentControl{before, now} {
-		for pool, controls := range byPool {
-			if slices.ContainsFunc(controls, store.AgentControl.HasBudget) && !slices.Equal(before[pool], now[pool]) {
-				changed[pool] = true
-			}
-		}
+	if err := s.o.Controls.Await(ctx); err != nil {
+		return err
 	}
-	for pool := range changed {
+	now := s.o.Controls.ByPool()
+	for pool, before := range s.sweptControls[0] {
+		if slices.Equal(before, now[pool]) || !slices.ContainsFunc(before, store.AgentControl.HasBudget) {
+			continue
+		}
 		queued := store.TaskFilter{
 			Workspaces: []string{pool.Workspace}, Implementation: pool.Implementation, Calls: true, States: []store.TaskState{store.TaskQueued}, OldestFirst: true,
 		}

@@ -30,6 +30,7 @@ interface Recording {
 
 /** Stands between the texts of two model responses in the main output. */
 const separator: string = "\n\n";
+const warnedOf = new Set<string>(); // providers without token counts
 
 /** Runs each model request of a call as a step, which streams the tokens to the caller. */
 export class ModelSteps {
@@ -43,7 +44,6 @@ export class ModelSteps {
     private readonly call: Call,
     private readonly memory: Memory,
     private readonly strict: boolean,
-    private readonly onUncounted: (modelId: string) => void,
   ) {}
 
   /** `messages` are those of this call that precede the request. */
@@ -86,7 +86,7 @@ export class ModelSteps {
           await this.memory.save(isRefusal(error) && messages.at(-1)?.role === "user" ? messages.slice(0, -1) : messages);
           return encode({ reason: reasonOf(error) });
         }
-        if (!parts.some((part) => part.type === "finish" && (part.usage.inputTokens.total || part.usage.outputTokens.total))) this.onUncounted(modelId);
+        warnIfUncounted(parts, provider, modelId);
         (step as StepRun).mayRetry = false; // The memory cannot undo a write.
         await this.memory.save(closeToolCalls([...messages, ...responseOf(parts)], () => outcomeUnknown));
         const tools: string[] = offered.map(({ name }) => name).filter((name) => parts.some((part) => part.type === "tool-call" && part.toolName === name));
@@ -173,13 +173,11 @@ function withUsage<M extends object>(model: M): M {
   return unset ? Object.create(model, { config: { value: { ...config, includeUsage: true } } }) : model;
 }
 
-/** Returns a function that warns once. `gateway doctor` finds the same response by its report of no tokens. */
-export function uncountedWarning(): (modelId: string) => void {
-  let warned: boolean = false;
-  return (modelId: string): void => {
-    if (!warned) console.warn(`aether: the model ${modelId} gives no token counts, so no budget counts it; check its server, and its provider's includeUsage`);
-    warned = true;
-  };
+/** `gateway doctor` finds the same response by its report of no tokens. */
+function warnIfUncounted(parts: readonly StreamPart[], provider: string, modelId: string): void {
+  if (warnedOf.has(provider) || parts.some((part) => part.type === "finish" && (part.usage.inputTokens.total || part.usage.outputTokens.total))) return;
+  warnedOf.add(provider);
+  console.warn(`aether: the model ${modelId} gives no token counts, so no budget counts it; check its server, and its provider's includeUsage`);
 }
 
 /** The Messages and Responses APIs must send their end event. Other servers may never mark an end. */

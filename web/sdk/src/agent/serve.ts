@@ -16,7 +16,7 @@ import { decode, encode } from "./codec.js";
 import type { MemoryCache } from "./memory.js";
 import { Memory } from "./memory.js";
 import { closeToolCalls, notRun, outputAfter } from "./messages.js";
-import { ModelSteps, uncountedWarning } from "./model.js";
+import { ModelSteps } from "./model.js";
 import { readRequest } from "./request.js";
 import { ToolSteps } from "./tools.js";
 import { withServerTools } from "./toolserver.js";
@@ -70,10 +70,9 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   if (approvalText !== undefined && typeof approvalText !== "function") throw invalid("approvalText must be a function of the call and a tool call");
   if (questionTimeoutMs !== undefined) milliseconds("questionTimeoutMs", questionTimeoutMs);
   const cache: MemoryCache = new BoundedCache(maxCacheBytes);
-  const onUncounted = uncountedWarning();
   const handler = async (call: Call): Promise<void> => {
     const memory: Memory = await Memory.load(call, cache, session.maxPayloadBytes);
-    await new AgentRun(call, memory, settings, options, onUncounted).answer(await input(call), { mapsInput, history });
+    await new AgentRun(call, memory, settings, options).answer(await input(call), { mapsInput, history });
   };
   return session.serve(handler, { ...serveOptions, onError: options.strict ? "hold" : "fail", resumable: true, ordered: false, keepState: true });
 }
@@ -91,9 +90,8 @@ class AgentRun {
     private readonly memory: Memory,
     settings: Settings,
     private readonly options: AgentOptions,
-    onUncounted: (modelId: string) => void,
   ) {
-    this.#models = new ModelSteps(call, memory, options.strict ?? false, onUncounted);
+    this.#models = new ModelSteps(call, memory, options.strict ?? false);
     this.#tools = new ToolSteps(call, memory);
     // The agent's own prepareCall may replace its model and its tools.
     const prepareCall: Settings["prepareCall"] = async (given) => {

@@ -9,8 +9,9 @@ import type { McpTool, McpToolResult } from "../worker/mcptool.js";
 import { textForModel } from "../worker/mcptool.js";
 
 type Tool = ToolSet[string];
+type Placeholder = { [expand]?: (call: Call) => Promise<[string, Tool][]> };
 
-const server: unique symbol = Symbol.for("aether.toolServer");
+const expand: unique symbol = Symbol.for("aether.toolServer");
 /** Marks a tool that makes a child call, and so cannot run in a step. In the options of `execute`, it names the use. */
 export const joined: unique symbol = Symbol.for("aether.joinedTool");
 /** The model reads these errors. Any other fails the call. */
@@ -25,24 +26,19 @@ export function tools(address: string, { prefix = "" }: { prefix?: string } = {}
   const inputSchema = (): never => {
     throw invalid(`the tools of ${address} need a call; pass their agent to serveAgent`);
   };
-  return { [`${prefix} ${address}`]: { inputSchema, [server]: { address, prefix } } as Tool };
+  const nameOf = ({ name }: McpTool): string => (prefix + name).replace(/[^\w-]/gu, "_").slice(0, 64); // Providers accept fewer names than MCP does.
+  const placeholder: Placeholder = { [expand]: async (call) => (await list(call, address)).map((tool) => [nameOf(tool), toolOf(call, address, tool)]) };
+  return { [`${prefix} ${address}`]: { inputSchema, ...placeholder } as Tool };
 }
 
 /** Replaces each result of {@link tools} in an agent's settings with the server's tools. */
 export async function withServerTools<T extends { tools?: ToolSet | undefined }>(call: Call, settings: T): Promise<T> {
   const all = new Map<string, Tool>();
-  const add = (name: string, tool: Tool): void => {
-    if (all.has(name)) throw invalid(`two tools have the name ${name} for the model; give their server a prefix`);
-    all.set(name, tool);
-  };
-  for (const [name, tool] of Object.entries(settings.tools ?? {})) {
-    if (!(server in tool)) {
-      add(name, tool);
-      continue;
+  for (const [key, given] of Object.entries(settings.tools ?? {})) {
+    for (const [name, tool] of await ((given as Placeholder)[expand]?.(call) ?? [[key, given] as const])) {
+      if (all.has(name)) throw invalid(`two tools have the name ${name} for the model; give their server a prefix`);
+      all.set(name, tool);
     }
-    const { address, prefix } = tool[server] as { address: string; prefix: string };
-    // Providers accept fewer names than MCP does.
-    for (const listed of await list(call, address)) add((prefix + listed.name).replace(/[^\w-]/gu, "_").slice(0, 64), toolOf(call, address, listed));
   }
   return settings.tools ? { ...settings, tools: Object.fromEntries(all) } : settings;
 }
