@@ -63,5 +63,5 @@ function toolOf(call: Call, address: string, { name, description, inputSchema }:
   };
   // Some providers require these members, so the AI SDK's own MCP client adds them too.
   const schema: JSONSchema7 = { type: "object", properties: {}, additionalProperties: false, ...inputSchema };
-  return { ...ai.dynamicTool({ ...(description && { description }), inputSchema: ai.jsonSchema(schema), execute }), [joined]: true } as Tool;
+  return Object.assign(ai.dynamicTool({ ...(description && { description }), inputSchema: ai.jsonSchema(schema), execute }) as Tool, { [joined]: true });
 }

@@ -205,7 +205,11 @@ class Reporter(BaseCallbackHandler):
             usage: Any = message.usage_metadata or {}
             model = message.response_metadata.get("model_name") or own.model or "unknown"
             counts = usage.get("input_tokens", 0), usage.get("output_tokens", 0)
-            self._nodes.write(own.node, lambda: own.node.writer.usage(model, *counts))
+            report = functools.partial(own.node.writer.usage, model, *counts)
+            if usage:
+                self._nodes.write(own.node, report)
+            elif model != "unknown":  # It only names the model for `gateway doctor`.
+                own.node.deferred.append(report)
             hint_if_uncounted(self._nodes.call, sum(counts), "its server and its stream_usage")
         _end_speech(own, message)
 
