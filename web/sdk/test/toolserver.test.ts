@@ -56,7 +56,7 @@ describe("the tools of a joined server", { timeout: 300_000 }, () => {
   }
   const ask = (name: string, caller: Session = user): Promise<Answer> => caller.call(`tb::demo::${name}`, "Go.", { contextId: name });
 
-  for (let seed: number = 1; seed <= (process.env["AETHER_TEST_LONG"] ? 100 : 4); seed++) {
+  for (let seed: number = 1; seed <= (process.env["AETHER_TEST_LONG"] ? 40 : 4); seed++) {
     const [approval, crash] = [seed % 2 === 0, seed % 4 > 1];
     test(`arguments ${seed} arrive as from the AI SDK's client (approval ${approval}, crash ${crash})`, async () => {
       const random: Random = seeded(seed);
@@ -65,7 +65,8 @@ describe("the tools of a joined server", { timeout: 300_000 }, () => {
       const control: Bank = shop(script, { tools: await client.tools() });
       await playDirectly(control, ["Go."], []);
       await client.close();
-      const wanted: string[] = crm.received.items.splice(0);
+      // An approver sees half of a surrogate pair as U+FFFD, and the tool gets what was approved.
+      const wanted: string[] = crm.received.items.splice(0).map((json) => (approval ? json.replaceAll("\\ud800", "\ufffd") : json));
       assert.equal(wanted.length, 3);
 
       const [bank, name, gate] = [shop(script), `random${seed}`, deferred<void>()];

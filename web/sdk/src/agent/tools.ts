@@ -85,7 +85,7 @@ export class ToolSteps {
     const run = async (): Promise<unknown> => tool.execute?.(input as never, joined in tool ? Object.assign({ [joined]: stepName }, options) : options);
     // A child may wait for days, so the step only stores its outcome. That also keeps a denial final.
     const child: Promise<unknown> | undefined = joined in tool && !Call.hasFinished(this.call, stepName) ? run() : undefined;
-    if (child) await child.catch((error: unknown) => is(error, AetherError) && fail(error));
+    if (child !== undefined) await child.catch((error: unknown) => is(error, AetherError) && fail(error));
     const work = async (step: Step): Promise<Uint8Array> => {
       const outcome: Outcome = await runTool(step, () => child ?? run());
       const encoded: Uint8Array = encode(outcome);
