@@ -3,6 +3,7 @@ package router
 import (
 	"context"
 	"errors"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/history"
@@ -45,6 +46,10 @@ func (l *poolLog) End(ctx context.Context) (int64, error) { return l.p.end(ctx) 
 func (l *poolLog) Ref() (store.LogRef, error) { return l.p.index.Log() }
 
 func (l *poolLog) AwaitRef(ctx context.Context) (store.LogRef, error) { return l.p.index.AwaitLog(ctx) }
+
+func (l *poolLog) MayRepeat(v *envelope.View, position uint64) bool {
+	return l.p.index.SentBeforeReset(int64(position), time.UnixMilli(v.TimestampMS))
+}
 
 // FirstFloor ignores the jobs from before the index. The first release did not record whether
 // their pool had consumers.

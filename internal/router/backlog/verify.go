@@ -96,6 +96,13 @@ func (x *Index) verify(ctx context.Context) (verified, error) {
 // resetAt returns the time at which the reset of a mark began.
 func resetAt(mark store.IndexMark) time.Time { return time.UnixMilli(mark.Gap.AtMS) }
 
+// SentBeforeReset reports whether the last reset may have voided the acknowledgement of a message that is
+// still in the log. That happens if a reset keeps too few positions, or a second gateway repeats it.
+func (x *Index) SentBeforeReset(position int64, sent time.Time) bool {
+	mark, _ := x.Mark()
+	return mark.Gap.Reason == store.GapRecreated && position >= mark.Gap.First && sent.Before(resetAt(mark).Add(clockSkew))
+}
+
 // cover records that this gateway has begun a reset after a number of rewinds.
 func (x *Index) cover(rewinds int64) {
 	x.mu.Lock()

@@ -32,6 +32,8 @@ type Log interface {
 	Read(p *Pool, state *store.PoolState) Reader
 	// Fetch reads one job. The view must not be changed.
 	Fetch(ctx context.Context, position uint64) (*envelope.View, error)
+	// MayRepeat reports whether a worker may have had a job before a loss in the log lowered the floor.
+	MayRepeat(v *envelope.View, position uint64) bool
 	// Obsolete reports whether a job has expired or its workspace is deleted. Discard
 	// reports that the pool has dropped such a job.
 	Obsolete(v *envelope.View) bool

@@ -85,6 +85,8 @@ func (l *memoryLog) Fetch(_ context.Context, position uint64) (*envelope.View, e
 	return l.jobs[position-1], nil
 }
 
+func (*memoryLog) MayRepeat(*envelope.View, uint64) bool { return false }
+
 func (*memoryLog) Obsolete(v *envelope.View) bool { return string(v.Payload) == "expired" }
 func (l *memoryLog) Discard(*envelope.View)       { l.locked(func() { l.discarded++ }) }
 

@@ -303,7 +303,8 @@ func (p *Pool) unreadable(j *job, err error) error {
 
 // send queues a job in a worker's mailbox, and reports false if that is full.
 func (p *Pool) send(w *Worker, j *job) bool {
-	if !w.o.Inbox.Deliver(j.view, j.Position, delivery.History{Failed: retry.Failed(&j.Retry), Redelivered: j.Delivered}) {
+	redelivered := j.Delivered || p.log.MayRepeat(j.view, j.Position)
+	if !w.o.Inbox.Deliver(j.view, j.Position, delivery.History{Failed: retry.Failed(&j.Retry), Redelivered: redelivered}) {
 		w.o.Inbox.StarveFor(delivery.FrameBound(j.view))
 		return false
 	}
@@ -311,7 +312,7 @@ func (p *Pool) send(w *Worker, j *job) bool {
 		j.Sender = senderOf(j.view)
 	}
 	j.view = nil
-	if j.Delivered {
+	if redelivered {
 		p.m.o.Redelivered.Add(1)
 	}
 	return true
