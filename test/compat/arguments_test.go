@@ -84,10 +84,16 @@ func TestToolGetsItsArgumentsAsSent(t *testing.T) {
 				return append(s.deploy(t, fmt.Sprint(phase), 1), connector)
 			}
 			first, user := deploy(0), try(g.user(t, caller)).or(t)
-			control := try(mcp.NewClient(&mcp.Implementation{Name: "control"}, nil).Connect(user.ctx, &mcp.StreamableClientTransport{Endpoint: url}, nil)).or(t)
+			control := try(mcp.NewClient(&mcp.Implementation{Name: "control"}, nil).Connect(t.Context(), &mcp.StreamableClientTransport{Endpoint: url}, nil)).or(t)
 			defer control.Close()
+			renewTimeLimit := func() {
+				ctx, cancel := context.WithTimeout(t.Context(), timeout)
+				t.Cleanup(cancel)
+				user.ctx = ctx
+			}
 			var approvals []func()
 			for seed := range testtier.Size[uint64](3, 60) {
+				renewTimeLimit()
 				arguments := randomObject(rand.New(rand.NewPCG(seed, 0)), 3)
 				if seed == 0 { // larger than a call's metadata
 					arguments = `{"rows":[` + strings.Repeat(`{"b":1,"a":2},`, 3000) + arguments + `]}`
@@ -117,6 +123,7 @@ func TestToolGetsItsArgumentsAsSent(t *testing.T) {
 			}
 			deploy(1)
 			for _, approve := range approvals {
+				renewTimeLimit()
 				approve()
 			}
 			equal(t, "uses of the tools", int(uses.Load()), 2*len(approvals))

@@ -35,7 +35,14 @@ REQUIRED = {
             "_stream",
             "_astream",
         ],
-        "langgraph.prebuilt:ToolNode": ["_parse_input", "_run_one", "_arun_one", "_messages_key"],
+        "langgraph.prebuilt:ToolNode": [
+            "_parse_input",
+            "_run_one",
+            "_arun_one",
+            "_messages_key",
+            "_wrap_tool_call",
+            "_awrap_tool_call",
+        ],
         "langgraph._internal._scratchpad:PregelScratchpad": ["resume", "interrupt_counter"],
     },
     "openai_agents": {
