@@ -41,6 +41,7 @@ def _set_result(message: ModelMessage, tool_id: str, text: str, failed: bool) ->
             part.content, part.outcome = text, "failed" if failed else "success"
 
 
+_RESULTS = ("tool-return", "retry-prompt")
 _FORMAT = Format(
     encode=lambda message: ModelMessagesTypeAdapter.dump_json([message]),
     decode=lambda data: ModelMessagesTypeAdapter.validate_json(data)[0],
@@ -48,7 +49,6 @@ _FORMAT = Format(
     results=lambda m: [(p.tool_call_id, p.content) for p in m.parts if p.part_kind in _RESULTS],
     set_result=_set_result,
 )
-_RESULTS = ("tool-return", "retry-prompt")
 _MESSAGES, _RESULT, _CONVERSATION = "messages", "result of ", "conversation"
 _FINAL = "final results"
 """The record with the ids of the round's tool calls whose results have passed all hooks."""
