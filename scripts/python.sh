@@ -9,6 +9,7 @@
 #   scripts/python.sh install     only create the environment, and print the path of its interpreter
 #   scripts/python.sh install-bench  the same for the benchmark's environment
 #   scripts/python.sh install-build  the same for an environment that can only build wheels
+#   scripts/python.sh install-model  the same for the environment that converts the tests' model
 #   scripts/python.sh fmt         format the code
 #   scripts/python.sh generate    compile proto/ into sdk/python/src/aether/proto
 #
@@ -124,8 +125,8 @@ install-build)
 	environment
 	echo "$venv/bin/python"
 	;;
-install-bench)
-	venv=$root/.cache/python-bench requirements=tools/python-bench.txt
+install-bench | install-model)
+	venv=$root/.cache/python-${command#install-} requirements=tools/python-${command#install-}.txt
 	environment
 	echo "$venv/bin/python"
 	;;
@@ -139,5 +140,5 @@ generate)
 	rm -f "$modules"/*_pb2.py "$modules"/*_pb2.pyi
 	cp "$temp"/aether/v1/* "$modules"
 	;;
-*) fail "unknown command $command; use lint, test, test-lowest, test-lowest-openai, install, install-bench, install-build, fmt or generate" ;;
+*) fail "unknown command $command; use lint, test, test-lowest, test-lowest-openai, install, install-bench, install-build, install-model, fmt or generate" ;;
 esac
