@@ -7,7 +7,7 @@ import json
 import re
 import threading
 import uuid
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
@@ -33,6 +33,11 @@ class Response:
     breaks: bool = False
     """The request fails; a stream does so after its text."""
     status: int = 200
+    """With 0, the server closes the connection without a response."""
+    headers: Json = dataclasses.field(default_factory=dict)
+    edit: Callable[[Json, list[Json]], object] = lambda *_: None
+    """Changes the whole response and the events of its stream."""
+    ignores_stream: bool = False
     stalls: bool = False
     """The response never ends; a stream stops after its text."""
     cut: int | None = None
@@ -79,6 +84,7 @@ class ScriptedModel(ThreadingHTTPServer):
 
 class _Handler(BaseHTTPRequestHandler):
     server: ScriptedModel
+    _headers: Iterable[tuple[str, str]] = ()
 
     def do_POST(self) -> None:
         request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
@@ -102,9 +108,13 @@ class _Handler(BaseHTTPRequestHandler):
         response = Response(response) if isinstance(response, str) else response
         api = _message if "blocks" in request else _items if "input" in request else _completion
         whole, events, error = api(request, response, len(self.server.requests))
+        response.edit(whole, events)
+        self._headers = response.headers.items()
+        if not response.status:
+            return
         if response.status != 200:
             self._send(response.status, _ERROR)
-        elif request.get("stream"):
+        elif request.get("stream") and not response.ignores_stream:
             asked = request.get("stream_options", {}).get("include_usage")
             if not (self.server.has_usage and (self.server.streams_usage or asked)):
                 events[-1].pop("usage", None)
@@ -137,6 +147,8 @@ class _Handler(BaseHTTPRequestHandler):
             self.send_header("Content-Length", str(1 << 30))
         self.send_header("Content-Type", media_type)
         self.send_header("X-Should-Retry", "false")
+        for header in self._headers:
+            self.send_header(*header)
         self.end_headers()
 
     def _send(self, status: int, body: Json) -> None:

@@ -7,7 +7,7 @@ from .._worker.call import Call
 from .._worker.onerror import HoldCall
 from .._worker.turn import CallHandler
 from ..errors import CallFailed, QuestionExpired
-from . import host
+from . import host, outages
 
 _OUTCOMES = (Drop, QuestionExpired, CallFailed)
 """The regular ends of a call, which no deploy mends."""
@@ -38,8 +38,9 @@ async def answer_or_hold(handler: CallHandler, call: Call) -> object:
             isinstance(leaf, _OUTCOMES) or type(leaf).__name__ in _LIMITS
             for leaf in _with_causes(error)
         )
-        if is_outcome or host.attempts_remain(call) or not host.has_waited(call):
+        if is_outcome or not outages.would_hold(call):
             raise
+        await outages.release(call, error)
         # The node or tool may have had its effect, so no restart may run it again.
         raise HoldCall(f"the agent raises {check.describe(error)}", until_retry=True) from error
 

@@ -15,7 +15,8 @@ from .._calls.conversation import CallRecord, read_entries
 from .._calls.question import Reply
 from .._client import Client
 from .._connection.session import JOURNAL
-from .._journal import scope
+from .._journal import pauses, scope
+from .._journal.clock import Clock
 from .._journal.log import StateChange as StateChange
 from .._journal.run import Run
 from .._journal.scope import Step as Step
@@ -87,6 +88,23 @@ def keep_worker(call: Call, until: asyncio.Future[Any]) -> None:
 def park_only_if(call: Call, is_safe: Callable[[], bool]) -> None:
     """Keeps an idle parent on its worker while a release would repeat work."""
     _run_of(call).waits.may_park = is_safe
+
+
+def holds_errors(call: Call) -> bool:
+    return _run_of(call).shared.holds_errors
+
+
+def ended_waits(call: Call) -> Collection[str]:
+    return _run_of(call).waits.ended.keys()
+
+
+def clock_of(call: Call) -> Clock:
+    return _run_of(call).clock
+
+
+async def hibernate(call: Call, duration_ms: int, key: str, text: str) -> None:
+    """Releases the worker. Later turns find the key in `ended_waits`."""
+    await pauses.sleep_unordered(_run_of(call), duration_ms, key, text)
 
 
 async def admitted(call: Call) -> None:

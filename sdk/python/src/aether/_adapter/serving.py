@@ -19,6 +19,7 @@ from .._worker.turn import CallHandler
 from ..errors import InvalidArgument
 from . import host
 from .holds import answer_or_hold
+from .outages import honour_retry_after
 from .segments import Cache
 
 _PASSED = ("concurrency", "attempts", "when_busy", "strict", "version", "oldest")
@@ -82,6 +83,7 @@ class Service:
         handler = self.handler
         if passed["strict"]:
             handler, passed["on_error"] = functools.partial(answer_or_hold, handler), "hold"
+        handler = functools.partial(honour_retry_after, handler)
         client.serve(handler, resumable=True, keep_state=True, **passed)
         host.serve_unordered(client, self.cache.first_read)
 

@@ -99,9 +99,13 @@ async def sleep(run: Run, seconds: float, key: str) -> None:
         await run.execute(timer)
         timer.data()
     else:
-        spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, timeout_ms=max(duration, 1))
-        spec.key = f"sleep:{digest(key) if key else spec.timeout_ms}"
-        await _Wait(run, "wait:", spec, "").wait()
+        duration = max(duration, 1)
+        await sleep_unordered(run, duration, f"sleep:{digest(key) if key else duration}", "")
+
+
+async def sleep_unordered(run: Run, duration_ms: int, key: str, text: str) -> None:
+    spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, timeout_ms=duration_ms, key=key)
+    await _Wait(run, "wait:", spec, text).wait()
 
 
 async def _begin_limit(run: Run, seconds: float, key: str) -> _Timer | None:

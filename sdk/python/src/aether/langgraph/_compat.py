@@ -13,6 +13,7 @@ from langchain_core.messages import BaseMessage
 from langgraph import channels, types
 from langgraph.graph import MessagesState, StateGraph
 from langgraph.prebuilt import ToolNode
+from langgraph.pregel import Pregel
 
 from .._adapter.proxy import Proxy
 from .._adapter.versions import LANGCHAIN_CORE, LANGGRAPH, LANGGRAPH_PREBUILT
@@ -110,6 +111,16 @@ def is_middleware_request(metadata: dict[str, Any]) -> bool:
     """Older versions of LangChain mark only the request for a summary, and 1.0 only its node."""
     marked = bool(metadata.get("lc_internal_call")) or metadata.get("lc_source") == "summarization"
     return marked or metadata.get("langgraph_node") == "SummarizationMiddleware.before_model"
+
+
+def is_model_node(graph: Any, path: list[str]) -> bool:
+    """Whether a path of stored subgraphs leads to the model node of `create_agent`."""
+    for name in path:
+        if not isinstance(graph, Pregel) or graph.checkpointer is False or name not in graph.nodes:
+            return False
+        graph = graph.nodes[name].bound
+    module = getattr(getattr(graph, "afunc", None), "__module__", None)
+    return path[-1] == "model" and module == "langchain.agents.factory"
 
 
 def detached(piece: BaseMessage) -> BaseMessage:

@@ -62,6 +62,10 @@ class Node:
         self.repeats_tool = False
         """It has finished a tool that its next run cannot skip."""
         self.requests = collections.Counter[str]()
+        self.first_choices = 0
+        """Its runs of `with_fallbacks` that have not begun their first choice."""
+        self.outage_ms = 0
+        """Since when its models have been unavailable."""
         self.awaited_children = 0
         self.last_write: asyncio.Task[None] | None = None
         self.deferred: list[Callable[[], Awaitable[None]]] = []

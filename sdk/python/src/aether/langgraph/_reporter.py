@@ -16,12 +16,13 @@ from langgraph.config import get_config
 from langgraph.constants import START, TAG_NOSTREAM
 from langgraph.errors import GraphInterrupt, ParentCommand
 
+from .._adapter import host, outages
 from .._adapter.hints import hint, hint_if_uncounted
-from .._adapter.modelerrors import is_refusal
+from .._adapter.modelerrors import is_outage, is_refusal
 from .._adapter.records import digest
 from .._adapter.serving import excerpt, jsonable
 from .._calls.event import JSON
-from ._compat import detached, is_middleware_request
+from ._compat import detached, is_middleware_request, is_model_node
 from ._messages import as_message, copies_among, find_messages, is_spoken, last_tool_ids
 from ._nodes import Node, Nodes, task_id_of
 from ._nodesaver import NodeSaver
@@ -51,6 +52,7 @@ class _Run:
     skippable: bool = False
     """It is a tool whose result its ToolNode keeps."""
     speech: Speech | None = None
+    has_fallback: bool = False
 
 
 def _in_loop(method: Callable[..., None]) -> Callable[..., None]:
@@ -84,7 +86,7 @@ class Reporter(BaseCallbackHandler):
         self.loop = asyncio.get_running_loop()
         self.refused = False
         """A provider has rejected the content of the last model request."""
-        self._nodes = nodes
+        self._graph, self._nodes = graph, nodes
         self._answering = answering
         self._runs: dict[UUID | None, _Run] = {}
         self._speaker = speaker
@@ -189,11 +191,29 @@ class Reporter(BaseCallbackHandler):
             _end_speech(own, None)
             own.speech = None
 
+    async def wait_for_model(self, run_id: UUID, error: Exception) -> bool:
+        """Returns whether to repeat a failed request inside its node."""
+        call, own = self._nodes.call, self._runs.get(run_id)
+        if not own or call.cancelled or not (outages.would_hold(call) and is_outage(error)):
+            return False
+        node = own.node
+        is_alone = len(self._nodes.open) == len(node.lineage)
+        if is_alone and is_model_node(self._graph, [each.name for each in node.lineage]):
+            outages.mark(error, node.task_id)
+            return False
+        node.outage_ms = node.outage_ms or host.clock_of(call).now_ms()
+        if own.has_fallback or not (delay := outages.next_delay(call, error, node.outage_ms)):
+            return False
+        self.withdraw_preview(run_id)
+        await self._nodes.track(asyncio.create_task(asyncio.sleep(delay / 1000)))
+        return True
+
     @_in_loop
     def on_llm_end(self, response: LLMResult, **run: Any) -> None:
         self.refused = False
         if not (own := self._runs.pop(run["run_id"], None)):
             return
+        own.node.outage_ms = 0
         first = next((g for generations in response.generations for g in generations), None)
         if isinstance(message := getattr(first, "message", None), AIMessage):
             if own.speech is None:
@@ -223,7 +243,12 @@ class Reporter(BaseCallbackHandler):
     def _enter(self, run: dict[str, Any]) -> _Run | None:
         if node := self._nodes.find(run.get("metadata")):
             parent = self._runs.get(run.get("parent_run_id"))
-            self._runs[run["run_id"]] = _Run(node, bool(parent and parent.in_tool))
+            own = self._runs[run["run_id"]] = _Run(node, bool(parent and parent.in_tool))
+            own.has_fallback = bool(parent and parent.has_fallback)
+            if run.get("name") == "RunnableWithFallbacks":  # It is not the parent of its choices.
+                node.first_choices += not own.has_fallback
+            elif node.first_choices and not own.has_fallback:
+                node.first_choices, own.has_fallback = node.first_choices - 1, True
         return self._runs.get(run["run_id"])
 
     def _report(self, run: _Run, outputs: object) -> None:

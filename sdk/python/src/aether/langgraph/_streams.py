@@ -5,9 +5,11 @@ A callback cannot repeat a request, so this module wraps private methods of Lang
 The wrappers do nothing outside a call.
 """
 
+import asyncio
 import contextlib
 import functools
 from collections.abc import AsyncIterator, Iterator, Sequence
+from concurrent.futures import Future
 from typing import Any
 
 from langchain_core.messages import AIMessageChunk, BaseMessage, ToolCallChunk
@@ -30,9 +32,15 @@ def hook_models() -> None:
 def _repeat_blocking(generate: Any) -> Any:
     def blocking(model: Any, *args: Any, **kwargs: Any) -> Any:
         request = _Request(model, kwargs.get("run_manager"))
-        with request.first_try():
-            return generate(request.model(), *args, **kwargs)
-        return generate(request.model(), *args, **kwargs)
+        while True:
+            try:
+                with request.first_try():
+                    return generate(request.model(), *args, **kwargs)
+                return generate(request.model(), *args, **kwargs)
+            except Exception as error:
+                wait = request.wait(error, blocking=True)
+                if not (wait and wait.result()):
+                    raise
 
     return blocking
 
@@ -40,9 +48,15 @@ def _repeat_blocking(generate: Any) -> Any:
 def _repeat_async(agenerate: Any) -> Any:
     async def awaited(model: Any, *args: Any, **kwargs: Any) -> Any:
         request = _Request(model, kwargs.get("run_manager"))
-        with request.first_try():
-            return await agenerate(request.model(), *args, **kwargs)
-        return await agenerate(request.model(), *args, **kwargs)
+        while True:
+            try:
+                with request.first_try():
+                    return await agenerate(request.model(), *args, **kwargs)
+                return await agenerate(request.model(), *args, **kwargs)
+            except Exception as error:
+                wait = request.wait(error, blocking=False)
+                if not (wait and await asyncio.wrap_future(wait)):
+                    raise
 
     return awaited
 
@@ -77,6 +91,14 @@ class _Request:
                 raise
             log_repeat(error)
             self._reporter.withdraw_preview(self._manager.run_id)
+
+    def wait(self, error: Exception, *, blocking: bool) -> Future[bool] | None:
+        """Waits out an outage. An async node that calls `invoke` would block the whole worker."""
+        reporter, self._has_streamed = self._reporter, False
+        if reporter is None or (blocking and asyncio._get_running_loop() is reporter.loop):
+            return None
+        waiting = reporter.wait_for_model(self._manager.run_id, error)
+        return asyncio.run_coroutine_threadsafe(waiting, reporter.loop)
 
     def _read(self, stream: Any, /, *args: Any, **kwargs: Any) -> Iterator[ChatGenerationChunk]:
         self._has_streamed, chunks = True, []

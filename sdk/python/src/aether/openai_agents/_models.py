@@ -8,6 +8,7 @@ from typing import Any
 from agents import FunctionTool, Model, ModelResponse, ModelSettings, Usage
 from openai.types.responses import Response, ResponseCompletedEvent
 
+from .._adapter import outages
 from .._adapter.hints import hint_if_uncounted
 from .._adapter.modelerrors import BrokenStream, breaks_stream, log_repeat, require_whole_arguments
 from .._adapter.proxy import Proxy
@@ -124,10 +125,11 @@ class _Request:
 
     async def _perform(self, streams: bool) -> dict[str, Any]:
         call, reporter = self._run.journal.call, self._run.reporter
-        if streams:
-            response = await self._stream_or_repeat()
-        else:
-            response = await self._model.get_response(*self._args, **self._kwargs)
+        with outages.own_step(call, self._run.key("model")):
+            if streams:
+                response = await self._stream_or_repeat()
+            else:
+                response = await self._model.get_response(*self._args, **self._kwargs)
         self.response, usage = response, response.usage
         counts = usage.input_tokens or 0, usage.output_tokens or 0
         hint_if_uncounted(call, sum(counts), "its server and ModelSettings.include_usage")

@@ -7,7 +7,7 @@ import contextvars
 from collections.abc import Awaitable, Callable, Iterator
 from typing import Any
 
-from .._adapter import host
+from .._adapter import host, outages
 from .._adapter.records import digest
 from .._adapter.typed import decode_typed, encode_exactly
 from ..errors import StepFailed
@@ -58,6 +58,10 @@ class Journal:
             self._running += 1
             try:
                 result = await body()
+            except outages.Unstored as failure:
+                if self._running > 1:  # The error would interrupt a tool, which must not run again.
+                    outages.mark(failure, None)
+                raise
             finally:
                 self._running -= 1
             self._context.save(name, alone=not self._running)
@@ -67,7 +71,7 @@ class Journal:
         with self.failing_turn():
             try:
                 stored = await self.records.with_step(name, perform, self.call.step)
-            except StepFailed as failure:
+            except (StepFailed, outages.Unstored) as failure:
                 error = failure.__cause__ or failure
             else:
                 self._context.restore(name)

@@ -19,9 +19,11 @@ from pydantic_ai.durable_exec import (
 )
 from pydantic_ai.exceptions import ModelAPIError, ModelHTTPError, UserError
 
-from .._adapter import host
+from .. import proto as pb
+from .._adapter import host, outages
 from .._adapter.deps import DepsGuard
 from .._adapter.records import digest
+from .._base import checks as check
 from ..errors import StepFailed
 from ._history import History
 from ._previews import Previews
@@ -54,6 +56,8 @@ class Journal:
         self.previews = previews
         self._deps = deps
         self._delegates = Delegates(call)
+        self._unstored: dict[str, str] = {}
+        """The failures of the requests that have met an outage, by step."""
 
     async def model_step(
         self, name: str, ctx: RunContext[Any] | None, body: Callable[[], Awaitable[Any]]
@@ -64,7 +68,12 @@ class Journal:
 
         async def request() -> object:
             self.previews.begin(step)
-            result = await body()
+            with outages.own_step(self.call, self._round()):
+                result = await body()
+            while self._unstored:  # A replay must reach the fallback that has responded.
+                failed, reason = self._unstored.popitem()
+                stored = pb.CallStep(name=failed, data=reason.encode(), failed=True)
+                await host.store_step(self.call, host.new_step(self.call, failed), stored, [])
             return result | {_NOTE: {"preview": self.previews.written()}}
 
         result = await self._run(step, request)
@@ -161,6 +170,9 @@ class Journal:
             return await self.call.step(step, perform)
         except StepFailed as failure:
             error = failure.__cause__ if executed and failure.__cause__ else _rebuild(failure)
+        except outages.Unstored as failure:
+            error = failure.__cause__ or failure
+            self._unstored[step] = check.describe(error)
         finally:
             record_durable_unit(executed=executed)
         raise error
