@@ -97,6 +97,7 @@ type child struct {
 	// These belong to the reader of the answer.
 	source string // the call whose events it has got
 	behind bool   // the child may have events from before this run
+	asked  []byte // the data of the child's last question
 }
 
 // current returns the call that has the child's next events. A new attempt may replace the child, and a strict

@@ -220,6 +220,9 @@ func (cr *childReader) deliver(yield func(AnswerEvent) bool) (more bool, err err
 		if err != nil {
 			return false, err
 		}
+		if cr.op != nil && cr.showsApproval(e) {
+			cr.parent.turn.resumption.NoteApproval()
+		}
 		cr.delivered.Store(&childPosition{cr.source, e.Seq})
 		a.pass(cr.batch.GetEvents()[i])
 		if !yield(e) {

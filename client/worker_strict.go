@@ -31,7 +31,8 @@ func ServeVersion(n int) ServeOption { return func(s *callServer) { s.version = 
 // replicas that take them, and are held if there is none. It needs [ServeStrict], and a gateway of 0.6.0 or later.
 func ServeOldest(n int) ServeOption { return func(s *callServer) { s.oldest = n } }
 
-// OnError is what an error or a panic of a strict handler does to a call that has a question, a sleep or a wait for input.
+// OnError is what an error or a panic of a strict handler does to a call that has a question, a sleep, a wait for input
+// or an approved tool.
 type OnError string
 
 const (

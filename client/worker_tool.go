@@ -1,6 +1,7 @@
 package client
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"maps"
@@ -66,4 +67,24 @@ func (call *Call) askConnector(ctx context.Context, to string, request []byte, o
 		return err
 	}
 	return child.JSON(ctx, result)
+}
+
+// showsApproval reports whether a child's event is the approval of a tool call, or the result of an approved tool.
+func (ch *child) showsApproval(e AnswerEvent) bool {
+	if e.Question != 0 {
+		ch.asked = e.Data
+	}
+	if e.Kind == EventInput {
+		return string(e.Data) == "approve" && jsonMember(ch.asked, "tool_call") != nil
+	}
+	return e.Kind == EventData && jsonMember(jsonMember(e.Data, "_meta"), "aether/approver") != nil
+}
+
+// jsonMember returns nil unless data is a JSON object with this member.
+func jsonMember(data []byte, name string) []byte {
+	var members map[string]json.RawMessage
+	if !bytes.Contains(data, []byte(name)) || json.Unmarshal(data, &members) != nil {
+		return nil
+	}
+	return members[name]
 }

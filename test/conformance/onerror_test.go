@@ -94,6 +94,44 @@ func errorsThatStillFail(w *world) {
 	}
 }
 
+func errorAfterAnApprovedTool(w *world) {
+	caller, middle := w.stage()
+	connector := w.connect(w.agent("connector")).serve()
+	w.connect(w.replica()).serveStrictly(Frame{OnError: "hold"})
+	wantHold := func(what string, call Frame, want bool) {
+		var task Frame
+		waits.Await(w.T, what, func() bool {
+			task = caller.do("getTask", call)
+			return task.Held || task.Status == "failed"
+		})
+		if task.Held != want {
+			w.Errorf("after %s, the call is %s", what, show(task))
+		}
+	}
+	for result, holds := range map[string]bool{
+		`{"_meta":{"aether/approver":"maria"}}`:                true,
+		`{"_meta":{"aether/outcome":"denied"},"isError":true}`: false,
+		`{"_meta":"aether/approver"}`:                          false,
+		`["aether/approver"]`:                                  false,
+	} {
+		call := caller.start(w.pool(), subcall(child, connector.address), typo)
+		run := connector.next("call")
+		connector.do("writeJSON", Frame{Handle: run.Handle, Data: result})
+		connector.finish(run)
+		wantHold(result, call, holds)
+	}
+	const toolCall = `{"tool_call":{"id":"1","name":"refund"}}`
+	for _, c := range []struct {
+		data, reply string
+		holds       bool
+	}{{toolCall, "approve", true}, {toolCall, "deny", false}, {`{"draft":1}`, "approve", false}} {
+		ask := Frame{Op: "ask", Text: "Refund?", Data: c.data, Texts: []string{"approve", "deny"}}
+		call := caller.start(w.pool(), subcall(child, middle.address, subcall(child, middle.address, ask)), typo)
+		caller.replyAt(call, ask.Text, c.reply)
+		wantHold(c.reply+" for a grandchild's "+c.data, call, c.holds)
+	}
+}
+
 func endOfAnErrorHold(w *world) {
 	caller, cleaner := w.stage()
 	agent := w.connect(w.replica()).serveStrictly(Frame{OnError: "hold"})

@@ -170,6 +170,7 @@ var scenarios = []scenario{
 	{run: operatorContinuesANewerCall, shows: "Strict: a call of a newer version is held until an operator continues it"},
 	{run: typoAfterTheApproval, shows: "An error after a wait holds the call, and the rollback ends it"},
 	{run: failedStepWaitsForARetry, shows: "A step's failure holds a child until an operator retries it, and the root's caller sees that"},
+	{run: errorAfterAnApprovedTool, shows: "An error after an approved tool of a child holds the call, but one after a denial fails it"},
 	{run: errorsThatStillFail, shows: "Drop, an expiry, a child's failure, a final failure and an error before any wait still fail the call"},
 	{run: endOfAnErrorHold, shows: "Stop, an operator and a handler without the option end such a hold, and start the clean-ups"},
 	{run: threeVersionsInOnePool, shows: "Three versions serve one pool, and each call stays on its own without a hold"},

@@ -37,6 +37,13 @@ func (r *Run) mayHoldError() bool {
 	return !misfit
 }
 
+// NoteApproval records that the handler has read of an approved tool, which counts as a wait for [Run.HoldError].
+func (r *Run) NoteApproval() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.hasWait = true
+}
+
 // Panicked records the panic of a step. If the handler does not recover, it ends with err, which [Run.HoldError]
 // then traces to this step.
 func (r *Run) Panicked(step *Operation, err error) {

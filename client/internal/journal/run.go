@@ -84,7 +84,7 @@ type Run struct {
 	fit        *fit // nil unless a strict run has yet to repeat its journal
 	publishing bool // it has just done so, and sends what it has withheld
 	held       *held
-	hasWait    bool // the handler has begun a question, a sleep, or a wait for input
+	hasWait    bool // the handler has begun a question, a sleep, or a wait for input, or has read of an approved tool
 
 	branches branches
 	waits    waits

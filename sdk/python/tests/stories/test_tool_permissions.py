@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 import shop_worker
-from scripted_model import Json, Response, ScriptedModel
+from scripted_model import Json, Response, ScriptedModel, use
 
 import aether
 from gateway import clean_environment
@@ -199,6 +199,42 @@ async def test_parallel_tools_each_run_once_although_a_rule_follows(shop: Shop) 
     results = [text for role, text in shop.model.prompts()[-1] if role == "tool"]
     assert results == ["refund done", "orders.search done", "refund done"]
     assert [line.split()[0] for line in shop.uses()] == ["orders.search", "refund", "refund"]
+
+
+@pytest.mark.parametrize("victim", ["none"])
+@pytest.mark.parametrize("framework", FRAMEWORKS)
+async def test_an_error_after_an_approved_tool_holds_the_call(shop: Shop) -> None:
+    alice, maria = await shop.world.user(), await shop.world.user("maria")
+    refund, error = use("refund", amount=5), Response(status=401)
+
+    async def outcome(answer: aether.Answer, requests: int) -> str:
+        async def has_stopped() -> str:
+            if len(shop.model.requests) < requests:
+                return ""
+            task = await alice.tasks.get(answer.id)
+            return "held" if task.held else task.status if task.status == "failed" else ""
+
+        return await until(has_stopped)
+
+    async def decide(reply: str, *script: Response | str) -> aether.Answer:
+        shop.model.play(script)
+        answer = await shop.call(alice, "Refund it.")
+        await asked(answer)
+        async for question in maria.questions():
+            await question.reply(reply)
+        return answer
+
+    assert await outcome(await decide("deny", refund, error), 2) == "failed"
+    of_parent = await decide("approve", use("bot", request="Refund."), refund, "Paid.", error)
+    assert await outcome(of_parent, 4) == "held"
+
+    # The second run continues behind the refund, and does not read its result again.
+    answer = await decide("approve", refund, use("orders_search"), error, error, "Done.")
+    for requests in (3, 4):
+        assert await outcome(answer, requests) == "held"
+        await shop.world.command("calls", "retry", answer.id)
+    assert await answer.text() == "Done."
+    assert [line.split()[0] for line in shop.uses()] == ["refund", "refund", "orders.search"]
 
 
 async def try_the_hidden_tool(shop: Shop, user: aether.Client) -> None:

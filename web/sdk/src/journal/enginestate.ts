@@ -35,6 +35,8 @@ export class EngineState {
   closed: boolean = false;
   /** The handler has begun a question, a sleep, or a wait for input. */
   hasWait: boolean = false;
+  /** The handler has read that a tool of a child was approved, which also counts as a wait. */
+  followsApproval: boolean = false;
   replay: Replay | undefined;
   /** Set while a strict run has not repeated its journal. */
   fit: Fit | undefined;

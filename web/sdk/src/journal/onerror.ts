@@ -33,14 +33,14 @@ function reasonToHold({ run, state, waits }: Engine, error: unknown, failedSteps
 
   if (run.mode.ordered) return reasonOfStrictCall(state, error, failedSteps);
   // An adapter's journal has no order that shows which failures are final, so the operator decides on a retry.
-  const hasWaited: boolean = waits.anyEnded;
+  const hasWaited: boolean = waits.anyEnded || state.followsApproval;
   if (!hasWaited || isRegularEnd(error)) return undefined;
   return { description: `the agent throws: ${reasonOf(error)}`, untilRetry: true };
 }
 
 /** Returns a report if the call is strict and has begun a wait, and if a deploy or a retry could mend the error. */
-function reasonOfStrictCall({ order, hasWait }: EngineState, error: unknown, failedSteps: string[]): Misfit | undefined {
-  if (!order.strict || !hasWait) return undefined;
+function reasonOfStrictCall({ order, hasWait, followsApproval }: EngineState, error: unknown, failedSteps: string[]): Misfit | undefined {
+  if (!order.strict || !(hasWait || followsApproval)) return undefined;
 
   // A retry repeats only the failures at the journal's end, because the handler has acted on the earlier ones.
   const repeatable: Entry[] = order.tail().filter((entry) => order.isFailure(entry));

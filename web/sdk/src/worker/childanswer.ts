@@ -8,6 +8,7 @@ import type { Content } from "../calls/content.js";
 import { encodeContent } from "../calls/content.js";
 import type { Cursor } from "../calls/feeds.js";
 import { InputRequired } from "../calls/question.js";
+import { parsed } from "../calls/toolevents.js";
 import { AetherError } from "../errors.js";
 import type { TaskEventBatch } from "../gen/aether/v1/call_pb.js";
 import { TaskEventBatchSchema } from "../gen/aether/v1/call_pb.js";
@@ -27,6 +28,7 @@ export class ChildAnswer extends Answer {
   readonly #child: Child;
   /** The call whose events were read. A replay may begin with one that a new attempt has replaced. */
   #source: string;
+  #asksForTool: boolean = false;
 
   constructor(run: Run, child: Child, live: boolean = false) {
     // A relay copies only stored events, which a replay finds by their seq.
@@ -109,9 +111,24 @@ export class ChildAnswer extends Answer {
   }
 
   protected override complete(event: StoredEvent, batch: TaskEventBatch, options: ReadOptions): Promise<StoredEvent> {
-    const completed: Promise<StoredEvent> = this.#relay(event, batch).then(() => super.complete(event, batch, options));
-    this.#run.engineOutsideSteps?.suspend(completed);
+    const engine: Engine | undefined = this.#run.engineOutsideSteps;
+    const note = (whole: StoredEvent): StoredEvent => {
+      if (engine && this.#run.mode.holdsErrors) engine.state.followsApproval ||= this.#showsApproval(whole);
+      return whole;
+    };
+    const completed: Promise<StoredEvent> = this.#relay(event, batch).then(() => {
+      const whole: StoredEvent | Promise<StoredEvent> = super.complete(event, batch, options);
+      return whole instanceof Promise ? whole.then(note) : note(whole);
+    });
+    engine?.suspend(completed);
     return completed;
+  }
+
+  /** Whether an event is the approval of a tool call, or the result of an approved tool. */
+  #showsApproval({ kind, data, question }: StoredEvent): boolean {
+    if (kind === Kind.STATUS) this.#asksForTool = "tool_call" in Object(question && parsed(question.data));
+    if (kind === Kind.INPUT) return this.#asksForTool && new TextDecoder().decode(data) === "approve";
+    return kind === Kind.DATA && "aether/approver" in Object(Object(parsed(data))._meta);
   }
 
   async #relay(event: StoredEvent, { events }: TaskEventBatch): Promise<void> {

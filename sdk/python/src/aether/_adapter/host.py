@@ -16,6 +16,7 @@ from .._calls.question import Reply
 from .._client import Client
 from .._connection.session import JOURNAL
 from .._journal import pauses, scope
+from .._journal.childanswer import APPROVED
 from .._journal.clock import Clock
 from .._journal.log import StateChange as StateChange
 from .._journal.run import Run
@@ -76,8 +77,8 @@ def attempts_remain(call: Call) -> bool:
 
 
 def has_waited(call: Call) -> bool:
-    """Whether an earlier turn has ended at a question or a sleep."""
-    return bool(_run_of(call).waits.ended)
+    """Whether an earlier turn has ended at a question or a sleep, or a tool was approved."""
+    return bool(_run_of(call).waits.ended) or APPROVED in _run_of(call).log.steps
 
 
 def keep_worker(call: Call, until: asyncio.Future[Any]) -> None:

@@ -2,13 +2,14 @@
 
 import contextlib
 import functools
+import operator
 from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable
 
 from .. import proto as pb
 from .._calls.answer import Answer
 from .._calls.event import Content, Event, encode_content
 from .._calls.feeds import Feeds
-from .._calls.files import Attachment, content_limit
+from .._calls.files import Attachment, Files, content_limit
 from .._calls.ownedturn import OwnedTurn
 from ..errors import AetherError, CallFailed, InvalidArgument, NotFound
 from .identity import digest
@@ -27,6 +28,8 @@ _WORKING = (
 )
 _MAX_INLINE = 32 << 10
 """The bytes of a batch that the journal copies. A replay reads a larger one from the child."""
+APPROVED = "aether approved tool"
+"""The step that marks an adapter's call, whose later runs may skip the child with the approval."""
 
 
 class ChildAnswer(Answer):
@@ -61,6 +64,7 @@ class ChildAnswer(Answer):
         self._settled = False
         self._readable = True
         self._last_read = ""
+        self._asks_for_tool = False
 
     async def reply(
         self,
@@ -142,8 +146,29 @@ class ChildAnswer(Answer):
                     self._source, self._seq = batch.task_id, 0
                     self._reach()
                 yield batch
+                await self._store_approval()
                 if batch.end in _LAST:
                     return
+
+    def _take(self, stored: pb.StoredEvent, files: Files | None) -> Event:
+        event = super()._take(stored, files)
+        if event.kind != "text" and (run := self._engine()) and run.shared.holds_errors:
+            run.follows_approval |= self._shows_approval(event)
+        return event
+
+    def _shows_approval(self, event: Event) -> bool:
+        """Whether an event is the approval of a tool call, or the result of an approved tool."""
+        if event.question:
+            self._asks_for_tool = _has_member(event, "tool_call")
+        if event.kind == "input":
+            return self._asks_for_tool and event.data == b"approve"
+        return event.kind == "data" and _has_member(event, "_meta", "aether/approver")
+
+    async def _store_approval(self) -> None:
+        run = self._engine()
+        if run and run.follows_approval and not run.ordered and APPROVED not in run.log.steps:
+            step = run.log.steps[APPROVED] = pb.CallStep(name=APPROVED, data=b"null")
+            await run.log.save_unordered(step, wrote=False)
 
     async def _next_batch(self, subscription: "_Subscription") -> pb.TaskEventBatch:
         if self._turn.lost:
@@ -210,6 +235,13 @@ class ChildAnswer(Answer):
             if self._run is not None and self._last_read:
                 self._run.note_failure(self._last_read, error)
         return error
+
+
+def _has_member(event: Event, *path: str) -> bool:
+    try:
+        return bool(functools.reduce(operator.getitem, path, event.json()))
+    except (ValueError, LookupError, TypeError, RecursionError):
+        return False
 
 
 class _Subscription:

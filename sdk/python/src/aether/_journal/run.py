@@ -55,6 +55,8 @@ class Run(RunState):
         self.attempts_remain = assignment.attempt < assignment.call.max_attempts
         self.has_wait = False
         """The handler has begun an operation that `is_wait`."""
+        self.follows_approval = False
+        """The handler has read that a tool of a child was approved."""
         self.last_end = ""
         """The operation whose result the handler got last."""
         self.last_outcome = ""

@@ -27,7 +27,8 @@ def report_of(run: Run, error: BaseException) -> pb.HoldReport | None:
             traceback=traceback_of(error),
             until_retry=any(hold.until_retry for hold in wanted),
         )
-    if not (run.shared.holds_errors and run.strict and run.has_wait) or run.attempts_remain:
+    has_waited = run.has_wait or run.follows_approval
+    if not (run.shared.holds_errors and run.strict and has_waited) or run.attempts_remain:
         return None
     failures = [entry for entry in run.order.tail() if run.order.is_failure(entry)]
     causes = failed_within(run.errors, error)
