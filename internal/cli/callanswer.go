@@ -219,14 +219,22 @@ func askedError(p *program, to *target, call string, q *client.Question) error {
 	return fmt.Errorf("%s\nreply with %s", strings.Join(lines, "\n"), p.suggest(participantFlags, reply+" --text REPLY", values...))
 }
 
-// questionOf returns the open question of a call that the client may answer, or nil.
-func questionOf(ctx context.Context, conn *client.Client, call string) *client.Question {
+// questionToApprove returns the open question of the attached call for an approver, or nil.
+// An inbox lists a child's question only under the child, but a reply that names it may go to the parent.
+// Any question of the inbox can carry that reply, and the gateway checks the approver.
+func (c *callCmd) questionToApprove(ctx context.Context, conn *client.Client) (passedUp *client.Question) {
 	for q, err := range conn.Questions(ctx, "") {
-		if err == nil && q.CallID == call {
+		switch {
+		case err != nil:
+		case q.CallID == c.Attach:
 			return q
+		case c.Question != nil:
+			q.CallID, q.ID, q.Token = c.Attach, *c.Question, c.QuestionToken
+			q.Text, q.MediaType, q.Data, q.Choices, q.Approvers = "", "", nil, nil, nil
+			passedUp = q
 		}
 	}
-	return nil
+	return passedUp
 }
 
 // approve shows a question to one of its approvers, or replies to it. An approver cannot read the call.

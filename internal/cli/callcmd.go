@@ -123,7 +123,7 @@ func (c *callCmd) Run(p *program) error {
 	}
 	answer, err := c.begin(ctx, conn, options, isCharDevice(p.stdout))
 	if c.Attach != "" && client.CodeOf(err) == client.CodeNotFound {
-		if q := questionOf(ctx, conn, c.Attach); q != nil {
+		if q := c.questionToApprove(ctx, conn); q != nil {
 			return c.approve(ctx, p, to, q)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/app"
+	"github.com/aether-gateway/gateway/internal/testutil/testwait"
 )
 
 // suggestedReply returns the arguments of the printed command, as a real shell splits them.
@@ -59,4 +60,27 @@ func TestThePrintedReplyWorksAsPrinted(t *testing.T) {
 		t.Errorf("the command must repeat the address, and hide the token: %s", asked)
 	}
 	succeed(t, []string{addr, keyVariable}, "calls", "list")
+}
+
+func TestThePrintedReplyWorksForTheApproverOfAChild(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	servePool(t, g, dir, "bank", func(ctx context.Context, call *client.Call) error {
+		approval := map[string]any{"tool_call": map[string]string{"name": "pay"}}
+		_, err := call.Ask(ctx, "Pay?", client.AskData(approval), client.AskChoices("REPLY"), client.AskApprovers("APPROVER"))
+		return err
+	}, client.ServeResumable())
+	servePool(t, g, dir, "desk", func(ctx context.Context, call *client.Call) error {
+		child, err := call.Call(ctx, "tb::demo::bank", "pay")
+		if err == nil {
+			_, err = child.Text(ctx)
+		}
+		return err
+	}, client.ServeResumable())
+	environ := []string{"AETHER_ADDR=" + g.grpc, "AETHER_JWT_KEY_FILE=" + filepath.Join(dir, app.DevKeyFile)}
+	_, _, asked := command(environ, "", "call", "--to", "tb::demo::desk", "--text", "pay", "--as", "us::ann::1")
+	succeed(t, environ, suggestedReply(t, asked)...)
+	record := regexp.MustCompile(`us::APPROVER::cli +reply .*the tool "pay" for "ann".*the choice "REPLY"`)
+	testwait.Eventually(t, "the audit log has the choice", func() bool { return record.MatchString(succeed(t, environ, "audit", "list")) })
 }

@@ -71,6 +71,9 @@ func (s *Service) recordReply(t *store.Task, in *machine.Operation, err *wireerr
 	}
 	_ = json.Unmarshal(in.Answered.Wire().GetData(), &approval) // any other question names no tool
 	e.Tool = audit.ToolFor(approval.ToolCall.Name, machine.RootCallerOf(t))
+	if e.Tool != "" && in.Selection != nil { // the audit log outlives the call
+		e.Detail += fmt.Sprintf(", with the choice %q", in.Selection.Choice)
+	}
 	if err != nil {
 		if !taskwire.ServerFault(err) {
 			return // see RecordRejection

@@ -46,7 +46,7 @@ func TestSuccessorApprovesTheOpenRequests(t *testing.T) {
 		testwait.Eventually(t, "the answer", func() bool { _, err := answer.Text(ann.ctx); return err == nil })
 	}
 	s.wantLedger("refund{}", "refund{}")
-	s.wantAudit(`calls reassign .* from "maria" to "gus"`, `us::gus\S* +reply .* the tool "refund" for "ann"`)
+	s.wantAudit(`calls reassign .* from "maria" to "gus"`, `us::gus\S* +reply .* the tool "refund" for "ann".*"approve"`)
 }
 
 func TestRuleStopsAToolWhoseApprovalIsOpen(t *testing.T) {

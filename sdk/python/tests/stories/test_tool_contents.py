@@ -133,6 +133,7 @@ async def test_model_reads_the_data_once(shop: Shop) -> None:
         (["Found 2."], {"result": 2}, 'Found 2.\n{"result": 2}'),
         ([], {"result": []}, '{"result": []}'),
         (["Found.", '{ "a":2,"z":1}'], {"z": 1, "a": 2}, 'Found.\n{ "a":2,"z":1}'),
+        (["A file."], {"content": "A file."}, "A file."),
         (["12"], {"result": "12"}, "12"),
         (["1", "2"], {"result": [1, 2]}, "1\n2"),
         (["None."], None, "None."),

@@ -39,11 +39,12 @@ function textOfPart(part: McpToolResult["content"][number]): string {
   return part.type === "resource_link" ? JSON.stringify(part) : `[The result also has binary content of the type ${part.type}.]`;
 }
 
-/** Servers wrap a value that is no object as `result`, and write a list as one text for each item. */
+/** Servers wrap a value that is no object in one member, and write a list as one text for each item. */
 function hasData(texts: string[], data: unknown): boolean {
   const values: unknown[] = texts.map((text) => parsed(new TextEncoder().encode(text)) ?? text);
-  const wanted: string = sortedJson(data);
-  return texts.length > 0 && [...values, ...texts, values, texts].some((result) => sortedJson(result) === wanted || sortedJson({ result }) === wanted);
+  const members: unknown[] = Object.values(Object(data));
+  const wanted: string[] = (members.length === 1 ? [data, ...members] : [data]).map((value) => sortedJson(value));
+  return texts.length > 0 && [...values, ...texts, values, texts].some((result) => wanted.includes(sortedJson(result)));
 }
 
 /** Returns the request that an MCP connector takes. */

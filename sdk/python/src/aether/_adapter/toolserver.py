@@ -113,9 +113,10 @@ def for_model(result: dict[str, Any]) -> tuple[str, bool]:
     """Returns a result's text, with its data unless the text has that, and if it is an error."""
     texts = [_text_of(part) for part in result.get("content") or ()]
     data, values = result.get("structuredContent"), [_parsed(text) for text in texts]
-    # Servers wrap a value that is no object as `result`, and write a text for each item of a list.
+    # Servers wrap a value that is no object in one member, and write a text for each list item.
     shown = [*values, *texts, values, texts] if texts else []
-    if data is not None and not any(data in (value, {"result": value}) for value in shown):
+    unwrapped = next(iter(data.values())) if isinstance(data, dict) and len(data) == 1 else data
+    if data is not None and data not in shown and unwrapped not in shown:
         texts.append(json.dumps(data, ensure_ascii=False))
     return "\n".join(texts), bool(result.get("isError"))
 
