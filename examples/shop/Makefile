@@ -1,10 +1,10 @@
 .PHONY: run serve test install
 
-# Runs a demo for this machine, with sample orders and without passwords.
+# Runs a demo for this machine, with sample data and without passwords.
 run: install
 	@exec .venv/bin/python run.py --demo
 
-# Runs the shop in production.
+# Runs the app in production.
 serve: install
 	@exec .venv/bin/python run.py
 

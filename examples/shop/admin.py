@@ -1,4 +1,4 @@
-"""Adds accounts and orders to the shop, and backs them up."""
+"""Adds accounts, and backs up the app's database."""
 
 import argparse
 import os
@@ -23,22 +23,15 @@ def main() -> None:
     commands = parser.add_subparsers(dest="command", required=True)
     account = commands.add_parser("account", help="create or reset an account; print its password")
     account.add_argument("person", type=person, help="such as acme/ann")
-    order = commands.add_parser("order", help="add an order")
-    order.add_argument("person", type=person)
-    for name in ("number", "item", "price"):
-        order.add_argument(name)
-    order.add_argument("--status", choices=["unpaid", "shipped"], default="shipped")
-    commands.add_parser("backup", help="copy shop.db to a new file").add_argument("file")
+    commands.add_parser("backup", help="copy app.db to a new file").add_argument("file")
     args = parser.parse_args()
 
     if args.command == "backup":
         if os.path.exists(args.file):
             parser.error(f"{args.file} exists, and a backup overwrites nothing")
         store.back_up(args.file)
-    elif args.command == "account":
+    else:
         print(store.new_password(args.person))
-    elif not store.add_order(args.number, args.person, args.item, args.price, args.status):
-        parser.error(f"order {args.number} exists; all companies share one range of numbers")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The agent with which customers chat. It is the only one that they may call."""
+"""The agent with which users chat. It is the only one that they may call."""
 
 import os
 import sys
@@ -10,11 +10,9 @@ from pydantic_ai import Agent, RunContext
 from pydantic_ai.models import Model
 from pydantic_ai.toolsets import AbstractToolset, ToolsetTool
 
+import product
 import scripted_model
 import settings
-
-INSTRUCTIONS = """You help the customers of a shop with their orders. Be brief.
-Look up an order before you refund it. Write a payment link as a Markdown link."""
 
 TOOLS = {
     company: aether.pydantic_ai.tools(settings.tools_address(company))
@@ -23,7 +21,7 @@ TOOLS = {
 
 
 class CompanyTools(AbstractToolset[str]):
-    """Offers the model only the tools of the customer's company, which is the run's `deps`."""
+    """Offers the model only the tools of the user's company, which is the run's `deps`."""
 
     @property
     def id(self) -> None:
@@ -41,11 +39,13 @@ class CompanyTools(AbstractToolset[str]):
 def choose_model() -> Model | str:
     if os.environ.get("MODEL"):
         return os.environ["MODEL"]
+    if os.environ.get("OPENAI_BASE_URL"):
+        sys.exit("OPENAI_BASE_URL needs the name of its model: set MODEL=openai-chat:NAME.")
     if os.environ.get("ANTHROPIC_API_KEY"):
         return "anthropic:claude-sonnet-4-6"
     if os.environ.get("OPENAI_API_KEY"):
         return "openai-chat:gpt-5-mini"
-    print("No API key is set, so the assistant uses the scripted model.", file=sys.stderr)
+    print("No model is set in .env, so the assistant uses the scripted model.", file=sys.stderr)
     return scripted_model.model
 
 
@@ -54,7 +54,10 @@ def company_of_caller(call: aether.Call) -> str:
     return settings.company_of(call.end_user or call.user)
 
 
-agent = Agent(choose_model(), deps_type=str, instructions=INSTRUCTIONS, toolsets=[CompanyTools()])
+agent = Agent(
+    choose_model(), deps_type=str, instructions=product.INSTRUCTIONS, toolsets=[CompanyTools()]
+)
 
 if __name__ == "__main__":
-    aether.pydantic_ai.run(agent, deps=company_of_caller, strict=True)
+    # The attempts outlast a restart of the model. They repeat no finished tool.
+    aether.pydantic_ai.run(agent, deps=company_of_caller, strict=True, attempts=6)

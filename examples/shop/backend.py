@@ -1,8 +1,7 @@
 """Serves the page, signs people in, and gives each a short-lived token for the gateway."""
 
-import asyncio
 import hmac
-import os
+import importlib
 import time
 
 import jwt
@@ -14,12 +13,11 @@ from starlette.responses import JSONResponse, Response
 from starlette.routing import Mount, Route
 from starlette.staticfiles import StaticFiles
 
-import payments
+import product
 import settings
 import store
+from settings import DEMO, GATEWAY_URL
 
-DEMO = os.environ["SHOP_MODE"] == "demo"
-GATEWAY_URL = os.environ["SHOP_GATEWAY_URL"]
 TOKEN_SECONDS = 15 * 60
 SESSION_SECONDS = 7 * 24 * 3600
 MAX_BODY = 4096
@@ -40,7 +38,7 @@ def password_version(person: str) -> str:
 def signed_in_person(request: Request) -> str | None:
     """Replace this function and `sign_in` to use your own accounts."""
     try:
-        cookie = jwt.decode(request.cookies.get("shop", ""), settings.secret("cookies"), ["HS256"])
+        cookie = jwt.decode(request.cookies.get("app", ""), settings.secret("cookies"), ["HS256"])
     except jwt.InvalidTokenError:
         return None
     return cookie["sub"] if cookie["version"] == password_version(cookie["sub"]) else None
@@ -50,14 +48,13 @@ def profile(person: str) -> dict[str, str | bool]:
     try:
         company = settings.COMPANIES[settings.company_of(person)]
     except ValueError:
-        raise HTTPException(403, "This shop does not serve your company.") from None
+        raise HTTPException(403, "This app does not serve your company.") from None
     return {"user": person, "company": company["name"], "isManager": person in company["managers"]}
 
 
 def demo_people() -> list[str]:
-    managers = [name for company in settings.COMPANIES.values() for name in company["managers"]]
-    people = {*store.customers(), *managers}
-    return sorted(person for person in people if person.partition("/")[0] in settings.COMPANIES)
+    companies = settings.COMPANIES.values()
+    return [name for each in companies for name in each.get("demo_users", []) + each["managers"]]
 
 
 async def read_fields(request: Request, *names: str) -> list[str]:
@@ -83,34 +80,24 @@ async def sign_in(request: Request) -> Response:
     cookie = jwt.encode(claims, settings.secret("cookies"), "HS256")
     response = JSONResponse({})
     secure = GATEWAY_URL.startswith("https:")
-    response.set_cookie("shop", cookie, SESSION_SECONDS, httponly=True, secure=secure)
+    response.set_cookie("app", cookie, SESSION_SECONDS, httponly=True, secure=secure)
     return response
 
 
 def sign_out(_: Request) -> Response:
     response = JSONResponse({})
-    response.delete_cookie("shop")
+    response.delete_cookie("app")
     return response
 
 
 def session(request: Request) -> Response:
     if person := signed_in_person(request):
         access = {"url": GATEWAY_URL, "agent": settings.ASSISTANT, "token": gateway_token(person)}
-        body = {"account": profile(person) | access}
+        welcome = {"greeting": product.GREETING, "suggestions": product.SUGGESTIONS}
+        body = {"account": profile(person) | access | welcome}
     else:
         body = {"demoPeople": [profile(name) for name in demo_people()]} if DEMO else {}
     return JSONResponse(body, headers={"Cache-Control": "no-store"})
-
-
-async def pay(request: Request) -> Response:
-    """Takes no money, so it works only in the demo."""
-    if not DEMO:
-        raise HTTPException(501, "This shop has no payment provider yet.")
-    [order] = await read_fields(request, "order")
-    if order not in store.orders_of(signed_in_person(request) or ""):
-        raise HTTPException(404, "You have no such order.")
-    await asyncio.to_thread(payments.report_payment, GATEWAY_URL, order)
-    return JSONResponse({})
 
 
 app = Starlette(
@@ -118,9 +105,10 @@ app = Starlette(
         Route("/api/session", session),
         Route("/api/sign-in", sign_in, methods=["POST"]),
         Route("/api/sign-out", sign_out, methods=["POST"]),
-        Route("/api/pay", pay, methods=["POST"]),
+        *(route for name in product.PAGES for route in importlib.import_module(name).routes),
         Mount("/", StaticFiles(directory="build", html=True, check_dir=False)),
     ]
 )
+app.state.signed_in_person = signed_in_person  # for the modules of product.PAGES
 if DEMO:
     app.add_middleware(TrustedHostMiddleware, allowed_hosts=["127.0.0.1", "localhost"])

@@ -1,4 +1,4 @@
-"""Runs a copy of the shop as in production, with its own data, ports and companies."""
+"""Runs a copy of the app as in production, with its own data, ports and companies."""
 
 import contextlib
 import json
@@ -19,23 +19,24 @@ import store
 
 pytest_plugins = ["aether.testing"]
 
+# The budget is small, so that a test can use it up. Give each of your tests its own person.
 SETTINGS = """
 companies.acme = {name = "Acme", managers = ["acme/maria"]}
 companies.globex = {name = "Globex", managers = ["globex/gus"]}
-budget = {per_request = 10_000, per_day = 10_000}
+budget = {per_request = 1000, per_day = 1000}
 """
 
 
 class Person:
     """Signs in at the backend, and then uses the gateway's HTTP API with its token."""
 
-    def __init__(self, shop: str, user: str, password: str | None = None) -> None:
+    def __init__(self, app: str, user: str, password: str | None = None) -> None:
         self._http = build_opener(ProxyHandler({}), HTTPCookieProcessor())
         self.headers = {"Content-Type": "application/json"}
         if password is None:
             password = store.new_password(user)
-        self.request(f"{shop}/api/sign-in", user=user, password=password)
-        account = self.request(f"{shop}/api/session")["account"]
+        self.request(f"{app}/api/sign-in", user=user, password=password)
+        account = self.request(f"{app}/api/session")["account"]
         self.headers["Authorization"] = f"Bearer {account['token']}"
         self.gateway_url = account["url"]
 
@@ -45,7 +46,7 @@ class Person:
             return json.loads(response.read() or "null")
 
     def api(self, path: str, **body: str) -> Any:
-        return self.request(f"{self.gateway_url}/v1/ws/shop/{path}", **body)
+        return self.request(f"{self.gateway_url}/v1/ws/app/{path}", **body)
 
     def say(self, text: str, to: str = "assistant") -> Any:
         """Returns the call when it has ended or asks."""
@@ -58,12 +59,14 @@ class Person:
 def copy_project(directory: Path) -> None:
     for source in Path().glob("*.py"):
         shutil.copy(source, directory)
-    (directory / "shop.toml").write_text(SETTINGS)
+    (directory / "companies.toml").write_text(SETTINGS)
+    # An empty value must mean the default.
+    (directory / ".env").write_text("MODEL=\nOPENAI_BASE_URL=\nWEB_CONCURRENCY=\n")
     with socket.create_server(("127.0.0.1", 0)) as free:
         address = f"127.0.0.1:{free.getsockname()[1]}"
-    # The copy takes no key that could lead to the real shop's data.
+    # The copy takes no key that could lead to the real app's data.
     real = yaml.safe_load(Path("gateway.yaml").read_bytes())
-    config = {key: real[key] for key in ("auth", "hooks", "triggers")}
+    config = {key: real[key] for key in ("auth", "hooks", "triggers") if key in real}
     config |= {"data_dir": "data", "jwt": {"key_file": "secrets/signing.hs256"}}
     config |= {"grpc_addr": "127.0.0.1:0", "http_addr": address, "ops_addr": "off"}
     config |= {"http": {"public_url": f"http://{address}"}}
@@ -71,9 +74,9 @@ def copy_project(directory: Path) -> None:
 
 
 @pytest.fixture(scope="session")
-def shop(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+def app(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """Yields the backend's URL. The copy gets no API key, so it uses the scripted model."""
-    directory = tmp_path_factory.mktemp("shop")
+    directory = tmp_path_factory.mktemp("app")
     copy_project(directory)
     command, env = [sys.executable, "run.py"], {"PATH": os.environ["PATH"], "PORT": "0"}
     with (
@@ -81,7 +84,7 @@ def shop(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True) as process,
     ):
         try:
-            yield next(line.split()[-1] for line in process.stdout if "The shop is at" in line)
+            yield next(line.split()[-1] for line in process.stdout if "The app is at" in line)
         finally:
             process.terminate()
             process.communicate()

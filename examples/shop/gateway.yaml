@@ -9,30 +9,15 @@ grpc_addr: 127.0.0.1:50051
 http_addr: 127.0.0.1:8080
 ops_addr: 127.0.0.1:9464
 
-# Production needs the public URLs of the gateway and of the shop's page.
+# Production needs the public URLs of the gateway and of the page.
 # http:
 #   public_url: https://agents.example.com
 #   cors:
-#     origins: [https://shop.example.com]
+#     origins: [https://app.example.com]
 
 auth:
-  # Users are denied all other agents, such as the tool servers and shipping.
-  user_agents: [shop::assistant]
-
-# A signed request to /v1/hooks/payments becomes an event, and that event starts a call.
-# Without source, any agent of the workspace could send such an event.
-hooks:
-  - name: payments
-    scheme: standard
-    secret_file: secrets/payments
-    to: event::shop
-triggers:
-  - name: ship
-    from: event::shop
-    source: br::hook::payments
-    filter: payments.order.paid
-    call: tb::shop::shipping
-    key: /order
+  # Users are denied all other agents, such as the tool servers.
+  user_agents: [app::assistant]
 
 tasks:
   # Users do not see the text of a handler's exception, which can quote a secret.
@@ -42,5 +27,21 @@ conversations:
 search:
   enabled: true
 limits:
-  # At this size the shop gets no new calls. Keep it well below the size of the disk.
+  # At this size the app gets no new calls. Keep it well below the size of the disk.
   stored_bytes_per_workspace: 32GiB
+
+# Only the shop needs the rest of this file.
+# A signed request to /v1/hooks/payments becomes an event, and that event starts a call.
+# Without source, any agent of the workspace could send such an event.
+hooks:
+  - name: payments
+    scheme: standard
+    secret_file: secrets/hooks
+    to: event::app
+triggers:
+  - name: ship
+    from: event::app
+    source: br::hook::payments
+    filter: payments.order.paid
+    call: tb::app::shipping
+    key: /order

@@ -16,8 +16,8 @@ from typing import Any
 import dotenv
 import yaml
 
+import product
 import settings
-import store
 
 PYTHON = sys.executable
 GATEWAY = str(Path(PYTHON).with_name("gateway"))
@@ -42,7 +42,7 @@ def stop(*_: object) -> None:
 
 def create_secrets() -> None:
     Path("secrets").mkdir(exist_ok=True)
-    for name in ("signing.hs256", "cookies", "payments"):
+    for name in ("signing.hs256", "cookies", "hooks"):
         with contextlib.suppress(FileExistsError), Path("secrets", name).open("xb") as file:
             file.write(base64.b64encode(secrets.token_bytes(48)))
 
@@ -81,47 +81,50 @@ def start_agents(*flags: str) -> None:
         join = [GATEWAY, "join", "--as", settings.tools_address(company), "--mcp-stdio"]
         approvers = ",".join(details["managers"])
         join += ["--tool-timeout=2m"]  # a tool that hangs would otherwise hold up its chat
-        join += [f"--approve=refund={approvers}", "--", PYTHON, "tools.py", company]
+        for tool in product.NEEDS_APPROVAL:
+            join += [f"--approve={tool}={approvers}", "--self-approval=deny"]
+        join += ["--", PYTHON, "tools.py", company]
         connectors.append(start(*join, stdout=subprocess.PIPE))
     launch = [GATEWAY, "run", *flags]
-    start(*launch, "--as", settings.SHIPPING, "--", PYTHON, "shipping.py")
+    for name in product.INTERNAL_AGENTS:
+        start(*launch, "--as", f"tb::{settings.WORKSPACE}::{name}", "--", PYTHON, f"{name}.py")
     start(*launch, "--as", settings.ASSISTANT, "--replicas=1..2", "--", PYTHON, "assistant.py")
     if not all(connector.stdout.readline() for connector in connectors):
-        sys.exit("A tool server did not join. Check tools.py, and the companies in shop.toml.")
+        sys.exit("A tool server did not join. Check tools.py, product.py and companies.toml.")
 
 
 def main(demo: bool) -> None:
-    dotenv.load_dotenv(".env", encoding="utf-8-sig")
+    for name, value in dotenv.dotenv_values(".env", encoding="utf-8-sig").items():
+        if value and not os.environ.get(name):  # An empty value means the default.
+            os.environ[name] = value
     os.umask(0o077)
     create_secrets()
     try:
-        listener = socket.create_server(("127.0.0.1", int(os.environ.get("PORT", 8000))))
+        listener = socket.create_server(("127.0.0.1", int(os.environ.get("PORT") or 8000)))
     except OSError as error:
         sys.exit(f"{error.strerror}. Choose another port with the variable PORT.")
     port = listener.getsockname()[1]
 
     if demo:
-        for order in store.SAMPLE_ORDERS:
-            store.add_order(*order)
         os.environ["AETHER_HTTP_CORS_ORIGINS"] = f"http://127.0.0.1:{port},http://localhost:{port}"
         os.environ.setdefault("AETHER_LOG_LEVEL", "warn")
-        os.environ.update(SHOP_MODE="demo", SHOP_GATEWAY_URL=start_gateway())
+        os.environ.update(APP_MODE="demo", APP_GATEWAY_URL=start_gateway())
         start_agents("--watch")
     else:
-        os.environ.update(SHOP_MODE="production", SHOP_GATEWAY_URL=public_url())
+        os.environ.update(APP_MODE="production", APP_GATEWAY_URL=public_url())
         start_gateway()
         start_agents()
     backend = [PYTHON, "-m", "uvicorn", "backend:app", "--log-level=warning"]
     start(*backend, f"--fd={listener.fileno()}", pass_fds=[listener.fileno()])
 
-    print(f"\nThe shop is at http://127.0.0.1:{port}\n", flush=True)
+    print(f"\nThe app is at http://127.0.0.1:{port}\n", flush=True)
     os.wait()
-    sys.exit("A process has exited, so the shop has stopped.")
+    sys.exit("A process has exited, so the app has stopped.")
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--demo", action="store_true", help="add sample orders; need no passwords")
+    parser.add_argument("--demo", action="store_true", help="add sample data; need no passwords")
     for number in STOP_SIGNALS:
         signal.signal(number, stop)
     with running:

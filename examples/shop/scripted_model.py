@@ -60,8 +60,11 @@ def respond(messages: list[ModelMessage]) -> str | DeltaToolCall:
     return f'Which order do you mean? Write "Refund" and one of these numbers:\n\n{listing}'
 
 
-async def stream(messages: list[ModelMessage], _: AgentInfo) -> AsyncIterator[str | DeltaToolCalls]:
-    response = respond(messages)
+async def stream(
+    messages: list[ModelMessage], info: AgentInfo
+) -> AsyncIterator[str | DeltaToolCalls]:
+    is_shop = any(tool.name == "list_orders" for tool in info.function_tools)
+    response = respond(messages) if is_shop else "I have no script for these tools. Set a model."
     yield response if isinstance(response, str) else {0: response}
 
 

@@ -1,15 +1,19 @@
-"""The companies and the budget of shop.toml, and the addresses of the shop's agents."""
+"""The companies and the budget of companies.toml, and the addresses of the agents."""
 
+import os
 import tomllib
 from pathlib import Path
 
-_FILE = tomllib.loads(Path("shop.toml").read_text(encoding="utf-8-sig"))
+_FILE = tomllib.loads(Path("companies.toml").read_text(encoding="utf-8-sig"))
 COMPANIES = _FILE["companies"]
 BUDGET = _FILE["budget"]
 
-WORKSPACE = "shop"
+WORKSPACE = "app"
 ASSISTANT = f"tb::{WORKSPACE}::assistant"
-SHIPPING = f"tb::{WORKSPACE}::shipping"
+
+# run.py sets these variables for the processes that it starts.
+DEMO = os.environ.get("APP_MODE") == "demo"
+GATEWAY_URL = os.environ.get("APP_GATEWAY_URL", "")
 
 
 def tools_address(company: str) -> str:
@@ -19,7 +23,7 @@ def tools_address(company: str) -> str:
 def company_of(person: str) -> str:
     company, _, name = person.partition("/")
     if company not in COMPANIES or not name:
-        raise ValueError(f"{person!r} is not COMPANY/NAME with a company of shop.toml")
+        raise ValueError(f"{person!r} is not COMPANY/NAME with a company of companies.toml")
     return company
 
 

@@ -2,12 +2,12 @@
 
 import aether
 
-import store
+import orders
 
 
 async def ship(call: aether.Call) -> str:
     order = str(call.json()["order"])
-    if await call.step("ship", store.change_status, order, "unpaid", "shipped"):
+    if await call.step("ship", orders.change_status, order, "unpaid", "shipped"):
         return f"Order {order} is shipped."
     return f"Order {order} does not wait for a payment."
 

@@ -20,10 +20,10 @@ func read(t *testing.T, path string) string {
 	return string(text)
 }
 
-// codeBlocks returns a page's blocks of one language. The Python SDK's tests run the section on end users.
+// codeBlocks returns a page's blocks of one language. The Python SDK's tests run the last two sections of the launch guide.
 func codeBlocks(t *testing.T, path, language string) (blocks []string) {
 	t.Helper()
-	page, _, _ := strings.Cut(read(t, path), "\n## End users\n")
+	page, _, _ := strings.Cut(read(t, path), "\n## Choosing approvers with a function\n")
 	for _, match := range regexp.MustCompile("(?s)```"+language+"\n(.*?)```").FindAllStringSubmatch(page, -1) {
 		blocks = append(blocks, match[1])
 	}
@@ -40,13 +40,42 @@ func TestGuidesQuoteTheShop(t *testing.T) {
 		{projectGuide, "python", "assistant.py"},
 		{projectGuide, "yaml", "gateway.yaml"},
 		{projectGuide, "tsx", "web/chat.tsx"},
-		{launchGuide, "toml", "shop.toml"},
+		{launchGuide, "toml", "companies.toml"},
 	} {
 		for _, block := range codeBlocks(t, quote.page, quote.language) {
 			if !strings.Contains(words(read(t, root+"/examples/shop/"+quote.file)), words(block)) {
 				t.Errorf("%s lacks this block of %s:\n%s", quote.file, quote.page, block)
 			}
 		}
+	}
+}
+
+func TestOnlyTheFilesThatTheReadmeNamesKnowTheShop(t *testing.T) {
+	t.Parallel()
+	dir := root + "/examples/shop/"
+	_, steps, _ := strings.Cut(read(t, dir+"README.md"), "## Make it your own")
+	steps, _, _ = strings.Cut(steps, "The other files")
+	files, _ := run(t, dir, nil, "git", "grep", "-ilE", "shop|refund|orders|payment|shipping|customer")
+	for file := range strings.FieldsSeq(files) {
+		if file != "README.md" && !strings.Contains(steps, "`"+file+"`") {
+			t.Errorf("%s mentions the shop", file)
+		}
+	}
+}
+
+// replaceShop follows the README's steps to another product.
+func replaceShop(t *testing.T, p project) {
+	t.Helper()
+	for _, file := range []string{"orders.py", "payments.py", "shipping.py", "test_shop.py"} {
+		must(t, os.Remove(filepath.Join(p.dir, file)))
+	}
+	config, _, _ := strings.Cut(read(t, filepath.Join(p.dir, "gateway.yaml")), "\nhooks:")
+	for file, text := range map[string]string{
+		"gateway.yaml": config,
+		"product.py":   read(t, filepath.Join(p.dir, "product.py")) + "NEEDS_APPROVAL = INTERNAL_AGENTS = PAGES = []\n",
+		"tools.py":     "from mcp.server.mcpserver import MCPServer\ns = MCPServer('desk')\ns.add_tool(lambda: 'none', 'tickets')\ns.run()\n",
+	} {
+		must(t, os.WriteFile(filepath.Join(p.dir, file), []byte(text), 0o600))
 	}
 }
 

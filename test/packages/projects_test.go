@@ -27,7 +27,7 @@ func newProject(t *testing.T, gateway, dist, template string) project {
 	p := project{dir: shortTempDir(t), httpAddr: testservices.FreeAddr(t)}
 	p.env = []string{
 		"AETHER_GRPC_ADDR=" + testservices.FreeAddr(t), "AETHER_HTTP_ADDR=" + p.httpAddr, "AETHER_OPS_ADDR=off", "PORT=0",
-		"MAKEFLAGS=", "PYTHONPATH=", "PYTHONDONTWRITEBYTECODE=", "MODEL=", "OPENAI_API_KEY=", "ANTHROPIC_API_KEY=",
+		"MAKEFLAGS=", "PYTHONPATH=", "PYTHONDONTWRITEBYTECODE=", "MODEL=", "OPENAI_BASE_URL=", "OPENAI_API_KEY=", "ANTHROPIC_API_KEY=",
 	}
 	run(t, dist, nil, gateway, "new", p.dir, "--template", template)
 	if testtier.Long() {
@@ -71,7 +71,7 @@ func (p project) serve(t *testing.T, target, ready string) string {
 	return ""
 }
 
-const shopIsReady = "The shop is at "
+const shopIsReady = "The app is at "
 
 func runShop(t *testing.T, p project) {
 	t.Run("make run", func(t *testing.T) {
@@ -82,6 +82,11 @@ func runShop(t *testing.T, p project) {
 	t.Run("make serve", func(t *testing.T) {
 		testtier.OnlyLong(t, "the subtest make test")
 		launchAsInTheGuide(t, p)
+	})
+	t.Run("another product", func(t *testing.T) {
+		testtier.OnlyLong(t, "TestOnlyTheFilesThatTheReadmeNamesKnowTheShop")
+		replaceShop(t, p)
+		run(t, p.dir, p.env, "make", "test")
 	})
 }
 

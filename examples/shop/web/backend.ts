@@ -11,6 +11,8 @@ export interface Account extends Profile {
   url: string;
   agent: string;
   token: string;
+  greeting: string;
+  suggestions: string[];
 }
 
 async function request<T>(path: string, options?: RequestInit): Promise<T> {

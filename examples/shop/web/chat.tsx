@@ -1,12 +1,14 @@
-// A customer's chat. The gateway stores the conversations, so they survive a reload.
+// The chat. The gateway stores the conversations, so they survive a reload.
 import type { Conversation, Session } from "@aether-gateway/sdk";
 import { AetherChatTransport, type CallMessage } from "@aether-gateway/sdk/ai";
 import { Chat, useChat } from "@ai-sdk/react";
 import { lastAssistantMessageIsCompleteWithApprovalResponses } from "ai";
-import { type ReactNode, useEffect, useState } from "react";
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useEffect, useRef, useState } from "react";
+import type { Account } from "./backend";
 import { Message } from "./message";
 
 const maxRecent = 20;
+const retryPrefix = "Try again, but repeat nothing that is already done: ";
 
 interface OpenChat {
   chat: Chat<CallMessage>;
@@ -22,7 +24,7 @@ export async function openChat(session: Session, agent: string, wanted: string |
   for await (const conversation of session.conversations()) {
     if (recent.push(conversation) === maxRecent) break;
   }
-  const id = wanted ?? recent[0]?.contextId ?? "first";
+  const id = wanted || recent[0]?.contextId || "first";
   const transport = new AetherChatTransport({ session, to: agent, replace: true });
   const messages = await transport.history(id);
   const chat = new Chat({ id, transport, messages, sendAutomaticallyWhen: lastAssistantMessageIsCompleteWithApprovalResponses });
@@ -31,15 +33,25 @@ export async function openChat(session: Session, agent: string, wanted: string |
 
 const switchTo = (id: string): void => location.assign(`?chat=${encodeURIComponent(id)}`);
 
-function explain(error: Error | undefined): string | undefined {
-  if (!error?.message.includes("model tokens")) return error?.message;
-  return error.message.includes("today") ? "You have reached today's limit. Please come back tomorrow." : "This chat is too long. Please begin a new one.";
+/** Returns what the user reads about a failure, and what can help. */
+function explain(reason: string): { text: string; remedy?: "retry" | "new chat" } {
+  if (reason.includes("the model refused the request")) return { text: "The model refused the request. This chat may be too long.", remedy: "new chat" };
+  if (!reason.includes("model tokens")) return { text: reason, remedy: "retry" };
+  return reason.includes("today") ? { text: "You have reached today's limit. Please come back tomorrow." } : { text: "This chat is too long.", remedy: "new chat" };
 }
 
-export function ChatPage({ chat, transport, firstCursor, recent, user }: OpenChat & { user: string }): ReactNode {
+/** A retry is a new message. After `regenerate()`, the agent would forget the tools that have run, and run them again. */
+function retryText(messages: CallMessage[]): string {
+  const firstAnswer = messages.findIndex(({ metadata }) => metadata?.callId === messages.at(-1)?.metadata?.callId);
+  const request = messages[firstAnswer - 1]?.parts.find((part) => part.type === "text")?.text ?? "";
+  return request.startsWith(retryPrefix) ? request : retryPrefix + request;
+}
+
+export function ChatPage({ chat, transport, firstCursor, recent, account }: OpenChat & { account: Account }): ReactNode {
   const { messages, setMessages, sendMessage, status, error } = useChat({ chat, resume: true });
   const [cursor, setCursor] = useState(firstCursor);
   const [problem, setProblem] = useState<Error>();
+  const input = useRef<HTMLTextAreaElement>(null);
   // The answer continues when a manager, another tab or a timeout closes its question.
   useEffect(() => transport.follow(chat), [transport, chat]);
 
@@ -52,9 +64,22 @@ export function ChatPage({ chat, transport, firstCursor, recent, user }: OpenCha
   // The handler finds the body in call.metadata["ai.body"].
   const send = (text: string): void => void sendMessage({ text }, { body: { language: navigator.language } });
   const busy = status === "submitted" || status === "streaming";
-  const canStop = busy || messages.at(-1)?.metadata?.status === "waiting_input";
+  const last = messages.at(-1)?.metadata;
+  const canStop = busy || last?.status === "waiting_input";
+  const hasFailed = !busy && last?.status === "failed";
+  const failure = explain((hasFailed ? last.reason : (error ?? problem)?.message) ?? "");
+
+  function sendOnEnter(event: KeyboardEvent): void {
+    if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing) return;
+    event.preventDefault();
+    if (!busy) input.current?.form?.requestSubmit();
+  }
+  /** All buttons but Copy disappear or become disabled when they are pressed, and would lose the focus. */
+  function keepFocus({ target }: MouseEvent): void {
+    if (target instanceof Element && target.matches("button:not(.code *)")) input.current?.focus();
+  }
   return (
-    <main className="chat">
+    <main className="chat" onClickCapture={keepFocus}>
       <nav className="row" aria-label="Chats">
         <select aria-label="Chat" value={chat.id} onChange={(event) => switchTo(event.target.value)}>
           {!recent.some(({ contextId }) => contextId === chat.id) && <option value={chat.id}>This chat</option>}
@@ -62,23 +87,26 @@ export function ChatPage({ chat, transport, firstCursor, recent, user }: OpenCha
         </select>
         <button type="button" onClick={() => switchTo(chat.generateId())}>New chat</button>
       </nav>
-      <div className="scroller">
-        <div className="stack" role="log" aria-label="Conversation">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
+      <div className="scroller" role="log" aria-label="Conversation" tabIndex={0}>
+        <div className="stack">
           {cursor && <button type="button" onClick={() => void showEarlier().catch(setProblem)}>Show earlier messages</button>}
           {messages.length === 0 && (
             <div className="card narrow">
               <h1>How can we help?</h1>
-              <p className="note">Ask about an order, a payment or a refund.</p>
-              <button type="button" onClick={() => send("Show my orders")}>Show my orders</button>
+              <p className="note">{account.greeting}</p>
+              {account.suggestions.map((text) => <button key={text} type="button" onClick={() => send(text)}>{text}</button>)}
             </div>
           )}
-          {messages.map((message, i) => <Message key={message.id} message={message} previous={messages[i - 1]} chat={chat} user={user} busy={busy} />)}
+          {messages.map((message, i) => <Message key={message.id} message={message} previous={messages[i - 1]} chat={chat} user={account.user} busy={busy} />)}
           {busy && <p className="note">Working…</p>}
         </div>
       </div>
-      <p role="alert">{explain(error ?? problem)}</p>
+      <p role="alert">{failure.text}</p>
+      {hasFailed && failure.remedy === "retry" && <button type="button" onClick={() => send(retryText(messages))}>Retry</button>}
+      {failure.remedy === "new chat" && <button type="button" onClick={() => switchTo(chat.generateId())}>Begin a new chat</button>}
       <form className="row" action={(form) => send(String(form.get("text")))}>
-        <input name="text" aria-label="Message" placeholder="Write a message" autoComplete="off" required />
+        <textarea ref={input} name="text" rows={1} onKeyDown={sendOnEnter} aria-label="Message" placeholder="Write a message" required />
         {canStop && <button type="button" onClick={() => void transport.cancel(chat.id).catch(setProblem)}>Stop</button>}
         <button type="submit" className="primary" disabled={busy}>Send</button>
       </form>

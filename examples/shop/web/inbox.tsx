@@ -1,8 +1,8 @@
-// A manager's inbox. The gateway lists only the questions that this person may answer.
+// An approver's inbox. The gateway lists only the questions that this person may answer.
 import { type OpenQuestion, type Session, withNote } from "@aether-gateway/sdk";
 import { type ReactNode, useEffect, useState } from "react";
 import { nameOf } from "./backend";
-import { Arguments, labelOf, toolCallOf } from "./tool";
+import { Arguments, labelOf, toolCallOf, wordingOf } from "./tool";
 
 const pollMs = 2000;
 
@@ -28,7 +28,7 @@ export function Inbox({ session }: { session: Session }): ReactNode {
   }, [session]);
   return (
     <main className="stack">
-      <h1>Inbox</h1>
+      <h1 id="inbox" tabIndex={-1}>Inbox</h1>
       <p role="alert">{error?.message}</p>
       {questions?.length === 0 && <p className="card note">No request is waiting for you.</p>}
       {questions?.map((question) => <Request key={`${question.callId} ${question.id}`} question={question} />)}
@@ -44,6 +44,7 @@ function Request({ question }: { question: OpenQuestion }): ReactNode {
   const hasChoices = question.choices.length > 0;
   function reply(choice: string): void {
     setSent(true);
+    document.getElementById("inbox")?.focus(); // The pressed button will disappear.
     question.reply(hasChoices ? withNote(choice, note) : note).catch((failure: Error) => {
       setError(failure);
       setSent(false);
@@ -51,7 +52,7 @@ function Request({ question }: { question: OpenQuestion }): ReactNode {
   }
   return (
     <article className="card">
-      <h2>{tool ? labelOf(tool.name) : question.text}</h2>
+      <h2>{tool ? wordingOf(tool.name, question.text) || labelOf(tool.name) : question.text}</h2>
       <p className="note">For {nameOf(question.caller)}, since {question.askedAt.toLocaleString([], { dateStyle: "medium", timeStyle: "short" })}</p>
       {tool && <Arguments values={tool.arguments} />}
       <label>{hasChoices ? "Reason, if you deny it" : "Reply"} <input value={note} onChange={(event) => setNote(event.target.value)} /></label>

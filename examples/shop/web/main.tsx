@@ -1,7 +1,7 @@
-// Chooses the page: sign-in, a payment, a manager's inbox or a customer's chat.
+// Chooses the page: sign-in, the inbox or the chat.
 import { type ReactNode, useState } from "react";
 import { createRoot } from "react-dom/client";
-import { type Account, connectToGateway, loadSession, nameOf, type Profile, post } from "./backend";
+import { connectToGateway, loadSession, nameOf, type Profile, post } from "./backend";
 import { ChatPage, openChat } from "./chat";
 import { Inbox } from "./inbox";
 
@@ -18,7 +18,7 @@ function SignIn({ demoPeople }: { demoPeople: Profile[] | undefined }): ReactNod
       {demoPeople && <p className="note">The demo needs no password. Open a private window to be a second person.</p>}
       {demoPeople?.map(({ user, company, isManager }) => (
         <button key={user} type="button" className="spread" onClick={() => signIn({ user })}>
-          <b>{nameOf(user)}</b> <span className="note">{isManager ? "Manager" : "Customer"} of {company}</span>
+          <b>{nameOf(user)}</b> <span className="note">{isManager ? "Manager" : "User"} at {company}</span>
         </button>
       ))}
       {!demoPeople && (
@@ -33,47 +33,29 @@ function SignIn({ demoPeople }: { demoPeople: Profile[] | undefined }): ReactNod
   );
 }
 
-/** Stands in for the page of a payment provider. */
-function Payment({ order }: { order: string }): ReactNode {
-  const [isPaid, setPaid] = useState(false);
-  const [error, setError] = useState<Error>();
-  const pay = (): void => void post("pay", { order }).then(() => setPaid(true), setError);
-  return (
-    <main className="card narrow">
-      <h1>Order {order}</h1>
-      <p>{isPaid ? "Thank you. We will ship your order now." : "This test payment costs nothing."}</p>
-      {!isPaid && <button type="button" className="primary" onClick={pay}>Pay</button>}
-      <button type="button" onClick={goHome}>Back to the chat</button>
-      <p role="alert">{error?.message}</p>
-    </main>
-  );
-}
-
-async function pageFor(account: Account): Promise<ReactNode> {
-  const query = new URLSearchParams(location.search);
-  const order = query.get("pay");
-  if (order) return <Payment order={order} />;
-  const session = await connectToGateway(account);
-  if (account.isManager) return <Inbox session={session} />;
-  return <ChatPage user={account.user} {...await openChat(session, account.agent, query.get("chat"))} />;
-}
-
 async function load(): Promise<ReactNode> {
   const { account, demoPeople } = await loadSession();
   if (!account) return <SignIn demoPeople={demoPeople} />;
   document.title = account.company;
+  const session = await connectToGateway(account);
+  const query = new URLSearchParams(location.search);
+  const showsInbox = query.has("inbox") || (account.isManager && !query.has("chat"));
+  // An agent's `approvers` can also name a person who is no manager.
+  const isApprover = account.isManager || showsInbox || !(await session.questions().next()).done;
   return (
     <>
       <header>
         <b>{account.company}</b>
+        {isApprover && <a href="?chat" aria-current={!showsInbox && "page"}>Chat</a>}
+        {isApprover && <a href="?inbox" aria-current={showsInbox && "page"}>Inbox</a>}
         <span className="note">{nameOf(account.user)}</span>
         <button type="button" onClick={() => void post("sign-out").then(goHome)}>Sign out</button>
       </header>
-      {await pageFor(account)}
+      {showsInbox ? <Inbox session={session} /> : <ChatPage account={account} {...await openChat(session, account.agent, query.get("chat"))} />}
     </>
   );
 }
 
 const root = createRoot(document.getElementById("app") as HTMLElement);
 root.render(<p className="note narrow">Connecting…</p>);
-root.render(await load().catch((error: Error) => <p role="alert" className="card narrow">The shop is unavailable: {error.message}</p>));
+root.render(await load().catch((error: Error) => <p role="alert" className="card narrow">The assistant is unavailable: {error.message}</p>));

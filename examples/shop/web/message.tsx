@@ -2,13 +2,10 @@
 import type { CallMessage } from "@aether-gateway/sdk/ai";
 import type { Chat } from "@ai-sdk/react";
 import { getToolName, isToolUIPart } from "ai";
-import MarkdownIt from "markdown-it";
 import type { ReactNode } from "react";
 import { nameOf } from "./backend";
-import { Arguments, labelOf } from "./tool";
-
-// It escapes HTML and rejects script links. An image would let a model send the chat to any server.
-const markdown = new MarkdownIt({ linkify: true, breaks: true }).disable("image");
+import { Markdown } from "./markdown";
+import { Arguments, labelOf, wordingOf } from "./tool";
 
 interface MessageProps {
   message: CallMessage;
@@ -40,20 +37,20 @@ export function Message({ message, previous, chat, user, busy }: MessageProps): 
       {message.parts.map((part, i) => <Part key={i} part={part} chat={chat} isMarkdown={message.role === "assistant"} />)}
       {status === "queued" && <p className="note">Waiting for the assistant.</p>}
       {held && <p className="waiting">We are fixing a problem, and will then continue with your request.</p>}
+      {status === "failed" && <p className="failed">This answer failed.</p>}
       {status === "cancelled" && <p className="note">Stopped.</p>}
       {asks && approvers && !approvers.includes(user) && <p className="waiting">Waiting for {approvers.map(nameOf).join(" or ")} to decide. The answer will appear here.</p>}
       {asks && choices?.map((text) => <button key={text} type="button" onClick={() => void chat.sendMessage({ text })}>{text}</button>)}
-      {author === "user" && <button type="button" className="edit" disabled={busy} onClick={edit}>Edit</button>}
+      {author === "user" && <button type="button" className="small" disabled={busy} onClick={edit}>Edit</button>}
     </article>
   );
 }
 
 function Part({ part, chat, isMarkdown }: { part: CallMessage["parts"][number]; chat: Chat<CallMessage>; isMarkdown: boolean }): ReactNode {
-  // markdown-it has escaped the text of this HTML.
-  if (part.type === "text") return isMarkdown ? <div className="stack" dangerouslySetInnerHTML={{ __html: markdown.render(part.text) }} /> : <p>{part.text}</p>;
+  if (part.type === "text") return isMarkdown ? <Markdown text={part.text} /> : <p>{part.text}</p>;
   if (part.type === "file") return <p><a href={part.url} download>{part.filename ?? part.mediaType}</a></p>;
   if (!isToolUIPart(part)) return null;
-  // A customer sees only the tools that need a decision.
+  // A user sees only the tools that need a decision.
   const name = labelOf(getToolName(part));
   if (part.state === "output-denied") return <p className="note">{name}: denied</p>;
   if (part.state !== "approval-requested") return null;
@@ -61,6 +58,7 @@ function Part({ part, chat, isMarkdown }: { part: CallMessage["parts"][number]; 
   return (
     <>
       <b>{name}: needs your approval</b>
+      <p>{wordingOf(getToolName(part), part.approval.requestReason)}</p>
       <Arguments values={part.input} />
       <div className="row">
         <button type="button" className="primary" onClick={() => respond(true)}>Approve</button>

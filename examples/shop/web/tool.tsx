@@ -6,14 +6,20 @@ export function toolCallOf(data: unknown): { name: string; arguments: unknown } 
   return Object(data).tool_call;
 }
 
-/** Returns "List orders" for "list_orders". */
+/** Returns "Send mail" for "send_mail". */
 export function labelOf(name: string): string {
   return name.charAt(0).toUpperCase() + name.slice(1).replaceAll("_", " ");
 }
 
+/** Returns the text of an approval, unless that is the default of an adapter or of `gateway join`. */
+export function wordingOf(tool: string, text = ""): string | undefined {
+  const isDefault = text === `Run the tool ${tool}?` || (text.startsWith(`Run the tool ${tool} for `) && text.endsWith("}"));
+  return isDefault ? undefined : text;
+}
+
 export function Arguments({ values }: { values: unknown }): ReactNode {
   return (
-    <table aria-label="Details">
+    <table className="details" aria-label="Details">
       <tbody>
         {Object.entries(values ?? {}).map(([name, value]) => (
           <tr key={name}>

@@ -17,7 +17,7 @@ GUIDES = {
     if "[Start a gateway](../README.md#running-the-examples)" in guide.read_text()
 }
 # The sections before this one are about the project of `gateway new`.
-GUIDES["companies"] = GUIDES["companies"].partition("\n## End users\n")[2]
+GUIDES["companies"] = GUIDES["companies"].partition("\n## Choosing approvers with a function\n")[2]
 
 
 # The code blocks that `Reader` does not run: their number, and the test that does.

@@ -1,6 +1,7 @@
 // What ordinary customers do to a chat, on the React page of the examples and in the console.
 
 import assert from 'node:assert/strict';
+import { focused, usable } from '../harness/access.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { alone, userToken } from '../harness/control.mjs';
@@ -14,7 +15,7 @@ class ReactChat {
   }
 
   static async open(page, user, agent) {
-    const account = { user, agent, company: 'Acme', url: await alone.origin(), token: await userToken(user, agent.split('::')[1]) };
+    const account = { user, agent, company: 'Acme', suggestions: [], url: await alone.origin(), token: await userToken(user, agent.split('::')[1]) };
     await page.route('**/api/session', (route) => route.fulfill({ json: { account } }));
     await page.goto(`${known}/shop/`);
     return new ReactChat(page);
@@ -57,9 +58,69 @@ scenario('customers: on the React page, a message, a manager and Stop each close
   await chat.answers(3, ': needs your approval');
   await chat.button('Stop').click();
   await chat.answers(3, 'Stopped.');
+  assert.equal((await page.evaluate(focused))?.name, 'Message');
   await chat.send(name);
   await chat.button('Deny').click();
   await chat.answers(4, ': denied');
+  assert.equal((await page.evaluate(focused))?.name, 'Message');
+});
+
+scenario('customers: the React page marks a failure, retries without forgetting it, and offers a new chat', async ({ page, name }) => {
+  const agent = await Agent.enter(name);
+  const chat = await ReactChat.open(page, name, agent.address);
+  await chat.send('Pay 5');
+  await (await agent.turn()).fail('the model is down');
+  await page.getByText('This answer failed.').waitFor();
+  await page.reload();
+  for (const [i, reason] of ['still down', 'the model refused the request'].entries()) {
+    await chat.button('Retry').click();
+    const retry = await agent.turn();
+    assert.equal(retry.text, 'Try again, but repeat nothing that is already done: Pay 5');
+    await retry.fail(reason);
+    await page.getByText('This answer failed.').nth(i + 1).waitFor();
+  }
+  await page.reload();
+  await chat.button('Begin a new chat').waitFor();
+  // A call that a retry had replaced would have left the conversation, with the agent's memory of its tools.
+  assert.deepEqual([await page.getByText('This answer failed.').count(), await chat.button('Retry').count()], [3, 0]);
+  await chat.button('Begin a new chat').click();
+  await page.getByText('How can we help?').waitFor();
+});
+
+const phone = { context: { viewport: { width: 390, height: 800 }, permissions: ['clipboard-read', 'clipboard-write'] } };
+
+scenario('customers: on a phone, the React page takes two lines, scrolls a table and copies code', phone, async ({ page, name }) => {
+  const agent = await Agent.enter(name);
+  const chat = await ReactChat.open(page, name, agent.address);
+  for (const key of ['a', 'Shift+Enter', 'b', 'Enter']) await page.getByLabel('Message').press(key);
+  const turn = await agent.turn();
+  assert.equal(turn.text, 'a\nb');
+  const code = `echo "<b>${'long '.repeat(20)}</b>"`;
+  await turn.write([...['|Description', '|-', '|1,250,000.00'].map((cell) => cell.repeat(8)), '', '```sh', code, '```'].join('\n'));
+  await turn.complete();
+  await page.getByText('Working…').waitFor({ state: 'detached' });
+  await chat.button('Copy').click();
+  await chat.button('Copied').waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), code);
+  const scrolls = (role) => page.getByRole(role).evaluate((e) => e.scrollWidth > e.clientWidth);
+  assert.deepEqual([await scrolls('table'), await scrolls('log')], [true, false]);
+  await usable(page);
+});
+
+scenario('customers: on the React page, an approver has a chat, and an inbox with the text of an approval', async ({ context, page, name }) => {
+  const agent = await alone.enter(`ag::${name}::mailer::1`, 'approve tool');
+  const chat = await ReactChat.open(page, name, agent);
+  await chat.send(`${name}-boss`);
+  await chat.answers(1, 'to decide.');
+  const boss = await ReactChat.open(await context.newPage(), `${name}-boss`, agent);
+  await boss.page.getByRole('link', { name: 'Inbox' }).click();
+  await boss.page.getByRole('heading', { name: 'Send it?' }).waitFor();
+  await boss.button('Approve').click();
+  await boss.page.getByText('No request is waiting').waitFor();
+  assert.equal((await boss.page.evaluate(focused))?.name, 'Inbox');
+  await boss.page.getByRole('link', { name: 'Chat' }).click();
+  await boss.send(`${name}-boss`);
+  await boss.answers(1, 'Send it?');
 });
 
 scenario('customers: in the console, a message denies an approval, and only an approver has buttons', async ({ page, name }) => {

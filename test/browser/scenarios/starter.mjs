@@ -36,6 +36,7 @@ async function refund(ann, manager) {
   await button(manager, 'Sign out').click();
   await button(manager, 'Maria').click();
   await manager.getByRole('row', { name: 'Price 40.00 EUR' }).waitFor();
+  await manager.getByRole('heading', { name: 'Refund', exact: true }).waitFor();
   await picture(manager, 'shop-inbox');
   await look(manager, 'shop-inbox');
   await button(manager, 'Approve').tap();
@@ -46,7 +47,7 @@ async function refund(ann, manager) {
 
 async function pay(ann) {
   const { account } = await (await ann.request.get(`${shop}/api/session`)).json();
-  const call = (to, text) => ann.request.post(`${gateway}/v1/ws/shop/calls?wait=120`, { headers: { authorization: `Bearer ${account.token}` }, data: { to, text } });
+  const call = (to, text) => ann.request.post(`${gateway}/v1/ws/app/calls?wait=120`, { headers: { authorization: `Bearer ${account.token}` }, data: { to, text } });
   assert.equal((await call('shipping', '{"order": "8843"}')).status(), 403);
 
   await button(ann, 'New chat').click();
@@ -55,10 +56,11 @@ async function pay(ann) {
   await link.waitFor();
   await look(ann, 'shop-link');
   await link.click();
+  await look(ann, 'shop-pay');
   await button(ann, 'Pay').click();
   await ann.getByText('Thank you.').waitFor();
   await eventually('the shipment', async () => /8843.*shipped/.test((await (await call('assistant', 'My orders?')).json()).text));
-  await button(ann, 'Back to the chat').click();
+  await ann.getByRole('link', { name: 'Back to the chat' }).click();
 }
 
 async function deny(ann, manager) {

@@ -158,6 +158,7 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     await chat.sendMessage({ text: "fail" });
     assert.deepEqual([chat.status, chat.error?.message], ["error", "the model is down"]);
     assert.deepEqual(chat.lines, ["retry", "attempt 2 (completed)", "fail", "attempt 2 (failed)"]);
+    for (const { messages } of [chat, await open()]) assert.equal(messages.at(-1)?.metadata?.reason, "the model is down");
   });
 
   test("the message after a question is its reply, unless the call was cancelled", async () => {

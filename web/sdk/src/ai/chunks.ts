@@ -86,7 +86,7 @@ async function* chunksOf(turn: Promise<Turn>, address: string, signal: AbortSign
   yield* writer.write(paused ? [...parts, { type: "text", text: reason }] : parts);
   yield* writer.close();
   const failed: boolean = status === "failed" || status === "rejected";
-  const messageMetadata = { ...metadata, ...(held && { held: false }), ...(paused && { questionId: answer.question }) };
+  const messageMetadata = { ...metadata, ...(status === "failed" && { reason }), ...(held && { held: false }), ...(paused && { questionId: answer.question }) };
   yield { type: "finish", finishReason: failed ? "error" : status === "cancelled" ? "other" : "stop", messageMetadata };
   if (failed) yield { type: "error", errorText: reason };
 }

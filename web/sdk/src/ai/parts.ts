@@ -17,6 +17,8 @@ export interface CallMetadata {
   status: string;
   /** With "queued": why the call waits, for example because the agent is offline. */
   queueReason?: string;
+  /** With "failed": the agent's reason. */
+  reason?: string;
   /** With "running": the call waits for a fix of the agent, and will then continue. Tell the user, who might otherwise order again. */
   held?: boolean;
   /** With "waiting_input": the id of the question, which the next user message answers. */

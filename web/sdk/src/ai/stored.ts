@@ -56,6 +56,7 @@ export class StoredChats {
     const messages: CallMessage[] = fold.messages(call.task.held ? "running" : statusOf(call));
     const metadata = messages.at(-1)?.metadata;
     if (metadata?.status === "queued") metadata.queueReason = call.task.queueReason;
+    if (metadata?.status === "failed") metadata.reason = call.task.error;
     if (metadata && call.task.held) metadata.held = true;
     return messages;
   }
