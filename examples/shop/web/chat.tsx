@@ -48,7 +48,9 @@ function retryText(messages: CallMessage[]): string {
 }
 
 export function ChatPage({ chat, transport, firstCursor, recent, account }: OpenChat & { account: Account }): ReactNode {
-  const { messages, setMessages, sendMessage, status, error } = useChat({ chat, resume: true });
+  // Resuming a failed answer would hide its Retry button for a moment.
+  const [resume] = useState(chat.lastMessage?.metadata?.status !== "failed");
+  const { messages, setMessages, sendMessage, status, error } = useChat({ chat, resume });
   const [cursor, setCursor] = useState(firstCursor);
   const [problem, setProblem] = useState<Error>();
   const input = useRef<HTMLTextAreaElement>(null);
@@ -100,11 +102,11 @@ export function ChatPage({ chat, transport, firstCursor, recent, account }: Open
           )}
           {messages.map((message, i) => <Message key={message.id} message={message} previous={messages[i - 1]} chat={chat} user={account.user} busy={busy} />)}
           {busy && <p className="note">Working…</p>}
+          <p role="alert">{failure.text}</p>
+          {hasFailed && failure.remedy === "retry" && <button type="button" onClick={() => send(retryText(messages))}>Retry</button>}
+          {failure.remedy === "new chat" && <button type="button" onClick={() => switchTo(chat.generateId())}>Begin a new chat</button>}
         </div>
       </div>
-      <p role="alert">{failure.text}</p>
-      {hasFailed && failure.remedy === "retry" && <button type="button" onClick={() => send(retryText(messages))}>Retry</button>}
-      {failure.remedy === "new chat" && <button type="button" onClick={() => switchTo(chat.generateId())}>Begin a new chat</button>}
       <form className="row" action={(form) => send(String(form.get("text")))}>
         <textarea ref={input} name="text" rows={1} onKeyDown={sendOnEnter} aria-label="Message" placeholder="Write a message" required />
         {canStop && <button type="button" onClick={() => void transport.cancel(chat.id).catch(setProblem)}>Stop</button>}
