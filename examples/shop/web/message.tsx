@@ -53,6 +53,7 @@ function Part({ part, chat, isMarkdown }: { part: CallMessage["parts"][number]; 
   // A user sees only the tools that need a decision.
   const name = labelOf(getToolName(part));
   if (part.state === "output-denied") return <p className="note">{name}: denied</p>;
+  if (part.approval?.approved) return <p className="note">{name}: approved</p>;
   if (part.state !== "approval-requested") return null;
   const respond = (approved: boolean): void => void chat.addToolApprovalResponse({ id: part.approval.id, approved });
   return (
