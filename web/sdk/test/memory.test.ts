@@ -213,7 +213,7 @@ describe("the memory of an agent of the AI SDK", { concurrency: 6, timeout: 1_20
   test("omits a message that the model has refused", async () => {
     const bank = new Bank([() => Promise.reject(new APICallError({ message: "too long", url: "", requestBodyValues: {}, statusCode: 400 })), "Hello."]);
     await serve("refused", bank);
-    await assert.rejects(say("refused", "a whole book"), /too long/);
+    await assert.rejects(say("refused", "a whole book"), /the model refused the request/);
     await say("refused", "hello");
     const control = new Bank(["Hello."]);
     await playDirectly(control, ["hello"], []);

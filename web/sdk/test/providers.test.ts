@@ -157,12 +157,12 @@ describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_
   });
 
   test("an error after a reply holds the call until a retry", async () => {
-    const bank = new Bank([overloaded, [500], overloaded, "Done."], { maxRetries: 0 });
+    const bank = new Bank([overloaded, [500], () => Promise.reject(new Error("no key")), "Done."], { maxRetries: 0 });
     await deploy("error", bank);
     await assert.rejects(say("error", "Hi."), /overloaded/);
     const answer: Answer = await waiting("error");
     await answer.reply("approve");
-    await reported(answer, /the agent throws.*overloaded/);
+    await reported(answer, /the agent throws.*no key/);
     await site.gateway.command("calls", "retry", answer.id);
     assert.deepEqual([await answer.text(), bank.paid], await payDirectly());
   });

@@ -5,6 +5,8 @@ import { textForModel } from "../worker/mcptool.js";
 
 type Output = ToolResultPart["output"];
 
+const shortResult: number = 500;
+
 export const notRun: Output = { type: "text", value: "The tool was not run." };
 export const outcomeUnknown = { type: "text", value: "The tool was interrupted, with its outcome unknown. It may have taken effect." } as const;
 const denied: Output = { type: "text", value: "The tool was not run: it was denied." };
@@ -49,6 +51,26 @@ export function closeToolCalls(messages: readonly ModelMessage[], outputOf: (too
     open.set(toolCallId, { type: "tool-result", toolCallId, toolName, output: outputOf(toolCallId) });
   }
   return open.size > 0 ? [...messages, { role: "tool", content: [...open.values()] }] : [...messages];
+}
+
+/** Cuts long tool results, and omits stopped texts: only those have a string as their content. Other messages stay the same objects. */
+export function shortened(messages: readonly ModelMessage[]): ModelMessage[] {
+  return messages.flatMap((message): ModelMessage[] => {
+    if (message.role === "assistant" && typeof message.content === "string") return [];
+    if (message.role !== "tool") return [message];
+    const content = message.content.map((part) => (part.type === "tool-result" ? shortenedResult(part) : part));
+    return [content.every((part, index) => part === message.content[index]) ? message : { ...message, content }];
+  });
+}
+
+function shortenedResult(part: ToolResultPart): ToolResultPart {
+  const { output } = part;
+  if (output.type === "execution-denied") return part;
+  const text: string = typeof output.value === "string" ? output.value : JSON.stringify(output.value ?? null);
+  if (text.length <= shortResult) return part;
+  const start: string = text.slice(0, shortResult).replace(/[\ud800-\udbff]$/, "");
+  const value: string = `${start}\n[The rest of this result was left out, because it is too long.]`;
+  return { ...part, output: { type: output.type.startsWith("error") ? "error-text" : "text", value } };
 }
 
 /** What the model reads if the call ends after a decision. Approved tools start only when all are decided. */

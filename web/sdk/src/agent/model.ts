@@ -1,24 +1,24 @@
 import type { AssistantContent, LanguageModel, ModelMessage } from "ai";
-import { APICallError, gateway, wrapLanguageModel } from "ai";
-import { reasonOf } from "../errors.js";
+import * as ai from "ai";
 import { HoldCall } from "../journal/hold.js";
-import type { StepRun } from "../journal/steprun.js";
 import type { Step } from "../journal/steps.js";
-import { drop } from "../messages/retry.js";
+import { drop, retryAfter } from "../messages/retry.js";
 import type { Call } from "../worker/call.js";
 import { decode, encode } from "./codec.js";
 import type { Memory } from "./memory.js";
 import { closeToolCalls, outcomeUnknown } from "./messages.js";
+import { isRefusal, statusOf } from "./modelerrors.js";
 import { validParts, withPrefix } from "./thinking.js";
 import { faultsOf } from "./toolfit.js";
 import { excerpt } from "./tools.js";
 
-type Model = ReturnType<typeof wrapLanguageModel>;
+type Model = ReturnType<typeof ai.wrapLanguageModel>;
 type StreamResult = Awaited<ReturnType<Model["doStream"]>>;
-type Tools = NonNullable<Parameters<Model["doStream"]>[0]["tools"]>;
+type Params = Parameters<Model["doStream"]>[0];
+type Tools = NonNullable<Params["tools"]>;
 type StreamPart = StreamResult["stream"] extends ReadableStream<infer P> ? P : never;
 
-/** The result of a model's step. A request that failed before any output has no parts. */
+/** The result of a model's step. Up to release 0.6.0, a failed request was stored too, without parts. */
 interface Recording {
   parts?: StreamPart[];
   wroteText?: boolean;
@@ -28,76 +28,108 @@ interface Recording {
   faults?: string[];
 }
 
+/** The response to a request, or its failure. `broken` means that the response had begun. */
+type Outcome = { parts: StreamPart[] } | { error: unknown; broken: boolean };
+
+/** What all calls of an agent share. */
+export interface ModelOptions {
+  strict: boolean;
+  stream: boolean;
+  /** The models whose server rejects `stream_options`. */
+  withoutUsage: Set<string>;
+}
+
 /** Stands between the texts of two model responses in the main output. */
 const separator: string = "\n\n";
 const warnedOf = new Set<string>(); // providers without token counts
 
 /** Runs each model request of a call as a step, which streams the tokens to the caller. */
 export class ModelSteps {
-  /** The number of requests so far. */
+  /** The number of stored requests so far. */
   requests: number = 0;
   /** The last request asked for structured output. */
   structured: boolean = false;
+  /** The last request, unless it has a response. */
+  unanswered: Params | undefined;
   #hasText: boolean = false;
 
   constructor(
     private readonly call: Call,
     private readonly memory: Memory,
-    private readonly strict: boolean,
+    private readonly options: ModelOptions,
   ) {}
 
   /** `messages` are those of this call that precede the request. */
   wrap(named: LanguageModel, messages: readonly ModelMessage[]): Model {
-    const model = typeof named === "string" ? (globalThis.AI_SDK_DEFAULT_PROVIDER ?? gateway).languageModel(named) : named;
-    return wrapLanguageModel({
-      model: withUsage(model),
-      middleware: {
-        wrapStream: async ({ doStream, params }): Promise<StreamResult> => {
-          this.structured = params.responseFormat?.type === "json";
-          return { stream: streamOf(await this.#request(model, messages, params.tools ?? [], doStream)) };
-        },
-      },
-    });
+    const model = typeof named === "string" ? (globalThis.AI_SDK_DEFAULT_PROVIDER ?? ai.gateway).languageModel(named) : named;
+    let mayRepeat: boolean = this.options.stream;
+    const wrapStream = async ({ params }: { params: Params }): Promise<StreamResult> => {
+      this.structured = params.responseFormat?.type === "json";
+      this.unanswered = params;
+      let outcome: Outcome = await this.#request(model, params, messages);
+      if ("error" in outcome && outcome.broken && mayRepeat && !params.abortSignal?.aborted) {
+        // The repeat streams too, because a guard may be a middleware that sees only streams.
+        console.warn(`aether: a stream of the model ${model.modelId} has failed, so the request is repeated; if its server cannot stream, set stream: false`);
+        mayRepeat = false;
+        outcome = await this.#request(model, params, messages);
+      }
+      if ("parts" in outcome) this.unanswered = undefined;
+      // The AI SDK makes an Error of a provider's error event, and applies its own retries.
+      if ("error" in outcome && outcome.error instanceof Error) throw outcome.error;
+      return { stream: streamOf("error" in outcome ? [{ type: "error", error: outcome.error }] : outcome.parts) };
+    };
+    return ai.wrapLanguageModel({ model, middleware: { wrapStream } });
   }
 
-  /**
-   * A failure before any output is stored as a result, so that the AI SDK can retry it and no later run of the call repeats it.
-   * A repeated request could propose a finished tool call again, under another id.
-   *
-   * A broken stream gets a second try. That streams too, because a guard may be a middleware that sees only streams.
-   */
-  async #request({ modelId, provider }: Pick<Model, "modelId" | "provider">, messages: readonly ModelMessage[], offered: Tools, open: () => PromiseLike<StreamResult>): Promise<StreamPart[]> {
+  /** Stores only a response. After a failure, the next request takes the same step. */
+  async #request(model: Exclude<LanguageModel, string>, params: Params, messages: readonly ModelMessage[]): Promise<Outcome> {
+    const { modelId, provider } = model;
+    const offered: Tools = params.tools ?? [];
+    let failure: Outcome | undefined;
+    const work = async (step: Step): Promise<Uint8Array> => {
+      const recorder: Recorder = new Recorder(step, modelId, this.structured, this.#hasText ? separator : "", this.options.stream);
+      let parts: StreamPart[];
+      let opened: StreamResult | undefined;
+      try {
+        opened = await this.#open(model, params);
+        parts = withPrefix(await recorder.read(opened), this.memory.historyDigest);
+        requireWhole(parts, provider, this.options.stream);
+      } catch (error) {
+        step.signal.throwIfAborted();
+        failure = { error, broken: opened !== undefined || statusOf(error) === 200 };
+        throw retryAfter(error, 0); // withdraws the step's output, and keeps the failure out of the journal
+      }
+      warnIfUncounted(parts, provider, modelId);
+      await this.memory.save(closeToolCalls([...messages, ...responseOf(parts)], () => outcomeUnknown));
+      const tools: string[] = offered.map(({ name }) => name).filter((name) => parts.some((part) => part.type === "tool-call" && part.toolName === name));
+      return encode({ parts, wroteText: recorder.wroteText, tools, faults: faultsIn(parts, offered) } satisfies Recording);
+    };
     for (;;) {
-      let failure: { error: unknown } | undefined;
-      const stored: Uint8Array = await this.call.step({ name: `model ${++this.requests}`, attempts: 2, backoffMs: 0 }, async (step: Step): Promise<Uint8Array> => {
-        const recorder: Recorder = new Recorder(step, modelId, this.structured, this.#hasText ? separator : "");
-        let parts: StreamPart[];
-        let opened: StreamResult | undefined;
-        try {
-          opened = await open();
-          parts = withPrefix(await recorder.read(opened), this.memory.historyDigest);
-          requireWhole(parts, provider);
-        } catch (error) {
-          const sdkDecides: boolean = !opened || isRefusal(error) || (APICallError.isInstance(error) && error.isRetryable);
-          if (recorder.wrote || !sdkDecides || step.signal.aborted) throw error;
-          (step as StepRun).mayRetry = false;
-          failure = { error };
-          // A message that the model refuses would make it refuse the rest of the conversation.
-          await this.memory.save(isRefusal(error) && messages.at(-1)?.role === "user" ? messages.slice(0, -1) : messages);
-          return encode({ reason: reasonOf(error) });
-        }
-        warnIfUncounted(parts, provider, modelId);
-        (step as StepRun).mayRetry = false; // The memory cannot undo a write.
-        await this.memory.save(closeToolCalls([...messages, ...responseOf(parts)], () => outcomeUnknown));
-        const tools: string[] = offered.map(({ name }) => name).filter((name) => parts.some((part) => part.type === "tool-call" && part.toolName === name));
-        return encode({ parts, wroteText: recorder.wroteText, tools, faults: faultsIn(parts, offered) } satisfies Recording);
-      });
-      if (failure) throw failure.error;
+      const stored = await this.call.step(`model ${this.requests + 1}`, work).catch((error: unknown) => failure ?? Promise.reject(error));
+      if (!(stored instanceof Uint8Array)) return stored;
+      this.requests++;
       const recording: Recording = decode(stored);
       this.#requireFit(recording, offered);
       this.#hasText ||= recording.wroteText ?? false;
-      if (recording.parts) return validParts(recording.parts, this.memory.historyDigest);
+      if (recording.parts) return { parts: validParts(recording.parts, this.memory.historyDigest) };
     }
+  }
+
+  async #open(model: Exclude<LanguageModel, string>, params: Params): Promise<StreamResult> {
+    const { stream, withoutUsage } = this.options;
+    const send = (to: typeof model) => ai.wrapLanguageModel({ model: to, middleware: stream ? [] : ai.simulateStreamingMiddleware() }).doStream(params);
+    const name: string = `${model.modelId} of ${model.provider}`;
+    const counting: typeof model = stream && !withoutUsage.has(name) ? withUsage(model) : model;
+    try {
+      return await send(counting);
+    } catch (error) {
+      if (counting === model || !isRefusal(error)) throw error;
+    }
+    // Only a success shows that the cause was the option, and not one user's message.
+    const opened: StreamResult = await send(model);
+    withoutUsage.add(name);
+    console.warn(`aether: the model ${name} rejects stream_options, so further requests omit them; for token counts, set stream: false`);
+    return opened;
   }
 
   /** Throws if a deploy has changed a tool that a stored response calls. */
@@ -105,16 +137,15 @@ export class ModelSteps {
     const removed: string | undefined = tools.find((name) => !offered.some((tool) => tool.name === name));
     if (removed) {
       const reason: string = `the agent no longer has the tool ${removed}, which its model has called`;
-      throw this.strict ? new HoldCall(reason) : drop(reason);
+      throw this.options.strict ? new HoldCall(reason) : drop(reason);
     }
-    const added: string[] = this.strict && faults ? faultsIn(parts, offered).filter((fault) => !faults.includes(fault)) : [];
+    const added: string[] = this.options.strict && faults ? faultsIn(parts, offered).filter((fault) => !faults.includes(fault)) : [];
     if (added.length > 0) throw new HoldCall(added.join("; "));
   }
 }
 
 /** Reads one response, and writes it to the output of its step. */
 class Recorder {
-  wrote: boolean = false;
   wroteText: boolean = false;
   readonly #parts: StreamPart[] = [];
 
@@ -123,18 +154,25 @@ class Recorder {
     private readonly modelId: string,
     private readonly structured: boolean,
     private readonly beforeText: string,
+    private readonly showsReasoning: boolean,
   ) {}
 
   async read({ stream }: StreamResult): Promise<StreamPart[]> {
     const write = async (part: StreamPart): Promise<void> => {
       if (part.type === "error") throw part.error;
+      if (part.type === "tool-call") part.toolCallId ||= ai.generateId();
+      if (part.type === "finish" && part.finishReason.unified === "length") this.#invalidateCut();
       this.#keep(part);
-      const writing: Promise<void> | undefined = this.#write(part);
-      this.wrote ||= writing !== undefined;
-      await writing;
+      await this.#write(part);
     };
     await stream.pipeTo(new WritableStream({ write }), { signal: this.step.signal });
     return this.#parts;
+  }
+
+  /** The AI SDK takes missing arguments for an empty object, so an approved tool would run with its defaults. */
+  #invalidateCut(): void {
+    const last = this.#parts.findLast((part) => part.type === "tool-call");
+    if (last && !last.providerExecuted && ["", "{}"].includes(last.input.trim())) last.input = "{";
   }
 
   #keep(part: StreamPart): void {
@@ -153,9 +191,9 @@ class Recorder {
         return step.write(text);
       }
       case "reasoning-delta":
-        return step.write(part.delta, { name: "reasoning" });
+        return this.showsReasoning ? step.write(part.delta, { name: "reasoning" }) : undefined;
       case "tool-call":
-        return step.toolCall(part.toolCallId, part.toolName, excerpt(argumentsOf(part.input)));
+        return step.toolCall(part.toolCallId, part.toolName || "unknown", excerpt(argumentsOf(part.input)));
       case "source":
         return part.sourceType === "url" ? step.writeData("text/uri-list", part.url) : undefined;
       case "finish":
@@ -180,18 +218,13 @@ function warnIfUncounted(parts: readonly StreamPart[], provider: string, modelId
   console.warn(`aether: the model ${modelId} gives no token counts, so no budget counts it; check its server, and its provider's includeUsage`);
 }
 
-/** The Messages and Responses APIs must send their end event. Other servers may never mark an end. */
-function requireWhole(parts: readonly StreamPart[], provider: string): void {
-  const ended: boolean = parts.some((part) => part.type === "finish" && (!["other", "interrupted"].includes(part.finishReason.unified) || part.finishReason.raw));
-  if (ended) return;
-  if (/\.(messages|responses)$/.test(provider)) throw new Error("the model's stream has stopped before its end event");
-  const uses = parts.filter((part) => part.type === "tool-call");
-  const begun: number = parts.filter((part) => part.type === "tool-input-start").length;
-  // The AI SDK runs no tool of an interrupted response, so the call would end without it.
-  const interrupted: boolean = parts.some((part) => part.type === "finish" && part.finishReason.unified === "interrupted");
-  if (begun > uses.length || uses.some(({ input }) => interrupted || input === "" || typeof argumentsOf(input) === "string")) {
-    throw new Error("the model's stream has stopped inside a tool call");
-  }
+/** A stream must mark its end. Only a text may lack that, and not from the Messages and Responses APIs, because other servers may never mark one. */
+function requireWhole(parts: readonly StreamPart[], provider: string, streamed: boolean): void {
+  const { unified = "other", raw } = parts.findLast((part) => part.type === "finish")?.finishReason ?? {};
+  if (unified === "error" || raw === "error") throw new Error("the model's response has ended with an error");
+  if (!streamed || raw || !["other", "interrupted"].includes(unified)) return;
+  const isText: boolean = parts.some((part) => part.type === "text-delta" && part.delta !== "") && !parts.some(({ type }) => type.startsWith("tool-"));
+  if (!isText || /\.(messages|responses)$/.test(provider)) throw new Error("the model's stream has stopped before its end event");
 }
 
 function faultsIn(parts: readonly StreamPart[], offered: Tools): string[] {
@@ -201,10 +234,6 @@ function faultsIn(parts: readonly StreamPart[], offered: Tools): string[] {
     const faults: string[] = tool?.type === "function" ? faultsOf(argumentsOf(part.input), tool.inputSchema) : [];
     return faults.map((fault) => `the model has called the tool ${part.toolName}, which ${fault}`);
   });
-}
-
-function isRefusal(error: unknown): boolean {
-  return APICallError.isInstance(error) && [400, 413, 415, 422].includes(error.statusCode ?? 0);
 }
 
 /** Returns the assistant's message. The AI SDK makes its own only after the tools have run, and that then replaces this one. */

@@ -10,14 +10,18 @@ import { digest } from "../journal/digests.js";
 import { drop } from "../messages/retry.js";
 import { invalid, milliseconds } from "../options.js";
 import type { Session } from "../session.js";
-import type { Call } from "../worker/call.js";
+import { Call } from "../worker/call.js";
 import type { CallServer, ServeOptions } from "../worker/serve.js";
 import { decode, encode } from "./codec.js";
+import { failOrWait } from "./failure.js";
 import type { MemoryCache } from "./memory.js";
 import { Memory } from "./memory.js";
-import { closeToolCalls, notRun, outputAfter } from "./messages.js";
+import { closeToolCalls, notRun, outputAfter, shortened } from "./messages.js";
+import type { ModelOptions } from "./model.js";
 import { ModelSteps } from "./model.js";
+import { isRefusal } from "./modelerrors.js";
 import { readRequest } from "./request.js";
+import { validMessages } from "./thinking.js";
 import { ToolSteps } from "./tools.js";
 import { withServerTools } from "./toolserver.js";
 import type { Intake } from "./unstored.js";
@@ -35,6 +39,8 @@ export type Approvers = readonly string[] | typeof CALLER;
 export interface AgentOptions extends Omit<ServeOptions, "resumable" | "ordered" | "keepState" | "strict" | "onError"> {
   /** Holds a call whose tools a deploy has changed, or whose agent throws after a question. */
   strict?: boolean;
+  /** False asks the model for whole responses, so a middleware's `wrapGenerate` runs in place of its `wrapStream`. */
+  stream?: boolean;
   /** Returns the text of a tool call's approval, or undefined for the default. The result is stored with the question. */
   approvalText?: (call: Call, toolCall: ToolInvocation) => string | undefined | Promise<string | undefined>;
   /** The time after which an unanswered approval fails the call. */
@@ -64,15 +70,17 @@ export async function serveAgent(session: Session, agent: { readonly settings: o
   if ("streamRetries" in settings && settings.streamRetries) throw invalid("use the option attempts in place of the agent's streamRetries");
   const mapsInput: boolean = options.input !== undefined;
   const hasHooks: boolean = Boolean(settings.prepareCall ?? settings.prepareStep);
-  const { input = readRequest, history = uncheckedHistory(mapsInput || hasHooks), callOptions: _, approvers, approvalText, questionTimeoutMs, ...serveOptions } = options;
+  const { input = readRequest, history = uncheckedHistory(mapsInput || hasHooks), callOptions: _, approvers, approvalText, questionTimeoutMs, stream = true, ...serveOptions } = options;
+  if (typeof stream !== "boolean") throw invalid("stream must be true or false");
   if (typeof history !== "function") throw invalid("history must be a function that takes a message");
   if (approvers && approvers !== CALLER && typeof approvers !== "function") encodeQuestion("", { approvers }); // checks them
   if (approvalText !== undefined && typeof approvalText !== "function") throw invalid("approvalText must be a function of the call and a tool call");
   if (questionTimeoutMs !== undefined) milliseconds("questionTimeoutMs", questionTimeoutMs);
   const cache: MemoryCache = new BoundedCache(maxCacheBytes);
+  const models: ModelOptions = { strict: options.strict ?? false, stream, withoutUsage: new Set() };
   const handler = async (call: Call): Promise<void> => {
     const memory: Memory = await Memory.load(call, cache, session.maxPayloadBytes);
-    await new AgentRun(call, memory, settings, options).answer(await input(call), { mapsInput, history });
+    await new AgentRun(call, memory, settings, options, models).answer(await input(call), { mapsInput, history });
   };
   return session.serve(handler, { ...serveOptions, onError: options.strict ? "hold" : "fail", resumable: true, ordered: false, keepState: true });
 }
@@ -84,14 +92,18 @@ class AgentRun {
   readonly #agent: Agent;
   /** The messages of this call, up to the agent's last stop. */
   readonly #messages: ModelMessage[] = [];
+  /** What the model reads: the conversation, which may be shortened, and then the messages of this call. */
+  #prompt: ModelMessage[] = [];
+  #isShort: boolean = false;
 
   constructor(
     private readonly call: Call,
     private readonly memory: Memory,
     settings: Settings,
     private readonly options: AgentOptions,
+    models: ModelOptions,
   ) {
-    this.#models = new ModelSteps(call, memory, options.strict ?? false);
+    this.#models = new ModelSteps(call, memory, models);
     this.#tools = new ToolSteps(call, memory);
     // The agent's own prepareCall may replace its model and its tools.
     const prepareCall: Settings["prepareCall"] = async (given) => {
@@ -112,8 +124,10 @@ class AgentRun {
       return encode(messages);
     });
     this.#messages.push(...decode<ModelMessage[]>(unstored), request);
+    this.#prompt = [...history, ...this.#messages];
+    if (Call.hasFinished(call, "shortened")) await this.#shorten();
     for (;;) {
-      const result: Result = await this.#advance(history);
+      const result: Result = await this.#advance().catch((error: unknown) => this.#recover(error));
       const requests = (await result.content).filter((part) => part.type === "tool-approval-request").filter((part) => !part.isAutomatic);
       if (requests.length === 0) {
         if (this.#models.structured) await this.call.writeData(jsonType, JSON.stringify(await result.output));
@@ -121,8 +135,36 @@ class AgentRun {
         await call.step("end", () => memory.save(closeToolCalls(this.#messages, () => notRun)));
         return;
       }
-      this.#messages.push({ role: "tool", content: await this.#decide(requests) });
+      this.#add({ role: "tool", content: await this.#decide(requests) });
     }
+  }
+
+  #add(...messages: ModelMessage[]): void {
+    this.#messages.push(...messages);
+    this.#prompt.push(...messages);
+  }
+
+  /** Keeps a refused first request from ending the conversation, whether its cause is an earlier turn or the new message. */
+  async #recover(error: unknown): Promise<Result> {
+    const { call, memory } = this;
+    if (!this.#models.unanswered) throw error;
+    if (isRefusal(error) && this.#models.requests === 0 && call.contextId !== "") {
+      const changes: boolean = shortened(this.#prompt).some((message, index) => message !== this.#prompt[index]);
+      if (changes && !this.#isShort) {
+        await this.#shorten();
+        return this.#advance().catch((again: unknown) => this.#recover(again));
+      }
+      await call.step("refused", () => memory.save(this.#messages.slice(0, -1)));
+    }
+    return failOrWait(Call.engineOf(call), this.#models.requests, error);
+  }
+
+  /** The step makes a replay shorten too. The stored conversation stays whole. */
+  async #shorten(): Promise<void> {
+    await this.call.step("shortened", (): void => undefined);
+    this.#isShort = true;
+    this.memory.historyDigest = digest(this.memory.historyDigest, "shortened");
+    this.#prompt = validMessages(shortened(this.#prompt), this.memory.historyDigest);
   }
 
   async #decide(requests: ToolApprovalRequestOutput<ToolSet>[]): Promise<ToolApprovalResponse[]> {
@@ -138,16 +180,16 @@ class AgentRun {
   }
 
   /** Runs the agent until it ends or needs an approval. */
-  async #advance(history: readonly ModelMessage[]): Promise<Result> {
+  async #advance(): Promise<Result> {
     const { call } = this;
     const options: unknown = await this.options.callOptions?.(call);
-    const result: Result = await this.#agent.stream({ messages: [...history, ...this.#messages], options, abortSignal: call.signal });
+    const result: Result = await this.#agent.stream({ messages: [...this.#prompt], options, abortSignal: call.signal });
     for await (const part of result.stream) {
       if (part.type === "error") throw part.error;
-      if (part.type === "abort") throw new Error(part.reason ?? "the agent was aborted");
+      if (part.type === "abort") throw new Error(part.reason ?? "the agent was aborted", { cause: this.#models.unanswered?.abortSignal?.reason });
     }
     if (this.#tools.failure) throw this.#tools.failure;
-    this.#messages.push(...(await result.responseMessages));
+    this.#add(...(await result.responseMessages));
     await this.#tools.reportOthers(this.#messages);
     for (const file of await result.files) await call.writeData(file.mediaType, file.uint8Array);
     return result;

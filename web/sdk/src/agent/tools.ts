@@ -21,6 +21,8 @@ interface Outcome {
   reason?: string;
   thrown?: unknown;
   error?: { name: string; message: string };
+  /** A joined tool was approved. A replay does not read its child again. */
+  followsApproval?: boolean;
 }
 
 const maxReport: number = 64 << 10;
@@ -86,9 +88,10 @@ export class ToolSteps {
     // A child may wait for days, so the step only stores its outcome. That also keeps a denial final.
     const child: Promise<unknown> | undefined = joined in tool && !Call.hasFinished(this.call, stepName) ? run() : undefined;
     if (child !== undefined) await child.catch((error: unknown) => is(error, AetherError) && fail(error));
+    const { state } = Call.engineOf(this.call);
     const work = async (step: Step): Promise<Uint8Array> => {
       const outcome: Outcome = await runTool(step, () => child ?? run());
-      const encoded: Uint8Array = encode(outcome);
+      const encoded: Uint8Array = encode({ ...outcome, ...(state.followsApproval && { followsApproval: true }) });
       // The AI SDK reports an error of toModelOutput when it calls that itself.
       const output = await modelOutput(tool, id, input, outcome).catch((): undefined => undefined);
       if (output) await this.memory.saveResult({ type: "tool-result", toolCallId: id, toolName: name, output });
@@ -99,6 +102,7 @@ export class ToolSteps {
     const stored: Uint8Array = await this.call.step(stepName, work).catch(fail);
     this.#reported.add(id);
     const outcome: Outcome = decode(stored);
+    state.followsApproval ||= outcome.followsApproval ?? false;
     if (outcome.error) throw Object.assign(new Error(), outcome.error);
     if ("thrown" in outcome) throw outcome.thrown;
     return outcome.output;

@@ -99,6 +99,10 @@ export class Waits {
     return this.#ended.size > 0;
   }
 
+  get endedKeys(): string[] {
+    return [...this.#ended.keys()];
+  }
+
   /** Removes and returns the oldest ended wait with a key, in a call without an order. */
   takeEnded(key: string): EndedWait | undefined {
     return this.#ended.get(key)?.shift();

@@ -10,6 +10,7 @@ import type { QuestionOptions, Reply, WaitOptions } from "../calls/question.js";
 import type { Trigger } from "../calls/trigger.js";
 import { triggerOf } from "../calls/trigger.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
+import type { Engine } from "../journal/engine.js";
 import { ask, sleep, timeout } from "../journal/pauses.js";
 import type { AnyStepOptions, Step, StepOptions, Stored, TypedStepOptions } from "../journal/steps.js";
 import { invalid } from "../options.js";
@@ -249,6 +250,11 @@ export class Call extends ActivityWriter {
   /** Reads a page of a call and the earlier calls of its conversation. @internal */
   static conversationPage(call: Call, page: { limit: number; pageToken: string }): Promise<ConversationPage> {
     return call.#read((signal: AbortSignal) => readConversation(call.#run.host.rpc, { taskId: call.id, ...page }, { signal }));
+  }
+
+  /** @internal */
+  static engineOf(call: Call): Engine {
+    return call.#run.durable("an agent").engine;
   }
 
   /** Whether a call without an order has stored a step. @internal */

@@ -1,0 +1,39 @@
+// Decides what becomes of a call whose model request has failed, after the agent's own retries.
+import { reasonOf } from "../errors.js";
+import { WaitReason } from "../gen/aether/v1/task_pb.js";
+import type { Engine } from "../journal/engine.js";
+import { Operation } from "../journal/operation.js";
+import { drop, retryAfter } from "../messages/retry.js";
+import { isOutage, isRefusal, retryAfterOf } from "./modelerrors.js";
+
+const maxOutageMs: number = 3_600_000;
+const notice: string = "The model is unavailable. The call waits, and will then continue.";
+
+/** Throws the handler's error, or releases the call if an outage would otherwise hold it. */
+export async function failOrWait(engine: Engine, request: number, error: unknown): Promise<never> {
+  const { run: { mode, assignment }, state, waits } = engine;
+  const holds: boolean = Boolean(mode.holdsErrors) && (waits.anyEnded || state.followsApproval);
+  if (isRefusal(error) && !holds) {
+    console.warn(`aether: the model refused a request of call ${assignment.taskId}: ${reasonOf(error)}`);
+    throw drop(new Error("the model refused the request", { cause: error }));
+  }
+  if (!isOutage(error)) throw error;
+  const attemptsRemain: boolean = assignment.attempt < (assignment.call?.maxAttempts ?? 0);
+  if (attemptsRemain) throw retryAfter(error, retryAfterOf(error));
+  if (holds) await backOff(engine, `model:${assignment.attempt}.${request}:`, error);
+  throw error;
+}
+
+/** Returns only if the outage has lasted too long. The key of each wait ends with its time, so the journal needs no entry. */
+async function backOff(engine: Engine, prefix: string, error: unknown): Promise<void> {
+  const { run, state, waits, numbers } = engine;
+  const nowMs: number = Number(state.nowMs());
+  const times: number[] = waits.endedKeys.filter((key) => key.startsWith(prefix)).map((key) => Number(key.slice(prefix.length)));
+  const waitedMs: number = nowMs - Math.min(nowMs, ...times);
+  const backoffMs: number = Math.min(Math.max(waitedMs / 4, 1000), 60_000) * (1 - state.clock.random() / 5);
+  const delayMs: number = Math.ceil(Math.max(backoffMs, retryAfterOf(error)));
+  if (waitedMs + delayMs > maxOutageMs) return;
+  console.warn(`aether: call ${run.fence.taskId} waits ${delayMs} ms for its model: ${reasonOf(error)}`);
+  const spec = { reason: WaitReason.HIBERNATION, timeoutMs: BigInt(delayMs), key: prefix + nowMs };
+  await engine.execute(new Operation(numbers.takeNext("wait:"), { passive: true, perform: (signal, operation) => waits.request(operation, spec, notice, signal) }));
+}
