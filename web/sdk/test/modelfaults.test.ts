@@ -27,6 +27,7 @@ interface Chat {
   bank: Bank;
   /** The times that the worker has asked the gateway to wait, in sleeps and before attempts. */
   delays: number[];
+  meter: Meter;
   ask(text?: string): Promise<Answer>;
   /** Approves what the agent asks. */
   say(text?: string): Promise<string>;
@@ -80,7 +81,7 @@ describe("when the model fails", { timeout: 300_000 }, () => {
     });
     await serveAgent(await site.replica(name, transport), bank.agent, { strict: true, ...options });
     const ask = (text: string = "Go."): Promise<Answer> => user.call(`tb::demo::${name}`, text, { contextId: name });
-    return { server, bank, delays, ask, say: async (text) => readWithApprovals(await ask(text), [true]), alone: async () => (await bank.agent.generate({ prompt: "Go." })).text };
+    return { server, bank, delays, meter, ask, say: async (text) => readWithApprovals(await ask(text), [true]), alone: async () => (await bank.agent.generate({ prompt: "Go." })).text };
   }
 
   async function held(answer: Answer): Promise<void> {
@@ -135,10 +136,11 @@ describe("when the model fails", { timeout: 300_000 }, () => {
 
   test("stream: false asks for no stream, and runs a guard in wrapGenerate", async () => {
     const middleware: LanguageModelMiddleware = { wrapGenerate: async ({ doGenerate }) => ({ ...(await doGenerate()), content: [{ type: "reasoning", text: "4111" }, { type: "text", text: "****" }] }) };
-    const { server, ask, alone } = await start([], { stream: false, middleware });
-    server.otherwise = says("4111");
+    const { server, meter, ask, alone } = await start([], { stream: false, middleware });
+    server.otherwise = says("card 4111");
     assert.equal((await collect(await ask())).flatMap((e) => (e.kind === "text" ? e.text : [])).join(""), await alone());
     assert.deepEqual(server.requests[0], server.requests[1]);
+    assert.doesNotMatch(JSON.stringify(meter.frames, (_, value) => (value instanceof Uint8Array ? new TextDecoder().decode(value) : typeof value === "bigint" ? 0 : value)), /card 4111/);
     await assert.rejects(start([], { stream: "false" as never }), /stream must be/);
   });
 

@@ -69,7 +69,7 @@ export class ModelSteps {
       let outcome: Outcome = await this.#request(model, params, messages);
       if ("error" in outcome && outcome.broken && mayRepeat && !params.abortSignal?.aborted) {
         // The repeat streams too, because a guard may be a middleware that sees only streams.
-        console.warn(`aether: a stream of the model ${model.modelId} has failed, so the request is repeated; if its server cannot stream, set stream: false`);
+        console.warn(`aether: a stream of the model ${model.modelId} has failed, so the request is repeated (stream: false asks for none): ${Object(outcome.error).message ?? outcome.error}`);
         mayRepeat = false;
         outcome = await this.#request(model, params, messages);
       }
@@ -178,6 +178,8 @@ class Recorder {
   #keep(part: StreamPart): void {
     const last: StreamPart | undefined = this.#parts.at(-1);
     if (last?.type === part.type && "delta" in last && "delta" in part && last.id === part.id && !part.providerMetadata) last.delta += part.delta;
+    // The metadata of a whole response also has the raw body, which no guard has seen, and the headers.
+    else if (part.type === "response-metadata") this.#parts.push(Object.assign({ ...part }, { body: undefined, headers: undefined }));
     else this.#parts.push({ ...part });
   }
 
