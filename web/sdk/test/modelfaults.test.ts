@@ -19,8 +19,9 @@ import { collect, intercepted, Meter, Site } from "./sessions.js";
 
 interface Setup extends AgentOptions {
   provider?: Package;
+  specificationVersion?: string;
   settings?: object;
-  middleware?: LanguageModelMiddleware | [];
+  middleware?: LanguageModelMiddleware;
 }
 interface Chat {
   server: ModelServer;
@@ -34,6 +35,8 @@ interface Chat {
   alone(): Promise<string>;
 }
 
+/** Only the long tier plays all variants. */
+const sample = <T>(variants: readonly T[], count: number): readonly T[] => (process.env["AETHER_TEST_LONG"] ? variants : variants.slice(0, count));
 const pays = (amount: number): Reply => calls([["a", "pay", JSON.stringify({ amount })]]);
 const refused = { code: "CLIENT_CALL_FAILED", message: /the model refused the request$/ };
 const resets: Reply = (response) => response.write(chunk({ content: "1,2" }), () => response.destroy());
@@ -61,11 +64,12 @@ describe("when the model fails", { timeout: 300_000 }, () => {
   });
 
   /** The gateway ends each sleep and each backoff of this agent at once. */
-  async function start(script: Reply[], { provider = "openai-compatible", settings, middleware = [], ...options }: Setup = {}): Promise<Chat> {
+  async function start(script: Reply[], { provider = "openai-compatible", specificationVersion = "v4", settings, middleware, ...options }: Setup = {}): Promise<Chat> {
     const [server, meter] = [new ModelServer(), new Meter()];
     const name: string = `agent${servers.push(server)}`;
     server.script = script;
-    const bank = new Bank([], { model: wrapLanguageModel({ model: await server.start(provider), middleware }), maxRetries: 0, ...settings });
+    const model = Object.assign(await server.start(provider), { specificationVersion });
+    const bank = new Bank([], { model: middleware ? wrapLanguageModel({ model, middleware }) : model, maxRetries: 0, ...settings });
     const delays: number[] = [];
     const transport = intercepted(meter.interceptor, (next) => (request) => {
       for (const { case: kind, value } of meter.frames) {
@@ -90,7 +94,7 @@ describe("when the model fails", { timeout: 300_000 }, () => {
   }
 
   const breaks: Record<string, Reply> = { "ends with the reason error": says("1,250,00", "error"), "is reset": resets, "has an error": sendsError(500), "is plain JSON": ignoresStream, "is empty": (response) => response.end() };
-  for (const provider of ["openai", "openai-compatible"] as const) {
+  for (const provider of sample<Package>(["openai", "openai-compatible"], 1)) {
     for (const [fault, reply] of Object.entries(breaks)) {
       test(`${provider}: a stream that ${fault} is repeated once`, async () => {
         const { server, say, alone } = await start([reply], { provider });
@@ -134,6 +138,18 @@ describe("when the model fails", { timeout: 300_000 }, () => {
     });
   }
 
+  test("a provider with an older specification is asked for token counts", async () => {
+    const { server, say } = await start([], { specificationVersion: "v3" });
+    await say();
+    assert.deepEqual(server.requests[0]?.stream_options, { include_usage: true });
+  });
+
+  test("an aborted or unended text is repeated, and a server that marks no end still answers", async () => {
+    const unended = (content: string): Reply => (response) => response.end(chunk({ content }));
+    const { say } = await start([says("1,2", "abort"), says("1,250"), unended("1,2"), unended("1,250")], { provider: "openai" });
+    assert.deepEqual([await say(), await say()], ["1,250", "1,250"]);
+  });
+
   test("stream: false asks for no stream, and runs a guard in wrapGenerate", async () => {
     const middleware: LanguageModelMiddleware = { wrapGenerate: async ({ doGenerate }) => ({ ...(await doGenerate()), content: [{ type: "reasoning", text: "4111" }, { type: "text", text: "****" }] }) };
     const { server, meter, ask, alone } = await start([], { stream: false, middleware });
@@ -144,7 +160,7 @@ describe("when the model fails", { timeout: 300_000 }, () => {
     await assert.rejects(start([], { stream: "false" as never }), /stream must be/);
   });
 
-  for (const status of [400, 422]) {
+  for (const status of sample([422, 400], 1)) {
     test(`a refusal of stream_options with ${status} is remembered only if the request succeeds without them`, async (t) => {
       const warn = t.mock.method(console, "warn", () => undefined);
       const { server, say, alone } = await start([fails(status), fails(status)]);
@@ -171,7 +187,7 @@ describe("when the model fails", { timeout: 300_000 }, () => {
   });
 
   const outages: Record<string, Reply[]> = { 429: [fails(429)], 503: [fails(503)], "a closed connection": [(response) => response.destroy()], "reset streams": [resets, resets], "error events": [sendsError(503), sendsError(503)] };
-  for (const [name, outage] of Object.entries(outages)) {
+  for (const [name, outage] of sample(Object.entries(outages).reverse(), 2)) {
     test(`a call waits out ${name} after an approval, and fails before one`, async () => {
       const { bank, delays, say, alone } = await start([...outage.slice(0, 1), ...outage, pays(500), ...outage, ...outage]);
       await assert.rejects(alone());
@@ -201,7 +217,7 @@ describe("when the model fails", { timeout: 300_000 }, () => {
     const crm = new Crm();
     servers.push(crm);
     await crm.join(site.gateway);
-    for (const attempts of [1, 2]) {
+    for (const attempts of sample([2, 1], 1)) {
       const { say } = await start([calls([["a", "refund", "{}"]]), fails(429, { "Retry-After": "1" }), fails(500)], { attempts, settings: { tools: tools(crm.address) } });
       assert.deepEqual([await say(), crm.received.items.splice(0).length], ["Done.", 1]);
     }

@@ -85,8 +85,7 @@ describe("an agent of the AI SDK in production", { concurrency: 4, timeout: 120_
         provider.cutRequests.clear();
         const text: string = await (await user.call(`tb::demo::${api}`, "Pay.")).text();
         assert.deepEqual(paid.splice(0), control[1], `cut ${provider.cut}`);
-        // A server of Chat Completions need not mark the end of a text.
-        if (api !== "chat") assert.equal(text, control[0], `cut ${provider.cut}`);
+        assert.equal(text, control[0], `cut ${provider.cut}`);
         provider.cut++;
       } while (provider.cutRequests.size > 0);
     });

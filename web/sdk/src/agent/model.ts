@@ -41,6 +41,7 @@ export interface ModelOptions {
 
 /** Stands between the texts of two model responses in the main output. */
 const separator: string = "\n\n";
+const failedEnds: readonly string[] = ["error", "network_error", "failed", "abort", "insufficient_system_resource"];
 const warnedOf = new Set<string>(); // providers without token counts
 
 /** Runs each model request of a call as a step, which streams the tokens to the caller. */
@@ -66,12 +67,12 @@ export class ModelSteps {
     const wrapStream = async ({ params }: { params: Params }): Promise<StreamResult> => {
       this.structured = params.responseFormat?.type === "json";
       this.unanswered = params;
-      let outcome: Outcome = await this.#request(model, params, messages);
+      let outcome: Outcome = await this.#request(model, params, messages, mayRepeat);
       if ("error" in outcome && outcome.broken && mayRepeat && !params.abortSignal?.aborted) {
         // The repeat streams too, because a guard may be a middleware that sees only streams.
         console.warn(`aether: a stream of the model ${model.modelId} has failed, so the request is repeated (stream: false asks for none): ${Object(outcome.error).message ?? outcome.error}`);
         mayRepeat = false;
-        outcome = await this.#request(model, params, messages);
+        outcome = await this.#request(model, params, messages, mayRepeat);
       }
       if ("parts" in outcome) this.unanswered = undefined;
       // The AI SDK makes an Error of a provider's error event, and applies its own retries.
@@ -82,7 +83,7 @@ export class ModelSteps {
   }
 
   /** Stores only a response. After a failure, the next request takes the same step. */
-  async #request(model: Exclude<LanguageModel, string>, params: Params, messages: readonly ModelMessage[]): Promise<Outcome> {
+  async #request(model: Exclude<LanguageModel, string>, params: Params, messages: readonly ModelMessage[], mayRepeat: boolean): Promise<Outcome> {
     const { modelId, provider } = model;
     const offered: Tools = params.tools ?? [];
     let failure: Outcome | undefined;
@@ -93,7 +94,7 @@ export class ModelSteps {
       try {
         opened = await this.#open(model, params);
         parts = withPrefix(await recorder.read(opened), this.memory.historyDigest);
-        requireWhole(parts, provider, this.options.stream);
+        requireWhole(parts, { streamed: this.options.stream, textNeedsEnd: mayRepeat || /\.(messages|responses)$/.test(provider) });
       } catch (error) {
         step.signal.throwIfAborted();
         failure = { error, broken: opened !== undefined || statusOf(error) === 200 };
@@ -220,13 +221,13 @@ function warnIfUncounted(parts: readonly StreamPart[], provider: string, modelId
   console.warn(`aether: the model ${modelId} gives no token counts, so no budget counts it; check its server, and its provider's includeUsage`);
 }
 
-/** A stream must mark its end. Only a text may lack that, and not from the Messages and Responses APIs, because other servers may never mark one. */
-function requireWhole(parts: readonly StreamPart[], provider: string, streamed: boolean): void {
+/** A stream must mark its end. Some servers of Chat Completions never do, so the text of a repeat may pass without one. */
+function requireWhole(parts: readonly StreamPart[], { streamed, textNeedsEnd }: { streamed: boolean; textNeedsEnd: boolean }): void {
   const { unified = "other", raw } = parts.findLast((part) => part.type === "finish")?.finishReason ?? {};
-  if (unified === "error" || raw === "error") throw new Error("the model's response has ended with an error");
+  if (unified === "error" || failedEnds.includes(raw ?? "")) throw new Error("the model's response has ended with an error");
   if (!streamed || raw || !["other", "interrupted"].includes(unified)) return;
   const isText: boolean = parts.some((part) => part.type === "text-delta" && part.delta !== "") && !parts.some(({ type }) => type.startsWith("tool-"));
-  if (!isText || /\.(messages|responses)$/.test(provider)) throw new Error("the model's stream has stopped before its end event");
+  if (!isText || textNeedsEnd) throw new Error("the model's stream has stopped before its end event");
 }
 
 function faultsIn(parts: readonly StreamPart[], offered: Tools): string[] {

@@ -25,7 +25,7 @@ export function isRefusal(error: unknown): boolean {
 }
 
 export function isOutage(error: unknown): boolean {
-  return statusOf(error) !== 501 && chainOf(error).some(({ name, isRetryable }) => isRetryable || name === "TimeoutError");
+  return chainOf(error).some(({ name, isRetryable }) => isRetryable || name === "TimeoutError");
 }
 
 /** Returns the delay that the provider has asked for, up to an hour, or 0. */

@@ -202,7 +202,9 @@ class AgentRun {
       const messages: ModelMessage[] = [...this.#messages, ...step.responseMessages];
       await this.#tools.reportOthers(messages);
       const changes = await own.prepareStep?.(step);
-      return { ...changes, model: this.#models.wrap(changes?.model ?? step.model, messages) };
+      // For an older provider, step.model is a proxy that ignores a request for token counts.
+      const model = changes?.model && changes.model !== step.model ? changes.model : (own.model ?? step.model);
+      return { ...changes, model: this.#models.wrap(model, messages) };
     };
     return { ...prepared, prepareStep, tools: own.tools && this.#tools.wrap(own.tools), toolApproval: this.#tools.wrapRules(own.toolApproval) };
   }
