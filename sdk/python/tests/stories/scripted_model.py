@@ -33,7 +33,7 @@ class Response:
     breaks: bool = False
     """The request fails; a stream does so after its text."""
     status: int = 200
-    """With 0, the server closes the connection without a response."""
+    """With 0, the server sends no response."""
     headers: Json = dataclasses.field(default_factory=dict)
     edit: Callable[[Json, list[Json]], object] = lambda *_: None
     """Changes the whole response and the events of its stream."""
@@ -111,8 +111,8 @@ class _Handler(BaseHTTPRequestHandler):
         response.edit(whole, events)
         self._headers = response.headers.items()
         if not response.status:
-            return
-        if response.status != 200:
+            pass
+        elif response.status != 200:
             self._send(response.status, _ERROR)
         elif request.get("stream") and not response.ignores_stream:
             asked = request.get("stream_options", {}).get("include_usage")

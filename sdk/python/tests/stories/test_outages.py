@@ -12,7 +12,7 @@ from chats import approval, bank
 from langchain.agents import create_agent
 from langchain.agents.middleware import ModelFallbackMiddleware
 from langgraph.types import interrupt
-from pydantic_ai import Agent, ModelAPIError, Tool
+from pydantic_ai import Agent, ModelAPIError, ModelRetry, Tool
 from pydantic_ai.capabilities import ModelFallback
 from pydantic_ai.models.fallback import FallbackModel
 from scripted_model import Response, use
@@ -24,6 +24,7 @@ from aether._journal.run import Run
 from aether.testing import AgentTester, CallHeld, Outcome, agent_tester
 from test_langgraph import chain
 from versions import reviewing
+from world import asked, until
 
 __all__ = ["agent_tester"]
 
@@ -141,6 +142,40 @@ async def test_fallback_precedes_the_wait(
     outcome = await approve(agent_tester, with_spare(stage, kind))
     assert (outcome.text, stage.paid) == ("Done.", [500])
     assert [request["model"] for request in stage.model.requests] == models
+
+
+async def test_replay_reaches_the_fallback(stage: Stage) -> None:
+    agent = with_spare(stage, "ModelFallback")
+
+    @agent.output_validator
+    def check(text: str) -> str:
+        if text != "Done.":
+            raise ModelRetry("Again.")
+        return text
+
+    script = [use("pay", amount=500), DOWN, "Hm.", DOWN, DOWN, "Done."]
+    played = await stage.serve_and_play(agent, script, "Pay.", approval("pydantic_ai"), strict=True)
+    assert (played.text, stage.paid) == ("Done.", [500])
+    assert ("assistant", "Hm.") in stage.model.prompts()[-1]
+
+
+@pytest.mark.parametrize("blocking", [False, True])
+async def test_stop_ends_the_wait_of_a_node(
+    stage: Stage, blocking: bool, caplog: pytest.LogCaptureFixture
+) -> None:
+    async def waits() -> bool:
+        return "waits 250 s" in caplog.text
+
+    graph = paying_node(stage, stage.langchain_model(), blocking=blocking)
+    address, user = await stage.serve(graph, strict=True, concurrency=1), await stage.world.user()
+    stage.model.play([busy(250)])
+    answer = await user.call(address, "Pay.")
+    await asked(answer)
+    await answer.reply("approve")
+    await until(waits)
+    await answer.cancel()
+    assert (await asked(await user.call(address, "Pay."))).message == "Pay?"
+    assert len(stage.model.requests) == 1
 
 
 @every

@@ -44,8 +44,7 @@ async def test_stream_is_cut_at_each_event(stage: Stage, framework: str, api: st
         stage.paid = []
         text = await (await user.call(stage.world.agent_address(), "Pay.")).text()
         assert stage.paid == [1250], (cut, fault)
-        # A server of Chat Completions need not mark the end of a text.
-        assert text == control.text or (api, fault) == ("chat", "end"), (cut, fault)
+        assert text == control.text, (cut, fault)
 
     if not LONG:
         in_arguments = 7 if api == "messages" else 3
@@ -53,7 +52,7 @@ async def test_stream_is_cut_at_each_event(stage: Stage, framework: str, api: st
             await play(in_arguments, fault)
         await play(in_arguments - 1, "end")
         return
-    for cut in itertools.count(2 if api == "chat" else 0):
+    for cut in itertools.count():
         for fault in FAULTS:
             await play(cut, fault)
         if not stage.model.has_cut:
@@ -95,7 +94,7 @@ async def test_refused_request_is_forgotten(stage: Stage, framework: str) -> Non
         await chat.say(text)
     assert outcome(stage) == control
     assert last_prompt(stage)[::2] == ["One.", "Two."]
-    assert len(stage.model.requests) == 4
+    assert [bool(r.get("stream")) for r in stage.model.requests] == [True, False, True] * 2
 
 
 @every
@@ -105,7 +104,7 @@ async def test_refusal_after_a_payment_keeps_the_turn(stage: Stage, framework: s
     )
     chat = await Served(stage, bank(stage, framework)).start()
     with pytest.raises(aether.CallFailed, match="400"):
-        await chat.say("Pay.", PAY, Response(status=400))
+        await chat.say("Pay.", PAY, *[Response(status=400)] * 2)
     await chat.say("Paid?", "Yes.")
     assert outcome(stage) == control
     assert last_prompt(stage) == ["Pay.", "paid 500", "Paid?"]

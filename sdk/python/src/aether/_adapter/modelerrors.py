@@ -1,18 +1,11 @@
-"""Tells apart the failures of a model request: a broken stream, a refusal and an outage."""
+"""Tells apart the failures of a model request: a refusal and an outage."""
 
 import contextlib
 import email.utils
-import json
-import logging
 import time
 from collections.abc import Iterator
 
-from .._base import checks as check
 from .._messages.failure import leaves
-from .._messages.message import Drop, RetryAfter
-from ..errors import AetherError
-
-log = logging.getLogger("aether")
 
 _REFUSALS = (400, 413, 415, 422)
 _MAX_CAUSES = 5
@@ -20,41 +13,17 @@ _NO_CONNECTION = {"ConnectionError", "TransportError", "ClientConnectionError", 
 """The base classes in Python, httpx, aiohttp and botocore, by name."""
 
 
-class BrokenStream(ConnectionError):
-    """A model's stream has ended early, and the framework has not noticed."""
-
-    def __init__(self, where: str = "before its end event") -> None:
-        super().__init__(f"the model's stream has stopped {where}")
-
-
-def require_whole_arguments(arguments: str | None, *, may_be_empty: bool) -> None:
-    if arguments or not may_be_empty:
-        try:
-            json.loads(arguments or "", strict=False)
-        except ValueError:
-            raise BrokenStream("inside the arguments of a tool call") from None
-
-
-def breaks_stream(error: Exception) -> bool:
-    """After an HTTP error status, the provider's client has made its own retries already."""
-    return not isinstance(error, AetherError | Drop | RetryAfter) and not _error_status(error)
-
-
-def log_repeat(error: Exception) -> None:
-    log.warning("model stream failed; repeating the request: %s", check.describe(error))
-
-
 def is_refusal(error: BaseException) -> bool:
     """Whether a provider would also reject each later request that has the same message."""
-    return any(_error_status(leaf) in _REFUSALS for leaf in leaves(error))
+    return any(error_status(leaf) in _REFUSALS for leaf in leaves(error))
 
 
 def is_outage(error: BaseException) -> bool:
     """Whether the same request may succeed later."""
     return any(
         status in (408, 429) or status >= 500
-        if (status := _error_status(leaf))
-        else _lacks_connection(leaf)
+        if (status := error_status(leaf))
+        else has_kind(leaf, *_NO_CONNECTION)
         for leaf in leaves(error)
     )
 
@@ -78,11 +47,17 @@ def causes(error: BaseException | None, depth: int = _MAX_CAUSES) -> Iterator[Ba
         yield from causes(leaf.__cause__, depth - 1)
 
 
-def _lacks_connection(error: BaseException) -> bool:
-    return any(kind.__name__ in _NO_CONNECTION for c in causes(error) for kind in type(c).__mro__)
+def lacks_response(error: BaseException) -> bool:
+    """Only its text tells httpx's error before a response from the one inside its body."""
+    is_closed = any("without sending a response" in str(cause) for cause in causes(error))
+    return is_closed or has_kind(error, "ConnectError", "TimeoutException", "TimeoutError")
 
 
-def _error_status(raised: BaseException) -> int | None:
+def has_kind(error: BaseException, *names: str) -> bool:
+    return any(kind.__name__ in names for cause in causes(error) for kind in type(cause).__mro__)
+
+
+def error_status(raised: BaseException) -> int | None:
     for error in causes(raised):
         # Pydantic AI gives an error event the status that the error has outside a stream.
         if getattr(error, "in_stream", False):

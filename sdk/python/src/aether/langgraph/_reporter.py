@@ -18,7 +18,7 @@ from langgraph.errors import GraphInterrupt, ParentCommand
 
 from .._adapter import host, outages
 from .._adapter.hints import hint, hint_if_uncounted
-from .._adapter.modelerrors import is_outage, is_refusal
+from .._adapter.modelerrors import is_refusal
 from .._adapter.records import digest
 from .._adapter.serving import excerpt, jsonable
 from .._calls.event import JSON
@@ -84,6 +84,7 @@ class Reporter(BaseCallbackHandler):
         saver: NodeSaver,
     ) -> None:
         self.loop = asyncio.get_running_loop()
+        self.call = nodes.call
         self.refused = False
         """A provider has rejected the content of the last model request."""
         self._graph, self._nodes = graph, nodes
@@ -192,9 +193,9 @@ class Reporter(BaseCallbackHandler):
             own.speech = None
 
     async def wait_for_model(self, run_id: UUID, error: Exception) -> bool:
-        """Returns whether to repeat a failed request inside its node."""
+        """Returns whether to repeat a request inside its node, after an outage."""
         call, own = self._nodes.call, self._runs.get(run_id)
-        if not own or call.cancelled or not (outages.would_hold(call) and is_outage(error)):
+        if not own or call.cancelled:
             return False
         node = own.node
         is_alone = len(self._nodes.open) == len(node.lineage)

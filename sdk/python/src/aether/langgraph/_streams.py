@@ -1,4 +1,4 @@
-"""Repeats a model's request without streaming if its stream breaks.
+"""Repeats a model's request after a fault of its stream, or an outage.
 
 The adapter makes `invoke` stream, and a provider's client does not retry a stream that has begun.
 A callback cannot repeat a request, so this module wraps private methods of LangChain's models.
@@ -17,11 +17,13 @@ from langchain_core.messages.ai import add_ai_message_chunks
 from langchain_core.outputs import ChatGenerationChunk
 from langgraph.errors import GraphBubbleUp
 
-from .._adapter.modelerrors import BrokenStream, breaks_stream, log_repeat, require_whole_arguments
+from .._adapter import outages
+from .._adapter.modelerrors import is_outage
+from .._adapter.streams import Stream, is_whole
 from ._compat import hook_model_requests, with_streams
 from ._reporter import Reporter
 
-_END_MARKS = ("finish_reason", "stop_reason", "stopReason", "status")
+_END_MARKS = ("finish_reason", "stop_reason", "stopReason", "done_reason", "status")
 
 
 @functools.cache
@@ -31,112 +33,130 @@ def hook_models() -> None:
 
 def _repeat_blocking(generate: Any) -> Any:
     def blocking(model: Any, *args: Any, **kwargs: Any) -> Any:
-        request = _Request(model, kwargs.get("run_manager"))
-        while True:
+        while request := _Request.of(model, kwargs.get("run_manager")):
             try:
-                with request.first_try():
-                    return generate(request.model(), *args, **kwargs)
-                return generate(request.model(), *args, **kwargs)
+                with request.first_try() as view:
+                    return generate(view, *args, **kwargs)
+                with request.plain_try() as view:
+                    return generate(view, *args, **kwargs)
             except Exception as error:
-                wait = request.wait(error, blocking=True)
-                if not (wait and wait.result()):
+                # In an async node that calls `invoke`, a wait would block the whole worker.
+                loop = request.reporter.loop
+                if asyncio._get_running_loop() is loop or not request.wait(error).result():
                     raise
+        return generate(model, *args, **kwargs)
 
     return blocking
 
 
 def _repeat_async(agenerate: Any) -> Any:
     async def awaited(model: Any, *args: Any, **kwargs: Any) -> Any:
-        request = _Request(model, kwargs.get("run_manager"))
-        while True:
+        while request := _Request.of(model, kwargs.get("run_manager")):
             try:
-                with request.first_try():
-                    return await agenerate(request.model(), *args, **kwargs)
-                return await agenerate(request.model(), *args, **kwargs)
+                with request.first_try() as view:
+                    return await agenerate(view, *args, **kwargs)
+                with request.plain_try() as view:
+                    return await agenerate(view, *args, **kwargs)
             except Exception as error:
-                wait = request.wait(error, blocking=False)
-                if not (wait and await asyncio.wrap_future(wait)):
+                if not await asyncio.wrap_future(request.wait(error)):
                     raise
+        return await agenerate(model, *args, **kwargs)
 
     return awaited
 
 
 class _Request:
-    def __init__(self, model: Any, manager: Any) -> None:
+    """The streams of its views raise if they are broken, so LangChain's cache gets none of them."""
+
+    def __init__(self, model: Any, manager: Any, reporter: Reporter) -> None:
+        self.reporter = reporter
         self._model = model
-        self._manager = manager
-        handlers = manager.handlers if manager else ()
-        self._reporter = next((h for h in handlers if isinstance(h, Reporter)), None)
+        self._run_id = manager.run_id
+        name = manager.metadata.get("ls_model_name") or type(model).__name__
+        self._stream = Stream(reporter.call, name, getattr(model, "openai_api_base", None))
         self._has_streamed = False
 
-    def model(self) -> Any:
-        """Its streams raise if they end early, so LangChain's cache gets no shortened response."""
-        if self._reporter is None:
-            return self._model
-        model = self._model
-        # A whole response has token counts, but a stream of Chat Completions only on request.
-        if not self._has_streamed and getattr(model, "stream_usage", False) is None:
-            model = model.model_copy(update={"stream_usage": True})
-        return with_streams(model, self._read, self._aread, for_callbacks=not self._has_streamed)
+    @classmethod
+    def of(cls, model: Any, manager: Any) -> "_Request | None":
+        handlers = manager.handlers if manager else ()
+        return next((cls(model, manager, h) for h in handlers if isinstance(h, Reporter)), None)
 
     @contextlib.contextmanager
-    def first_try(self) -> Iterator[None]:
-        """Suppresses the error of a broken stream."""
+    def first_try(self) -> Iterator[Any]:
+        model, streams = self._model, self._stream.is_wanted
+        # A whole response has token counts, but a stream of Chat Completions only on request.
+        if streams and getattr(model, "stream_usage", False) is None:
+            model = model.model_copy(update={"stream_usage": True})
         try:
-            yield
-        except GraphBubbleUp:
-            raise
+            yield with_streams(model, self._read, self._aread, for_callbacks=streams)
         except Exception as error:
-            if not (self._reporter and self._has_streamed and breaks_stream(error)):
+            if isinstance(error, GraphBubbleUp) or not self._has_streamed:
                 raise
-            log_repeat(error)
-            self._reporter.withdraw_preview(self._manager.run_id)
+            with self._stream.suppressing_faults():
+                raise
 
-    def wait(self, error: Exception, *, blocking: bool) -> Future[bool] | None:
-        """Waits out an outage. An async node that calls `invoke` would block the whole worker."""
-        reporter, self._has_streamed = self._reporter, False
-        if reporter is None or (blocking and asyncio._get_running_loop() is reporter.loop):
-            return None
-        waiting = reporter.wait_for_model(self._manager.run_id, error)
-        return asyncio.run_coroutine_threadsafe(waiting, reporter.loop)
+    @contextlib.contextmanager
+    def plain_try(self) -> Iterator[Any]:
+        self.reporter.withdraw_preview(self._run_id)
+        yield with_streams(self._model, self._read, self._aread, for_callbacks=False)
+        self._stream.note_plain_success()
+
+    def wait(self, error: Exception) -> Future[bool]:
+        if not (outages.would_hold(self.reporter.call) and is_outage(error)):
+            raise error
+        waiting = self.reporter.wait_for_model(self._run_id, error)
+        return asyncio.run_coroutine_threadsafe(waiting, self.reporter.loop)
 
     def _read(self, stream: Any, /, *args: Any, **kwargs: Any) -> Iterator[ChatGenerationChunk]:
-        self._has_streamed, chunks = True, []
+        self._has_streamed, pieces = True, []
         for chunk in stream(*args, **kwargs):
-            chunks.append(chunk)
+            self._stream.has_begun = True
             yield chunk
-        self._require_whole(chunks)
+            pieces.append(chunk.message)
+        self._finish(pieces)
 
     async def _aread(
         self, stream: Any, /, *args: Any, **kwargs: Any
     ) -> AsyncIterator[ChatGenerationChunk]:
-        self._has_streamed, chunks = True, []
+        self._has_streamed, pieces = True, []
         async for chunk in stream(*args, **kwargs):
-            chunks.append(chunk)
+            self._stream.has_begun = True
             yield chunk
-        self._require_whole(chunks)
+            pieces.append(chunk.message)
+        self._finish(pieces)
 
-    def _require_whole(self, chunks: list[ChatGenerationChunk]) -> None:
-        pieces = [chunk.message for chunk in chunks]
-        ended = any(p.response_metadata.get(mark) for p in reversed(pieces) for mark in _END_MARKS)
-        if not ended and pieces and self._must_end(pieces[0]):
-            raise BrokenStream
-        # LangChain would complete the JSON, and so read `{"amount": 1` as a whole call.
-        for use in _tool_calls(pieces):
-            require_whole_arguments(use["args"], may_be_empty=ended)
+    def _finish(self, pieces: list[Any]) -> None:
+        """Checks and corrects the pieces, which LangChain adds up next."""
+        stream, uses = self._stream, _tool_calls(pieces)
+        marks = (p.response_metadata.get(mark) for p in reversed(pieces) for mark in _END_MARKS)
+        stream.finish_reason = str(next(filter(None, marks), ""))
+        stream.require_whole(((u["id"], u["args"]) for u in uses), must_end=self._must_end(pieces))
+        if stream.is_at_limit:  # LangChain would complete `{"amount": 1`, and run the tool.
+            cut = {use["id"] for use in uses if not is_whole(use["args"])}
+            for fragment in (each for each in _fragments(pieces) if each["id"] in cut):
+                fragment["args"] = f"(cut) {fragment['args'] or ''}"
+        totals = [p for p in pieces if (getattr(p, "usage_metadata", 0) or {}).get("input_tokens")]
+        for piece in totals[:-1]:  # Some servers repeat the usage so far in each chunk.
+            piece.usage_metadata = None
 
-    def _must_end(self, first: Any) -> bool:
-        if getattr(self._model, "require_finish_signal", None) is False:
+    def _must_end(self, pieces: list[Any]) -> bool:
+        if not pieces or getattr(self._model, "require_finish_signal", None) is False:
             return False
-        provider = first.response_metadata.get("model_provider")
-        # Only the Responses API begins with the id of its response.
-        return provider == "anthropic" or (provider == "openai" and "id" in first.response_metadata)
+        first = pieces[0].response_metadata
+        providers = {piece.response_metadata.get("model_provider") for piece in pieces}
+        # A model with `streaming` has no plain request for a server that never marks the end.
+        # Only the Responses API, which always does, begins with the id of its response.
+        is_checked = "id" in first or not getattr(self._model, "streaming", False)
+        return "anthropic" in providers or ("openai" in providers and is_checked)
+
+
+def _fragments(pieces: Sequence[BaseMessage]) -> list[ToolCallChunk]:
+    return [each for piece in pieces for each in getattr(piece, "tool_call_chunks", ())]
 
 
 def _tool_calls(pieces: Sequence[BaseMessage]) -> list[ToolCallChunk]:
     """Joins the fragments of a stream's tool calls, and keeps their arguments as text."""
-    fragments = [each for piece in pieces for each in getattr(piece, "tool_call_chunks", ())]
-    if not fragments:
+    if not (fragments := _fragments(pieces)):
         return []
     # Adding the pieces themselves would also join their content, in place in older versions.
     empty = AIMessageChunk(content="")

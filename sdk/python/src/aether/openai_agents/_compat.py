@@ -4,7 +4,7 @@ import functools
 import inspect
 import logging
 import sys
-from collections.abc import Callable
+from collections.abc import AsyncIterator, Callable
 from typing import Any, cast
 
 import agents
@@ -13,6 +13,7 @@ import agents.tool
 from openai.types.responses import ResponseCompletedEvent
 
 from .._adapter.proxy import Proxy
+from .._adapter.streams import Stream
 from .._adapter.versions import OPENAI_AGENTS
 
 log = logging.getLogger("aether")
@@ -47,6 +48,33 @@ class _Invoker(Proxy):
         return self
 
 
+class _View(Proxy):
+    def __setattr__(self, name: str, value: object) -> None:
+        setattr(self._original, name, value)
+
+
+class _Chunks(Proxy):
+    async def __aiter__(self) -> AsyncIterator[Any]:
+        async for chunk in self._original:
+            for choice in chunk.choices or ():
+                self._stream.finish_reason = choice.finish_reason or self._stream.finish_reason
+            yield chunk
+        self._stream.require_whole((), must_end=True)
+
+
+def watched_stream_response(model: Any, stream: Stream) -> Any:
+    """The framework's events lack the finish reason of Chat Completions, so this reads chunks."""
+
+    async def fetch(*args: Any, **kwargs: Any) -> Any:
+        result = await model._fetch_response(*args, **kwargs)
+        return (result[0], _Chunks(result[1], _stream=stream)) if type(result) is tuple else result
+
+    method = model.stream_response
+    if hasattr(model, "_fetch_response") and getattr(method, "__self__", None) is model:
+        return functools.partial(method.__func__, _View(model, _fetch_response=fetch))
+    return method
+
+
 def warn_if_untested() -> None:
     if OPENAI_AGENTS.is_newer_than_tested():
         log.warning(
@@ -69,6 +97,7 @@ def require_private_names() -> None:
         (agents.handoff(agent), "_agent_ref"),
         (agents.ItemHelpers, "_convert_tool_output"),
         (agents.Model, "with_turn_decision"),
+        (agents.OpenAIChatCompletionsModel, "_fetch_response"),
         (agents.run, "get_default_agent_runner"),
         (agents.run, "set_default_agent_runner"),
         (agents.tool, "invoke_function_tool"),

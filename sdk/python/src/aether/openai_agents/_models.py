@@ -10,12 +10,12 @@ from openai.types.responses import Response, ResponseCompletedEvent
 
 from .._adapter import outages
 from .._adapter.hints import hint_if_uncounted
-from .._adapter.modelerrors import BrokenStream, breaks_stream, log_repeat, require_whole_arguments
 from .._adapter.proxy import Proxy
 from .._adapter.serving import jsonable
+from .._adapter.streams import BrokenStream, Stream
 from .._adapter.toolfit import require_fit
 from ._approvals import tool_key
-from ._compat import decisions_of
+from ._compat import decisions_of, watched_stream_response
 from ._history import describe, said, tool_calls, without_thinking
 from ._steps import Run, durable
 
@@ -148,43 +148,51 @@ class _Request:
         }
 
     async def _stream_or_repeat(self) -> ModelResponse:
-        try:
-            return await self._stream()
-        except Exception as error:
-            if not breaks_stream(error):
-                raise
-            log_repeat(error)
+        url = getattr(getattr(self._model, "_client", self._model), "base_url", None)
+        stream = Stream(self._run.journal.call, getattr(self._model, "model", None), url)
+        if stream.is_wanted:
+            with stream.suppressing_faults():
+                return await self._stream(stream)
         self.events, reporter = [], self._run.reporter
         if reporter:
             await reporter.previews.withdraw()
         response = await self._model.get_response(*self._args, **self._kwargs)
+        stream.note_plain_success()
         if reporter:
             text = "".join(map(said, jsonable(response.to_input_items())))
             await reporter.write_text(text, structured=self._structured)
         return response
 
-    async def _stream(self) -> ModelResponse:
+    async def _stream(self, stream: Stream) -> ModelResponse:
         args = [_with_usage(value) for value in self._args]
         kwargs = {name: _with_usage(value) for name, value in self._kwargs.items()}
-        events = self._model.stream_response(*args, **kwargs)
+        events = watched_stream_response(self._model, stream)(*args, **kwargs)
+        end = None
         try:
             async for event in events:
                 self.events.append(event)
+                stream.has_begun = True
+                if event.type == "response.completed":
+                    end = event
+                elif event.type == "response.incomplete":
+                    end, stream.finish_reason = event, "incomplete"
                 if self._run.reporter:
                     await self._run.reporter.write_event(event, structured=self._structured)
         finally:
             if isinstance(events, AsyncGenerator):
                 await events.aclose()
-        end = next((e for e in reversed(self.events) if e.type == "response.completed"), None)
         if end is None:
-            raise BrokenStream
+            raise BrokenStream("the stream has stopped before its end event")
         done = [event.item for event in self.events if event.type == "response.output_item.done"]
         end.response.output = end.response.output or done
-        for use in end.response.output:
-            if use.type == "function_call":
-                has_parameters = any(schema.get("properties") for schema in self._schemas(use.name))
-                require_whole_arguments(use.arguments, may_be_empty=not has_parameters)
+        uses = [use for use in end.response.output if use.type == "function_call"]
+        stream.require_whole(((u.call_id, self._arguments(u)) for u in uses), must_end=False)
         return _convert(end.response, decisions_of(end))
+
+    def _arguments(self, use: Any) -> str:
+        """A model that wraps another hides its finish reason. Empty arguments may then be cut."""
+        has_parameters = any(schema.get("properties") for schema in self._schemas(use.name))
+        return use.arguments or ("" if has_parameters else "{}")
 
 
 def _with_usage(argument: Any) -> Any:

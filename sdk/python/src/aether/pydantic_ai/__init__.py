@@ -145,7 +145,11 @@ async def _answer(agent: Agent[Any, Any], options: Options, cache: Cache, call: 
     journal = Journal(history, previews, guard)
     running.set(journal)
     approvals = Approvals(journal, Questions(records, options, history.flush), records)
-    capabilities = [Reporter(journal, previews), approvals, Outputs(history, guard)]
+    capabilities = [
+        Reporter(journal, previews, streams=streams),
+        approvals,
+        Outputs(history, guard),
+    ]
     capabilities.append(_engine(agent, options))
     if history.lacks_start:
         capabilities.append(ReinjectSystemPrompt())

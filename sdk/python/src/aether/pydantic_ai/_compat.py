@@ -15,6 +15,12 @@ def require_private_names(agent: Agent[Any, Any]) -> None:
     PYDANTIC_AI.require_names(FunctionToolset[None](), "_id", "_explicit_id")
 
 
+def count_usage_once(stream: Any) -> None:
+    """Some servers of Chat Completions repeat the usage so far in each chunk."""
+    if isinstance(profile := getattr(stream, "_model_profile", None), dict):
+        stream._model_profile = profile | {"openai_chat_streaming_repeats_usage_totals": True}
+
+
 def has_output_validators(agent: Agent[Any, Any]) -> bool:
     return bool(agent._output_validators)
 

@@ -18,9 +18,15 @@ from pydantic_ai.models.fallback import FallbackModel
 from pydantic_ai.models.wrapper import WrapperModel
 from pydantic_ai.settings import ModelSettings
 
-from .._adapter.modelerrors import BrokenStream, breaks_stream, log_repeat, require_whole_arguments
+from .._adapter.streams import Stream
+from .._worker.call import Call
+from ._compat import count_usage_once
 
-_STREAMS_WITH_END = ("AnthropicStreamedResponse", "OpenAIResponsesStreamedResponse")
+_STREAMS_WITH_END = (
+    "AnthropicStreamedResponse",
+    "OpenAIStreamedResponse",
+    "OpenAIResponsesStreamedResponse",
+)
 """Importing these classes would need the packages of both providers."""
 
 Reader: TypeAlias = Callable[[StreamedResponse], Awaitable[None]]
@@ -32,9 +38,9 @@ class WholeResponses(WrapperModel):
     Pydantic AI neither retries nor falls back once it has seen a part of a stream.
     """
 
-    def __init__(self, wrapped: Model, read: Reader) -> None:
+    def __init__(self, wrapped: Model, read: Reader, call: Call, *, streams: bool) -> None:
         super().__init__(wrapped)
-        self._read = read
+        self._read, self._call, self._streams = read, call, streams
 
     @contextlib.asynccontextmanager
     async def request_stream(
@@ -51,20 +57,30 @@ class WholeResponses(WrapperModel):
             prepared = stream.model_request_parameters
             await self._read(stream)
 
-        model = _wrap_candidates(self.wrapped, lambda m: _Streamed(m, read, run_context))
+        model = _wrap_candidates(
+            self.wrapped, lambda m: _Streamed(m, read, run_context, self._stream_of(m))
+        )
         response = await model.request(messages, model_settings, model_request_parameters)
         yield CompletedStreamedResponse(
             response, model_request_parameters=prepared, replay_events=True
         )
 
+    def _stream_of(self, model: Model) -> Stream:
+        stream = Stream(self._call, model.model_name, model.base_url)
+        stream.is_wanted &= self._streams
+        return stream
+
 
 class _Streamed(WrapperModel):
     """Answers a plain request from a stream, or without one if the stream breaks."""
 
-    def __init__(self, wrapped: Model, read: Reader, context: RunContext[Any] | None) -> None:
+    def __init__(
+        self, wrapped: Model, read: Reader, context: RunContext[Any] | None, stream: Stream
+    ) -> None:
         super().__init__(wrapped)
         self._read = read
         self._context = context
+        self._stream = stream
 
     async def request(
         self,
@@ -73,15 +89,15 @@ class _Streamed(WrapperModel):
         model_request_parameters: ModelRequestParameters,
     ) -> ModelResponse:
         request = messages, model_settings, model_request_parameters
-        try:
-            async with self.wrapped.request_stream(*request, self._context) as stream:
-                await self._read(stream)
-            return _whole_response(stream)
-        except Exception as error:
-            if not breaks_stream(error):
-                raise
-            log_repeat(error)
+        if self._stream.is_wanted:
+            with self._stream.suppressing_faults():
+                async with self.wrapped.request_stream(*request, self._context) as events:
+                    self._stream.has_begun = True
+                    count_usage_once(events)
+                    await self._read(events)
+                return _whole_response(self._stream, events)
         response = await self.wrapped.request(*request)
+        self._stream.note_plain_success()
         _, prepared = self.wrapped.prepare_request(model_settings, model_request_parameters)
         await self._read(
             CompletedStreamedResponse(
@@ -91,18 +107,15 @@ class _Streamed(WrapperModel):
         return response
 
 
-def _whole_response(stream: StreamedResponse) -> ModelResponse:
-    response = stream.get()
+def _whole_response(stream: Stream, events: StreamedResponse) -> ModelResponse:
+    response = events.get()
     # Pydantic AI makes up a `finish_reason`. The details have only the provider's own.
-    ended = (response.provider_details or {}).keys() & {"finish_reason", "refusal"}
-    is_local = response.provider_url is None
-    if ended or is_local or response.state == "suspended":
-        return response
-    if any(kind.__name__ in _STREAMS_WITH_END for kind in type(stream).__mro__):
-        raise BrokenStream
-    for use in response.tool_calls:
-        if not isinstance(use.args, dict):
-            require_whole_arguments(use.args, may_be_empty=False)
+    details, is_local = response.provider_details or {}, response.provider_url is None
+    if not (is_local or "refusal" in details or response.state == "suspended"):
+        stream.finish_reason = str(details.get("finish_reason") or "")
+        must_end = any(kind.__name__ in _STREAMS_WITH_END for kind in type(events).__mro__)
+        uses = ((use.tool_call_id, use.args) for use in response.tool_calls)
+        stream.require_whole(uses, must_end=must_end)
     return response
 
 

@@ -20,14 +20,15 @@ _PROMPT_ROUNDS = 50
 class Reporter(AbstractCapability[Any]):
     """Writes tokens and tool results in steps. The rest has the same order on every replay."""
 
-    def __init__(self, journal: Journal, previews: Previews) -> None:
+    def __init__(self, journal: Journal, previews: Previews, *, streams: bool) -> None:
+        self._streams = streams
         self._journal = journal
         self._call = journal.call
         self._previews = previews
         self._results: list[messages.BaseToolReturnPart] = []
 
     def get_wrapper_model(self, model: Model) -> Model:
-        return WholeResponses(model, self._previews.write)
+        return WholeResponses(model, self._previews.write, self._call, streams=self._streams)
 
     async def after_node_run(self, ctx: RunContext[Any], *, node: Any, result: Any) -> Any:
         if self._results:
