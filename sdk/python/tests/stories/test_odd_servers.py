@@ -73,6 +73,30 @@ async def test_faulty_stream(stage: Stage, framework: str, fault: str) -> None:
     assert fault != "repeats_usage" or streamed(stage) == [True, True]
 
 
+def as_llama_cpp(_: Json, events: list[Json]) -> None:
+    """Its items lack ids and positions, and only the start of a message has the input's tokens."""
+    for event in events:
+        event.pop("output_index", None)
+        if event.get("item", {}).get("type") == "function_call":
+            event["item"] = {key: value for key, value in event["item"].items() if key != "id"}
+        elif event["type"] == "message_delta":
+            event["usage"] = {"output_tokens": 1}
+
+
+@pytest.mark.parametrize("framework", ["langgraph", "pydantic_ai"])
+@pytest.mark.parametrize("api", ["responses", "messages"])
+async def test_stream_lacks_members(stage: Stage, framework: str, api: str) -> None:
+    def respond(request: Json) -> Response:
+        response = SCRIPT[request["messages"][-1]["role"] == "tool"]
+        return dataclasses.replace(response, tools=response.tools[:1], edit=as_llama_cpp)
+
+    stage.api = api
+    agent = bank(stage, framework)
+    control = await stage.play_alone(agent, respond, "Pay.")
+    played = await stage.serve_and_play(agent, respond, "Pay.")
+    assert (played.text, stage.paid, input_tokens(played)) == (*control, 20)
+
+
 @every
 @pytest.mark.parametrize(("member", "status"), [("stream", 400), ("stream_options", 422)])
 async def test_refusal_of_streams_is_remembered(
@@ -86,7 +110,7 @@ async def test_refusal_of_streams_is_remembered(
     played = await stage.serve_and_play(agent, respond, "One.", "Two.")
     assert (played.text, input_tokens(played)) == (text, 10)
     assert streamed(stage) == [True, False, False]
-    assert caplog.text.count("refuses streams") == 1
+    assert caplog.text.count("no longer streams") == 1
 
 
 @every

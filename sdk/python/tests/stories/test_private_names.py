@@ -51,6 +51,7 @@ REQUIRED = {
         "agents:Handoff": ["_agent_ref"],
         "agents:ItemHelpers": ["_convert_tool_output"],
         "agents:Model": ["with_turn_decision"],
+        "agents:OpenAIChatCompletionsModel": ["_fetch_response"],
         "agents.agent_tool_state": ["drop_agent_tool_run_result"],
         "agents.run": ["get_default_agent_runner", "set_default_agent_runner"],
         "agents.tool": ["invoke_function_tool"],
@@ -69,7 +70,7 @@ CASES = [
     for name in names
 ]
 
-OPTIONAL = {"_interrupt_id"}
+OPTIONAL = {"_interrupt_id", "_client", "_model_profile"}
 # These are values in some messages, so most stories already run without them.
 MARKS = {"__is_handoff_back", "__fake_id__"}
 OWN = {"_hook", "_original"}

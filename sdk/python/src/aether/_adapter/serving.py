@@ -48,7 +48,7 @@ class AdapterOptions(TypedDict, total=False):
     oldest: int
     """As in `Client.serve`, like `version`. Both need `strict`."""
     stream: bool
-    """False shows no text or reasoning before the agent has ended, so its guards see it first."""
+    """False asks for no stream, and shows no text or reasoning before the guards have seen it."""
     concurrency: int
     attempts: int
     when_busy: WhenBusy | None

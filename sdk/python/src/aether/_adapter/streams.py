@@ -28,6 +28,10 @@ class BrokenStream(Exception):
     """A model's stream is malformed or cut, and the framework has not noticed."""
 
 
+class UnfitStream(BrokenStream):
+    """Each stream of the model would have this fault, so it counts as a refusal."""
+
+
 class Stream:
     """The stream of one request. Its adapter sets `has_begun` and `finish_reason`."""
 
@@ -53,7 +57,7 @@ class Stream:
         except Exception as error:
             status = error_status(error)
             is_at_limit = self.is_at_limit or has_kind(error, "LengthFinishReasonError")
-            if status in _REFUSALS:
+            if status in _REFUSALS or isinstance(error, UnfitStream):
                 self._refusal = check.describe(error)
             elif status or is_at_limit or (not self.has_begun and lacks_response(error)):
                 raise
@@ -64,15 +68,17 @@ class Stream:
         """Only this shows that the model has refused the stream, and not a user's message."""
         if self._refusal and self._model not in self._refusing:
             self._refusing.append(self._model)
-            log.warning("the model %s refuses streams: %s", self._model[0], self._refusal)
+            log.warning(
+                "the model %s no longer streams in this worker: %s", self._model[0], self._refusal
+            )
 
     def require_whole(self, uses: Iterable[tuple[str | None, object]], *, must_end: bool) -> None:
         """Takes the id and the arguments of each tool call."""
         if self.finish_reason.lower() in _FAILURES or (must_end and not self.finish_reason):
             raise BrokenStream(f"the stream's finish reason is {self.finish_reason or 'missing'}")
         for tool_id, arguments in uses:
-            may_be_partial = self.is_at_limit or (self.finish_reason and not arguments)
-            if not tool_id or not (may_be_partial or is_whole(arguments)):
+            has_none = not arguments and self.finish_reason in ("tool_calls", "tool_use")
+            if not tool_id or not (self.is_at_limit or has_none or is_whole(arguments)):
                 raise BrokenStream("a streamed tool call lacks its id or a part of its arguments")
 
 

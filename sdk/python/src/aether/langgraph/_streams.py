@@ -19,7 +19,7 @@ from langgraph.errors import GraphBubbleUp
 
 from .._adapter import outages
 from .._adapter.modelerrors import is_outage
-from .._adapter.streams import Stream, is_whole
+from .._adapter.streams import Stream, UnfitStream, is_whole
 from ._compat import hook_model_requests, with_streams
 from ._reporter import Reporter
 
@@ -130,12 +130,18 @@ class _Request:
         stream, uses = self._stream, _tool_calls(pieces)
         marks = (p.response_metadata.get(mark) for p in reversed(pieces) for mark in _END_MARKS)
         stream.finish_reason = str(next(filter(None, marks), ""))
-        stream.require_whole(((u["id"], u["args"]) for u in uses), must_end=self._must_end(pieces))
+        empty = "{}" if stream.finish_reason else ""
+        calls = ((use["id"], use["args"] or empty) for use in uses)
+        stream.require_whole(calls, must_end=self._must_end(pieces))
         if stream.is_at_limit:  # LangChain would complete `{"amount": 1`, and run the tool.
             cut = {use["id"] for use in uses if not is_whole(use["args"])}
             for fragment in (each for each in _fragments(pieces) if each["id"] in cut):
                 fragment["args"] = f"(cut) {fragment['args'] or ''}"
-        totals = [p for p in pieces if (getattr(p, "usage_metadata", 0) or {}).get("input_tokens")]
+        counted = [piece for piece in pieces if getattr(piece, "usage_metadata", None)]
+        totals = [piece for piece in counted if piece.usage_metadata["input_tokens"]]
+        has_output = any(piece.usage_metadata["output_tokens"] for piece in counted)
+        if has_output and not totals and not getattr(self._model, "streaming", False):
+            raise UnfitStream("the stream does not count the tokens of the input")
         for piece in totals[:-1]:  # Some servers repeat the usage so far in each chunk.
             piece.usage_metadata = None
 

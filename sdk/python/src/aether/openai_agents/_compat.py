@@ -57,9 +57,13 @@ class _Chunks(Proxy):
     async def __aiter__(self) -> AsyncIterator[Any]:
         async for chunk in self._original:
             for choice in chunk.choices or ():
-                self._stream.finish_reason = choice.finish_reason or self._stream.finish_reason
+                self.watch.finish_reason = choice.finish_reason or self.watch.finish_reason
             yield chunk
-        self._stream.require_whole((), must_end=True)
+        self.watch.require_whole((), must_end=True)
+
+
+def url_of(model: object) -> object:
+    return getattr(getattr(model, "_client", model), "base_url", None)
 
 
 def watched_stream_response(model: Any, stream: Stream) -> Any:
@@ -67,10 +71,10 @@ def watched_stream_response(model: Any, stream: Stream) -> Any:
 
     async def fetch(*args: Any, **kwargs: Any) -> Any:
         result = await model._fetch_response(*args, **kwargs)
-        return (result[0], _Chunks(result[1], _stream=stream)) if type(result) is tuple else result
+        return (result[0], _Chunks(result[1], watch=stream)) if type(result) is tuple else result
 
     method = model.stream_response
-    if hasattr(model, "_fetch_response") and getattr(method, "__self__", None) is model:
+    if hasattr(model, "_fetch_response") and inspect.ismethod(method) and method.__self__ is model:
         return functools.partial(method.__func__, _View(model, _fetch_response=fetch))
     return method
 

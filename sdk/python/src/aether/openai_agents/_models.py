@@ -15,7 +15,7 @@ from .._adapter.serving import jsonable
 from .._adapter.streams import BrokenStream, Stream
 from .._adapter.toolfit import require_fit
 from ._approvals import tool_key
-from ._compat import decisions_of, watched_stream_response
+from ._compat import decisions_of, url_of, watched_stream_response
 from ._history import describe, said, tool_calls, without_thinking
 from ._steps import Run, durable
 
@@ -148,8 +148,8 @@ class _Request:
         }
 
     async def _stream_or_repeat(self) -> ModelResponse:
-        url = getattr(getattr(self._model, "_client", self._model), "base_url", None)
-        stream = Stream(self._run.journal.call, getattr(self._model, "model", None), url)
+        name = getattr(self._model, "model", None)
+        stream = Stream(self._run.journal.call, name, url_of(self._model))
         if stream.is_wanted:
             with stream.suppressing_faults():
                 return await self._stream(stream)
@@ -190,7 +190,6 @@ class _Request:
         return _convert(end.response, decisions_of(end))
 
     def _arguments(self, use: Any) -> str:
-        """A model that wraps another hides its finish reason. Empty arguments may then be cut."""
         has_parameters = any(schema.get("properties") for schema in self._schemas(use.name))
         return use.arguments or ("" if has_parameters else "{}")
 

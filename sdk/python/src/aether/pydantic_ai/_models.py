@@ -114,7 +114,12 @@ def _whole_response(stream: Stream, events: StreamedResponse) -> ModelResponse:
     if not (is_local or "refusal" in details or response.state == "suspended"):
         stream.finish_reason = str(details.get("finish_reason") or "")
         must_end = any(kind.__name__ in _STREAMS_WITH_END for kind in type(events).__mro__)
-        uses = ((use.tool_call_id, use.args) for use in response.tool_calls)
+        tools = events.model_request_parameters.tool_defs.values()
+        need_arguments = {t.name for t in tools if t.parameters_json_schema.get("properties")}
+        uses = (
+            (u.tool_call_id, u.args if u.args or u.tool_name in need_arguments else {})
+            for u in response.tool_calls
+        )
         stream.require_whole(uses, must_end=must_end)
     return response
 
