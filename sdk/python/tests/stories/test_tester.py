@@ -69,6 +69,6 @@ async def test_question_expires(stage: Stage, agent_tester: AgentTester) -> None
 
 
 async def test_hold_fails_the_test(stage: Stage, agent_tester: AgentTester) -> None:
-    stage.model.play([SCRIPT[0], Response(status=429)])
-    with pytest.raises(CallHeld, match="429"):
+    stage.model.play([SCRIPT[0], Response(status=401)])
+    with pytest.raises(CallHeld, match="401"):
         await agent_tester.acall(reviewed_graph(stage), "Pay.", strict=True, replies=["approve"])
