@@ -89,12 +89,14 @@ async def test_refused_request_is_forgotten(stage: Stage, framework: str) -> Non
         answer = await chat.user.call(
             chat.address, "Read.", files=[pdf], context_id=chat.context_id
         )
-        with pytest.raises(aether.CallFailed, match="400"):
+        with pytest.raises(aether.CallFailed, match="the model refused"):
             await answer.text()
         await chat.say(text)
     assert outcome(stage) == control
     assert last_prompt(stage)[::2] == ["One.", "Two."]
-    assert [bool(r.get("stream")) for r in stage.model.requests] == [True, False, True] * 2
+    without_thinking = [True, False] if stage.api == "messages" else []
+    streamed = [True, False, True, True, False, *without_thinking, True]
+    assert [bool(r.get("stream")) for r in stage.model.requests] == streamed
 
 
 @every
@@ -103,7 +105,7 @@ async def test_refusal_after_a_payment_keeps_the_turn(stage: Stage, framework: s
         stage, framework, ("Pay.", PAY, Response(status=400)), ("Paid?", "Yes.")
     )
     chat = await Served(stage, bank(stage, framework)).start()
-    with pytest.raises(aether.CallFailed, match="400"):
+    with pytest.raises(aether.CallFailed, match="the model refused"):
         await chat.say("Pay.", PAY, *[Response(status=400)] * 2)
     await chat.say("Paid?", "Yes.")
     assert outcome(stage) == control

@@ -166,6 +166,10 @@ class Chat:
         self._earlier = self._earlier | {key: self._decoded[key].data}
         self._watched = self._originals = None
 
+    def appended(self) -> list[Any]:
+        """Returns the messages from `append`, of any call, that are no call's request."""
+        return [decoded.message for key, decoded in self._decoded.items() if ":extra " in key]
+
     def revise(self, messages: Sequence[Any]) -> list[Any]:
         """Takes the framework's whole list. Returns the messages after the last earlier one."""
         keys, encoded, known, changed = [], [], self._decoded.items(), self._changed()

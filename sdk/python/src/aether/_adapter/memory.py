@@ -73,6 +73,11 @@ class Memory:
             self._chats[name] = chat
         return self._chats[name]
 
+    def stopped_messages(self) -> list[Any]:
+        """Without a conversation, the appended messages are a history that the caller supplied."""
+        chats = list(self._chats.values()) if self.records.call.context_id else []
+        return [message for chat in chats for message in chat.appended()]
+
     async def forget_turn(self) -> None:
         """Follows a request that the model has refused, as it would refuse each later one."""
         for chat in self._chats.values():

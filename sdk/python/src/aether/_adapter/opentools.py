@@ -9,6 +9,7 @@ UNKNOWN = "The tool was interrupted, with its outcome unknown. It may have taken
 FINISHED = "The tool has finished, but the turn ended before its result was stored."
 STOPPED = "The tool was not run: the turn ended before it could start."
 DENIED = "The tool was not run: it was denied."
+MALFORMED = "The tool was not run: its arguments are cut off, or are not valid JSON."
 
 PENDING = (
     "The request is pending: the tool waits for its approval or, if it has that, for its call to "

@@ -20,6 +20,7 @@ from ..errors import InvalidArgument
 from . import host
 from .holds import answer_or_hold
 from .outages import honour_retry_after
+from .refusals import report_refusal
 from .segments import Cache
 
 _PASSED = ("concurrency", "attempts", "when_busy", "strict", "version", "oldest")
@@ -84,6 +85,7 @@ class Service:
         if passed["strict"]:
             handler, passed["on_error"] = functools.partial(answer_or_hold, handler), "hold"
         handler = functools.partial(honour_retry_after, handler)
+        handler = functools.partial(report_refusal, handler)
         client.serve(handler, resumable=True, keep_state=True, **passed)
         host.serve_unordered(client, self.cache.first_read)
 

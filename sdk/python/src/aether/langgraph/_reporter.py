@@ -20,6 +20,7 @@ from .._adapter import host, outages
 from .._adapter.hints import hint, hint_if_uncounted
 from .._adapter.modelerrors import is_refusal
 from .._adapter.records import digest
+from .._adapter.refusals import UNNAMED
 from .._adapter.serving import excerpt, jsonable
 from .._calls.event import JSON
 from ._compat import detached, is_middleware_request, is_model_node
@@ -27,6 +28,7 @@ from ._messages import as_message, copies_among, find_messages, is_spoken, last_
 from ._nodes import Node, Nodes, task_id_of
 from ._nodesaver import NodeSaver
 from ._options import Graph
+from ._requests import shortener_of
 from ._speech import Speaker, Speech, reasoning_of
 from ._toolnodes import ToolWatch
 from ._unfinished import FinishedTool
@@ -92,6 +94,7 @@ class Reporter(BaseCallbackHandler):
         self._runs: dict[UUID | None, _Run] = {}
         self._speaker = speaker
         self._saver = saver
+        self.shortener = shortener_of(saver.memory)
         self.tools = ToolWatch(graph, self._finish_tool, saver.progress.take_output)
         self._stored = _by_identity(state)
         self._internal: set[str] = set()
@@ -192,6 +195,9 @@ class Reporter(BaseCallbackHandler):
             _end_speech(own, None)
             own.speech = None
 
+    def has_fallback(self, run_id: UUID) -> bool:
+        return bool((own := self._runs.get(run_id)) and own.has_fallback)
+
     async def wait_for_model(self, run_id: UUID, error: Exception) -> bool:
         """Returns whether to repeat a request inside its node, after an outage."""
         call, own = self._nodes.call, self._runs.get(run_id)
@@ -286,7 +292,7 @@ class Reporter(BaseCallbackHandler):
                 continue
             new = self._is_new(node, "name arguments", use["id"])
             if new:
-                fields = use["id"], use["name"], excerpt(use["args"])
+                fields = use["id"], use["name"] or UNNAMED, excerpt(use["args"])
                 node.deferred.append(functools.partial(node.writer.tool_call, *fields))
 
     def _report_result(self, node: Node, message: ToolMessage) -> None:

@@ -22,6 +22,7 @@ from .._adapter.modelerrors import is_outage
 from .._adapter.streams import Stream, UnfitStream, is_whole
 from ._compat import hook_model_requests, with_streams
 from ._reporter import Reporter
+from ._requests import with_valid_tool_calls
 
 _END_MARKS = ("finish_reason", "stop_reason", "stopReason", "done_reason", "status")
 
@@ -32,35 +33,39 @@ def hook_models() -> None:
 
 
 def _repeat_blocking(generate: Any) -> Any:
-    def blocking(model: Any, *args: Any, **kwargs: Any) -> Any:
-        while request := _Request.of(model, kwargs.get("run_manager")):
+    def blocking(model: Any, messages: Any, *args: Any, **kwargs: Any) -> Any:
+        while request := _Request.of(model, messages, kwargs.get("run_manager")):
             try:
                 with request.first_try() as view:
-                    return generate(view, *args, **kwargs)
+                    return generate(view, request.sent, *args, **kwargs)
                 with request.plain_try() as view:
-                    return generate(view, *args, **kwargs)
+                    return generate(view, request.sent, *args, **kwargs)
             except Exception as error:
+                if request.shortens(error):
+                    continue
                 # In an async node that calls `invoke`, a wait would block the whole worker.
                 loop = request.reporter.loop
                 if asyncio._get_running_loop() is loop or not request.wait(error).result():
                     raise
-        return generate(model, *args, **kwargs)
+        return generate(model, messages, *args, **kwargs)
 
     return blocking
 
 
 def _repeat_async(agenerate: Any) -> Any:
-    async def awaited(model: Any, *args: Any, **kwargs: Any) -> Any:
-        while request := _Request.of(model, kwargs.get("run_manager")):
+    async def awaited(model: Any, messages: Any, *args: Any, **kwargs: Any) -> Any:
+        while request := _Request.of(model, messages, kwargs.get("run_manager")):
             try:
                 with request.first_try() as view:
-                    return await agenerate(view, *args, **kwargs)
+                    return await agenerate(view, request.sent, *args, **kwargs)
                 with request.plain_try() as view:
-                    return await agenerate(view, *args, **kwargs)
+                    return await agenerate(view, request.sent, *args, **kwargs)
             except Exception as error:
+                if request.shortens(error):
+                    continue
                 if not await asyncio.wrap_future(request.wait(error)):
                     raise
-        return await agenerate(model, *args, **kwargs)
+        return await agenerate(model, messages, *args, **kwargs)
 
     return awaited
 
@@ -68,8 +73,10 @@ def _repeat_async(agenerate: Any) -> Any:
 class _Request:
     """The streams of its views raise if they are broken, so LangChain's cache gets none of them."""
 
-    def __init__(self, model: Any, manager: Any, reporter: Reporter) -> None:
+    def __init__(self, model: Any, messages: Any, manager: Any, reporter: Reporter) -> None:
         self.reporter = reporter
+        self._messages = with_valid_tool_calls(messages)
+        self.sent = reporter.shortener.view(self._messages)
         self._model = model
         self._run_id = manager.run_id
         name = manager.metadata.get("ls_model_name") or type(model).__name__
@@ -77,9 +84,10 @@ class _Request:
         self._has_streamed = False
 
     @classmethod
-    def of(cls, model: Any, manager: Any) -> "_Request | None":
+    def of(cls, model: Any, messages: Any, manager: Any) -> "_Request | None":
         handlers = manager.handlers if manager else ()
-        return next((cls(model, manager, h) for h in handlers if isinstance(h, Reporter)), None)
+        reporter = next((each for each in handlers if isinstance(each, Reporter)), None)
+        return cls(model, messages, manager, reporter) if reporter else None
 
     @contextlib.contextmanager
     def first_try(self) -> Iterator[Any]:
@@ -100,6 +108,11 @@ class _Request:
         self.reporter.withdraw_preview(self._run_id)
         yield with_streams(self._model, self._read, self._aread, for_callbacks=False)
         self._stream.note_plain_success()
+
+    def shortens(self, error: Exception) -> bool:
+        """A fallback may have a larger window, so it first gets the whole history."""
+        may_retry = self.sent is self._messages and not self.reporter.has_fallback(self._run_id)
+        return self.reporter.shortener.retries(error, self._messages, may_retry=may_retry)
 
     def wait(self, error: Exception) -> Future[bool]:
         if not (outages.would_hold(self.reporter.call) and is_outage(error)):

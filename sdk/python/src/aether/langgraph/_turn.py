@@ -6,7 +6,7 @@ from typing import Any
 from langchain_core.messages import AIMessage, BaseMessage, RemoveMessage, ToolMessage
 from langgraph.graph.message import REMOVE_ALL_MESSAGES
 
-from .._adapter.opentools import FINISHED
+from .._adapter.opentools import FINISHED, MALFORMED
 from .._adapter.records import digest
 from ._messages import as_message, copies_among
 from ._values import id_of
@@ -89,6 +89,7 @@ class Turn:
         self._messages = [by_id.get(id_of(message), message) for message in self._messages]
 
     def _result(self, response: Any, use: Mapping[str, Any], outcome: str) -> Any:
+        outcome = MALFORMED if use.get("type") == "invalid_tool_call" else outcome
         written = self._results.get(use["id"])
         if isinstance(response, dict):
             return written or {"role": "tool", "tool_call_id": use["id"], "content": outcome}

@@ -5,11 +5,12 @@ from typing import Any
 
 from agents import FunctionTool
 
+from .._adapter.opentools import MALFORMED
 from .._adapter.questions import APPROVE, USER, Approval, Questions, denial_text
 from .._adapter.serving import jsonable
 from .._calls.question import Reply
 from ._compat import REJECTS_WITH_MESSAGE
-from ._history import describe
+from ._history import describe, is_malformed
 from ._steps import Journal, Run, awaited, durable
 
 _ASKED, _DECISION = "questions about ", "decision of "
@@ -64,6 +65,8 @@ async def decide(journal: Journal, questions: Questions, result: Any) -> Any:
         keys.append(key)
         if run.has_finished(key):  # It may have run before its rule began to ask.
             records.put(_DECISION + key, {"approved": True})
+        elif is_malformed(raw):
+            records.put(_DECISION + key, {"approved": False, "note": MALFORMED, "replier": "agent"})
         elif not records.get(_DECISION + key):
             unanswered[key] = use
             asked = records.get(_ASKED + use["name"]) or ()

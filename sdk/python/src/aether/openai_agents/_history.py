@@ -8,8 +8,9 @@ from typing import Any
 from .._adapter.chat import Format
 from .._adapter.content import Attachment
 from .._adapter.memory import Memory
-from .._adapter.opentools import OpenTools
+from .._adapter.opentools import MALFORMED, OpenTools
 from .._adapter.records import SHARED
+from .._adapter.refusals import UNNAMED, Shortener, shorten_result
 from .._adapter.request import CONTENT
 from .._adapter.serving import jsonable
 from .._adapter.thinking import is_anthropic, outdated_steps
@@ -55,6 +56,7 @@ class History:
     def __init__(self, memory: Memory) -> None:
         self.records = memory.records
         self.open_tools = OpenTools(self.records)
+        self.shortener = Shortener(memory, lambda item: item.get("role") == "user", said, _shorten)
         self._chat = memory.chat("items", _FORMAT)
         self._memory = memory
         self._request: list[Item] = []
@@ -122,16 +124,28 @@ class History:
     def _closed_rounds(self) -> list[Item]:
         items = [_FORMAT.decode(data) for data in self.records.get(_ROUNDS) or ()]
         start = max((i for i, item in enumerate(items) if item["type"] == _OUTPUT), default=0)
-        for tool_id in [use["call_id"] for use in tool_calls(items[start:])]:
+        for use in tool_calls(items[start:]):
+            tool_id = use["call_id"]
             if stored := self.records.get(_RESULT + tool_id):
                 items.append(_FORMAT.decode(stored))
             else:
-                items.append(_result(tool_id, self.open_tools.result_of(tool_id)))
+                outcome = MALFORMED if is_malformed(use) else self.open_tools.result_of(tool_id)
+                items.append(_result(tool_id, outcome))
         return items
 
 
 def tool_calls(items: list[Item]) -> list[Item]:
     return [item for item in items if item.get("type") == "function_call"]
+
+
+def is_malformed(item: Item) -> bool:
+    return item.get("type") == "function_call" and not isinstance(describe(item)["arguments"], dict)
+
+
+def _shorten(item: Item) -> Item:
+    if item.get("type") == _OUTPUT:
+        return item | {"output": shorten_result(item["output"])}
+    return item | {"name": UNNAMED} if item.get("name") == "" else without_thinking(item)
 
 
 def tool_outputs(items: list[Item]) -> dict[str, Any]:
@@ -148,8 +162,8 @@ def describe(use: Item) -> dict[str, Any]:
         arguments = json.loads(use["arguments"] or "{}")
     except ValueError:
         arguments = use["arguments"]
-    tool_id = use.get("call_id", use.get("id")) or use["name"]
-    return {"id": tool_id, "name": use["name"], "arguments": arguments}
+    name = use["name"] or UNNAMED
+    return {"id": use.get("call_id", use.get("id")) or name, "name": name, "arguments": arguments}
 
 
 def said(item: Item) -> str:

@@ -16,7 +16,7 @@ from .._adapter.streams import BrokenStream, Stream
 from .._adapter.toolfit import require_fit
 from ._approvals import tool_key
 from ._compat import decisions_of, url_of, watched_stream_response
-from ._history import describe, said, tool_calls, without_thinking
+from ._history import describe, is_malformed, said, tool_calls, without_thinking
 from ._steps import Run, durable
 
 _PARAMETERS = (
@@ -126,10 +126,9 @@ class _Request:
     async def _perform(self, streams: bool) -> dict[str, Any]:
         call, reporter = self._run.journal.call, self._run.reporter
         with outages.own_step(call, self._run.key("model")):
-            if streams:
-                response = await self._stream_or_repeat()
-            else:
-                response = await self._model.get_response(*self._args, **self._kwargs)
+            send, given = functools.partial(self._send, streams), self._named["input"]
+            given = [{"role": "user", "content": given}] if isinstance(given, str) else given
+            response = await self._run.journal.history.shortener.request(send, given)
         self.response, usage = response, response.usage
         counts = usage.input_tokens or 0, usage.output_tokens or 0
         hint_if_uncounted(call, sum(counts), "its server and ModelSettings.include_usage")
@@ -146,6 +145,16 @@ class _Request:
             "decisions": decisions,
             "preview": reporter.previews.written() if reporter else "",
         }
+
+    async def _send(self, streams: bool, items: list[Any]) -> ModelResponse:
+        items = [item | {"arguments": "{}"} if is_malformed(item) else item for item in items]
+        if "input" in self._kwargs:
+            self._kwargs["input"] = items
+        else:
+            self._args = (self._args[0], items, *self._args[2:])
+        if streams:
+            return await self._stream_or_repeat()
+        return await self._model.get_response(*self._args, **self._kwargs)
 
     async def _stream_or_repeat(self) -> ModelResponse:
         name = getattr(self._model, "model", None)

@@ -8,11 +8,13 @@ from typing import Any
 from agents import FunctionTool
 
 from .._adapter.delegate import Delegate
+from .._adapter.opentools import MALFORMED
 from .._adapter.records import digest
 from ..errors import CallFailed, InvalidArgument
 from . import _compat
 from ._approvals import keep_questions, tool_key, with_stored_decisions
 from ._guardrails import durable_guardrails
+from ._history import is_malformed
 from ._options import check_tool
 from ._servers import Servers
 from ._steps import Run, durable, entering, running
@@ -69,7 +71,8 @@ async def _use(tool: FunctionTool, servers: Servers, run: Run, context: Any, arg
     key, agent = tool_key(run, tool.name, tool_id, arguments), _compat.agent_of(tool)
     has_own_steps = agent is not None or isinstance(tool, _ChildTool)
     is_final = not getattr(tool, "tool_output_guardrails", None)
-    outcome = None
+    is_cut = is_malformed({"type": "function_call", "name": tool.name, "arguments": arguments})
+    outcome, is_decided = MALFORMED if is_cut else None, has_own_steps or is_cut
     if has_own_steps and not run.has_finished(key):
         inner = journal.runs.get(key) or Run(journal, key, agent)
         inner.result, inner.tool_id = None, tool_id if reporter else ""
@@ -80,7 +83,7 @@ async def _use(tool: FunctionTool, servers: Servers, run: Run, context: Any, arg
             return outcome  # The framework calls the tool again after the approvals.
 
     async def perform() -> Any:
-        result = outcome if has_own_steps else await servers.invoke(tool, context, arguments)
+        result = outcome if is_decided else await servers.invoke(tool, context, arguments)
         if reporter and is_final:
             await reporter.write_result(tool_id, _compat.output_for_model(result))
         elif reporter:

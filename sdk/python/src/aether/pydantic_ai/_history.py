@@ -1,5 +1,6 @@
 """An agent's messages in the memory of its conversation."""
 
+import copy
 import dataclasses
 from collections.abc import Collection, Sequence
 from typing import Any
@@ -21,8 +22,10 @@ from pydantic_ai.messages import (
 from .._adapter.chat import Format
 from .._adapter.content import Attachment
 from .._adapter.memory import Memory
-from .._adapter.opentools import OpenTools
+from .._adapter.opentools import MALFORMED, OpenTools
+from .._adapter.refusals import UNNAMED, Shortener, shorten_result
 from .._adapter.request import CONTENT
+from .._adapter.streams import is_whole
 from .._adapter.thinking import is_anthropic, outdated_steps
 from .._adapter.unstored import Intake, unstored_messages
 from ._released import read_old_conversation
@@ -63,6 +66,7 @@ class History:
         self.conversation_id = conversation_id
         self.lacks_start = False
         """The caller has given the earlier messages, or the first call was stopped or erased."""
+        self.shortener = Shortener(memory, _is_request, _only_text, _shorten)
         self._memory = memory
         self._chat = memory.chat(_MESSAGES, _FORMAT)
         self._outdated = outdated_steps(self.records, prefix_changed=self._chat.prefix_changed)
@@ -208,9 +212,10 @@ class History:
     def _result_of(self, response: ModelResponse, use: ToolCallPart) -> Any:
         if stored := self.records.get(_RESULT + use.tool_call_id):
             return _FORMAT.decode(stored).parts[0]
+        is_cut = response.finish_reason == "length" and not is_whole(use.args or "{}")
         return ToolReturnPart(
             use.tool_name,
-            self._open_tools.result_of(use.tool_call_id),
+            MALFORMED if is_cut else self._open_tools.result_of(use.tool_call_id),
             use.tool_call_id,
             timestamp=response.timestamp,
             outcome="interrupted",
@@ -250,3 +255,21 @@ def _system_parts(message: ModelMessage) -> list[SystemPromptPart]:
 
 def _said(message: ModelMessage) -> str:
     return (message.text or "") if isinstance(message, ModelResponse) else ""
+
+
+def _only_text(message: ModelMessage) -> str:
+    return "" if getattr(message, "tool_calls", ()) else _said(message)
+
+
+def _is_request(message: ModelMessage) -> bool:
+    return any(isinstance(part, UserPromptPart) for part in message.parts)
+
+
+def _shorten(message: ModelMessage) -> ModelMessage:
+    parts: Any = [copy.copy(part) for part in _without_thinking(message).parts]
+    for part in parts:
+        if type(part) is ToolReturnPart:  # The content of a subclass has a fixed form.
+            part.content = shorten_result(part.content)
+        if getattr(part, "tool_name", None) == "":
+            part.tool_name = UNNAMED
+    return dataclasses.replace(message, parts=parts)

@@ -19,8 +19,8 @@ from pydantic_ai.models.wrapper import WrapperModel
 from pydantic_ai.settings import ModelSettings
 
 from .._adapter.streams import Stream
-from .._worker.call import Call
 from ._compat import count_usage_once
+from ._history import History
 
 _STREAMS_WITH_END = (
     "AnthropicStreamedResponse",
@@ -38,9 +38,9 @@ class WholeResponses(WrapperModel):
     Pydantic AI neither retries nor falls back once it has seen a part of a stream.
     """
 
-    def __init__(self, wrapped: Model, read: Reader, call: Call, *, streams: bool) -> None:
+    def __init__(self, wrapped: Model, read: Reader, history: History, *, streams: bool) -> None:
         super().__init__(wrapped)
-        self._read, self._call, self._streams = read, call, streams
+        self._read, self._history, self._streams = read, history, streams
 
     @contextlib.asynccontextmanager
     async def request_stream(
@@ -57,16 +57,19 @@ class WholeResponses(WrapperModel):
             prepared = stream.model_request_parameters
             await self._read(stream)
 
-        model = _wrap_candidates(
-            self.wrapped, lambda m: _Streamed(m, read, run_context, self._stream_of(m))
-        )
-        response = await model.request(messages, model_settings, model_request_parameters)
+        async def send(sent: list[ModelMessage]) -> ModelResponse:
+            model = _wrap_candidates(
+                self.wrapped, lambda m: _Streamed(m, read, run_context, self._stream_of(m))
+            )
+            return await model.request(sent, model_settings, model_request_parameters)
+
+        response = await self._history.shortener.request(send, messages)
         yield CompletedStreamedResponse(
             response, model_request_parameters=prepared, replay_events=True
         )
 
     def _stream_of(self, model: Model) -> Stream:
-        stream = Stream(self._call, model.model_name, model.base_url)
+        stream = Stream(self._history.records.call, model.model_name, model.base_url)
         stream.is_wanted &= self._streams
         return stream
 

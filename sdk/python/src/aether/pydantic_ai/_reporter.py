@@ -7,6 +7,7 @@ from pydantic_ai.capabilities import AbstractCapability
 from pydantic_ai.models import Model, ModelRequestContext
 
 from .._adapter.hints import hint_if_uncounted
+from .._adapter.refusals import UNNAMED
 from .._adapter.serving import excerpt
 from ._durability import Journal
 from ._history import with_one_system_prompt
@@ -28,7 +29,8 @@ class Reporter(AbstractCapability[Any]):
         self._results: list[messages.BaseToolReturnPart] = []
 
     def get_wrapper_model(self, model: Model) -> Model:
-        return WholeResponses(model, self._previews.write, self._call, streams=self._streams)
+        history = self._journal.history
+        return WholeResponses(model, self._previews.write, history, streams=self._streams)
 
     async def after_node_run(self, ctx: RunContext[Any], *, node: Any, result: Any) -> Any:
         if self._results:
@@ -60,7 +62,7 @@ class Reporter(AbstractCapability[Any]):
         for part in response.parts:
             if isinstance(part, messages.BaseToolCallPart) and part.tool_name not in outputs:
                 arguments = excerpt(part.args_as_dict())
-                await self._call.tool_call(part.tool_call_id, part.tool_name, arguments)
+                await self._call.tool_call(part.tool_call_id, part.tool_name or UNNAMED, arguments)
             elif isinstance(part, messages.BaseToolReturnPart):  # The provider has run the tool.
                 await self._write_result(part)
         return response
