@@ -51,8 +51,8 @@ darwin-check:
 	scripts/go.sh run -ldflags=-w ./test/typecheck darwin/arm64 . bench
 
 .PHONY: test-release
-test-release: ## Run the tests that CI has no time for: full sizes, third-party software, chaos, recovery times (hours)
-	@$(MAKE) --no-print-directory --keep-going -j1 test-long test-infra chaos bench-bounds
+test-release: ## Run the tests that CI has no time for: full sizes, third-party software, a real model, chaos, recovery times (hours)
+	@$(MAKE) --no-print-directory --keep-going -j1 test-long test-infra test-model chaos bench-bounds
 
 # Run the slow suites and the tests with a long form at full size, with the race detector: ONLY=stages
 .PHONY: test-long
@@ -74,6 +74,11 @@ test-python: deps
 .PHONY: test-infra
 test-infra:
 	@scripts/test.sh infra '$(ONLY)'
+
+# Test the adapters and the starter against a real model server (installs it; needs micromamba): ONLY=stages
+.PHONY: test-model
+test-model:
+	@scripts/test.sh model '$(ONLY)'
 
 # Test docker-compose.yml and the image in a copy of the checkout (needs a local Docker engine)
 .PHONY: test-compose

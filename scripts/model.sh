@@ -46,8 +46,10 @@ serve)
 	install
 	# Several threads would spin while they wait for each other on a busy machine.
 	export OMP_NUM_THREADS=1 MKL_NUM_THREADS=1
+	# The build converts 16-bit floats in software, so a cache of 32-bit ones is faster.
 	exec "$llama/bin/llama-server" --model "$weights" --alias small --host 127.0.0.1 --port "$port" \
 		--threads 1 --parallel 1 --ctx-size 1024 --n-predict 96 --cache-ram 256 --temp 0 --seed 1 \
+		--cache-type-k f32 --cache-type-v f32 --flash-attn off \
 		--jinja --chat-template-file test/model/chat.jinja "$@"
 	;;
 *) fail "use install, or serve PORT" ;;

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs one tier of the tests; docs/internals/testing.md describes the tiers.
 #
-#   scripts/test.sh quick|all|setups|long|bounds [STAGES]
+#   scripts/test.sh quick|all|setups|long|bounds|model [STAGES]
 #   scripts/test.sh infra [TESTS]
 #
 # STAGES and TESTS are regular expressions that select by name. Other arguments go to `go test -race`:

@@ -39,6 +39,7 @@ var tiers = map[string]func(*checkout) tier{
 	"long":   longTier,
 	"bounds": boundsTier,
 	"infra":  infraTier,
+	"model":  modelTier,
 }
 
 // quickTier needs only Go. Its build configuration is that of `make build`, so Go compiles little more than
@@ -198,6 +199,22 @@ func boundsTier(c *checkout) tier {
 			measure("stopped tree", "./test/conformance", "^TestConformance$/^cluster$/^stopCancelsTheTree$"),
 			measure("tracker", "./internal/router/delivery/tracker", "^TestLeaveIsIndexed$"),
 		)},
+	}
+}
+
+// modelTier gives each lane a model server of its own, which computes on one core.
+func modelTier(c *checkout) tier {
+	build, gateway := c.buildGateway()
+	installModel := stage{name: "installation of the model", command: []string{"scripts/model.sh", "install"}}
+	return tier{
+		target:       "test-model",
+		env:          []string{gateway},
+		inMemory:     true,
+		preparations: []stage{build, installPython, installModel},
+		phases: []phase{{
+			{pytest("adapters", "test", "--timeout=600", "tests/model/test_adapters.py")},
+			{pytest("starter", "test", "--timeout=900", "tests/model/test_starter.py")},
+		}},
 	}
 }
 
