@@ -14,7 +14,7 @@ ADAPTERS = ["langgraph", "openai_agents", "pydantic_ai"]
 DOCUMENTED = {
     *dir(type),
     *dir(lambda: None),
-    *("__aenter__", "__aexit__", "__func__", "__cause__", "__context__", "__main__"),
+    *("__aenter__", "__aexit__", "__func__", "__self__", "__cause__", "__context__", "__main__"),
     *("__pydantic_extra__", "__pydantic_private__", "_get_running_loop"),
 }
 
