@@ -175,7 +175,8 @@ async def test_model_gets_no_more_than_its_user(shop: Shop) -> None:
 
 @pytest.mark.parametrize("victim", ["none"])
 @pytest.mark.parametrize("framework", FRAMEWORKS)
-async def test_parallel_tools_each_run_once_although_a_rule_follows(shop: Shop) -> None:
+@pytest.mark.parametrize("denied", [False, True])
+async def test_parallel_tools_each_run_once_unless_a_rule_follows(shop: Shop, denied: bool) -> None:
     alice, maria = await shop.world.user(), await shop.world.user("maria")
     refund = ("refund", {"to": "me", "amount": 5})
     shop.model.play([Response(tools=[refund, ("orders_search", {}), refund]), "Done."])
@@ -192,13 +193,19 @@ async def test_parallel_tools_each_run_once_although_a_rule_follows(shop: Shop) 
 
     await asked(answer)
     questions = await until(both_questions)
-    await shop.deny("alice", "crm")  # Open calls go on.
+    if denied:
+        await shop.deny("alice", "crm")
     for question in questions:
         await question.reply("approve")
     await until(has_ended)
     results = [text for role, text in shop.model.prompts()[-1] if role == "tool"]
-    assert results == ["refund done", "orders.search done", "refund done"]
-    assert [line.split()[0] for line in shop.uses()] == ["orders.search", "refund", "refund"]
+    used = [line.split()[0] for line in shop.uses()]
+    if denied:
+        assert ["may no longer call it" in text for text in results] == [True, False, True]
+        assert (results[1], used) == ("orders.search done", ["orders.search"])
+    else:
+        assert results == ["refund done", "orders.search done", "refund done"]
+        assert used == ["orders.search", "refund", "refund"]
 
 
 @pytest.mark.parametrize("victim", ["none"])
