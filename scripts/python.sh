@@ -6,6 +6,7 @@
 #   scripts/python.sh test [ARG]  pytest, against the gateway that AETHER_TEST_GATEWAY names or a new build
 #   scripts/python.sh test-lowest [ARG]  the same, on the lowest supported versions of the frameworks
 #   scripts/python.sh test-lowest-openai  the tests of the OpenAI Agents SDK, on its lowest version
+#   scripts/python.sh test-fastmcp [ARG]  pytest, with the MCP clients of LangChain and Pydantic AI
 #   scripts/python.sh install     only create the environment, and print the path of its interpreter
 #   scripts/python.sh install-bench  the same for the benchmark's environment
 #   scripts/python.sh install-build  the same for an environment that can only build wheels
@@ -85,17 +86,17 @@ run_tests() {
 }
 
 # Puts the packages of tools/$1.txt before those of the environment.
-prefer_lowest() {
+prefer_packages() {
 	environment
-	lowest=$root/.cache/$1
-	if ! cmp -s "tools/$1.txt" "$lowest/.state"; then
-		rm -rf "$lowest"
-		"$venv/bin/python" -m pip install --quiet --disable-pip-version-check --no-deps --no-compile --target "$lowest" -r "tools/$1.txt" >&2
+	preferred=$root/.cache/$1
+	if ! cmp -s "tools/$1.txt" "$preferred/.state"; then
+		rm -rf "$preferred"
+		"$venv/bin/python" -m pip install --quiet --disable-pip-version-check --no-deps --no-compile --target "$preferred" -r "tools/$1.txt" >&2
 		# As a namespace package, it would also have the modules of the newest version.
-		[ ! -d "$lowest/langgraph" ] || touch "$lowest/langgraph/__init__.py"
-		cp "tools/$1.txt" "$lowest/.state"
+		[ ! -d "$preferred/langgraph" ] || touch "$preferred/langgraph/__init__.py"
+		cp "tools/$1.txt" "$preferred/.state"
 	fi
-	export PYTHONPATH="$lowest"
+	export PYTHONPATH="$preferred"
 }
 
 command=${1:-all}
@@ -108,12 +109,16 @@ all)
 lint) lint ;;
 test) run_tests "$@" ;;
 test-lowest)
-	prefer_lowest python-lowest
+	prefer_packages python-lowest
 	run_tests "$@"
 	;;
 test-lowest-openai)
-	prefer_lowest python-lowest-openai
+	prefer_packages python-lowest-openai
 	run_tests tests/test_openai_agents.py "$@"
+	;;
+test-fastmcp)
+	prefer_packages python-fastmcp
+	run_tests "$@"
 	;;
 install)
 	environment
@@ -140,5 +145,5 @@ generate)
 	rm -f "$modules"/*_pb2.py "$modules"/*_pb2.pyi
 	cp "$temp"/aether/v1/* "$modules"
 	;;
-*) fail "unknown command $command; use lint, test, test-lowest, test-lowest-openai, install, install-bench, install-build, install-model, fmt or generate" ;;
+*) fail "unknown command $command; use lint, test, test-lowest, test-lowest-openai, test-fastmcp, install, install-bench, install-build, install-model, fmt or generate" ;;
 esac

@@ -170,6 +170,7 @@ func longTier(c *checkout) tier {
 			pytest("Python", "test"),
 			pytest("Python lowest versions", "test-lowest", adapters...),
 			pytest("Python lowest OpenAI agents", "test-lowest-openai"),
+			pytest("Python MCP clients", "test-fastmcp", "tests/stories/test_tool_contents.py"),
 			// The benchmark is a module of its own.
 			goTest{build: "-C bench -race", flags: "-count=1"}.stage("benchmark", "./..."),
 			goTest{flags: "-count=1 -p 1 -timeout 1h"}.stage("release", "./test/packages", "./scripts"),

@@ -1,5 +1,6 @@
 """What a joined tool gets from a model, and what the model reads of the tool."""
 
+import importlib.util
 import json
 import os
 import random
@@ -14,7 +15,11 @@ import shop_worker
 from agents.mcp import MCPServerStdio
 from langchain.agents import create_agent
 from langchain.agents.middleware import wrap_tool_call
+from langchain_openai import ChatOpenAI
 from openai import AsyncOpenAI
+from pydantic_ai import Agent
+from pydantic_ai.models.openai import OpenAIChatModel
+from pydantic_ai.providers.openai import OpenAIProvider
 from scripted_model import Json, Response, ScriptedModel, use
 from test_tool_permissions import FRAMEWORKS, Shop
 
@@ -71,17 +76,34 @@ def results(shop: Shop) -> list[str]:
     return [text for role, text in shop.model.prompts()[-1] if role == "tool"]
 
 
-async def run_without_gateway(shop: Shop) -> None:
-    """Uses the MCP client of the OpenAI Agents SDK. The other two need the package fastmcp."""
+async def run_without_gateway(shop: Shop, framework: str) -> None:
+    """Two of the MCP clients need fastmcp. Without it, that of the OpenAI Agents SDK stands in."""
     args = [str(Path(__file__).with_name("shop_server.py")), str(shop.ledger)]
     command: Any = {"command": sys.executable, "args": args}
-    async with (
-        AsyncOpenAI(base_url=shop.model.url, api_key="none") as openai,
-        MCPServerStdio(command, client_session_timeout_seconds=60) as server,
-    ):
-        model = agents.OpenAIChatCompletionsModel("main", openai)
-        agent = agents.Agent("control", model=model, mcp_servers=[server])
-        await agents.Runner.run(agent, "Go.", run_config=agents.RunConfig(tracing_disabled=True))
+    async with AsyncOpenAI(base_url=shop.model.url, api_key="none") as openai:
+        if framework != "openai_agents" and importlib.util.find_spec("fastmcp"):
+            return await run_with_fastmcp(shop, framework, openai, command)
+        async with MCPServerStdio(command, client_session_timeout_seconds=60) as server:
+            model = agents.OpenAIChatCompletionsModel("main", openai)
+            agent = agents.Agent("control", model=model, mcp_servers=[server])
+            config = agents.RunConfig(tracing_disabled=True)
+            await agents.Runner.run(agent, "Go.", run_config=config)
+
+
+async def run_with_fastmcp(shop: Shop, framework: str, openai: AsyncOpenAI, command: Any) -> None:
+    from fastmcp.client.transports import StdioTransport
+    from langchain.mcp import MCPAdapter
+    from pydantic_ai.mcp import MCPToolset
+
+    transport = StdioTransport(**command, keep_alive=False)
+    if framework == "pydantic_ai":
+        model = OpenAIChatModel("main", provider=OpenAIProvider(openai_client=openai))
+        await Agent(model, toolsets=[MCPToolset(transport, init_timeout=60)]).run("Go.")
+        return
+    clients = {"root_async_client": openai, "async_client": openai.chat.completions}
+    chat = ChatOpenAI(model="main", base_url=shop.model.url, api_key="none", **clients)
+    async with MCPAdapter(transport) as server:
+        await create_agent(chat, await server.list_tools()).ainvoke({"messages": "Go."})
 
 
 async def approve(answer: aether.Answer) -> None:
@@ -89,15 +111,16 @@ async def approve(answer: aether.Answer) -> None:
     assert await answer.text() == "Done."
 
 
+@pytest.mark.filterwarnings("ignore:`langchain.mcp` is in beta")
 @pytest.mark.timeout(600)
 @each_framework
-async def test_tool_gets_what_a_direct_client_sends(shop: Shop) -> None:
+async def test_tool_gets_what_a_direct_client_sends(shop: Shop, framework: str) -> None:
     alice = await shop.world.user()
     cases = [random_object(random.Random(seed)) for seed in range(30 if LONG else 2)]
     cases += [{"rows": [{"b": 1, "a": 2}] * 2000}, shuffled(9000), {}] if LONG else []
     for arguments in cases:
         shop.model.play([use("refund", **arguments), "Done."])
-        await run_without_gateway(shop)
+        await run_without_gateway(shop, framework)
         [wanted] = take_arguments(shop)
         shop.model.play([use("orders_search", **arguments), use("refund", **arguments), "Done."])
         answer = await shop.call(alice, "Go.")
