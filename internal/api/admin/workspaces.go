@@ -22,6 +22,7 @@ import (
 
 // Spaces manages the workspaces and their members: a [workspace.Registry].
 type Spaces interface {
+	Members() *workspace.Members
 	Create(ctx context.Context, name, by string) (w store.Workspace, created bool, err error)
 	Delete(ctx context.Context, name string) error
 	List(ctx context.Context) ([]store.Workspace, error)
@@ -168,6 +169,8 @@ func (s *Service) RuleMember(ctx context.Context, r *adminv1.RuleMemberRequest) 
 	if err != nil {
 		return nil, err
 	}
+	// The operator's next request to this gateway must see the change. If this fails, the cache catches up by itself.
+	_ = s.o.Spaces.Members().Refresh(ctx)
 	return &adminv1.RuleMemberResponse{WasMember: was}, nil
 }
 
