@@ -82,7 +82,8 @@ async def run_without_gateway(shop: Shop, framework: str) -> None:
     command: Any = {"command": sys.executable, "args": args}
     async with AsyncOpenAI(base_url=shop.model.url, api_key="none") as openai:
         if framework != "openai_agents" and importlib.util.find_spec("fastmcp"):
-            return await run_with_fastmcp(shop, framework, openai, command)
+            await run_with_fastmcp(shop, framework, openai, command)
+            return
         async with MCPServerStdio(command, client_session_timeout_seconds=60) as server:
             model = agents.OpenAIChatCompletionsModel("main", openai)
             agent = agents.Agent("control", model=model, mcp_servers=[server])
