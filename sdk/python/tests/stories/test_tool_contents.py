@@ -121,8 +121,8 @@ async def test_tool_gets_what_a_direct_client_sends(shop: Shop, framework: str) 
     cases += [{"rows": [{"b": 1, "a": 2}] * 2000}, shuffled(9000), {}] if LONG else []
     for arguments in cases:
         shop.model.play([use("refund", **arguments), "Done."])
-        # LangChain's own client loses an argument of this name, which the adapter must deliver.
-        is_lossy = framework == "langgraph" and "config" in arguments
+        # LangChain's own client cannot send arguments of these names, but the adapter must.
+        is_lossy = framework == "langgraph" and not {"config", "self"}.isdisjoint(arguments)
         await run_without_gateway(shop, "openai_agents" if is_lossy else framework)
         [wanted] = take_arguments(shop)
         shop.model.play([use("orders_search", **arguments), use("refund", **arguments), "Done."])
