@@ -25,7 +25,7 @@ func FuzzApply(f *testing.F) {
 	f.Add([]byte(`{"b":1,"a":2,"b":3}`), []byte(`[7]`))
 	f.Fuzz(func(t *testing.T, text, steps []byte) {
 		if !json.Valid(text) {
-			t.Skip()
+			return // the package takes only valid JSON
 		}
 		var packed bytes.Buffer
 		w := zlib.NewWriter(&packed)
