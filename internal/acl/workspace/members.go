@@ -137,6 +137,7 @@ func (m *Members) reload(ctx context.Context) error {
 	all, next, err := cache.Pages(ctx, 0, m.store.MembershipChanges)
 	if err == nil {
 		m.apply(memberships{}, all, next)
+		m.registry.version.Add(1) // an override may be missing now
 	}
 	return err
 }
@@ -148,6 +149,9 @@ func (m *Members) apply(base memberships, changes []store.Membership, next store
 	for _, c := range changes {
 		if c.Override == store.OverrideOut && m.users[c.User][c.Workspace].Override != store.OverrideOut {
 			lost = append(lost, Loss{User: c.User, Workspace: c.Workspace})
+		}
+		if c.Override != m.users[c.User][c.Workspace].Override {
+			m.registry.version.Add(1)
 		}
 		base.set(c)
 		if who := (Loss{User: c.User, Workspace: c.Workspace}); c.Override == store.OverrideOut {

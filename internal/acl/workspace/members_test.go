@@ -2,6 +2,7 @@ package workspace
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"testing"
 	"time"
@@ -86,5 +87,38 @@ func TestMembershipsExpireLongAfterTheirTokens(t *testing.T) {
 	}
 	if left, err := s.MembershipsOf(t.Context(), "u"); err != nil || len(left) != 1 || left[0].Workspace != "recent" {
 		t.Errorf("the memberships are %v, %v", left, err)
+	}
+}
+
+// Sessions keep their access until the version rises, so no loss of access may leave it unchanged.
+func TestVersionRisesWithEachLossOfAccess(t *testing.T) {
+	t.Parallel()
+	ctx, s := t.Context(), openStore(t)
+	registry := New(Options{Workspaces: s, Members: s, AutoCreate: true})
+	members := registry.Members()
+	if err := registry.Ensure(ctx, "w", "operator"); err != nil {
+		t.Fatal(err)
+	}
+	override := func(user string, o store.Override) func() error {
+		return func() error { return s.OverrideMembership(ctx, user, "w", o) }
+	}
+	for _, step := range []struct {
+		name   string
+		change func() error
+		rises  bool
+	}{
+		{"an added user", override("added", store.OverrideIn), true},
+		{"a user's token", func() error { return members.Learn(ctx, "user", []string{"w"}, time.Now().Add(time.Hour)) }, false},
+		{"a removed user", override("user", store.OverrideOut), true},
+		{"a withdrawn addition", override("added", store.NoOverride), true},
+		{"a deleted workspace", func() error { _, err := s.DeleteWorkspace(ctx, "w"); return err }, true},
+	} {
+		before := registry.Version()
+		if err := errors.Join(step.change(), registry.Refresh(ctx), members.Refresh(ctx)); err != nil {
+			t.Fatal(step.name, err)
+		}
+		if rose := registry.Version() > before; rose != step.rises {
+			t.Errorf("after %s, the version has risen: %v", step.name, rose)
+		}
 	}
 }

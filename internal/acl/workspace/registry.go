@@ -53,6 +53,8 @@ type Registry struct {
 	onLoss     atomic.Pointer[func(Loss)]
 	erased     atomic.Pointer[func(user []byte, ms int64) bool]
 
+	version atomic.Uint64 // see Version
+
 	applying sync.Mutex // serialises changes with their loss callbacks; taken before mu
 
 	mu     sync.RWMutex // a leaf
@@ -113,6 +115,10 @@ func (r *Registry) Check(name string) (generation uint32, exists bool) {
 	}
 	return w.generation, w.exists
 }
+
+// Version returns a number that rises after each change that can affect [Registry.Check] or
+// [Members.MayEnter]. A caller that reads it first can keep their results until it rises.
+func (r *Registry) Version() uint64 { return r.version.Load() }
 
 // Exists reports whether a workspace exists, or would be created on first use.
 func (r *Registry) Exists(name string) bool {
@@ -206,6 +212,7 @@ func (r *Registry) reload(ctx context.Context) error {
 	}
 	r.mu.Lock()
 	r.known, r.cursor = fresh, next
+	r.version.Add(1)
 	r.mu.Unlock()
 	for _, name := range lost {
 		r.reportLoss(Loss{Workspace: name})
@@ -227,6 +234,7 @@ func (r *Registry) Apply(w store.Workspace) {
 	lost := old.exists && (!w.Exists() || w.Generation != old.generation)
 	if lost || !known && !w.Exists() {
 		r.known[w.Name] = state{generation: old.generation, exists: false}
+		r.version.Add(1)
 	}
 	r.mu.Unlock()
 	if lost {
@@ -234,5 +242,6 @@ func (r *Registry) Apply(w store.Workspace) {
 	}
 	r.mu.Lock()
 	r.known[w.Name] = state{generation: w.Generation, exists: w.Exists()}
+	r.version.Add(1)
 	r.mu.Unlock()
 }

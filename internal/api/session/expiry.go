@@ -98,9 +98,10 @@ func (s *Session) evict(code codes.Code, signalCode, reason string) (first bool)
 }
 
 // checkExpiry ends the session or warns its client if that is due, and sets the alarm for the next
-// of the two.
-func (s *Session) checkExpiry() {
-	now := s.m.o.Now()
+// of the two if that is near. [Session.check] comes back for a later one.
+func (s *Session) checkExpiry() { s.checkExpiryAt(s.m.o.Now()) }
+
+func (s *Session) checkExpiryAt(now time.Time) {
 	if s.endIfExpired(now) {
 		return
 	}
@@ -113,10 +114,13 @@ func (s *Session) checkExpiry() {
 			s.urgent(expiringFrame(h.expiresAtMs()))
 		}
 	}
-	if next != forever {
-		s.setAlarm(time.Duration(next - now.UnixNano()))
+	if left := time.Duration(next - now.UnixNano()); left < alarmLead {
+		s.setAlarm(left)
 	}
 }
+
+// alarmLead is how long before its time the alarm is set. It allows for several late checks.
+const alarmLead = 10 * watchInterval
 
 // minAlarm prevents a busy loop if the configured clock stands still.
 const minAlarm = time.Millisecond

@@ -41,7 +41,7 @@ const (
 )
 
 // endIfWorkspaceLost evicts the session if its workspace was deleted or its user is no longer a member,
-// and reports whether that is so. It runs after each such change, and about once a second.
+// and reports whether that is so. It runs after each such change.
 func (s *Session) endIfWorkspaceLost() bool {
 	at := s.location.Load()
 	ws := at.workspace
@@ -59,6 +59,27 @@ func (s *Session) endIfWorkspaceLost() bool {
 		return false
 	}
 	return true
+}
+
+// accessInputs holds everything that the result of [Session.endIfWorkspaceLost] depends on.
+type accessInputs struct {
+	version    uint64 // of the workspaces and memberships
+	location   *location
+	credential *heldCredential
+}
+
+// recheckWorkspace calls endIfWorkspaceLost if its result may have changed since the last call. It
+// finds the losses that no notice reports, and those that raced with a handshake or a switch.
+func (s *Session) recheckWorkspace() (lost bool) {
+	current := accessInputs{s.m.o.Router.Workspaces().Version(), s.location.Load(), s.lifetime.held.Load()}
+	if current == s.checkedAccess {
+		return false
+	}
+	lost = s.endIfWorkspaceLost()
+	if !lost {
+		s.checkedAccess = current
+	}
+	return lost
 }
 
 // onWorkspaceLoss checks the sessions of a workspace that was deleted or has lost a member.

@@ -85,9 +85,11 @@ type Session struct {
 	liveness   liveness
 
 	// Only one goroutine at a time uses each of these.
-	switches     bucket.Bucket // limits workspace switches; the handler of that frame uses it
-	nextStatusAt time.Time     // the earliest next message status request; the goroutine that set statusBusy uses it
-	greeted      bool          // the ConnectionAck was sent; the pump uses it
+	switches      bucket.Bucket // limits workspace switches; the handler of that frame uses it
+	nextStatusAt  time.Time     // the earliest next message status request; the goroutine that set statusBusy uses it
+	greeted       bool          // the ConnectionAck was sent; the pump uses it
+	checkedAccess accessInputs  // check uses it
+	idleSince     int64         // lastSent when check last signalled idle; check uses it
 
 	// Any goroutine may use these.
 	statusBusy      atomic.Bool // a message status request is in flight
@@ -410,7 +412,7 @@ func (s *Session) check() {
 		s.end(cause{err: status.Errorf(codes.Unavailable, "the client has read nothing for %s", s.m.o.WriteTimeout)})
 		return
 	}
-	if s.endIfExpired(now) || s.endIfLeaseLost() || s.endIfWorkspaceLost() {
+	if s.endIfExpired(now) || s.endIfLeaseLost() || s.recheckWorkspace() {
 		return
 	}
 	s.logUnresponsive()
@@ -418,11 +420,13 @@ func (s *Session) check() {
 		s.endFrozen()
 		return
 	}
-	s.checkExpiry()
+	s.checkExpiryAt(now)
 	s.box.Settle(autoWindow, s.m.uptime.Load()-(s.m.o.Keepalive+watchInterval).Milliseconds(), s.blocked())
 	s.box.RetryOversize()
-	silent := now.UnixMilli() - s.lastSent.Load()
-	if silent >= watchInterval.Milliseconds() {
+	lastSent := s.lastSent.Load()
+	silent := now.UnixMilli() - lastSent
+	if silent >= watchInterval.Milliseconds() && lastSent != s.idleSince {
+		s.idleSince = lastSent
 		select {
 		case s.idle <- struct{}{}:
 		default:
