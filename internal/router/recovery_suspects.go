@@ -75,6 +75,7 @@ func (p *partition) startReading(in *inbox) {
 		in.recreated = false
 		in.rewind(none)
 		in.lowered = true
+		in.Renew() // each round of commits now visits it, until it is lowered
 	}
 	in.Starve(in.At())
 }

@@ -2,6 +2,7 @@ package router
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -15,7 +16,7 @@ const (
 
 // commit stores the positions that moved, in one statement.
 func (r *Router) commit(ctx context.Context) error {
-	subs := r.subs.list()
+	subs := slices.DeleteFunc(r.subs.list(), func(s *Subscription) bool { return !s.box.Progressed() })
 	r.lowerPositions(ctx, subs...)
 	var list []store.Commit
 	for _, s := range subs {

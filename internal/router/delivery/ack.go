@@ -179,7 +179,7 @@ func (m *Mailbox) done(id uint64) {
 	if r.inbox == nil {
 		return
 	}
-	r.inbox.commitDue = true
+	r.inbox.markDue()
 	if r.flags&(recordReported|recordNacked) == recordReported {
 		r.inbox.Done(uint64(r.position))
 	}

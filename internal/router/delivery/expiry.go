@@ -31,7 +31,7 @@ func (in *Inbox) reportAged(position int64) {
 	if in.Worker {
 		return
 	}
-	in.commitDue = true // commit, or the next session would get the gap again
+	in.markDue() // commit, or the next session would get the gap again
 	if !in.inGap {
 		in.reportGap(store.GapRetention, position)
 	}

@@ -98,7 +98,8 @@ func (m *Mailbox) endNotices(arrived func(*notice) bool) {
 		if !arrived(n) {
 			return false
 		}
-		n.inbox.notice, n.inbox.commitDue = nil, true
+		n.inbox.notice = nil
+		n.inbox.markDue()
 		return true
 	})
 }

@@ -247,7 +247,7 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 		return true // a reader ahead of the tail has already offered it (S1)
 	}
 	if i, found := in.findAhead(int64(position)); found && in.ahead[i].id == 0 {
-		in.commitDue = true
+		in.markDue()
 		return true
 	}
 	in.overtaken = m.ledger.next
@@ -263,7 +263,7 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 		return true
 	}
 	if in.unwanted != nil && in.unwanted(v) {
-		in.commitDue = true // commit, so that a later session with another filter does not get it
+		in.markDue() // commit, so that a later session with another filter does not get it
 		return true
 	}
 	var h History
@@ -325,10 +325,11 @@ func (in *Inbox) place(id uint64, position int64) {
 		r.position = position
 		if r.flags&recordSent != 0 {
 			in.sent = max(in.sent, position)
+			in.box.markProgress()
 		}
 		return
 	}
-	in.commitDue = true // it was done before it had a position, so the watermark can advance now
+	in.markDue() // it was done before it had a position, so the watermark can advance now
 	if id != 0 {
 		in.sent = max(in.sent, position)
 	}

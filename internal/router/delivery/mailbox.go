@@ -3,6 +3,7 @@ package delivery
 import (
 	"math"
 	"sync"
+	"sync/atomic"
 
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -72,6 +73,7 @@ type Mailbox struct {
 	wake chan struct{} // capacity 1, so a wake-up neither blocks nor gets lost
 
 	mu       sync.Mutex
+	quiet    atomic.Bool // see Progressed
 	closed   bool
 	draining bool // accepts no more deliveries
 	asleep   bool

@@ -23,6 +23,23 @@ func (in *Inbox) Watermark(at int64) (position int64) {
 	return at
 }
 
+// Progressed reports whether [Inbox.Due] or [Inbox.Handed] may have changed for any inbox since the
+// last call. It lets the periodic commit skip an idle session without taking a lock.
+func (m *Mailbox) Progressed() bool { return !m.quiet.Load() && !m.quiet.Swap(true) }
+
+// markProgress makes the next call of Progressed report true. The caller holds mu.
+func (m *Mailbox) markProgress() {
+	if m.quiet.Load() { // a load is cheaper than a store
+		m.quiet.Store(false)
+	}
+}
+
+// markDue makes a commit due. The caller holds the mailbox's lock.
+func (in *Inbox) markDue() {
+	in.commitDue = true
+	in.box.markProgress()
+}
+
 // Due reports whether the watermark may have advanced since the last call.
 func (in *Inbox) Due() bool {
 	in.box.mu.Lock()
@@ -55,7 +72,7 @@ func (in *Inbox) Committed() {
 func (in *Inbox) Renew() {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	in.commitDue = true
+	in.markDue()
 }
 
 // SetSaved records the stored position, before the inbox is fed.
@@ -69,7 +86,8 @@ func (in *Inbox) SetSaved(position int64) {
 func (in *Inbox) Uncommitted() {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	in.commit, in.commitDue = in.saved, true
+	in.commit = in.saved
+	in.markDue()
 }
 
 // Handed returns the highest position sent to this or an earlier session, if it is above the

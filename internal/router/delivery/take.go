@@ -85,6 +85,7 @@ func (m *Mailbox) takeOwn(b *Batch) {
 	m.takeGaps(b, before)
 	m.writing, m.charges.takenOversize = b.capacity(), 0
 	if m.highest != before {
+		m.markProgress()
 		m.charges.takenOversize, m.charges.queuedOversize = m.charges.queuedOversize, 0
 	}
 	m.account()
