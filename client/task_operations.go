@@ -88,8 +88,8 @@ type TaskInfo struct {
 	Metadata map[string]string
 	// The timestamps have a precision of one second; zero means not yet.
 	Created, Started, Ended time.Time
-	// QueueReason is why a queued call has not started: its target is unknown, offline,
-	// launching or busy, or its conversation is busy.
+	// QueueReason is why a queued call or task has not started: its target is unknown,
+	// offline, launching or busy, or its conversation is busy.
 	QueueReason string
 	// Held reports that the call waits for a fix of its agent; see [ServeStrict].
 	Held bool

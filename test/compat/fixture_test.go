@@ -97,6 +97,9 @@ func (o *opened) expectListings(t *testing.T) {
 				// The worker lost its session with the old gateway. A task that it had not
 				// claimed may return to the queue.
 				delete(want, "disconnected_at")
+				if want["queue_reason"] == "" { // the releases gave a reason only for calls
+					delete(want, "queue_reason")
+				}
 				if want["task_id"] == o.IDs["assigned"] {
 					delete(want, "assigned_to")
 					delete(want, "error")

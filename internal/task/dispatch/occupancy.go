@@ -27,9 +27,10 @@ func sampleOf(ids []string) []string { return ids[:min(len(ids), maxSample)] }
 type demand struct {
 	Queue store.CallQueue `json:"queue"`
 	needs
+	plainTask bool // it is not a call; only an [Explainer] distinguishes that
 }
 
-func demandOf(t *store.Task) demand { return demand{t.Queue(), needsOf(t)} }
+func demandOf(t *store.Task) demand { return demand{t.Queue(), needsOf(t), !t.IsCall()} }
 
 // occupancy describes the workers of a demand. Each of the first three flags implies the one before.
 type occupancy struct {
@@ -37,6 +38,8 @@ type occupancy struct {
 	Online  bool `json:"online,omitempty"`
 	Serving bool `json:"serving,omitempty"`
 	Fitting bool `json:"fitting,omitempty"`
+	// Tools reports a worker with [Worker.OnlyTools] that serves calls.
+	Tools bool `json:"tools,omitempty"`
 	// Newest is the highest version that a serving handler has announced, or 0.
 	Newest int32 `json:"newest,omitempty"`
 	// Silent reports a worker that would meet the demand, but does not respond.
@@ -80,7 +83,7 @@ func (ws *workers) occupancy(need demand, waits bool) (o occupancy) {
 	defer ws.mu.Unlock()
 	ws.eachWorker(need.Queue, func(w *Worker) {
 		serves := w.servesCalls() && (!w.OnlyTools || need.Queue.Target != "") // the calls that wait in a pool are rarely for tools
-		o.Online, o.Serving = true, o.Serving || serves
+		o.Online, o.Serving, o.Tools = true, o.Serving || serves, o.Tools || w.OnlyTools && w.servesCalls()
 		if versions := w.Versions(); versions.Announced && serves {
 			o.Newest = max(o.Newest, versions.Newest())
 		}
@@ -141,7 +144,7 @@ func (d *Dispatcher) occupancyOf(ctx context.Context, need demand) occupancy {
 		}
 		o.Online, o.Serving, o.Fitting = o.Online || other.Online, o.Serving || other.Serving, o.Fitting || other.Fitting
 		o.Free, o.Working, o.Silent = o.Free || other.Free, o.Working || other.Working, o.Silent || other.Silent
-		o.Waiters, o.Newest = append(o.Waiters, other.Waiters...), max(o.Newest, other.Newest)
+		o.Waiters, o.Newest, o.Tools = append(o.Waiters, other.Waiters...), max(o.Newest, other.Newest), o.Tools || other.Tools
 	}
 	slices.SortFunc(o.Waiters, func(a, b waiter) int { return cmp.Compare(a.ID, b.ID) })
 	o.Waiters = o.Waiters[:min(len(o.Waiters), maxSample)]

@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
-// A queued call's reason is not stored. The gateway derives it when a client reads the call.
+// The reason of a queued call or task is not stored. The gateway derives it when a client reads that.
 
 const (
 	// explainTimeout bounds the lookups for the reasons of one request, and maxExplained their number.
@@ -28,14 +28,26 @@ func TargetUnknown(t *store.Task, reason string) bool {
 	return reason == machine.QueueAddress(t)+isUnknown
 }
 
-// Reason returns why a call has not started, or "" if it is not a queued call. It does not block.
+// hasReason reports whether a task waits for a worker. A launch stores its reason instead.
+func hasReason(t *store.Task) bool {
+	if t.IsCall() {
+		return t.State == store.TaskQueued || t.State == store.TaskAssigned || t.State == store.TaskStarting
+	}
+	hasQueue := t.Launch == "" && (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted)
+	return hasQueue && (t.State == store.TaskQueued || t.State == store.TaskAssigned)
+}
+
+// paused reports whether an operator has paused a call's queue. A pause does not apply to other tasks.
+func (d *Dispatcher) paused(t *store.Task) bool { return t.IsCall() && d.o.Controls.Paused(t.Queue()) }
+
+// Reason returns why a call or a task has not started, or "" if it does not wait for a worker. It does not block.
 func (d *Dispatcher) Reason(t *store.Task) string {
 	switch {
-	case !t.IsCall() || t.State != store.TaskQueued && t.State != store.TaskAssigned && t.State != store.TaskStarting:
+	case !hasReason(t):
 		return ""
 	case t.State != store.TaskQueued:
 		return "its worker has not begun it yet"
-	case d.o.Controls.Paused(t.Queue()):
+	case d.paused(t):
 		return d.o.Controls.Reason(t)
 	case t.Blocked():
 		return "its conversation is busy"
@@ -45,6 +57,8 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 		return "it waits for the steps that were running when it was stopped"
 	case !assignable(t):
 		return "it waits for its next attempt"
+	case !t.IsCall():
+		return "it waits for a worker of " + machine.QueueAddress(t) + " that has room and has not rejected it"
 	}
 	return cmp.Or(d.describeWorkers(t, d.localOccupancy(demandOf(t), false)), "it waits for a worker of "+machine.QueueAddress(t))
 }
@@ -67,6 +81,8 @@ func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 		return "it needs a resumable handler, and " + to + " has none whose SDK reads its journal (0.4.0 or later)"
 	case o.Serving:
 		return "it needs a resumable handler, and " + to + " has none"
+	case o.Tools: // servePool passes at most assignPage calls that no worker takes
+		return to + " serves only tool calls, which wait while it is busy or other calls are queued ahead of them"
 	case o.Online:
 		return to + " is online, but serves no calls"
 	case d.launchable(t.Workspace, t.Implementation), d.supervised(t):
@@ -91,7 +107,7 @@ func (d *Dispatcher) Explainer(operator bool) *Explainer { return &Explainer{d: 
 
 // Reason is [Dispatcher.Reason] with what the store and the other gateways know.
 func (e *Explainer) Reason(ctx context.Context, t *store.Task) string {
-	if !t.IsCall() || !assignable(t) && !t.Blocked() || e.d.o.Controls.Paused(t.Queue()) {
+	if !hasReason(t) || !assignable(t) && !t.Blocked() || e.d.paused(t) {
 		return e.d.Reason(t)
 	}
 	if e.reasons == nil {
@@ -131,10 +147,15 @@ func (e *Explainer) blockedReason(ctx context.Context, t *store.Task) string {
 	return reason
 }
 
-// lookUpReason returns the reason of an assignable call, or "" with an error.
+// lookUpReason returns the reason of an assignable call or task. It returns "" with an error, or if it adds
+// nothing to [Dispatcher.Reason].
 func (d *Dispatcher) lookUpReason(ctx context.Context, t *store.Task) (string, error) {
 	o, to := d.occupancyOf(ctx, demandOf(t)), machine.QueueAddress(t)
 	switch {
+	case !t.IsCall() && (o.Online || o.partial):
+		return "", nil
+	case !t.IsCall() && !d.supervised(t) && (t.Mode == store.TaskPool || !d.launchable(t.Workspace, t.Implementation)):
+		return to + " is offline", nil // an orchestrator launches a pool only for calls
 	case o.Fitting && !o.Working:
 		if stuck, _ := d.findDeadlock(ctx, t); stuck != nil {
 			return fmt.Sprintf("%s is busy with calls that wait in a cycle: %s", to, strings.Join(cycleOf(stuck[0]), " -> ")), nil

@@ -99,3 +99,46 @@ func TestRetryDoesNotCallAnIdleConversationBusy(t *testing.T) {
 		}
 	})
 }
+
+func TestQueuedTaskHasAReason(t *testing.T) {
+	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
+		ann, r := d.caller(d.b, "ann"), callTo(to, "")
+		r.Call = nil
+		first, second := tasktest.CreateTask(t, ann.Session, r), tasktest.CreateTask(t, ann.Session, r)
+		ann.wantReason(second, to+" is offline")
+
+		w := d.a.NewSession(echo)
+		w.Worker.Instance, w.Worker.MaxTasks = "process", 1
+		if err := w.Begin(""); err != nil {
+			t.Fatal(err)
+		}
+		if w.Next().GetTaskId() != first {
+			first, second = second, first
+		}
+		ann.wantReason(first, "has not begun")
+		ann.wantReason(second, "a worker of "+to+" that has room")
+		if err := tasktest.Operate(t, w, aetherv1.TaskOperation_OP_TYPE_CLAIM, first); err != nil {
+			t.Fatal(err)
+		}
+		if reason := ann.reason(first); reason != "" {
+			t.Errorf("a running task has the reason %q", reason)
+		}
+		d.rewrite(second, func(c *store.Task) { c.DueAt = time.Now().Add(time.Hour) })
+		ann.wantReason(second, "next attempt")
+	})
+}
+
+func TestReasonNamesAPoolThatServesOnlyTools(t *testing.T) {
+	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+		connector := d.a.NewSession(echo)
+		connector.Apps, connector.Worker.Instance, connector.Worker.OnlyTools = true, "process", true
+		if err := connector.Begin(""); err != nil {
+			t.Fatal(err)
+		}
+		if err := d.a.Tasks.Turns.ServeCalls(&connector.Caller, oneAtATime()); err != nil {
+			t.Fatal(err)
+		}
+		ann := d.caller(d.b, "ann")
+		ann.wantReason(ann.call("tb::w::echo", "not for a tool"), "serves only tool calls")
+	})
+}
