@@ -43,6 +43,8 @@ type Client struct {
 	leave      chan struct{} // closed: end the session cleanly
 	done       chan struct{} // closed: it has ended
 
+	ignoredUserWarning sync.Once // see [Client.Keys]
+
 	mu         sync.Mutex // a leaf: nothing else is locked while it is held
 	session    Session
 	current    *link  // nil between sessions

@@ -5,6 +5,7 @@ import (
 	"context"
 	"iter"
 	"math"
+	"slices"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -28,6 +29,8 @@ const (
 	ScopeUserWorkspaceShared = Scope(aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED) // one user in one workspace, across implementations
 	ScopeWorkspaceShared     = Scope(aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED)      // one workspace, across implementations
 )
+
+var userScopes = []Scope{ScopeUser, ScopeUserWorkspace, ScopeUserShared, ScopeUserWorkspaceShared}
 
 // KeySpace selects a namespace of keys. The zero value is the caller's implementation
 // in its workspace.
@@ -60,7 +63,14 @@ type Keys struct {
 
 // Keys returns the keys of a space. Agents, tasks, services, workflow engines
 // and metrics bridges have keys.
-func (c *Client) Keys(space KeySpace) *Keys { return &Keys{c: c, space: space} }
+func (c *Client) Keys(space KeySpace) *Keys {
+	if space.User != "" && !slices.Contains(userScopes, space.Scope) {
+		c.ignoredUserWarning.Do(func() {
+			c.opts.failureLog().Warn("the scope of a KeySpace ignores User, so all users share its keys; set a scope such as ScopeUserWorkspace")
+		})
+	}
+	return &Keys{c: c, space: space}
+}
 
 func seconds(ttl time.Duration) (int64, *Error) {
 	if ttl < 0 {

@@ -49,6 +49,17 @@ async def test_implementations_share_a_workspace_scope(world):
     assert await reader.keys().get("k") == b""
 
 
+async def test_a_scope_that_ignores_its_user_warns_once(world, caplog):
+    agent = await world.agent()
+    agent.keys()
+    for scope in ("user", "user_workspace", "user_shared", "user_workspace_shared"):
+        agent.keys(scope, user="ann")
+    assert "ignores user" not in caplog.text
+    agent.keys(user="ann")
+    agent.keys(user="bob")
+    assert caplog.text.count("ignores user") == 1
+
+
 async def test_key_errors_are_typed(world):
     keys = (await world.agent()).keys()
     await keys.put("text", "not a number")

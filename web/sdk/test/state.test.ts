@@ -13,6 +13,17 @@ describe("tasks, keys and checkpoints", { concurrency: 8, timeout: 120_000 }, ()
   });
   after(() => site.close());
 
+  test("a scope that ignores its user warns once", async (t) => {
+    const agent = await site.agent("forgetful");
+    const warn = t.mock.method(console, "warn", (): void => undefined);
+    agent.keys();
+    for (const scope of ["user", "userWorkspace", "userShared", "userWorkspaceShared"] as const) agent.keys({ scope, user: "ann" });
+    assert.equal(warn.mock.callCount(), 0);
+    agent.keys({ user: "ann" });
+    agent.keys({ user: "bob" });
+    assert.equal(warn.mock.callCount(), 1);
+  });
+
   test("a task waits for a listener, is retried after a failure, and reports progress", async () => {
     const [boss, worker] = [await site.agent("boss"), await site.agent("hand")];
     const [assigned, frames, reports, ends] = [new Log<AssignedTask>(), new Log<unknown>(), new Log<Progress>(), new Log<string>()];

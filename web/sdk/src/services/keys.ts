@@ -72,6 +72,8 @@ type Operation = Exclude<MessageInitShape<typeof KVOperationSchema>, { $typeName
 const maxKey: number = 512;
 const maxValue: number = 1 << 20;
 
+let warnedOfIgnoredUser: boolean = false;
+
 /** Validates the key of a value or a checkpoint. */
 export function checkedKey(key: string): string {
   if (typeof key !== "string") throw invalid("the key is not a string");
@@ -110,6 +112,10 @@ export class Keys {
     { scope = "workspace", workspace = "", user = "", grant }: KeySpace,
   ) {
     if (!Object.hasOwn(scopes, scope)) throw invalid(`the scope is ${String(scope)}`);
+    if (user && !scope.startsWith("user") && !warnedOfIgnoredUser) {
+      warnedOfIgnoredUser = true;
+      console.warn(`aether: the scope ${scope} ignores user, so all users share these keys; pass a scope such as "userWorkspace"`);
+    }
     this.#space = { scope: scopes[scope], workspace, userId: user, ...(grant && { authorization: { authorityMode: "on_behalf_of", grantId: grant } }) };
   }
 

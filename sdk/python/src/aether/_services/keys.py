@@ -1,5 +1,7 @@
 """The key-value store."""
 
+import functools
+import logging
 from collections.abc import AsyncIterator
 from typing import Literal, TypeAlias
 
@@ -10,6 +12,8 @@ from .._connection.link import Link
 from .._connection.query import query
 from .._messages.outgoing import on_behalf
 from ..errors import InvalidArgument
+
+log = logging.getLogger("aether")
 
 KeyScope: TypeAlias = Literal[
     "workspace",
@@ -62,6 +66,8 @@ class Keys:
             user_id=check.text("user", user, check.MAX_ADDRESS),
             authorization=on_behalf(grant) if grant else None,
         )
+        if user and not scope.startswith("user"):
+            _warn_of_ignored_user(scope)
 
     async def get(self, key: str) -> bytes:
         """Returns a value, which is empty for a missing key. A counter is a decimal number."""
@@ -149,6 +155,15 @@ class Keys:
             self._connection, pb.UpstreamMessage(kv_op=op), idempotent=op.op in _READS
         )
         return response
+
+
+@functools.cache  # It warns once for each scope.
+def _warn_of_ignored_user(scope: KeyScope) -> None:
+    log.warning(
+        "keys: the scope %s ignores user, so all users share these keys; "
+        "pass a scope such as user_workspace",
+        scope,
+    )
 
 
 def _value(value: check.Payload) -> bytes:
