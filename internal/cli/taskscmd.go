@@ -51,7 +51,7 @@ func (c *tasksListCmd) Run(p *program) error {
 	})
 }
 
-// reasonOf returns why a call is queued, and the reason of a task's last transition.
+// reasonOf returns why a task is queued, and the reason of its last transition.
 func reasonOf(t *adminv1.Task) string {
 	if t.GetQueueReason() != "" && t.GetError() != "" {
 		return t.GetError() + "; " + t.GetQueueReason()
