@@ -8,6 +8,7 @@ package a2ajoin
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -99,11 +100,14 @@ func (c *Connector) Serve(ctx context.Context, gateway *client.Client, ready fun
 	}
 }
 
-// cancel cancels a task of the server, also after ctx has ended.
-func (c *Connector) cancel(ctx context.Context, call *client.Call, id a2a.TaskID) {
+// cancel cancels a task of the server, also after ctx has ended. It reports whether the server has answered.
+func (c *Connector) cancel(ctx context.Context, call *client.Call, id a2a.TaskID) bool {
 	ctx, cancel := context.WithTimeout(forCall(context.WithoutCancel(ctx), call), c.recovery())
 	defer cancel()
-	if _, err := c.remote.CancelTask(ctx, &a2a.CancelTaskRequest{ID: id}); err != nil {
+	_, err := c.remote.CancelTask(ctx, &a2a.CancelTaskRequest{ID: id})
+	if err != nil {
 		c.server.Logger().Warn("the server did not cancel its task", "task", call.ID, "error", withoutURL(err))
 	}
+	_, refused := errors.AsType[*a2a.Error](err)
+	return err == nil || refused
 }

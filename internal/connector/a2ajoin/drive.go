@@ -1,6 +1,7 @@
 package a2ajoin
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -16,7 +17,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
-// errLost marks the failures after which the server has no task that could be cancelled.
+// undeliveredKey is the metadata of a task that says why the server lacks a message of the caller, by the message's id.
+const undeliveredKey = "aether.undelivered"
+
+// errLost marks the failures after which the server cannot cancel its task now.
 var errLost = errors.New("the A2A server lost the task")
 
 // request opens a stream of the server's events.
@@ -39,6 +43,9 @@ func (e serverError) Error() string {
 	}
 	if timeout, ok := errors.AsType[*join.TimeoutError](e.cause); ok {
 		return timeout.Error()
+	}
+	if status, ok := errors.AsType[statusError](e.cause); ok {
+		return status.Error()
 	}
 	return "the request failed; the connector's log has the reason"
 }
@@ -71,6 +78,14 @@ func (t *turn) drive(ctx context.Context) error {
 		t.answered = time.Time{}
 		t.notAccepted(err)
 		return t.follow(ctx, false)
+	case broken && continues && t.progress.events == 0:
+		t.logCause(t.call, err)
+		question, cause := t.status, err
+		err = t.follow(ctx, false)
+		if err == nil && bytes.Equal(t.status, question) {
+			t.reportUndelivered(t.link.Sent-1, cause.Error())
+		}
+		return err
 	case refused:
 		return fmt.Errorf("the A2A server reported an error: %w", err)
 	case t.link.TaskID != "":
@@ -182,6 +197,8 @@ func (t *turn) consume(ctx context.Context, open request, timeout time.Duration)
 			return ctx.Err()
 		case <-silence.C:
 			return serverError{&join.TimeoutError{Limit: timeout}}
+		case <-t.running:
+			t.remember(ctx)
 		case e, ok := <-stored:
 			if t.read(&e); !ok {
 				stored = nil // the call has ended, and ctx follows
@@ -246,6 +263,14 @@ func (t *turn) interject(ctx context.Context) error {
 // notAccepted tells the caller that the server's task continues without its message.
 func (t *turn) notAccepted(err error) {
 	t.logCause(t.call, err)
+	t.reportUndelivered(t.link.Sent-1, err.Error())
 	notice := a2a.NewMessage(a2a.MessageRoleAgent, a2a.NewTextPart("The server did not accept a further message: "+err.Error()))
 	_ = t.takeStatus(a2a.TaskStatus{State: a2a.TaskStateWorking, Message: notice}, nil, false) // the next write fails too
+}
+
+// reportUndelivered records that the server lacks one of the caller's messages. A status would last only until the next one.
+func (t *turn) reportUndelivered(index int, reason string) {
+	t.undelivered[t.messages[index].request.Message.ID] = reason
+	t.notice = "The server did not accept your message: " + reason + "\n\n"
+	_ = t.note(&transcript.Note{Metadata: map[string]any{undeliveredKey: t.undelivered}}) // the next write fails too
 }

@@ -87,7 +87,7 @@ func (t *turn) follow(ctx context.Context, cut bool) error {
 				return fmt.Errorf("the A2A server's stream broke, and its task has not changed for %s; the server's log may have the reason", t.recovery())
 			case time.Since(t.progress.changed) >= t.StallTimeout:
 				return fmt.Errorf("the A2A server's task has not changed for %s, which is the connector's --a2a-stall-timeout", t.StallTimeout)
-			case t.subscribes:
+			case t.subscribes && !transcript.Asks(t.last.Status.State): // a task that has missed its reply has no events
 				before, limit := t.progress.events, min(t.Timeout, t.StallTimeout)
 				if cut {
 					limit = t.recovery()

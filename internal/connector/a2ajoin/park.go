@@ -14,15 +14,17 @@ import (
 )
 
 const (
-	// parkedPrefix begins the keys of the calls that wait for their callers. The gateway lists no such
-	// call for a worker, so a new connector finds them by these keys.
+	// parkedPrefix begins the keys of the calls whose tasks are open at the server. The gateway gives a worker
+	// no call that waits or has been cancelled, so a new connector finds them by these keys.
 	parkedPrefix = "aether.a2a.waiting/"
 	parkedTTL    = 90 * 24 * time.Hour
 	// maxPollDelay is the longest time between two polls of a task that waits.
 	maxPollDelay = 10 * time.Second
+	// rememberAfter is how long a turn runs before it gets a key. A short call thus needs no further writes.
+	rememberAfter = time.Second
 )
 
-// parking is a task of the server that waits for its caller.
+// parking is a task of the server that waits for its caller. Without a State, it runs or is to be cancelled.
 type parking struct {
 	TaskID a2a.TaskID    `json:"taskId"`
 	State  a2a.TaskState `json:"state"`
@@ -44,14 +46,34 @@ func (c *Connector) keys() *client.Keys {
 	return c.gateway.Keys(client.KeySpace{Scope: client.ScopeWorkspaceExclusive})
 }
 
-// park records that a call waits for its caller, and watches it.
-func (c *Connector) park(ctx context.Context, call string, id a2a.TaskID, status *a2a.TaskStatus, release func()) {
-	p := parking{id, status.State, derivedID(transcript.Text(status.Message))}
+// park records a task that outlasts its turn, and watches it.
+func (c *Connector) park(ctx context.Context, call string, p parking, release func()) {
+	c.record(ctx, call, p)
+	c.watch(call, p, release)
+}
+
+// remember records a running task, so that a new connector can cancel it if its call has ended meanwhile.
+func (t *turn) remember(ctx context.Context) {
+	if t.link.TaskID == "" {
+		t.running = time.After(rememberAfter)
+		return
+	}
+	t.running = nil
+	t.record(ctx, t.call.ID, parking{TaskID: t.link.TaskID})
+}
+
+// forget deletes the record of a running task, if the turn has one.
+func (t *turn) forget() {
+	if t.running == nil {
+		_ = t.keys().Delete(t.ctx, parkedPrefix+t.call.ID) // the next connector deletes it otherwise
+	}
+}
+
+func (c *Connector) record(ctx context.Context, call string, p parking) {
 	value, _ := json.Marshal(p) // strings always encode
 	if err := c.keys().Put(ctx, parkedPrefix+call, value, parkedTTL); err != nil {
-		c.server.Logger().Warn("cannot store a waiting task; after a restart only a reply continues it", "task", call, "error", err)
+		c.server.Logger().Warn("cannot store an open task; after a restart the connector does not watch it", "task", call, "error", err)
 	}
-	c.watch(call, p, release)
 }
 
 // restore watches the calls that an earlier connector has parked.
@@ -98,7 +120,11 @@ func (c *Connector) watch(call string, p parking, release func()) {
 			case hidden && c.movedOn(forCall(ctx, known), p):
 				c.unpark(c.ctx, call)
 			case hidden && time.Since(hiddenSince) >= c.recovery(), err == nil && info.Status.Over():
-				c.cancel(ctx, known, p.TaskID)
+				for first := time.Now(); !c.cancel(ctx, known, p.TaskID) && c.server.Running() && time.Since(first) < c.StallTimeout; {
+					if !delay.Sleep(ctx, pollDelay(first)) {
+						return
+					}
+				}
 				c.unpark(c.ctx, call)
 			case err == nil && info.Status == client.TaskWaitingInput && c.movedOn(forCall(ctx, known), p):
 				if _, err := c.gateway.ResumeTask(ctx, call); err != nil && ctx.Err() == nil {

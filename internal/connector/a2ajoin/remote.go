@@ -46,7 +46,8 @@ func forCall(ctx context.Context, call *client.Call) context.Context {
 // RoundTrip implements [http.RoundTripper] for the requests to the server.
 func (c *Connector) RoundTrip(r *http.Request) (*http.Response, error) {
 	r = r.Clone(r.Context())
-	if call, ok := r.Context().Value(callKey{}).(*client.Call); ok {
+	call, hasCall := r.Context().Value(callKey{}).(*client.Call)
+	if hasCall {
 		r.Header.Set(client.HTTPCallerHeader, call.Caller)
 		extensions, _ := r.Context().Value(extensionsKey{}).(string)
 		extensions = cmp.Or(extensions, call.Metadata[transcript.ExtensionsKey])
@@ -74,12 +75,22 @@ func (c *Connector) RoundTrip(r *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
+	if hasCall && response.StatusCode >= http.StatusBadRequest && !strings.Contains(response.Header.Get("Content-Type"), "json") {
+		response.Body.Close()
+		return nil, statusError(response.StatusCode)
+	}
 	response.Body = http.MaxBytesReader(nil, response.Body, maxResponse)
 	if r.Header.Get("Accept") == "text/event-stream" && response.StatusCode == http.StatusOK && strings.HasPrefix(response.Header.Get("Content-Type"), "application/json") {
 		return asEvent(response)
 	}
 	return response, nil
 }
+
+// statusError is an error page, such as that of a proxy. The library would report it as an error of the
+// server's own, with a text that may name the server.
+type statusError int
+
+func (e statusError) Error() string { return fmt.Sprintf("HTTP status %d", int(e)) }
 
 // asEvent turns a plain response into a stream of one event. A server of version 0.3 rejects a stream
 // in that way, and the library would drop the error.

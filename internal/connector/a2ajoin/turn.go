@@ -39,6 +39,11 @@ type turn struct {
 	progress progress
 	// last is the latest snapshot of the server's task.
 	last *a2a.Task
+	// running fires when the task is to be remembered, and is nil after that.
+	running <-chan time.Time
+	// undelivered is the value of [undeliveredKey], and notice the last of its reasons for callers without A2A.
+	undelivered map[string]string
+	notice      string
 }
 
 // answer is the [client.CallHandler].
@@ -47,16 +52,21 @@ func (c *Connector) answer(ctx context.Context, call *client.Call) error {
 	if c.unpark(ctx, call.ID); err != nil {
 		return cmp.Or(ctx.Err(), call.Fail(errNoStart.Error()))
 	}
-	t := &turn{Connector: c, journal: journal{call: call}, progress: progress{changed: time.Now()}}
+	t := &turn{Connector: c, journal: journal{call: call}, progress: progress{changed: time.Now()}, running: time.After(rememberAfter), undelivered: map[string]string{}}
 	err = t.run(forCall(ctx, call))
+	for unsent := t.link.Sent; err == nil && unsent < len(t.messages); unsent++ {
+		t.reportUndelivered(unsent, "the task has ended or asked a question first")
+	}
 	if err == nil && transcript.Asks(t.outcome.State) {
-		c.park(ctx, call.ID, t.link.TaskID, t.outcome, release)
-		return call.NeedsInput(transcript.Text(t.outcome.Message))
+		question := transcript.Text(t.outcome.Message)
+		c.park(ctx, call.ID, parking{t.link.TaskID, t.outcome.State, derivedID(question)}, release)
+		return call.NeedsInput(t.notice + question)
 	}
 	defer release()
 	if err != nil {
 		return t.abandon(ctx, err)
 	}
+	t.forget()
 	switch reason := transcript.Text(t.outcome.Message); t.outcome.State {
 	case a2a.TaskStateCompleted:
 		return nil
@@ -80,8 +90,10 @@ func (t *turn) abandon(ctx context.Context, err error) error {
 			return ctx.Err()
 		}
 	}
-	if t.link.TaskID != "" && !errors.Is(err, errLost) {
-		t.cancel(ctx, t.call, t.link.TaskID)
+	if t.link.TaskID == "" || !errors.Is(err, errLost) && t.cancel(ctx, t.call, t.link.TaskID) {
+		t.forget()
+	} else {
+		t.park(t.ctx, t.call.ID, parking{TaskID: t.link.TaskID}, t.server.Hold()) // the watcher cancels it when the server is back
 	}
 	if t.logCause(t.call, err); ctx.Err() == nil {
 		t.server.Logger().Warn("a task failed", "task", t.call.ID, "error", err.Error())
