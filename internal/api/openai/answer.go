@@ -100,6 +100,9 @@ func (a *answer) finish(status *aetherv1.StoredEvent) *failure {
 	ending := ""
 	if asks {
 		paragraphs, ending = append(paragraphs, a.describe(status)...), markerFor(a.callID, status)
+		if !a.caller.IsAsked(status) { // the next message is no reply, even if an operator makes the caller an approver
+			ending = markerFor(a.callID, &aetherv1.StoredEvent{Seq: status.GetSeq(), QuestionToken: waitToken})
+		}
 	} else if waits {
 		paragraphs, ending = append(paragraphs, "This request is pending. You can go on chatting, and a later answer will have the result."), markerFor(a.callID, status)
 	}

@@ -1,6 +1,7 @@
 package openai
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -17,6 +18,8 @@ const (
 	digestKey = "aether.request_digest"
 	// retryWindow is how long after a call's end a retry without a key still gets that call.
 	retryWindow = time.Minute
+	// retrySearch is the age up to which such a retry finds a call that is not its caller's newest.
+	retrySearch = time.Hour
 )
 
 // completion is the part of a call that one response shows.
@@ -109,13 +112,19 @@ func (c *completion) retriedCall(ctx context.Context, q *request) (*httpapi.Call
 		return nil, nil
 	}
 	newest, err := c.caller.Find(ctx, query.CallQuery{ContextID: q.contextID})
-	if newest == nil || newest.Metadata[digestKey] != q.digest || newest.Task.ContextID != q.contextID {
+	call := newest
+	if newest != nil && newest.Metadata[digestKey] != q.digest { // the person may have several requests open
+		call, err = c.caller.Find(ctx, query.CallQuery{ContextID: q.contextID, Label: q.digest, CreatedAfter: c.caller.Now().Add(-retrySearch)})
+	}
+	if call == nil || call.Task.ContextID != q.contextID {
 		return nil, err
 	}
-	if newest.Task.State.Over() && c.caller.Now().Sub(newest.Task.EndedAt) > retryWindow {
+	// A client that has gone on after a call's end probably has its answer, and sends the same body on purpose.
+	superseded := call != newest && !call.Task.EndedAt.After(newest.Task.CreatedAt)
+	if call.Task.State.Over() && (superseded || c.caller.Now().Sub(call.Task.EndedAt) > retryWindow) {
 		return nil, nil
 	}
-	return newest, nil
+	return call, nil
 }
 
 // start makes a call. With a known key, it gets the earlier one.
@@ -140,7 +149,7 @@ func (c *completion) start(ctx context.Context, q *request) (err error) {
 	}
 	c.caused, c.repeatable = repeated == nil, q.key != ""
 	c.callID, err = c.caller.Create(ctx, httpapi.Request{
-		To: q.to, ContextID: q.contextID, Key: q.key, Label: q.label, Replaces: replaces,
+		To: q.to, ContextID: q.contextID, Key: q.key, Label: cmp.Or(q.label, q.digest), Replaces: replaces,
 		Data: []byte(q.text), Files: q.files, History: q.history, Metadata: map[string]string{digestKey: q.digest},
 	})
 	return httpapi.InField(err, "messages", wireerr.InvalidArgument, wireerr.PayloadTooLarge, wireerr.NotImplemented)

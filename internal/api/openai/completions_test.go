@@ -189,6 +189,61 @@ func TestOnlyTheOwnersNextMessageAnswersAQuestion(t *testing.T) {
 	}
 }
 
+func TestAReplyCanBeSentAgainAfterAnError(t *testing.T) {
+	t.Parallel()
+	ann := start(t).Serve().User("ann")
+	const user = `{"role":"user","content":"approve"}`
+	for _, between := range []string{user, user + `,{"role":"assistant","content":""}`, `{"role":"system","content":"It is noon."}`} {
+		asked := fmt.Sprintf(`{"role":"assistant","content":%q},%s,`, ann.Post(completions, chat("refund")).At(content), between)
+		for range 2 { // the question is open, and then closed
+			ann.Post(completions, withMessages(asked+user)).Want(200, content+"=Done: approve.")
+		}
+		// The user has stopped the answer to the reply, and goes on.
+		ann.Post(completions, withMessages(asked+user+`,{"role":"user","content":"hi"}`)).Want(200, content+"=hi")
+	}
+}
+
+func TestARetryGetsItsCallBesideOthersOfTheSamePerson(t *testing.T) {
+	t.Parallel()
+	s := start(t).Serve()
+	ann := s.User("ann")
+	retry := ann.With("X-Stainless-Retry-Count", "1")
+	slow := ann.Post(completions, streamed(chat("slow")))
+	ended := ann.Post(completions, chat("hi")).Want(200)
+	ann.Post(completions, chat("ho")).Want(200)
+	if callPath(retry.Post(completions, streamed(chat("slow")))) != callPath(slow) {
+		t.Error("the retry of an open call has started another one")
+	}
+	if callPath(retry.Post(completions, chat("hi"))) == callPath(ended) {
+		t.Error("a request has got a call that had ended before the caller's newest one")
+	}
+}
+
+func TestAStreamSaysWhyItsCallIsQueued(t *testing.T) {
+	t.Parallel()
+	clock := &gatewaytest.Clock{}
+	s := start(t, gatewaytest.WithClock(clock)).Serve()
+	chatting := s.User("ann").With("Aether-Conversation", "c")
+	chatting.Post(completions, streamed(chat("slow"))).Until(deltaContent)
+	queued := chatting.Post(completions, streamed(chat("hi")))
+	clock.Forward(10 * time.Second)
+	const reasoning = "choices.0.delta.reasoning_content"
+	if got := queued.Until(reasoning).At(reasoning); !strings.Contains(got, "conversation") {
+		t.Errorf("the reason is %q", got)
+	}
+}
+
+func TestADrainDoesNotAskForARetryThatWouldRunTheAgentAgain(t *testing.T) {
+	t.Parallel()
+	s := start(t).Serve()
+	drained := s.User("ann").Post(completions, streamed(chat("slow")))
+	drained.Until(deltaContent)
+	s.Frontend.Close(s.Ctx)
+	if got := drained.Until("error").At("error.message"); strings.Contains(got, "retry") || !strings.Contains(got, drained.Header.Get("Aether-Call-Id")) {
+		t.Errorf("the error is %q", got)
+	}
+}
+
 func TestARetryGetsItsCallOnlyIfThatIsCertain(t *testing.T) {
 	t.Parallel()
 	clock := &gatewaytest.Clock{}

@@ -16,7 +16,7 @@ import (
 // maxMarkers bounds the calls that one request reads. Older markers are dropped.
 const maxMarkers = 8
 
-// waitToken stands for a question's token in the marker of a call that waits in the background.
+// waitToken stands for a question's token in the marker of a call that waits for a manager, or in the background.
 const waitToken = "wait"
 
 // backgroundWait returns the event that ends a response at a seq, or nil unless the call waits in the background at that status.
@@ -41,7 +41,9 @@ func (c *completion) followMarkers(ctx context.Context, q *request) (asking *htt
 		at := slices.IndexFunc(call.Events, func(e *aetherv1.StoredEvent) bool { return e.GetQuestionToken() == m.reply.QuestionToken })
 		switch {
 		case m.reply.QuestionToken != waitToken && (at < 0 || c.caller.IsAsked(call.Events[at])):
-			if m == q.marker {
+			// After a reply that the call has taken, another text is a new request.
+			isReply := len(q.unanswered) == 0 || slices.Contains(q.unanswered, q.text) || call.Question().GetQuestionToken() == m.reply.QuestionToken
+			if m == q.marker && isReply {
 				asking = call
 			}
 		case call.Task.State.Over():

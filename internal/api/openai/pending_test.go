@@ -8,6 +8,9 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/api/httpapi/httpapitest"
+	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
 func TestTheChatGoesOnWhileAManagerDecides(t *testing.T) {
@@ -51,6 +54,22 @@ func TestTheChatGoesOnWhileAManagerDecides(t *testing.T) {
 		say("well?", "About \"refund boss\":\n\nThat request was not completed: ", 0)
 		say("bye", "bye", 0)
 	}
+}
+
+func TestAMessageDoesNotAnswerAQuestionThatWasShownAsAManagers(t *testing.T) {
+	t.Parallel()
+	s := start(t).Serve()
+	ann := s.User("ann")
+	pending := ann.Post(completions, chat("refund boss")).At(content)
+	operator := gatewaytest.Operator(t, s.Addr, s.OperatorToken("olga"))
+	_, err := operator.ReassignCalls(s.Ctx, &adminv1.ReassignCallsRequest{Approver: "boss", NewApprover: "ann"})
+	httpapitest.Check(t, err)
+
+	asked := ann.Post(completions, chat("refund boss", pending, "approve")).At(content)
+	if !strings.Contains(asked, "Reply with one of") {
+		t.Fatalf("the answer is %q; want the question", asked)
+	}
+	ann.Post(completions, chat("refund boss", asked, "reject")).Want(200, content+"=Done: reject.")
 }
 
 func TestAMessageDoesNotAnswerTheUnseenQuestionAfterAnApproval(t *testing.T) {

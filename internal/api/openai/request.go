@@ -60,8 +60,10 @@ type request struct {
 	text    string
 	files   []httpapi.File
 	history []conversation.Exchange
-	// marker ends the message before the last one. It may be nil.
+	// marker ends the last answer, unless a tool's message follows that. It may be nil.
 	marker *marker
+	// unanswered are the user's messages between that answer and the last message, which got an error or were stopped.
+	unanswered []string
 	// markers end the assistant's last message.
 	markers []*marker
 
@@ -156,11 +158,15 @@ func (q *request) readMessages(body *requestBody) error {
 		text := earlierText(parts)
 		switch m.Role {
 		case "assistant":
-			q.markers = markersAtEnd(text)
-			q.marker = cmp.Or(q.markers...)
+			if strings.TrimSpace(text) != "" { // a chat product keeps an empty answer after an error
+				q.markers, q.unanswered = markersAtEnd(text), nil
+				q.marker = cmp.Or(q.markers...)
+			}
 			q.addAnswer(withoutMarkers(withoutWithdrawn(text)))
 		case "user", "system", "developer": // all are the caller's words
-			q.marker = nil
+			if m.Role == "user" {
+				q.unanswered = append(q.unanswered, text)
+			}
 			q.history = append(q.history, conversation.Exchange{Request: withoutMarkers(text)})
 		case "tool", "function":
 			q.marker = nil

@@ -88,6 +88,15 @@ func failureType(r *http.Request) string {
 	return ""
 }
 
+// interruption returns the error of a response that ends before its call does.
+func (c *completion) interruption(cause *wireerr.Error) failure {
+	f := failureOf(cause)
+	if cause.Retryable && !c.repeatable {
+		f.Error.Message = fmt.Sprintf("%s; the call %s continues, so the same request would run the agent again", strings.TrimSuffix(cause.Message, "; retry"), c.callID)
+	}
+	return f
+}
+
 // respondWhole reports each error with errorStatus.
 func (c *completion) respondWhole(ctx context.Context, w http.ResponseWriter, errorStatus int) {
 	call, status, err := c.awaitSettled(ctx)
@@ -95,7 +104,7 @@ func (c *completion) respondWhole(ctx context.Context, w http.ResponseWriter, er
 		cause := wireerr.From(err)
 		w.Header().Set(shouldRetryHeader, strconv.FormatBool(cause.Retryable && c.repeatable))
 		httpapi.SetRetryAfter(w.Header(), cause.RetryAfter)
-		httpapi.WriteJSON(w, errorStatus, failureOf(cause))
+		httpapi.WriteJSON(w, errorStatus, c.interruption(cause))
 		return
 	}
 	var content, reasoning strings.Builder
@@ -170,7 +179,7 @@ func (c *completion) respondInChunks(ctx context.Context, w http.ResponseWriter,
 	a.send(delta{Role: "assistant", Content: c.results})
 	status, err := c.follow(ctx, a)
 	if err != nil {
-		fail(failureOf(wireerr.From(err)))
+		fail(c.interruption(wireerr.From(err)))
 		c.stopAfterHangUp(ctx)
 		return
 	}
@@ -215,6 +224,9 @@ func (c *completion) follow(ctx context.Context, a *answer) (status *aetherv1.St
 		}
 		if err != nil {
 			return nil, err
+		}
+		if update.QueueReason != "" {
+			a.send(delta{Reasoning: "The request is queued: " + update.QueueReason + ".\n"})
 		}
 		a.add(update.Event, update.Links)
 		status = update.Event

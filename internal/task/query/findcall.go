@@ -2,6 +2,7 @@ package query
 
 import (
 	"context"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/access"
@@ -18,6 +19,8 @@ type CallQuery struct {
 	Key string
 	// ContextID selects the calls of a conversation, and Label those with this correlation id.
 	ContextID, Label string
+	// CreatedAfter bounds the search for a label, which has no index.
+	CreatedAfter time.Time
 }
 
 // FindCall returns the outline of the caller's newest call that matches, or nil.
@@ -41,7 +44,7 @@ func (s *Service) newestCall(ctx context.Context, a machine.Actor, workspace str
 	if q.ContextID != "" {
 		f = conversation.CallsOf(store.ConversationKey{Workspace: workspace, Owner: a.ConversationOwner(), ContextID: q.ContextID})
 	}
-	f.CorrelationID = q.Label
+	f.CorrelationID, f.CreatedAfter = q.Label, q.CreatedAfter
 	calls, err := s.o.Store.Tasks(ctx, f, store.TaskPage{}, 1)
 	if len(calls) == 0 {
 		return store.Task{}, false, err
