@@ -86,7 +86,7 @@ func newEvent(w *aetherv1.StoredEvent) AnswerEvent {
 
 // textOf is content as text; empty unless its media type is empty or text/*.
 func textOf(mediaType string, data []byte) string {
-	if mediaType == "" || strings.HasPrefix(mediaType, "text/") && utf8.Valid(data) {
+	if mediaType == "" || strings.HasPrefix(strings.ToLower(mediaType), "text/") && utf8.Valid(data) {
 		return string(data)
 	}
 	return ""

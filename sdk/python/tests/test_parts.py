@@ -7,6 +7,7 @@ import pytest
 
 from aether import Event, InvalidArgument, notices, proto
 from aether._base import frozen
+from aether._calls.event import text_of
 from aether._calls.output import Characters
 from aether._connection import batch
 from aether._connection import notifier as _notifier
@@ -126,3 +127,7 @@ def test_default_message_id_is_a_random_uuid():
     parsed = uuid.UUID(first.message_id)
     assert (str(parsed), parsed.version) == (first.message_id, 4)
     assert first.message_id != second.message_id
+
+
+def test_media_type_of_text_has_any_letter_case():
+    assert text_of("Text/Plain; charset=UTF-8", b"no") == "no"

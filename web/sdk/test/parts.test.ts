@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { AckLog } from "../src/acks.js";
+import { textOf } from "../src/calls/content.js";
 import { Backoff, systemClock, sleep } from "../src/clock.js";
 import { messageKey, Remembered } from "../src/dedupe.js";
 import { clampMs, statusError } from "../src/errors.js";
@@ -125,4 +126,8 @@ test("origins are spoken of only where the page is of another one", () => {
     if (before) Object.defineProperty(globalThis, "location", before);
     else Reflect.deleteProperty(globalThis, "location");
   }
+});
+
+test("the media type of text has any letter case", (): void => {
+  assert.equal(textOf("Text/Plain; charset=UTF-8", new TextEncoder().encode("no")), "no");
 });

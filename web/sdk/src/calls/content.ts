@@ -24,7 +24,7 @@ export function bytesOf(what: string, value: Uint8Array | string, limit: number)
 
 /** Content as text; "" unless its media type is empty or text/*. */
 export function textOf(mediaType: string, data: Uint8Array): string {
-  return mediaType === "" || mediaType.startsWith("text/") ? decoder.decode(data) : "";
+  return mediaType === "" || mediaType.toLowerCase().startsWith("text/") ? decoder.decode(data) : "";
 }
 
 /** Validates content, and returns a copy of its bytes. */

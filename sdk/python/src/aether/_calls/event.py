@@ -164,7 +164,8 @@ def decode_value(media_type: str, data: bytes) -> Any:
 
 def text_of(media_type: str, data: bytes) -> str:
     """Returns content as text, or "" if its media type is not a text type."""
-    return data.decode(errors="replace") if not media_type or media_type.startswith("text/") else ""
+    is_text = not media_type or media_type.lower().startswith("text/")
+    return data.decode(errors="replace") if is_text else ""
 
 
 def is_json(media_type: str) -> bool:
