@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strings"
 	"sync"
@@ -195,6 +196,28 @@ func TestHowAStepEnds(t *testing.T) {
 				s.want(append([]string{"s/:text"}, c.want...)...)
 			})
 		})
+	}
+}
+
+func TestAFailedTryIsLoggedBeforeTheNext(t *testing.T) {
+	staged(t, func(t *testing.T, s *stage) {
+		var logged strings.Builder
+		s.serve(func(ctx context.Context, call *Call) error {
+			_, err := RunStepWith(ctx, call, StepOptions{Name: "s", Attempts: 2}, func(context.Context, *Call) (int, error) { return 0, errors.New("down") })
+			return err
+		}, ServeResumable())
+		s.c.opts.Logger = slog.New(slog.NewTextHandler(&logged, nil))
+		s.run()
+		if want := "step=s try=1 error=down"; !strings.Contains(logged.String(), want) {
+			t.Errorf("the log lacks %q: %s", want, &logged)
+		}
+	})
+}
+
+func TestTheMediaTypeOfTextHasAnyLetterCase(t *testing.T) {
+	t.Parallel()
+	if got := textOf("Text/Plain; charset=UTF-8", []byte("no")); got != "no" {
+		t.Errorf("the text is %q", got)
 	}
 }
 

@@ -149,6 +149,7 @@ func (s *stepRun) perform(ctx context.Context) (*journal.Result, error) {
 			return s.storeFailure(failure)
 		}
 		s.discard()
+		s.call.c.opts.failureLog().Warn("a try of a step failed; retrying", "task", s.call.ID, "step", s.Name, "try", s.tries, "error", failure.GetMessage())
 		pause = max(backoff.Delay(s.tries-1), hint)
 		err = s.run.StoreTry(s.op, s.tries, pause)
 		if err != nil {

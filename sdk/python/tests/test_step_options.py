@@ -63,7 +63,7 @@ async def test_result_that_cannot_be_stored_is_not_tried_again(world):
     assert (charges, (await answer.info()).attempt) == ([1], 1)
 
 
-async def test_tries_share_their_key_and_leave_only_the_last_output_and_state(world):
+async def test_tries_share_their_key_and_leave_only_the_last_output_and_state(world, caplog):
     keys = []
 
     async def handle(call):
@@ -79,8 +79,11 @@ async def test_tries_share_their_key_and_leave_only_the_last_output_and_state(wo
         await call.step(StepOptions("model", attempts=4, timeout=0.5, backoff=0.001), model)
         return str([key async for key, _ in call.state.items()])
 
-    assert await (await start(world, handle)).text() == "try 3 ['3']"
+    answer = await start(world, handle)
+    assert await answer.text() == "try 3 ['3']"
     assert len(set(keys)) == 1
+    logged = f"try 2 of the step 'model' of call {answer.id} failed; retrying: ValueError: broken"
+    assert logged in caplog.messages
 
 
 async def test_try_in_a_thread_returns_before_the_next_starts(world):

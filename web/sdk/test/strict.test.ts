@@ -42,8 +42,9 @@ describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
   let site: Site;
   let user: Session;
   const replicas = new Map<string, Session>();
+  const warnings: string[] = [];
   before(async () => {
-    mock.method(console, "warn", (): void => undefined);
+    mock.method(console, "warn", (warning: string): number => warnings.push(warning));
     site = await Site.start();
     user = await site.user("ann");
   });
@@ -163,6 +164,7 @@ describe("a strict handler", { concurrency: 8, timeout: 180_000 }, () => {
     const answer: Answer = await start("tries", (call) => call.step({ name: "flaky", backoffMs: 0 }, flaky).finally(() => call.step("free", () => log.push("free"))), { attempts: 3 });
     await assert.rejects(answer.text(), { code: "CLIENT_CALL_FAILED" });
     assert.deepEqual([log, (await user.task(answer.id)).attempt], [["try", "try", "try", "free"], 1]);
+    assert.ok(warnings.includes(`aether: try 2 of the step "flaky" of call ${answer.id} failed; retrying: 2`));
   });
 
   test("repeats a step after retryAfter until a time limit, and frees the worker for a long wait", async () => {

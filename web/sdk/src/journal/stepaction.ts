@@ -126,6 +126,7 @@ export class StepAction implements Action {
         continue;
       }
       if (isLast || dropped || delayMs > maxBackoffMs) return this.#storeFailure(operation, codeOf(tried.error), tried.error);
+      console.warn(`aether: try ${this.#tries} of the step "${name}" of call ${run.fence.taskId} failed; retrying: ${reasonOf(tried.error)}`);
       const longestMs: number = Math.min(backoffMs * 2 ** (this.#tries - 1), maxBackoffMs);
       const pauseMs: number = Math.ceil(Math.max((longestMs * (1 + clock.random())) / 2, delayMs));
       await this.#storeTry(operation, pauseMs);

@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import dataclasses
 import inspect
+import logging
 import math
 import random
 import time
@@ -28,9 +29,12 @@ from .run import Run
 from .scope import Step
 from .values import Codec
 
+log = logging.getLogger("aether")
+
 _MAX_BACKOFF = 60
 _MAX_RETRY_AFTER = 3600
 _FAILED = StepFailed.codes[0]
+_TRY_FAILED = "try %d of the step %r of call %s failed; retrying: %s"
 _MIN_RETRY_AFTER_MS = 10
 _SLEEP_MS = 1000
 """From this `RetryAfter` on, a strict step releases the worker."""
@@ -182,6 +186,7 @@ class StepOperation(Operation):
             else:
                 return await self._store_value(step, value)
             self._storing = False
+            log.warning(_TRY_FAILED, tries, options.name, self._run.turn.call_id, stored.message)
             backoff = min(options.backoff * 2 ** (tries - 1), _MAX_BACKOFF)
             delay = max(backoff * random.uniform(0.5, 1), hint)
             await self._store_try(self._run.now_ms() + math.ceil(delay * 1000))
