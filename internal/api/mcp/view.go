@@ -178,7 +178,7 @@ func (v *taskView) addOutput(events []*aetherv1.StoredEvent) []sdk.Content {
 
 // readable reports whether a data event is text.
 func readable(e *aetherv1.StoredEvent) bool {
-	mediaType, _, _ := strings.Cut(e.GetMediaType(), ";")
+	mediaType, _, _ := strings.Cut(strings.ToLower(e.GetMediaType()), ";")
 	return (strings.HasPrefix(mediaType, "text/") || mediaType == jsonType || strings.HasSuffix(mediaType, "+json")) && utf8.Valid(e.GetData())
 }
 

@@ -174,7 +174,7 @@ func showFiles(r Reader, entry *aetherv1.ConversationEntry, via string) {
 		for _, ref := range e.GetFiles() {
 			ref.TaskId = cmp.Or(via, ref.GetTaskId())
 		}
-		isText := e.GetMediaType() == "" || strings.HasPrefix(e.GetMediaType(), "text/")
+		isText := e.GetMediaType() == "" || strings.HasPrefix(strings.ToLower(e.GetMediaType()), "text/")
 		if r.Files || e.GetKind() != aetherv1.StoredEvent_KIND_INPUT || !isText {
 			continue
 		}

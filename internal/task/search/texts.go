@@ -80,7 +80,7 @@ func textOf(mediaType string, data []byte) string {
 	if json.Valid(data) && decoder.Decode(&value) == nil {
 		return strings.Join(appendValues(nil, value), separator)
 	}
-	if mediaType == "" || strings.HasPrefix(mediaType, "text/") {
+	if mediaType == "" || strings.HasPrefix(strings.ToLower(mediaType), "text/") {
 		return string(data)
 	}
 	return ""

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -192,7 +193,8 @@ func (s *Service) number(ctx context.Context, t *store.Task, last *store.TaskEve
 		if w.Turn != 0 {
 			next.Detail = store.EventDetail{Step: e.GetStep(), Child: e.GetChildId(), ChildSeq: int64(e.GetChildSeq())}
 		}
-		if chosen := w.Selection; chosen != nil && chosen.Choice != string(next.Data) {
+		// A handler must find the choice in the reply's text, however the media type was spelled.
+		if chosen := w.Selection; chosen != nil && (chosen.Choice != string(next.Data) || !strings.HasPrefix(next.MediaType, "text/")) {
 			next.MediaType, next.Data = "", []byte(chosen.Choice)
 			next.Detail.Note, next.Detail.Decision = chosen.Note, chosen.Decision
 		}

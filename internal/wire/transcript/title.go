@@ -11,7 +11,7 @@ var firstText = regexp.MustCompile(`"parts":\[.*?[{,]"text":("(?:[^"\\]|\\[^u]|\
 
 // Title returns the text in the first bytes of a request, or nil if they have none.
 func Title(mediaType string, head []byte) []byte {
-	if mediaType == "" || strings.HasPrefix(mediaType, "text/") {
+	if mediaType == "" || strings.HasPrefix(strings.ToLower(mediaType), "text/") {
 		return head
 	}
 	var text string
