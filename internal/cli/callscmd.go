@@ -128,10 +128,22 @@ func (c *callsListCmd) Run(p *program) error {
 		return table(p, c.Output, calls, []string{"CALL", "STATE", "TO", "CALLER", "PARENT", "ATTEMPT", "CREATED", "REASON"}, func(c *adminv1.Call) []string {
 			return []string{
 				c.GetCallId(), c.GetStatus(), c.GetTarget(), c.GetCaller(), c.GetParentId(), fmt.Sprintf("%d/%d", c.GetAttempt(), c.GetMaxAttempts()),
-				time.Unix(c.GetCreatedAt(), 0).UTC().Format(time.RFC3339), c.GetReason(),
+				time.Unix(c.GetCreatedAt(), 0).UTC().Format(time.RFC3339), callReason(c),
 			}
 		})
 	})
+}
+
+// callReason returns the reason of a call's state. For a hibernated call without one, it says what the call waits for.
+func callReason(c *adminv1.Call) string {
+	switch {
+	case c.GetReason() != "" || c.GetStatus() != "hibernated":
+	case c.GetAwaitedInput() != "":
+		return "it waits for a " + c.GetAwaitedInput()
+	case c.GetDueAtMs() > 0:
+		return "it sleeps until " + clock(c.GetDueAtMs())
+	}
+	return c.GetReason()
 }
 
 type callsCancelCmd struct {

@@ -299,3 +299,93 @@ func TestCallsOfThoseWhoLeaveAreReassignedOrEnded(t *testing.T) {
 		t.Errorf("after %q, these calls are open: %v", hint[1], rows)
 	}
 }
+
+func TestAChoiceIsStoredAsTextWhateverTheFormOfItsMediaType(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	servePool(t, g, dir, "bank", func(ctx context.Context, call *client.Call) error {
+		reply, err := call.Ask(ctx, "Pay?", client.AskChoices("yes", "no"))
+		if err == nil {
+			_, err = fmt.Fprintf(call, "%q %q", reply.MediaType, reply.Text)
+		}
+		return err
+	}, client.ServeStrict())
+	ann := connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann")
+	for _, mediaType := range []string{"Text/Plain", " text/plain"} {
+		answer, err := ann.Call(t.Context(), "tb::demo::bank", "pay")
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, _ = answer.Text(t.Context()) // it ends at the question
+		err = answer.ReplyData(t.Context(), mediaType, []byte("no"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := answer.Text(t.Context()); got != `"" "no"` || err != nil {
+			t.Errorf("with %q, the handler got %s: %v", mediaType, got, err)
+		}
+	}
+}
+
+func TestTheCommandsSayWhatACallWaitsFor(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	servePool(t, g, dir, "waiter", func(ctx context.Context, call *client.Call) (err error) {
+		switch call.Text {
+		case "sleep":
+			err = call.Sleep(ctx, time.Hour)
+		case "poll":
+			_, err = client.RunStep(ctx, call, "poll", func(context.Context, *client.Call) (int, error) {
+				return 0, client.RetryAfter(io.EOF, time.Hour)
+			})
+		case "ask":
+			_, err = call.Ask(ctx, "Pay?", client.AskApprovers("Maria", "gus"))
+		}
+		return err
+	}, client.ServeStrict())
+	ann := connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann")
+	for _, c := range []struct{ request, command, want string }{
+		{"sleep", "calls tree", "it sleeps until 20"},
+		{"poll", "calls tree", "a step has asked for a later try"},
+		{"ask", "tasks show", "Approvers: Maria, gus"},
+	} {
+		answer, err := ann.Call(t.Context(), "tb::demo::waiter", c.request)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for event, err := range answer.Events(t.Context()) {
+			if err != nil || event.Status == "hibernated" {
+				break
+			}
+		}
+		if out := succeed(t, nil, append(strings.Fields(c.command), answer.ID, "--data-dir", dir)...); !strings.Contains(out, c.want) {
+			t.Errorf("%s lacks %q:\n%s", c.command, c.want, out)
+		}
+	}
+}
+
+func TestRetryReportsAFailedCallThatAHandlerHasMadeForItself(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	servePool(t, g, dir, "successor", func(context.Context, *client.Call) error { return io.EOF }, client.ServeStrict())
+	agent := connectTo(t, g, dir, client.AgentReplica("demo", "first"), "--kind", "agent", "--impl", "first", "--spec", "*")
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		_ = agent.Serve(t.Context(), func(ctx context.Context, _ *client.Call) error {
+			_, err := agent.Call(ctx, "tb::demo::successor", "go on")
+			return err
+		})
+	}()
+	t.Cleanup(func() { <-done })
+	mustCall(t, connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann"), "tb::demo::first")
+	testwait.Eventually(t, "the successor has failed", func() bool { return len(rowsOf(t, dir, "calls", "list", "--state", "failed")) == 1 })
+	rows := rowsOf(t, dir, "calls", "retry", "--to", "tb::demo::successor", "--yes")
+	if len(rows) != 1 || !strings.Contains(fmt.Sprint(rows[0]["skipped"]), "`tasks retry`") {
+		t.Fatalf("the retry lists %v", rows)
+	}
+	succeed(t, nil, "tasks", "retry", fmt.Sprint(rows[0]["call_id"]), "--data-dir", dir)
+}

@@ -165,7 +165,7 @@ func (t *callTree) appendRows(rows [][]string, branch, indent string) [][]string
 	if link := t.GetLink(); link != "" && link != "child" {
 		name += " (" + link + ")"
 	}
-	rows = append(rows, []string{branch + name, t.GetStatus(), t.GetTarget(), t.GetReason()})
+	rows = append(rows, []string{branch + name, t.GetStatus(), t.GetTarget(), callReason(t.Call)})
 	for i, d := range t.divergences {
 		fork := "├─ "
 		if i == len(t.divergences)-1 && len(t.steps)+len(t.children) == 0 {

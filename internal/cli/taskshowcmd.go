@@ -51,8 +51,9 @@ type taskAttempt struct {
 
 // taskHistory folds the events of a task.
 type taskHistory struct {
-	attempts []taskAttempt
-	parts    []*adminv1.StoredEvent // inputs and valid output, with adjacent text joined
+	attempts  []taskAttempt
+	parts     []*adminv1.StoredEvent // inputs and valid output, with adjacent text joined
+	approvers []string               // of the question in the last status
 }
 
 func (h *taskHistory) add(e *adminv1.StoredEvent) {
@@ -74,6 +75,7 @@ func (h *taskHistory) add(e *adminv1.StoredEvent) {
 
 func (h *taskHistory) status(e *adminv1.StoredEvent) {
 	reason := string(e.GetData())
+	h.approvers = e.GetApprovers()
 	if n := len(h.attempts); n == 0 || h.attempts[n-1].Attempt != e.GetAttempt() {
 		// The gateway queues a failed attempt again without a status of its own.
 		if n > 0 && !slices.Contains([]string{"completed", "failed", "cancelled", "rejected"}, h.attempts[n-1].Status) {
@@ -112,6 +114,9 @@ func (h *taskHistory) print(p *program, output string, r *adminv1.GetTaskRespons
 	}
 	if err := printTasks(p, output, []*adminv1.Task{task}); err != nil {
 		return err
+	}
+	if len(h.approvers) > 0 {
+		fmt.Fprintf(p.stdout, "\nApprovers: %s\n", printable(strings.Join(h.approvers, ", ")))
 	}
 	if event != nil {
 		fmt.Fprintln(p.stdout)

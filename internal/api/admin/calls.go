@@ -91,6 +91,9 @@ func callMessage(t *store.Task, i *aetherv1.TaskInfo) *adminv1.Call {
 	if t.Link != "" {
 		c.ParentId = t.ParentID
 	}
+	if t.Polls() && t.State == store.TaskHibernated {
+		c.Reason = cmp.Or(c.GetReason(), "a step has asked for a later try")
+	}
 	return c
 }
 

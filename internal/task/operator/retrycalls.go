@@ -24,7 +24,8 @@ const (
 	retriesAtOnce = 4
 )
 
-// BulkRetry selects failed root calls and clean-ups, and all held calls. It lists other failed detached children as skipped.
+// BulkRetry selects failed root calls and clean-ups, and all held calls. It lists as skipped the other failed
+// calls that outlive their parents: detached children and plain calls.
 type BulkRetry struct {
 	Filter store.TaskFilter
 	// Until omits the calls that failed later, unless it is zero. Cause omits those whose cause lacks this text.
@@ -68,7 +69,7 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 		next = pagetoken.Encode(writer.PageAfter(calls), key)
 	}
 	calls = slices.DeleteFunc(calls, func(t store.Task) bool {
-		independent := t.Link == "" || t.Link == store.LinkDetached || t.Held()
+		independent := t.Link != store.LinkChild || t.Held()
 		return !independent || !strings.Contains(t.Reason, r.Cause) || !r.Until.IsZero() && t.ChangedAt.After(r.Until)
 	})
 	results = make([]Retried, len(calls))
@@ -122,6 +123,9 @@ func (s *Service) failedOrHeld(ctx context.Context, f store.TaskFilter, after st
 func (s *Service) retryCall(ctx context.Context, listed *store.Task, r *BulkRetry) (*store.Task, error) {
 	if listed.Link == store.LinkDetached && !machine.IsCleanup(listed) && !listed.Held() {
 		return nil, notRetried("it is a detached child, and its parent may have acted on the failure; see `tasks retry`")
+	}
+	if listed.Link == store.LinkPlain && !listed.Held() {
+		return nil, notRetried("the handler of another call has made it, and may have acted on the failure; see `tasks retry`")
 	}
 	u := writer.Update{Input: func(t *store.Task) (machine.Input, error) {
 		if t.Attempt != listed.Attempt {
