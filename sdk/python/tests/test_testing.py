@@ -10,7 +10,15 @@ import pytest
 
 import aether
 from aether._journal.run import Run
-from aether.testing import STOP, ArgumentChanged, CallHeld, RunsDiffer, agent_tester
+from aether.testing import (
+    STOP,
+    AgentTester,
+    ArgumentChanged,
+    CallHeld,
+    DevGateway,
+    RunsDiffer,
+    agent_tester,
+)
 
 __all__ = ["agent_tester"]
 
@@ -362,3 +370,14 @@ def test_user_sends_a_later_message_at_each_wait(agent_tester):
     assert agent_tester.call(handle, strict=True, **script).json == [["a", "b"], ["c"], ["d"]]
     with pytest.raises(AssertionError, match="a message, which `later_messages` lacks"):
         agent_tester.call(handle, strict=True)
+
+
+async def test_end_of_the_gateway_fails_the_test(tmp_path):
+    with DevGateway(tmp_path) as gateway:
+
+        async def handle(call):
+            await call.step("kill", gateway._process.kill)
+            await asyncio.Event().wait()
+
+        with pytest.raises(aether.Unavailable, match="the gateway has exited"):
+            await AgentTester(gateway).acall(handle, strict=True)

@@ -70,6 +70,13 @@ class DevGateway:
         self._process.kill()
         self._process.communicate()
 
+    def _exit_error(self) -> Unavailable | None:
+        """Returns the error for a test if the process has ended."""
+        if (status := self._process.poll()) is None:
+            return None
+        log = self._directory / "gateway.log"
+        return Unavailable(f"the gateway has exited with status {status}; its log is {log}")
+
     def token(self, **flags: str) -> str:
         """Returns the result of `gateway token create` with flags such as `kind="user"`."""
         arguments = tuple(f"--{name}={value}" for name, value in flags.items())

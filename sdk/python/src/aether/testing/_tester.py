@@ -39,6 +39,7 @@ STOP = _Action.STOP
 Handler: TypeAlias = Callable[[Any], Any]
 
 _POLL = 0.01
+_CANCEL_TIMEOUT = 30
 _CALL_OPTIONS = ("attempts", "context_id", "end_user")
 _STRICT_OPTIONS = frozenset({"version", "step_attempts", "begun_by", "begun_version"})
 
@@ -257,10 +258,16 @@ class _Play:
                     await asyncio.sleep(_POLL)
                     self._check()
         except TimeoutError:
-            raise AssertionError(f"the time is up, and the call is {answer.status}") from None
+            reason = f"the time is up, and the call is {answer.status}"
+            if conversation.done():
+                reason += ", but a detached child or a clean-up has not ended"
+            raise AssertionError(reason) from None
         finally:
             conversation.cancel()
-            await asyncio.gather(conversation, answer.cancel(), return_exceptions=True)
+            # Without a limit, the request would wait for ever for a gateway that does not respond.
+            limit = 0 if self._gateway._exit_error() else _CANCEL_TIMEOUT
+            stop = asyncio.wait_for(answer.cancel(), limit)
+            await asyncio.gather(conversation, stop, return_exceptions=True)
             self._warn_of_changes()
         conversation.result()
         outcome.text, outcome.json = answer.partial_text, answer._json and answer._json.json()
@@ -284,6 +291,8 @@ class _Play:
                 warnings.warn(text, ArgumentChanged, stacklevel=1)
 
     def _check(self) -> None:
+        if error := self._gateway._exit_error():
+            raise error
         for call_id, cause in self._rehearsal.holds.items():
             if call_id in self._skipped_ms:  # Otherwise an earlier test has left it.
                 raise CallHeld(f"the call is held: {cause}")
