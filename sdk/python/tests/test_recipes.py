@@ -115,10 +115,12 @@ async def test_rate_limit(world):
 
 async def test_long_poll(world):
     [code], started = recipe("A long poll"), []
-    jobs = [{"state": "running"}] * 12 + [{"state": "done", "url": "orders.csv"}]
+    jobs = [{"state": "running"}] * 12 + [None, {"state": "done", "url": "orders.csv"}]
 
     async def get_export(_):
-        return jobs.pop(0)
+        if (job := jobs.pop(0)) is None:
+            raise ConnectionError
+        return job
 
     await serve(world, code, start_export=started.append, get_export=get_export, POLL_SECONDS=0.01)
     answer = await (await world.user()).call(world.pool, "orders")
@@ -134,7 +136,7 @@ async def test_fan_out_to_more_customers_than_a_tree_has_calls(own_world):
             raise ValueError("no such mailbox")
         mailed.append(customer)
 
-    await serve(world, campaign, list_customers=lambda: list(range(25)), BATCH_SIZE=10)
+    await serve(world, campaign, list_customers=lambda: [*range(25), 3, 10], BATCH_SIZE=10)
     await serve(world, mailer, "mailer", send_mail=send_mail)
     answer = await (await world.user()).call(world.pool, "")
     assert await answer.text() == "Mailed 24 of 25 customers."
@@ -149,3 +151,17 @@ async def test_loop_outlasts_the_limits_of_a_tree(own_world):
     await serve(world, code, "watcher", ROUNDS=2, PAUSE_SECONDS=0.01, **steps)
     await (await world.user()).call(f"tb::{world.name}::watcher", "teapot")
     assert await notified.get() == (f"alice-{world.name}", "teapot")
+
+
+async def test_loop_is_held_if_its_first_check_fails(world):
+    [code] = recipe("A loop for months")
+
+    def is_in_stock(_):
+        raise ConnectionError
+
+    await serve(world, code, is_in_stock=is_in_stock, PAUSE_SECONDS=0.01)
+    answer = await (await world.user()).call(world.pool, "teapot")
+    async for event in answer:
+        if event.held:
+            break
+    assert answer.held
