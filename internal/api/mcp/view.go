@@ -58,6 +58,7 @@ func show(call *httpapi.Call) (*sdk.CallToolResult, taskView) {
 		view.Reason = call.QueueReason
 	case call.Phase == store.PhaseWorking:
 		view.State, view.Next = "working", "The agent is still working. "+poll
+		view.Reason = call.QueueReason
 	case call.Phase == store.PhaseAsking:
 		question := call.Question()
 		view.State, view.Question, view.QuestionID = "input_required", cmp.Or(string(question.GetData()), t.Reason), question.GetSeq()

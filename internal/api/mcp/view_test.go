@@ -29,6 +29,13 @@ func TestAQuestionShowsItsDataChoicesAndApprovers(t *testing.T) {
 	}
 }
 
+func TestACallThatIsQueuedAgainShowsTheReason(t *testing.T) {
+	t.Parallel()
+	if _, view := show(&httpapi.Call{Phase: store.PhaseWorking, QueueReason: "the agent is paused"}); view.Reason != "the agent is paused" {
+		t.Errorf("the reason is %q", view.Reason)
+	}
+}
+
 func TestAReplacedArtifactIsShownOnce(t *testing.T) {
 	t.Parallel()
 	call := &httpapi.Call{}
