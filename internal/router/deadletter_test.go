@@ -339,3 +339,24 @@ func TestDeadLettersOfOneEntryShareItsRead(t *testing.T) {
 		t.Errorf("%d dead letters opened %d consumers", n, opened)
 	}
 }
+
+// The largest message and the longest error do not fit into one entry of the log.
+func TestLargestMessageWithALongErrorBecomesADeadLetter(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a, b := w.agent("a", client(0)), w.consumer(consumerAgent, "one")
+		err := a.sender.Send(&aetherv1.SendMessage{
+			TargetTopic: b.name, Payload: make([]byte, 1_000_000), Metadata: map[string]string{"k": strings.Repeat("v", 16<<10-1)},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range 20 {
+			b.nackWith(b.message(), retry.Nack{After: time.Millisecond, Error: strings.Repeat("e", 16<<10)})
+		}
+		time.Sleep(time.Second)
+		list, _ := w.deadLetters(0, 10)
+		if len(list) != 1 || len(list[0].Message.GetPayload()) != 1_000_000 || !strings.HasSuffix(list[0].LastError, "e [truncated]") {
+			t.Errorf("the queue has %d dead letters, or an incomplete one", len(list))
+		}
+	})
+}

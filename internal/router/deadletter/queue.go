@@ -17,6 +17,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -43,6 +44,9 @@ const (
 	metaError    = "aether-dead-error"
 	metaBy       = "aether-dead-by"
 )
+
+// maxShortError bounds the last error of a message that leaves no room for all of it, in bytes.
+const maxShortError = 1 << 10
 
 var (
 	// ErrNoQueue reports that the log has no stream for dead letters.
@@ -125,6 +129,10 @@ func (q *Queue) Append(raw []byte, f Failure, settled func(streams.Outcome)) err
 	e.Metadata[metaPosition] = strconv.FormatUint(f.Original, 10)
 	e.Metadata[metaAttempts] = strconv.Itoa(f.Attempts)
 	e.Metadata[metaAt] = strconv.FormatInt(q.o.Now().UnixMilli(), 10)
+	if err := q.write(e, settled); !errors.Is(err, streams.ErrTooLarge) {
+		return err
+	}
+	e.Metadata[metaError] = diagnostic.Clean(f.LastError, maxShortError)
 	return q.write(e, settled)
 }
 
