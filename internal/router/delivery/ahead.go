@@ -6,7 +6,7 @@ import (
 )
 
 // A delivery can be done although the watermark is below it: the client has acknowledged it out of
-// order, or it was delivered live before an older message from another gateway. The ledger forgets
+// order, or it was delivered before an older message, either live or as a retry. The ledger forgets
 // the second kind too early, so the inbox lists those itself until the watermark passes them.
 
 // ahead is a message that may be done before the watermark reaches it.
@@ -43,6 +43,15 @@ func (in *Inbox) DoneAhead(watermark int64) (positions []uint64) {
 	}
 	slices.Sort(positions)
 	return slices.Compact(positions)
+}
+
+// addAhead lists the newest delivery of the message at a position. The caller holds the mailbox's lock.
+func (in *Inbox) addAhead(position int64, id uint64) {
+	if i, found := in.findAhead(position); found {
+		in.ahead[i].id = id
+	} else {
+		in.ahead = slices.Insert(in.ahead, i, ahead{position, id})
+	}
 }
 
 // findAhead returns the index at which in.ahead has a position, or would have it. The caller holds

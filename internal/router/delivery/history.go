@@ -39,7 +39,10 @@ func (in *Inbox) Deliver(v *envelope.View, position uint64, h History) bool {
 		in.Done(position)
 		return true
 	}
-	_, ok := m.queue(in, v, int64(position), h, recordReported|recordDetached)
+	id, ok := m.queue(in, v, int64(position), h, recordReported|recordDetached)
+	if ok && !in.Worker && int64(position) > in.commit {
+		in.addAhead(int64(position), id)
+	}
 	return ok
 }
 

@@ -1,7 +1,6 @@
 package delivery
 
 import (
-	"slices"
 	"sort"
 
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -79,8 +78,8 @@ type Inbox struct {
 	stopped  bool               // accepts no new messages (S7)
 	cut      bool               // the watermark must not pass cutAt
 	cutAt    int64
-	// ahead is ordered by position. A live delivery joins it if its id is below overtaken, which was
-	// the next id when the log last showed a message that had not been delivered live.
+	// ahead is ordered by position. A retry joins it, and so does a live delivery whose id is below overtaken,
+	// which was the next id when the log last showed a message that had not been delivered live.
 	ahead     []ahead
 	overtaken uint64
 	// announced holds the seqs from [Inbox.Announce].
@@ -297,8 +296,7 @@ func (in *Inbox) matchLive(seq uint64, position int64) bool {
 		id := in.expected.at(n).id
 		in.place(id, position)
 		if id != 0 && id < in.overtaken {
-			i, _ := in.findAhead(position)
-			in.ahead = slices.Insert(in.ahead, i, ahead{position, id})
+			in.addAhead(position, id)
 		}
 		n++
 	}

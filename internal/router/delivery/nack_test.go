@@ -96,3 +96,24 @@ func TestLoneDeliveryIsTheOnlyOneOut(t *testing.T) {
 		}
 	}
 }
+
+// A retry that is due at the start of a session overtakes the older messages of the backlog.
+func TestAckedRetryBeforeAnOlderMessageIsDoneAhead(t *testing.T) {
+	t.Parallel()
+	b := setup(t, delivery.Options{Mode: delivery.Client})
+	v, _ := message("retried", 5)
+	b.redeliver(v, 5)
+	b.stored("open", 3)
+	b.want(b.take(), "retried open")
+	if done := b.in.DoneAhead(2); len(done) != 0 {
+		t.Errorf("before the ack, %v are done", done)
+	}
+	if err := b.box.Ack(1); err != nil {
+		t.Fatal(err)
+	}
+	b.in.Advance(9)
+	b.watermark(9, 2)
+	if done := b.in.DoneAhead(2); len(done) != 1 || done[0] != 5 {
+		t.Errorf("%v are done, want 5", done)
+	}
+}
