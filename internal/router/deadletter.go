@@ -15,7 +15,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
-	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // DeadLetters returns the dead-letter queue.
@@ -90,11 +89,8 @@ func (r *Router) Publish(ctx context.Context, p *acl.Principal, to address.Addre
 	x.Republish(0, p, to, e)
 	select {
 	case res := <-results:
-		switch {
-		case res.Err != nil:
+		if res.Err != nil {
 			return false, res.Err
-		case res.NoConsumers:
-			return false, wireerr.New(wireerr.NotFound, "the pool %s has no worker and is not durable; connect a worker first", to)
 		}
 		return res.Duplicate, nil
 	case <-ctx.Done():

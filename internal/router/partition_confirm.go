@@ -61,7 +61,7 @@ func (p *partition) onOutcome(items []pending, result streams.Outcome) {
 			p.r.outcomes.Confirm(outcome.Key{Partition: p.id, Seq: it.seq}, result)
 		}
 		a := receiptRef{it.requestID, it.messageID, it.key.address, it.to}
-		if (it.noConsumers || it.callsOnly) && result == streams.Stored && it.requestID != "" && !it.silent {
+		if (it.noConsumers || it.callsOnly) && result == streams.Stored && !it.silent {
 			it.sender.storedWithoutConsumers(a, it)
 		} else {
 			it.sender.settle(a, result, false, it.silent)

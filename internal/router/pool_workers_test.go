@@ -75,3 +75,15 @@ func TestShared(t *testing.T) {
 	late.pump()
 	late.wantsNothing()
 }
+
+// Without a request id, no receipt can report that the job is discarded.
+func TestJobWithoutConsumersOrRequestIDGetsAnError(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a := w.agent("a", client(0))
+		a.send(workersTopic, "discarded", "")
+		e := a.answer().GetError()
+		if e.GetCode() != "ERR_NOT_FOUND" || e.GetDetails()["topic"] != workersTopic || e.GetDetails()["reason"] != "no_consumers" {
+			t.Errorf("got %v", e)
+		}
+	})
+}

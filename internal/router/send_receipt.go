@@ -49,14 +49,19 @@ func (s *Sender) settle(a receiptRef, outcome streams.Outcome, duplicate, silent
 	}
 }
 
-// storedWithoutConsumers answers a send that no connected worker will receive. No lock is held.
+// storedWithoutConsumers answers a send that no connected worker will receive. If the pool discards the
+// job and no receipt can report that, the send fails. No lock is held.
 func (s *Sender) storedWithoutConsumers(a receiptRef, it *pending) {
 	s.r.stats.Stored.Add(1)
-	if s.onResult != nil {
-		s.onResult(a, Result{NoConsumers: it.noConsumers})
-		return
+	switch {
+	case s.onResult == nil && a.requestID != "":
+		s.sendReceipt(a, &aetherv1.SendReceipt{Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: it.noConsumers, CallsOnly: it.callsOnly})
+	case it.noConsumers:
+		e := wireerr.New(wireerr.NotFound, "the pool %s has no worker and is not durable; connect a worker first", a.topic)
+		s.fail(a, a.annotate(e.With("reason", "no_consumers")))
+	case s.onResult != nil:
+		s.onResult(a, Result{})
 	}
-	s.sendReceipt(a, &aetherv1.SendReceipt{Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: it.noConsumers, CallsOnly: it.callsOnly})
 }
 
 func (s *Sender) reply(frame []byte) {

@@ -13,12 +13,10 @@ import (
 
 // Result is the outcome of a republished message.
 type Result struct {
-	// Err is nil if the message is stored.
+	// Err is nil if the message is stored. A job that its pool does not keep has an error.
 	Err *wireerr.Error
 	// Duplicate reports that its message id was already stored.
 	Duplicate bool
-	// NoConsumers reports that its pool has no worker and does not keep it.
-	NoConsumers bool
 }
 
 // RepublisherOptions configure a [Republisher].

@@ -66,9 +66,7 @@ func TestRepublishMakesTheSendChecks(t *testing.T) {
 	if m := b.message(); m.GetSourceTopic() != "ag::w::i::a" || m.GetMetadata()["aether-route"] != "r" {
 		t.Errorf("got %v", m)
 	}
-	if r := x.send("tb::w::i", e); r != (Result{NoConsumers: true}) {
-		t.Errorf("to a pool without workers: %+v", r)
-	}
+	want(x.send("tb::w::i", e), wireerr.NotFound) // the pool has no workers
 
 	at := time.UnixMilli(1)
 	w.r.workspaces.Apply(store.Workspace{Name: "w", CreatedAt: at, DeletedAt: at})

@@ -206,7 +206,7 @@ func (f *Forwarder) hold(ctx context.Context, lease presence.Lease) error {
 	cancel(f.commitWhileHeld(ctx, lease, readers, commitDue))
 	running.Wait()
 	if !lease.Lost() {
-		_ = f.commit(context.WithoutCancel(ctx), lease, readers)
+		_ = f.commit(context.WithoutCancel(ctx), readers)
 	}
 	if err := context.Cause(ctx); !errors.Is(err, context.Canceled) {
 		return err
@@ -233,7 +233,7 @@ func (f *Forwarder) commitWhileHeld(ctx context.Context, lease presence.Lease, r
 		if f.lacksReader(readers) {
 			return nil
 		}
-		switch err := f.commit(ctx, lease, readers); {
+		switch err := f.commit(ctx, readers); {
 		case errors.Is(err, errRewritten):
 			return err
 		case err != nil && ctx.Err() == nil:
@@ -253,7 +253,7 @@ func (f *Forwarder) lacksReader(readers []*reader) bool {
 }
 
 // commit stores the routes' positions. After a failure, the next commit includes them.
-func (f *Forwarder) commit(ctx context.Context, lease presence.Lease, readers []*reader) (err error) {
+func (f *Forwarder) commit(ctx context.Context, readers []*reader) (err error) {
 	defer func() {
 		if err != nil {
 			f.stats.CommitFailures.Add(1)
@@ -270,11 +270,13 @@ func (f *Forwarder) commit(ctx context.Context, lease presence.Lease, readers []
 		if err != nil {
 			return err
 		}
+		var moved []store.Commit
 		for _, route := range r.routes {
 			if done[i].position > committed.position && done[i].position >= r.after[route] {
-				list = append(list, store.Commit{Identity: r.f.identity, Address: r.key(route), Position: uint64(done[i].position), Epoch: lease.Epoch, Log: log})
+				moved = r.appendCommits(moved, route, done[i].position, log)
 			}
 		}
+		list = append(list, moved...)
 	}
 	if len(list) == 0 {
 		return nil
@@ -346,13 +348,18 @@ func (r *reader) resume(ctx context.Context, stored map[string]int64) (initial [
 	}
 	start := end
 	for _, route := range r.routes {
-		position, ok := stored[r.key(route)]
+		position, ok := int64(0), false
+		for _, key := range r.keys(route) {
+			if at, found := stored[key]; found {
+				position, ok = max(position, at), true
+			}
+		}
 		if !ok || position > end {
 			if ok {
 				o.Logger.Error("a route's position is beyond the end of the log; resuming at the end", "route", o.Routes[route].Name, "partition", r.partition)
 			}
 			position = end
-			initial = append(initial, store.Commit{Identity: r.f.identity, Address: r.key(route), Position: uint64(end), Epoch: r.lease.Epoch, Log: log})
+			initial = r.appendCommits(initial, route, end, log)
 		}
 		r.after[route] = position
 		start = min(start, position)

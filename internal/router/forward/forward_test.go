@@ -268,7 +268,7 @@ func TestRouteSkipsNothingInARecreatedLog(t *testing.T) {
 // While commits fail, a route forwards at most one window.
 func TestRoutesWaitForCommits(t *testing.T) {
 	t.Parallel()
-	route := path(t, "r", "ga::w", "", "tb::w::i")
+	route := path(t, "r", "ga::w", "", "ag::w::i::out")
 	w := setup(t, route)
 	a := w.agent("a")
 	w.store.commitsFail.Store(true)
@@ -294,5 +294,38 @@ func TestMessageIDKeepsItsFormat(t *testing.T) {
 	v := envelope.View{Source: []byte("src"), Topic: []byte("to"), MessageID: []byte("id"), Era: 7}
 	if got, want := messageID("r", &v), "fw-"+hex.EncodeToString(sum[:16]); got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestRouteToAPoolWithoutConsumersCountsARejection(t *testing.T) {
+	t.Parallel()
+	w := setup(t, path(t, "r", "ag::w::i::in", "", "tb::w::i"))
+	w.agent("a").send("ag::w::i::in", "discarded", "")
+	testwait.Eventually(t, "the copy has a result", func() bool { return w.f.stats.Rejected.Load()+w.f.stats.Forwarded.Load() > 0 })
+	if w.f.stats.Forwarded.Load() > 0 {
+		t.Error("the discarded copy counts as forwarded")
+	}
+}
+
+// Each message is sent while no gateway forwards. The last name is that of a rollback.
+func TestRenamedRouteSkipsAndRepeatsNothing(t *testing.T) {
+	t.Parallel()
+	named := func(name string) topology.Route { return path(t, name, "ag::w::i::in", "", "ag::w::i::out") }
+	w := setup(t, named("old"))
+	a, out := w.agent("a"), w.agent("out")
+	for _, name := range []string{"new", "old"} {
+		w.f.Stop(t.Context())
+		a.send("ag::w::i::in", "before "+name, "r")
+		a.receipts(1)
+		before := w.position(named(name))
+		w = w.second(named(name))
+		testwait.Eventually(t, "the route has begun", func() bool { return w.position(named(name)) > before })
+		a.send("ag::w::i::in", "after "+name, "")
+		out.wants("before "+name, "after "+name)
+		w.count(&w.f.stats.Forwarded, 2)
+		// A stop before the batch is done would forward it again.
+		end, err := w.r.Barrier(t.Context(), 0)
+		must(t, err)
+		testwait.Eventually(t, "the position is committed", func() bool { return int64(w.position(named(name))) >= end })
 	}
 }

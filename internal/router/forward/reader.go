@@ -3,6 +3,7 @@ package forward
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -84,9 +85,25 @@ func (f *Forwarder) newReader(partition int, lease presence.Lease) *reader {
 	return r
 }
 
-// key returns the name under which the store keeps a route's position.
-func (r *reader) key(route int) string {
-	return backlog.RouteKey(r.partition, r.f.o.Routes[route].Name)
+// keys returns the names under which the store keeps a route's position. The highest position counts.
+// The route's name survives a change of its definition, and its fingerprint survives a change of its name.
+func (r *reader) keys(route int) []string {
+	declared := &r.f.o.Routes[route]
+	keys := []string{backlog.RouteKey(r.partition, declared.Name)}
+	if r.f.identity == identity { // a trigger declares its earlier name
+		keys = append(keys, backlog.RouteKey(r.partition, declared.Fingerprint()))
+	}
+	return keys
+}
+
+// appendCommits adds the commits of a route's position to a list. Equal routes share a key, which the list gets once.
+func (r *reader) appendCommits(list []store.Commit, route int, position int64, log store.LogRef) []store.Commit {
+	for _, key := range r.keys(route) {
+		if !slices.ContainsFunc(list, func(c store.Commit) bool { return c.Address == key }) {
+			list = append(list, store.Commit{Identity: r.f.identity, Address: key, Position: uint64(position), Epoch: r.lease.Epoch, Log: log})
+		}
+	}
+	return list
 }
 
 func (r *reader) openTail(ctx context.Context, fail context.CancelCauseFunc) *streams.Tail {

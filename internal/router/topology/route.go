@@ -1,6 +1,8 @@
 package topology
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -80,6 +82,17 @@ type Route struct {
 	Principal address.Address
 	// Workspaces are those that the principal acts in; default: those of From and To.
 	Workspaces []string
+}
+
+// Fingerprint identifies a route by what it forwards, where to and as which principal. It begins
+// with a space, which no name does. It is stored, so its format must not change.
+func (r *Route) Fingerprint() string {
+	filter := ""
+	if r.Filter != nil {
+		filter = r.Filter.Grammar().String() + " " + r.Filter.String()
+	}
+	sum := sha256.Sum256([]byte(strings.Join([]string{r.From.text, r.To.String(), r.Principal.String(), filter}, " ")))
+	return " " + hex.EncodeToString(sum[:16])
 }
 
 // Takes reports whether the route forwards a message. It allocates nothing
