@@ -335,6 +335,11 @@ func (q *sendQueue) stored(r *aetherv1.SendReceipt) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if o := q.requests[r.GetRequestId()]; o != nil {
+		if o.post && r.GetNoConsumers() { // the program never sees this receipt
+			e := refused(CodeNotFound, "the pool %s has no worker and is not durable", o.msg.GetTargetTopic())
+			e.Details = map[string]string{"reason": "no_consumers"}
+			q.notices.put(Refused{Err: e.at(o.msg)})
+		}
 		q.end(o, Receipt{
 			MessageID: o.msg.GetMessageId(), To: o.msg.GetTargetTopic(), Confirmed: true, Duplicate: r.GetDuplicate(),
 			Outcome: receiptOutcome(r.GetStatus()), Reason: r.GetReason(), Acked: int(r.GetAcked()), Eligible: int(r.GetEligible()),

@@ -173,3 +173,24 @@ func TestFailFastAsksForNoOrder(t *testing.T) {
 		}
 	})
 }
+
+// A Post has a receipt only to outlast throttling, and the program never sees it.
+func TestPostToAPoolWithoutConsumersIsANotice(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		o, notices := g.options(), make(chan Notice, 10)
+		o.OnNotice = func(n Notice) { notices <- n }
+		c, p := g.connect(o, g.welcomeFlow)
+		expect(t, notices) // Connected
+		id, err := c.Post(t.Context(), "tb::demo::x", []byte("1"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Receipt{Receipt: &aetherv1.SendReceipt{
+			RequestId: p.expectSend("1").GetRequestId(), Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: true,
+		}}})
+		if n, ok := expect(t, notices).(Refused); !ok || n.Err.Code != CodeNotFound || n.Err.MessageID != id || n.Err.To != "tb::demo::x" {
+			t.Errorf("notice: %v", n)
+		}
+		g.close(c, p)
+	})
+}

@@ -79,6 +79,14 @@ async def test_rejected_post_is_a_notice(world):
     assert (type(error), error.message_id) == (aether.PermissionDenied, message_id)
 
 
+async def test_post_to_a_pool_without_consumers_is_a_notice(world):
+    agent = await world.agent()
+    pool = f"tb::{agent.workspace}::absent"
+    message_id = await agent.post(pool, "")
+    error = (await notice(agent, notices.Rejected)).error
+    assert (type(error), error.to, error.message_id) == (aether.NotFound, pool, message_id)
+
+
 async def test_lost_receipt_stores_the_message_once(world):
     proxy = await world.proxy()
     agent, user = await world.agent(dedupe_window=0), await world.user(addr=proxy.addr)

@@ -13,7 +13,7 @@ from .._connection import batch
 from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.session import FLOW
-from ..errors import AetherError, InvalidArgument, Unsupported
+from ..errors import AetherError, InvalidArgument, NotFound, Unsupported
 from .outgoing import Outgoing, Receipt, SendOptions, build_send
 from .throttle import TICK, Throttle
 
@@ -260,5 +260,12 @@ class Sender(Part):
         )
 
     def _report_post(self, result: asyncio.Future[Receipt]) -> None:
-        if not result.cancelled() and isinstance(error := result.exception(), AetherError):
+        if result.cancelled():
+            return
+        error = result.exception()
+        if error is None and (receipt := result.result()).no_consumers:
+            problem = "the pool has no worker and is not durable"
+            error = NotFound(problem, details={"reason": "no_consumers"})
+            error.to, error.message_id, error.not_stored = receipt.to, receipt.message_id, True
+        if isinstance(error, AetherError):
             self._connection.notifier.put(notices.Rejected(error))
