@@ -5,6 +5,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -92,6 +93,7 @@ func (rd *poolReader) onJob(v *envelope.View, position int64) {
 	rd.p.r.stats.QueueDropped.Add(1)
 	if _, elsewhere := rd.pool.Workers(); elsewhere == 0 { // another gateway may have room
 		rd.p.r.outcomes.Nack(rd.p.id, v, reasonQueueFull)
+		rd.p.inspect.Dispose(v, inspect.QueueFull)
 	}
 }
 

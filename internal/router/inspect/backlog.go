@@ -10,6 +10,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -28,8 +29,9 @@ var ErrNoBacklog = errors.New("inspect: the address has no backlog")
 // consumed is where an address's backlog begins, according to the store. A connected session may be
 // a second further.
 type consumed struct {
-	from    int64         // the first position that may be pending
-	retries []store.Retry // the pending messages before from
+	from    int64          // the first position that may be pending
+	retries []store.Retry  // the pending messages before from
+	done    map[int64]bool // by position: acknowledged beyond an open message
 }
 
 func (x *Inspector) consumed(ctx context.Context, a address.Address) (c consumed, err error) {
@@ -49,6 +51,10 @@ func (x *Inspector) consumed(ctx context.Context, a address.Address) (c consumed
 	c.retries, err = x.o.Store.Retries(ctx, key)
 	if err != nil {
 		return c, fmt.Errorf("retries of %s: %w", key, err)
+	}
+	c.done = map[int64]bool{}
+	for _, row := range c.retries {
+		c.done[int64(row.Position)] = retry.MarksDone(&row, c.from-1)
 	}
 	c.retries = slices.DeleteFunc(c.retries, func(row store.Retry) bool { return int64(row.Position) >= c.from })
 	return c, nil
@@ -91,7 +97,7 @@ func (x *Inspector) scanPending(ctx context.Context, key string, c consumed, vis
 	p.AwaitOwn(ctx)
 	obsolete, stopped := x.o.Workspaces.Obsolete(key), false
 	visitPending := func(v *envelope.View, position int64) bool {
-		if string(v.Topic) != key || p.duplicate(position) || v.Expired(x.o.Now().UnixMilli()) || obsolete != nil && obsolete(v) {
+		if string(v.Topic) != key || c.done[position] || p.duplicate(position) || v.Expired(x.o.Now().UnixMilli()) || obsolete != nil && obsolete(v) {
 			return true
 		}
 		stopped = !visit(v, position)

@@ -32,6 +32,8 @@ const (
 	DeadLettered
 	// Dropped: its receiver nacked it without requeue.
 	Dropped
+	// QueueFull: its pool's queue had no room for it.
+	QueueFull
 )
 
 // messageKey identifies a message by its origin and sequence number, or else by its position.

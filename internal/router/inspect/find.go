@@ -35,6 +35,8 @@ type Found struct {
 	// Obsolete reports that it is no longer delivered: its workspace was deleted, or its receiver was
 	// removed from that.
 	Obsolete bool
+	// NoConsumers reports that its pool did not keep it.
+	NoConsumers bool
 }
 
 // FindRecent searches the cached entries of every partition for a message id. Searches run one at a
@@ -141,7 +143,7 @@ func (x *Inspector) appendMatch(list []Found, id string, p *Partition, v *envelo
 	obsolete := x.o.Workspaces.Obsolete(string(v.Topic))
 	return append(list, Found{
 		MessageID: id, Source: string(v.Source), Topic: string(v.Topic), Workspace: string(v.Workspace), Position: uint64(position),
-		Subject: string(v.Subject), Key: v.Key(),
+		Subject: string(v.Subject), Key: v.Key(), NoConsumers: v.NoConsumers,
 		TimestampMS: v.TimestampMS, ExpiresAtMS: v.ExpiresAtMS, Origin: v.Origin, Seq: v.Seq, Obsolete: obsolete != nil && obsolete(v),
 	})
 }

@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/backlog"
+	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -50,6 +51,12 @@ func (x *Inspector) Retry(ctx context.Context, a address.Address, position uint6
 		return &rows[i], err
 	}
 	return nil, err
+}
+
+// Queued reports whether the job at a position awaits its first delivery, and the number of its pool's workers.
+func (x *Inspector) Queued(ctx context.Context, topic string, position uint64) (queued bool, workers int, err error) {
+	state, found, err := x.o.Store.Pool(ctx, topic)
+	return !found || int64(position) > state.Floor, pool.Workers(&state), err
 }
 
 // ProgressOf returns a number that changes when the consumers of an address make progress. ok is

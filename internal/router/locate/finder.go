@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -22,6 +23,8 @@ const retryTimeout = time.Second
 
 // ReasonOffline is the reason of a message that only waits for its receiver.
 const ReasonOffline = "its receiver is not connected"
+
+const reasonExpired = "it expired before delivery or redelivery"
 
 // Status is the status of one message.
 type Status struct {
@@ -53,6 +56,7 @@ type Router interface {
 	Disposition(topic string, origin, seq, position uint64) inspect.Disposition
 	CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error)
 	Retry(ctx context.Context, a address.Address, position uint64) (*store.Retry, error)
+	Queued(ctx context.Context, topic string, position uint64) (queued bool, workers int, err error)
 	Rejections(id string) []inspect.Rejection
 }
 
@@ -157,7 +161,7 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 		switch {
 		case s.Disposition != inspect.NoDisposition:
 		case s.State == inspect.StateStored && expired:
-			s.State, s.Reason = inspect.StateExpired, "it expired before delivery or redelivery"
+			s.State, s.Reason = inspect.StateExpired, reasonExpired
 		case s.State == inspect.StateAcked && f.checkSkipped(ctx, &s):
 		case s.State == inspect.StateAcked && expired:
 			s.Reason = "acknowledged or expired; the gateway remembers expiries only briefly"
@@ -167,11 +171,10 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 		if s.State == inspect.StateStored {
 			f.disposition(ctx, &s)
 		}
-		if s.Disposition == inspect.NoDisposition {
+		if s.State == inspect.StateDelivered {
 			f.describeRetry(ctx, a, &s)
-		}
-		if s.State == inspect.StateStored {
-			s.Reason = cmp.Or(s.Reason, "no worker has it in flight; the gateway does not record which messages workers acknowledged")
+		} else if s.Disposition == inspect.NoDisposition {
+			f.describeIdleJob(ctx, a, &s, expired)
 		}
 	default:
 		s.Reason = "the gateway does not record the receivers of a broadcast"
@@ -222,6 +225,8 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 	switch {
 	case err != nil:
 		s.Reason = "it is stored; its acknowledgement status is temporarily unavailable"
+	case row != nil && !passed && ok && retry.MarksDone(row, int64(position)):
+		s.State = inspect.StateAcked
 	case row != nil && (passed || row.Nacks > 0):
 		s.Reason = f.retryReason(row)
 	case passed:
@@ -238,6 +243,28 @@ func (f *Finder) describeRetry(ctx context.Context, a address.Address, s *Status
 	defer cancel()
 	if row, _ := f.router.Retry(ctx, a, s.Position); row != nil && row.Nacks+row.Crashes > 0 {
 		s.Reason = f.retryReason(row)
+	}
+}
+
+// describeIdleJob explains why no worker has a job.
+func (f *Finder) describeIdleJob(ctx context.Context, a address.Address, s *Status, expired bool) {
+	ctx, cancel := context.WithTimeout(ctx, retryTimeout)
+	defer cancel()
+	queued, workers, poolErr := f.router.Queued(ctx, s.Topic, s.Position)
+	row, retryErr := f.router.Retry(ctx, a, s.Position)
+	switch {
+	case s.NoConsumers:
+		s.State, s.Reason = inspect.StateRefused, "its pool had no worker and was not durable: it was discarded"
+	case cmp.Or(poolErr, retryErr) != nil:
+		s.Reason = "no worker has it in flight; the state of its pool is temporarily unavailable"
+	case !queued && row == nil:
+		s.Reason = "it no longer waits: a worker has taken it, or it was dropped; the gateway does not record which jobs workers acknowledged"
+	case expired:
+		s.State, s.Reason = inspect.StateExpired, reasonExpired
+	case row != nil && row.Nacks+row.Crashes > 0:
+		s.Reason = f.retryReason(row)
+	default:
+		s.Reason = fmt.Sprintf("it waits for a worker; the pool has %d", workers)
 	}
 }
 
@@ -273,12 +300,14 @@ func (f *Finder) disposition(ctx context.Context, s *Status) {
 	}
 	switch s.Disposition {
 	case inspect.Expired:
-		s.State, s.Reason = inspect.StateExpired, "it expired before delivery or redelivery"
+		s.State, s.Reason = inspect.StateExpired, reasonExpired
 	case inspect.Filtered:
 		s.State, s.Reason = inspect.StateStored, "its receiver's filter excluded it: it was not delivered"
 	case inspect.DeadLettered:
 		s.State, s.Reason = inspect.StateRefused, "its last delivery attempt failed: it was dead-lettered; "+
 			"a replay gets a new message id, which the audit log records (`gateway audit list --kind operator`)"
+	case inspect.QueueFull:
+		s.State, s.Reason = inspect.StateRefused, "its pool's queue was full: it was dropped"
 	case inspect.Dropped: // the protocol has no state for it
 		s.Reason = "its receiver nacked it without requeue: it is not redelivered"
 	}

@@ -19,3 +19,9 @@ func AsDone(r *store.Retry) (committed int64, ok bool) {
 	committed = int64(r.Position - r.DoneAhead)
 	return committed, r.DoneAhead > 0 && *r == Done(r.Position, committed)
 }
+
+// MarksDone reports whether a row is a result of [Done] that is valid at a committed position.
+func MarksDone(r *store.Retry, committed int64) bool {
+	since, ok := AsDone(r)
+	return ok && committed >= since
+}
