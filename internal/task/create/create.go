@@ -96,7 +96,7 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 		}
 		defer done()
 	}
-	if err := s.checkOpenLimit(ctx, t); err != nil {
+	if err := s.admitOpen(ctx, t); err != nil {
 		return err
 	}
 	if r.GetAuthorization() != nil {

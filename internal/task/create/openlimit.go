@@ -21,6 +21,20 @@ func OpenCeiling(maxOpen int) int { return 2 * maxOpen }
 // CountEnded takes a task that has ended out of its workspace's count of open tasks.
 func (s *Service) CountEnded(t *store.Task) { s.open.drop(t.Workspace) }
 
+// admitOpen is checkOpenLimit, but accepts the retry of a request whose task exists. After a rejection, its
+// creator would take that task for one that never runs.
+func (s *Service) admitOpen(ctx context.Context, t *store.Task) *wireerr.Error {
+	rejected := s.checkOpenLimit(ctx, t)
+	if rejected == nil || t.IdempotencyKey == "" {
+		return rejected
+	}
+	_, exists, err := s.o.Store.ExistingTask(ctx, &store.Task{Owner: t.Owner, Creator: t.Creator, Workspace: t.Workspace, IdempotencyKey: t.IdempotencyKey})
+	if err != nil || exists {
+		return s.o.Errors.Rejection(err)
+	}
+	return rejected
+}
+
 // checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks. Up to the ceiling, it
 // admits the call of a root caller with few, so that one caller cannot lock out the others.
 func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Error {
@@ -36,7 +50,7 @@ func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Er
 	if !t.IsCall() || n >= OpenCeiling(s.o.MaxOpen) {
 		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", s.o.MaxOpen)
 	}
-	// Only a count that rejects is cached, so a caller that keeps trying costs no reads.
+	// Only a count that rejects is cached, so a caller that keeps trying costs no further count.
 	key := t.Workspace + " " + t.RootCaller
 	if _, full := s.fullCallers.known(key, s.o.Now()); !full {
 		own, err := s.o.Store.IdleCalls(ctx, t.Workspace, t.RootCaller, s.fewCalls())

@@ -65,3 +65,21 @@ func TestOpenTasksStayBoundedWithManyCallers(t *testing.T) {
 		d.caller(d.a, "last").wantFull(callTo(echo, ""))
 	})
 }
+
+func TestFullWorkspaceAcceptsTheRetryOfAStoredRequest(t *testing.T) {
+	withDispatching(t, func(o *task.Options) { o.MaxOpen = 2 }, func(t *testing.T, d *dispatching) {
+		ann := d.caller(d.a, "ann")
+		requests, ids := []*request{callTo(echo, ""), {AssignmentMode: targeted, TargetAgentId: echo}}, []string{}
+		for i, r := range requests {
+			r.IdempotencyKey = fmt.Sprint("key", i)
+			ids = append(ids, tasktest.CreateTask(t, ann.Session, r))
+		}
+		for i, r := range requests {
+			if id, err := ann.try(r); id != ids[i] || err != nil {
+				t.Errorf("the retry of %s got %q, %v", ids[i], id, err)
+			}
+			r.IdempotencyKey = "new"
+			ann.wantFull(r)
+		}
+	})
+}
