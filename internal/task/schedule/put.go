@@ -80,10 +80,15 @@ func TooLarge() error {
 func (x *Schedule) setTimes(d Definition, isPerson bool, now time.Time) (err error) {
 	switch {
 	case x.ID == "" || x.Timing != d.Timing:
+		former := x.Next
 		x.Timing = d.Timing
 		x.Next, err = d.Timing.first(now)
 		if err != nil {
 			return err
+		}
+		// A time that is due but has no call yet stays, if the new expression also matches it.
+		if x.Paused == "" && former.Before(x.Next) && d.Timing.matches(former) {
+			x.Next = former
 		}
 	case x.Paused != "" && d.Timing.AtMS == 0 && x.Next.Before(now):
 		x.advance(now)

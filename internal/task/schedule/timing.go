@@ -153,6 +153,12 @@ func (t Timing) next(previous, now time.Time) time.Time {
 	return next.UTC()
 }
 
+// matches reports whether a time, which may be zero, is one of a cron expression.
+func (t Timing) matches(at time.Time) bool {
+	before := at.Add(-time.Second)
+	return t.Cron != "" && !at.IsZero() && t.next(before, before).Equal(at)
+}
+
 // repeatsWallClock reports whether the clocks show a time for the second time, after they were set back.
 func repeatsWallClock(t time.Time) bool {
 	changed, _ := t.ZoneBounds()
