@@ -95,10 +95,8 @@ func (x *sender) tryAll(ctx context.Context, deliveries []store.WebhookDelivery)
 // try sends a delivery, and sets its DueMS to the time of the response's Retry-After, or to 0.
 func (x *sender) try(ctx context.Context, d *store.WebhookDelivery) error {
 	d.DueMS = 0
-	var stored event
-	_ = json.Unmarshal([]byte(d.Body), &stored) // an unreadable one has no workspace
-	if !x.covers(stored.Data.Workspace) {
-		return fmt.Errorf("%w %q", errWithheld, stored.Data.Workspace)
+	if workspace := dataOf(d).Workspace; !x.covers(workspace) {
+		return fmt.Errorf("%w %q", errWithheld, workspace)
 	}
 	request, err := x.request(ctx, d, x.s.o.Now())
 	if err != nil {
@@ -122,6 +120,13 @@ func (x *sender) try(ctx context.Context, d *store.WebhookDelivery) error {
 	return nil
 }
 
+// dataOf returns the data of a delivery's event. That of an unreadable one is empty.
+func dataOf(d *store.WebhookDelivery) eventData {
+	var stored event
+	_ = json.Unmarshal([]byte(d.Body), &stored)
+	return stored.Data
+}
+
 // settle counts the result of a try, and sets when the delivery is due again, if ever.
 func (x *sender) settle(d *store.WebhookDelivery, failure error) {
 	asked := time.UnixMilli(d.DueMS)
@@ -133,14 +138,14 @@ func (x *sender) settle(d *store.WebhookDelivery, failure error) {
 	x.s.Failed.Add(1)
 	if d.Tries > int64(len(backoff)) {
 		x.s.Dropped.Add(1)
-		x.s.o.Logger.Warn("dropped a webhook after its last try", "endpoint", x.Name, "id", d.ID, "error", failure)
+		x.s.o.Logger.Warn("dropped a webhook after its last try", "endpoint", x.Name, "id", d.ID, "call", dataOf(d).CallID, "error", failure)
 		return
 	}
 	now := x.s.o.Now()
 	d.DueMS = now.Add(min(max(backoff[d.Tries-1], asked.Sub(now)), slices.Max(backoff))).UnixMilli()
 	if now.Sub(x.warnedAt) >= warnEvery {
 		x.warnedAt = now
-		x.s.o.Logger.Warn("a webhook failed; retrying", "endpoint", x.Name, "error", failure)
+		x.s.o.Logger.Warn("a webhook failed; retrying", "endpoint", x.Name, "call", dataOf(d).CallID, "error", failure)
 	}
 }
 

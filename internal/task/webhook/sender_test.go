@@ -2,8 +2,10 @@ package webhook
 
 import (
 	"context"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,7 +14,7 @@ import (
 
 // oneDelivery is an outbox with at most one delivery.
 type oneDelivery struct {
-	store.Webhooks
+	Store
 	store.WebhookDelivery
 }
 
@@ -41,8 +43,12 @@ func TestARedirectFailsAndADeliveryIsDroppedAfterThreeDays(t *testing.T) {
 	}))
 	defer receiver.Close()
 	start := time.UnixMilli(1)
-	now, outbox := start, &oneDelivery{WebhookDelivery: store.WebhookDelivery{ID: "a", DueMS: 1}}
-	s := New(Options{Store: outbox, Now: func() time.Time { return now }, Endpoints: []Endpoint{{URL: receiver.URL, Secret: "AAAA", Workspaces: []string{"*"}}}})
+	now, outbox := start, &oneDelivery{WebhookDelivery: store.WebhookDelivery{ID: "a", DueMS: 1, Body: bodyOf(&store.Task{ID: "c1"}, CallEnded)}}
+	var log strings.Builder
+	s := New(Options{
+		Store: outbox, Now: func() time.Time { return now }, Logger: slog.New(slog.NewTextHandler(&log, nil)),
+		Endpoints: []Endpoint{{URL: receiver.URL, Secret: "AAAA", Workspaces: []string{"*"}}},
+	})
 	defer s.Close()
 	for outbox.DueMS != 0 {
 		now = time.UnixMilli(outbox.DueMS)
@@ -52,6 +58,11 @@ func TestARedirectFailsAndADeliveryIsDroppedAfterThreeDays(t *testing.T) {
 	}
 	if took := now.Sub(start).Round(time.Hour); took != 72*time.Hour || s.Failed.Load() != 14 || s.Dropped.Load() != 1 {
 		t.Errorf("%d tries failed in %s, and %d deliveries were dropped", s.Failed.Load(), took, s.Dropped.Load())
+	}
+	for line := range strings.Lines(log.String()) {
+		if !strings.Contains(line, "call=c1") {
+			t.Errorf("a warning does not name the call: %s", line)
+		}
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -23,8 +24,15 @@ const (
 	maxBacklog = 100_000
 	trimEvery  = 10 * time.Second
 	// retention removes the deliveries of an endpoint that is no longer configured.
-	retention = 7 * 24 * time.Hour
+	retention   = 7 * 24 * time.Hour
+	expireEvery = 10 * time.Minute
 )
+
+// Store keeps the deliveries.
+type Store interface {
+	store.Webhooks
+	CountWebhooks(ctx context.Context) ([]store.WebhookCount, error)
+}
 
 // Options configure a [Service]. Only Store is required.
 type Options struct {
@@ -32,7 +40,7 @@ type Options struct {
 	Endpoints []Endpoint
 	// Transport replaces the network.
 	Transport http.RoundTripper
-	Store     store.Webhooks
+	Store     Store
 	Logger    *slog.Logger
 	Now       func() time.Time
 }
@@ -72,7 +80,7 @@ func New(o Options) *Service {
 
 // Jobs returns the periodic work. Each endpoint has its own, so that a dead one delays no other.
 func (s *Service) Jobs() []maintenance.Job {
-	jobs := []maintenance.Job{{Name: "expire webhooks", Every: time.Hour, Elected: true, Run: s.expire}}
+	jobs := []maintenance.Job{{Name: "expire webhooks", Every: expireEvery, Elected: true, Run: s.expire}}
 	for _, to := range s.senders {
 		jobs = append(jobs,
 			maintenance.Job{Name: "send the webhooks of " + to.Name, Every: pollEvery, Jitter: pollEvery / 10, Run: to.sendDue},
@@ -81,9 +89,23 @@ func (s *Service) Jobs() []maintenance.Job {
 	return jobs
 }
 
+// expire removes old deliveries, and warns of those that wait for an endpoint that is no longer configured.
 func (s *Service) expire(ctx context.Context) error {
 	expired, err := s.o.Store.ExpireWebhooks(ctx, s.o.Now().Add(-retention))
-	s.Dropped.Add(uint64(expired))
+	if expired > 0 {
+		s.Dropped.Add(uint64(expired))
+		s.o.Logger.Warn("dropped the webhooks that have waited for seven days", "count", expired)
+	}
+	if err != nil {
+		return err
+	}
+	backlogs, err := s.o.Store.CountWebhooks(ctx)
+	for _, b := range backlogs {
+		if !slices.ContainsFunc(s.o.Endpoints, func(e Endpoint) bool { return e.Name == b.Endpoint }) {
+			s.o.Logger.Warn("webhooks wait for an endpoint that is not configured; restore its name, or they expire after seven days",
+				"endpoint", b.Endpoint, "count", b.Deliveries)
+		}
+	}
 	return err
 }
 
