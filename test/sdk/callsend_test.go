@@ -77,3 +77,26 @@ func TestMetricReachesTheBridgeWithItsWorkspace(t *testing.T) {
 		t.Errorf("got %+v, %v; want %+v", got, err, want)
 	}
 }
+
+func TestBridgeGetsOnlyTheMetricsOfItsWorkspaces(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t)
+	bridge := func(name string, scope ...string) *client.Client {
+		return connect(t, client.Options{Addr: g.Addr, Token: g.Token(workspaces(auth.KindMetricsBridge, "", scope...)), Identity: client.MetricsBridge(name)})
+	}
+	scoped, unscoped := bridge("scoped", "own"), bridge("unscoped")
+	expect := func(c *client.Client, workspace string) {
+		t.Helper()
+		if got, err := receive(t, c).Metric(); err != nil || got.Metadata["workspace"] != workspace {
+			t.Errorf("got %+v, %v; want a metric of %s", got, err, workspace)
+		}
+	}
+	for _, workspace := range []string{"other", "own"} {
+		agent := connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken(workspace, "scale"), Identity: client.Agent(workspace, "scale", "1")})
+		if _, err := agent.SendMetric(t.Context(), client.MetricData{Entries: []client.MetricEntry{{Name: "kg", Qty: 1}}}); err != nil {
+			t.Fatal(err)
+		}
+		expect(unscoped, workspace)
+	}
+	expect(scoped, "own")
+}

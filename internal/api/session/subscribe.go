@@ -102,7 +102,7 @@ func subscriptions(p *acl.Principal, id auth.Identity) router.Reads {
 	case acl.WorkflowEngine:
 		reads.Events = p.Workspaces
 	case acl.MetricsBridge:
-		reads.Shared = []string{address.MetricReceiver().String()}
+		reads.Shared, reads.Metrics = []string{address.MetricReceiver().String()}, p.Workspaces
 	}
 	return reads
 }
