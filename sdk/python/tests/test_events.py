@@ -222,3 +222,9 @@ async def test_send_command_tracks_and_pause_names_its_limits(world):
     assert (good.returncode, good.stdout.split()[:1]) == (0, ["acked"]), good.stderr
     assert (bad.returncode, "no such order" in bad.stderr) == (1, True)
     assert "jobs and messages go on" in (await run("agents", "pause", world.pool)).stderr
+
+
+async def test_a_metric_without_a_quantity_is_rejected(world):
+    agent = await world.agent("scale")
+    with pytest.raises(aether.InvalidArgument, match="kg"):
+        await agent.send_metric({"kg": None})

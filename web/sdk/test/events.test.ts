@@ -19,6 +19,9 @@ describe("events", { timeout: 120_000 }, () => {
     assert.equal((await agent.send("event::demo", "weighed")).status, "stored");
     assert.equal((await agent.sendMetric(metric)).status, "stored");
     await assert.rejects(agent.sendMetric({ entries: [] }), { code: "ERR_METRIC_EMPTY" });
+    for (const entry of ['{"name": "kg"}', '{"name": "kg", "qty": null}']) {
+      await assert.rejects(agent.sendMetric({ entries: [JSON.parse(entry)] }), { code: "ERR_INVALID_ARGUMENT" });
+    }
     assert.deepEqual(decodeMetric(encodeMetric(metric)), metric);
   });
 

@@ -20,7 +20,10 @@ export interface Metric {
 }
 
 export function encodeMetric(metric: Metric): Uint8Array {
-  return toBinary(MetricSchema, encodable(MetricSchema, metric).message);
+  const { message } = encodable(MetricSchema, metric);
+  const missing = metric.entries?.find(({ qty }) => qty === undefined || qty === null); // Protobuf would send it as 0.
+  if (missing) throw invalid(`the entry ${missing.name} has no qty`);
+  return toBinary(MetricSchema, message);
 }
 
 export function decodeMetric(payload: Uint8Array): Required<Metric> {

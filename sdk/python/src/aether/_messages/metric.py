@@ -31,6 +31,9 @@ def encode_metric(metric: Metric | Mapping[str, float]) -> bytes:
     if isinstance(metric, Mapping):
         metric = Metric([MetricEntry(name, qty) for name, qty in metric.items()])
     try:
+        for entry in metric.entries:
+            if entry.qty is None:  # Protobuf would send it as 0.
+                raise TypeError(f"the quantity of {entry.name!r} is None")
         entries = [pb.MetricEntry(name=e.name, qty=e.qty, kind=e.kind) for e in metric.entries]
         encoded = pb.Metric(entries=entries, metadata=metric.metadata, trace_id=metric.trace_id)
     except (AttributeError, OverflowError, TypeError, ValueError) as error:
