@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
-	"strings"
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/base/input"
@@ -54,8 +53,5 @@ func devKey(dir string) (auth.KeyFile, error) {
 // ReadToken reads a file that holds only a token.
 func ReadToken(path string) (string, error) {
 	value, err := input.ReadValue(path, MaxTokenFile)
-	if errors.Is(err, fs.ErrNotExist) && strings.Contains(path, "whsec_") {
-		return "", errors.New("names no file, and looks like the secret itself; save the secret in a file, and give that file's path")
-	}
-	return value, err
+	return value, input.SecretError(err)
 }

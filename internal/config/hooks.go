@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -119,9 +120,13 @@ func hooksText(hooks []Hook) string {
 	}
 	list := make([]string, len(hooks))
 	for i, h := range hooks {
-		var secrets any = &h.SecretFiles
-		if len(h.SecretFiles) == 1 { // as release 0.6.0 reads it
-			secrets = &h.SecretFiles[0]
+		var files []string
+		for _, path := range h.SecretFiles {
+			files = append(files, input.SecretPath(path))
+		}
+		var secrets any = &files
+		if len(files) == 1 { // as release 0.6.0 reads it
+			secrets = &files[0]
 		}
 		required := []option{{"name", &h.Name}, {"scheme", &h.Scheme}, {"secret_file", secrets}, {"to", &h.To}}
 		list[i] = braces(optionsText(append(required, h.options()...)))

@@ -48,7 +48,7 @@ func (c *Config) readPassword(path string, k *Key) error {
 	if _, large := errors.AsType[*input.TooLargeError](err); large {
 		return fmt.Errorf("%s is larger than %d bytes, too large for a password", path, maxPassword)
 	} else if err != nil {
-		return err
+		return input.SecretError(err)
 	}
 	// Earlier releases removed only the line end. A server that was set up from the same file has that password.
 	exact := strings.TrimSuffix(strings.TrimSuffix(string(raw), "\n"), "\r")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/router/topology"
 )
 
@@ -36,6 +37,9 @@ func (c *Config) text(k *Key) string {
 	case *string:
 		if k.Secret() {
 			return RedactURL(*v)
+		}
+		if k.PasswordOf != "" || strings.HasSuffix(k.Name, ".key_file") {
+			return input.SecretPath(*v)
 		}
 		return *v
 	case *[]string:

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/router/topology"
 )
 
@@ -211,6 +212,7 @@ func providersText(providers []Provider) string {
 		if base, _, cut := strings.Cut(p.JWKSURL, "?"); cut || strings.Contains(base, "@") {
 			p.JWKSURL = RedactURL(p.JWKSURL)
 		}
+		p.ClientSecretFile, p.TokenFile = input.SecretPath(p.ClientSecretFile), input.SecretPath(p.TokenFile)
 		parts := optionsText(p.options())
 		if p.UserNamespace != nil {
 			parts = append(parts, "user_namespace: "+strconv.Quote(*p.UserNamespace))

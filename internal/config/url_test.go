@@ -112,7 +112,7 @@ func TestPasswordFiles(t *testing.T) {
 		t.Error(err)
 	}
 	for _, tt := range []struct{ environ, says string }{
-		{"AETHER_REDIS_PASSWORD_FILE=/nowhere/at/all", "redis.password_file (environment AETHER_REDIS_PASSWORD_FILE): open /nowhere/at/all: no such file"},
+		{"AETHER_REDIS_PASSWORD_FILE=/nowhere/at/all", "redis.password_file (environment AETHER_REDIS_PASSWORD_FILE): open /***: no such file"},
 		{"AETHER_REDIS_PASSWORD_FILE=" + file("\n"), "is empty"},
 		{"AETHER_REDIS_PASSWORD_FILE=" + file("hidden\nsecond"), "more than one line"},
 		{"AETHER_REDIS_PASSWORD_FILE=" + file("hidden\x00"), "more than one line"},

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/router/topology"
 )
 
@@ -61,7 +62,7 @@ func webhooksText(webhooks []Webhook) string {
 	list := make([]string, len(webhooks))
 	for i, w := range webhooks {
 		parsed, err := url.Parse(RedactURL(w.URL))
-		w.URL = redacted
+		w.URL, w.SecretFile = redacted, input.SecretPath(w.SecretFile)
 		if err == nil && parsed.Host != "" {
 			w.URL = parsed.Scheme + "://" + parsed.Host + "/" + redacted
 		}

@@ -160,6 +160,9 @@ func (s *Server) read() (contents [3][]byte, err error) {
 			continue
 		}
 		b, err := input.ReadPEM(path)
+		if path == s.files.Key {
+			err = input.SecretError(err)
+		}
 		if err != nil {
 			errs = append(errs, err)
 		}

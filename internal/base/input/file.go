@@ -92,7 +92,7 @@ func ReadKeyPair(certFile, keyFile string) (tls.Certificate, error) {
 	}
 	key, err := ReadPEM(keyFile)
 	if err != nil {
-		return tls.Certificate{}, err
+		return tls.Certificate{}, SecretError(err)
 	}
 	return tls.X509KeyPair(cert, key)
 }
