@@ -389,6 +389,37 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     await assertReloads(chat, await open());
   });
 
+  for (const expires of [false, true]) {
+    test(`the part of a child's ${expires ? "expired" : "given"} approval ends with the call`, async () => {
+      const delegate = await site.agent(`delegate-${expires}`);
+      const pay: CallHandler = async (call) => {
+        const options = { data: { tool_call: { id: "1", name: "pay" } }, choices: ["approve", "deny"], ...(expires && { timeoutMs: 1000 }) };
+        await call.ask("Pay?", options).catch(() => undefined);
+      };
+      await delegate.serve(pay, { resumable: true });
+      const open = await serve(`delegating-${expires}`, async (call) => {
+        await (await call.call(delegate.address, "pay")).text();
+      }, true);
+      const chat = await open();
+      await chat.sendMessage({ text: "go" });
+      if (!expires) await chat.respond(true);
+      const stop = chat.aether.follow(chat);
+      while (chat.lastMessage?.metadata?.status !== "completed") await setTimeout(50);
+      stop();
+      assert.deepEqual(chat.outline, [expires ? "tool-pay output-error" : "tool-pay output-available"]);
+      await assertReloads(chat, await open());
+    });
+  }
+
+  test("a reloaded answer says that its end is missing", async () => {
+    const open = await serve("large", async (call) => {
+      for (let i = 0; i < 3; i++) await call.write("x".repeat(900_000), { name: "log" });
+      await call.write("Done.");
+    });
+    await (await open()).sendMessage({ text: "go" });
+    assert.deepEqual((await open()).lines, ["go", "[truncated] (completed)"]);
+  });
+
   for (const readsNote of [true, false]) {
     test(`a message at an approval denies it, and reaches an agent that reads ${readsNote ? "notes" : "no notes"}`, async () => {
       const open = await serve(`typed-${readsNote}`, async (call) => {

@@ -23,6 +23,7 @@ interface Exchange {
 
 /** A tool call that has no result yet. */
 interface OpenTool extends ToolInvocation {
+  asked?: boolean;
   approval?: { id: string; requestReason: string; approved: boolean };
 }
 
@@ -88,9 +89,17 @@ export class Fold {
       if (!isTool(part) || part.state !== "input-available") return [part];
       // The AI SDK sends an approval only when no other tool call of the message is unfinished.
       if (pending) return part.toolCallId === pending.tool.id ? [toolPart(pending.tool, { state: "approval-requested", approval: approvalOf(pending.asked) })] : [];
+      if (status === "completed") return [this.#withoutResult(part)];
       return status === "failed" || status === "cancelled" ? [{ ...part, state: "output-error", errorText: `the call ended as ${status}` } as Part] : [part];
     });
     return { id: messageId(this.callId, this.#exchanges.length - 1), role: "assistant", parts, metadata: this.#metadata(this.#last, status) };
+  }
+
+  /** Ends the part of an approval whose tool has reported no result, as that of a child that is not relayed. */
+  #withoutResult(part: ToolUIPart): Part {
+    const tool: OpenTool | undefined = this.#tools.get(part.toolCallId);
+    if (tool?.approval) return toolPart(tool, { state: "output-available", output: null, approval: tool.approval });
+    return tool?.asked ? toolPart(tool, { state: "output-error", errorText: "the approval got no reply" }) : part;
   }
 
   #metadata({ asked, usage }: Exchange, status: string): CallMetadata {
@@ -125,6 +134,7 @@ export class Fold {
     // A connector knows a tool by its server's name, and sorts the arguments. The part stays as the agent has reported it.
     const reported: OpenTool | undefined = this.#tools.get(tool.id);
     if (reported && sortedJson(reported.arguments) === sortedJson(tool.arguments)) Object.assign(tool, { name: reported.name, arguments: reported.arguments });
+    tool.asked = true;
     this.#pending = { asked, tool };
     this.#tools.set(tool.id, tool);
     this.#show(tool, { state: "input-available" });

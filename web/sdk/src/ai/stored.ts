@@ -54,6 +54,7 @@ export class StoredChats {
     const fold: Fold = new Fold(call.task.taskId, this.options.session.address, request && (await linked(request)));
     for (const e of events) fold.add(await linked(e));
     const messages: CallMessage[] = fold.messages(call.task.held ? "running" : statusOf(call));
+    if (call.truncated) messages.at(-1)?.parts.push({ type: "text", text: "[truncated]", state: "done" });
     const metadata = messages.at(-1)?.metadata;
     if (metadata?.status === "queued") metadata.queueReason = call.task.queueReason;
     if (metadata?.status === "failed") metadata.reason = call.task.error;
