@@ -77,7 +77,8 @@ func (d *Directory) Open(_ context.Context, id string, offset int64) (io.ReadClo
 // Delete implements [Store].
 func (d *Directory) Delete(_ context.Context, id string) error {
 	if err := os.Remove(filepath.Join(d.path, id)); errors.Is(err, fs.ErrNotExist) {
-		return nil
+		_, away := os.Stat(d.path) // as in Open; otherwise the blob would outlive its row
+		return away
 	} else if err != nil {
 		return err
 	}

@@ -149,6 +149,22 @@ func TestLifetimes(t *testing.T) {
 	})
 }
 
+func TestDeletionWaitsForAMissingDirectory(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		f := setup(t)
+		must(f.upload(f.announce(4), "abcd"))
+		mounted, moved := filepath.Join(f.dir, "files"), filepath.Join(f.dir, "moved")
+		must(0, os.Rename(mounted, moved))
+		if erased, err := f.Erase(t.Context(), "ann"); err == nil {
+			t.Errorf("%d files count as erased, although their bytes remain", erased)
+		}
+		must(0, os.Rename(moved, mounted))
+		f.sweepAfter(time.Hour)
+		f.want(0)
+	})
+}
+
 func TestBackupHasTheStoredFiles(t *testing.T) {
 	t.Parallel()
 	f, archive := setup(t), filepath.Join(t.TempDir(), "backup")
