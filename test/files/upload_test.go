@@ -63,6 +63,8 @@ func TestFailedUploadLeavesNothing(t *testing.T) {
 		"Content-Length: 9\r\n\r\nhalf":                                  "broke off after 4 of 9",
 		"Transfer-Encoding: chunked\r\n\r\n":                             "needs the header Content-Length",
 		"Content-Length: 1\r\nContent-Type: multipart/form-data\r\n\r\n": "not a form",
+		"Content-Length: 1\r\nContent-Encoding: gzip\r\n\r\nx":           "must not be compressed",
+		"Content-Length: 1\r\nContent-Range: bytes 0-0/2\r\n\r\nx":       "the whole file",
 	} {
 		conn := must((&net.Dialer{}).DialContext(g.Ctx, "tcp", strings.TrimPrefix(g.URL, "http://")))
 		fmt.Fprintf(conn, "PUT /files/ws/shop/a HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n%s", g.UserToken("ann", "shop"), rest)

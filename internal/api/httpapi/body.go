@@ -42,12 +42,20 @@ func (f *Frontend) bodyOf(c *Caller, w *writer, r *http.Request, route Route) ([
 	return body, err
 }
 
+// checkUncompressed rejects a body whose bytes are not its content.
+func checkUncompressed(r *http.Request) *wireerr.Error {
+	if encoding := r.Header.Get("Content-Encoding"); encoding != "" && !strings.EqualFold(encoding, "identity") {
+		return wireerr.InvalidField("Content-Encoding", "the body must not be compressed")
+	}
+	return nil
+}
+
 // readPublicBody reads the body of a request that has no [Caller], and charges its memory to a name.
 // The caller calls release, also after an error.
 func (f *Frontend) readPublicBody(w http.ResponseWriter, r *http.Request, name string, limit int) (body []byte, release func(), err *wireerr.Error) {
 	held := &charge{claim: f.services.Load().Memory.Claim(name)}
-	if encoding := r.Header.Get("Content-Encoding"); encoding != "" && !strings.EqualFold(encoding, "identity") {
-		return nil, held.claim.Release, wireerr.InvalidField("Content-Encoding", "the body must not be compressed")
+	if err := checkUncompressed(r); err != nil {
+		return nil, held.claim.Release, err
 	}
 	body, err = f.readBody(&writer{control: http.NewResponseController(w), charge: held}, r, int64(limit))
 	if err == nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"io"
 	"mime"
 	"net/http"
@@ -51,12 +52,17 @@ func (f *Frontend) ServeUpload(w http.ResponseWriter, r *http.Request) {
 
 // receive stores a request's body, and returns the ticket for its download.
 func (c *Caller) receive(w http.ResponseWriter, r *http.Request, name string) (*aetherv1.FileResponse, error) {
+	if err := checkUncompressed(r); err != nil {
+		return nil, err
+	}
 	ctx, mediaType := r.Context(), r.Header.Get("Content-Type")
 	switch essence, _, _ := mime.ParseMediaType(mediaType); {
 	case r.Method != http.MethodPut && r.Method != http.MethodPost:
 		return nil, wireerr.New(wireerr.InvalidArgument, "the method of an upload must be PUT or POST")
 	case r.ContentLength < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "an upload needs the header Content-Length")
+	case !isWhole(r):
+		return nil, wireerr.InvalidField("Content-Range", "an upload must have the whole file")
 	case essence == "multipart/form-data":
 		return nil, wireerr.New(wireerr.InvalidArgument, "the body of an upload must be the bytes of the file, not a form")
 	case essence == "", essence == "application/x-www-form-urlencoded": // the default of curl and urllib
@@ -80,6 +86,12 @@ func (c *Caller) receive(w http.ResponseWriter, r *http.Request, name string) (*
 		return nil, err
 	}
 	return c.fileRequest(ctx, aetherv1.FileRequest_OP_TYPE_DOWNLOAD, ref)
+}
+
+// isWhole reports whether a body is all of its file. Some clients state that range, too.
+func isWhole(r *http.Request) bool {
+	part := r.Header.Get("Content-Range")
+	return part == "" || part == fmt.Sprintf("bytes 0-%d/%d", r.ContentLength-1, r.ContentLength)
 }
 
 // upload stores a file, or leaves nothing. abort is that of [file.Service.Begin].
