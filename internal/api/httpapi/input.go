@@ -56,13 +56,22 @@ func (f *Frontend) ServeCallback(w http.ResponseWriter, r *http.Request, route R
 }
 
 func (f *Frontend) postCallback(w http.ResponseWriter, r *http.Request) error {
-	s, mediaType := f.services.Load(), r.Header.Get("Content-Type")
+	s := f.services.Load()
 	verifying, cancel := forStore(r.Context())
 	defer cancel()
 	callback, rejected := s.Tasks.Waits.VerifyCallback(verifying, strings.TrimPrefix(r.URL.Path, input.Path))
 	if rejected != nil {
 		return rejected
 	}
+	err := f.storeCallback(w, r, callback)
+	if err != nil {
+		s.Tasks.Waits.RecordRejectedPost(callback, wireerr.From(err))
+	}
+	return err
+}
+
+func (f *Frontend) storeCallback(w http.ResponseWriter, r *http.Request, callback input.Callback) error {
+	s, mediaType := f.services.Load(), r.Header.Get("Content-Type")
 	if err := CheckName("Content-Type", mediaType); err != nil {
 		return err
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/input"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -44,6 +43,11 @@ func (s *Service) PostCallback(ctx context.Context, to input.Callback, mediaType
 	return s.o.Errors.Rejection(err)
 }
 
+// RecordRejectedPost audits why a verified callback has not taken a body. Otherwise only the sender would know.
+func (s *Service) RecordRejectedPost(to input.Callback, rejected *wireerr.Error) {
+	s.o.Errors.RecordRejection("", "post callback", to.CallID, rejected)
+}
+
 func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aetherv1.StoredEvent) error {
 	t, err := s.o.Writer.Read(ctx, to.CallID)
 	if err != nil {
@@ -57,9 +61,6 @@ func (s *Service) postCallback(ctx context.Context, to input.Callback, body *aet
 		key = rand.Text()
 	}
 	if err := s.o.Inputs.Add(ctx, &t, to.List, key, body, nil); err != nil {
-		if full := wireerr.From(err); full.Code == wireerr.CallLimit {
-			s.o.Audit.Record(audit.Event{Kind: audit.Refusal, Action: "post callback", Target: t.ID, Outcome: audit.Refused, Reason: string(full.Code), Detail: full.Message})
-		}
 		return err
 	}
 	// This also follows a repeated body, because the gateway of the first request may have died here. A wait

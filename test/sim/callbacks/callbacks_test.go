@@ -234,10 +234,13 @@ func TestInputIsBoundedExportedAndErased(t *testing.T) {
 		}
 		o.wantStatus("one more", http.StatusConflict)
 		o.wantStatus("body 0", http.StatusOK)
+		o.wantStatus(strings.Repeat("x", 1<<20+1), http.StatusRequestEntityTooLarge)
 		time.Sleep(time.Minute)
 		audited, err := operator.ListAudit(ctx, &adminv1.ListAuditRequest{})
-		if err != nil || !strings.Contains(audited.String(), "a callback takes at most") {
-			s.t.Errorf("the audit log lacks the refusal: %v, %v", audited, err)
+		for _, cause := range []string{"a callback takes at most", "exceeds the limit"} {
+			if err != nil || !strings.Contains(audited.String(), cause) {
+				s.t.Errorf("the audit log lacks the refusal %q: %v, %v", cause, audited, err)
+			}
 		}
 		httpapitest.Check(s.t, o.Send(ctx, "gift wrap"))
 
