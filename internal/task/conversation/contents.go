@@ -13,6 +13,8 @@ const readAhead = 2 * maxPageBytes
 type contents struct {
 	s    *Service
 	read map[string]store.CallContent
+	// forWorker shortens a call that does not fit. A caller can attach to read the rest, but a worker cannot.
+	forWorker bool
 }
 
 // first returns the content of the first of some calls, which are ordered newest first. It reads the others ahead.

@@ -11,6 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
 type contentCounts struct{ reads, packed atomic.Int64 }
@@ -96,4 +97,39 @@ func TestMissedOutputIsPackedLater(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestHistoryKeepsTheDialogueOfALargeCall(t *testing.T) {
+	t.Parallel()
+	for mediaType, want := range map[string]string{transcript.ToolResultType: "Found.|Book?|yes|Booked.", "image/png": "| [truncated]|Book?|yes"} {
+		synctest.Test(t, func(t *testing.T) {
+			c := servedChat(t, aetherv1.WhenBusy_WHEN_BUSY_QUEUE)
+			large := c.say("search")
+			c.starts("search")
+			part := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: mediaType, Data: make([]byte, 900_000)}
+			c.work(large, &aetherv1.TaskOperation{
+				Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, Reason: "Book?", WaitSpec: &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_INPUT},
+				Events: []*aetherv1.StoredEvent{part, part, part},
+			}, "Found.")
+			c.reply(large)
+			c.starts("search")
+			c.complete(large, "Booked.")
+			next := c.say("thanks")
+			c.starts("thanks")
+
+			query := &aetherv1.ConversationQuery{TaskId: next}
+			page, err := c.a.Tasks.Queries.Conversation(t.Context(), &c.agent.Caller, query)
+			c.want(err, "")
+			query.PageToken = page.GetNextPageToken() // a large call begins a page
+			page, err = c.a.Tasks.Queries.Conversation(t.Context(), &c.agent.Caller, query)
+			c.want(err, "")
+			var texts []string
+			for _, e := range page.GetEntries()[0].GetEvents() {
+				texts = append(texts, strings.Trim(string(e.GetData()), "\x00"))
+			}
+			if got := strings.Join(texts, "|"); got != want {
+				t.Errorf("after parts of the type %s, the history has %q, want %q", mediaType, got, want)
+			}
+		})
+	}
 }

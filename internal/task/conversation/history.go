@@ -80,7 +80,7 @@ func (s *Service) page(ctx context.Context, r Reader, f store.TaskFilter, newest
 		return nil, err
 	}
 	page, room := &aetherv1.ConversationResponse{RequestId: q.GetRequestId()}, maxPageBytes
-	reader := &contents{s: s}
+	reader := &contents{s: s, forWorker: newest != nil && s.o.Machine.Roles(r.Actor, newest)&machine.Assignee != 0}
 	for i := range calls {
 		t := &calls[i]
 		var entry *aetherv1.ConversationEntry
@@ -148,12 +148,18 @@ func (s *Service) entry(ctx context.Context, reader *contents, calls []store.Tas
 		return nil, err
 	}
 	events := s.o.Inputs.WithMessages(ctx, t, content.Events, lastSeq)
-	folded, err := taskevent.Fold(events, t, lastSeq, room-len(content.Payload))
+	maxBytes := room - len(content.Payload)
+	folded, err := taskevent.Fold(events, t, lastSeq, maxBytes)
+	truncated := err == nil && folded.Truncated
+	if truncated && reader.forWorker && room == maxPageBytes { // with less room, the call moves to the next page
+		maxOutput := int64(maxBytes) * 3 / 4 // the rest is for questions and replies
+		folded, err = taskevent.Fold(shorten(events, maxOutput), t, lastSeq, maxBytes)
+	}
 	if err != nil {
 		return nil, err
 	}
 	return &aetherv1.ConversationEntry{
-		Task: s.tasks.Info(t), Events: folded.Events, LastSeq: uint64(folded.LastSeq), Truncated: folded.Truncated,
+		Task: s.tasks.Info(t), Events: folded.Events, LastSeq: uint64(folded.LastSeq), Truncated: truncated,
 		Request: RequestOf(t, content.Payload),
 	}, nil
 }

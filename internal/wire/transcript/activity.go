@@ -14,14 +14,14 @@ const (
 	ReportType     = "application/vnd.aether.report+json"
 )
 
-// isActivity reports whether an event is a tool call, a tool result, a token count or a report.
+// IsActivityType reports whether a media type is that of a tool call, a tool result, a token count or a report.
 // These describe the agent's work. A client would take them for a part of the answer.
+func IsActivityType(mediaType string) bool {
+	return mediaType == ToolCallType || mediaType == ToolResultType || mediaType == UsageType || mediaType == ReportType
+}
+
 func isActivity(e *aetherv1.StoredEvent) bool {
-	switch e.GetMediaType() {
-	case ToolCallType, ToolResultType, UsageType, ReportType:
-		return e.GetKind() == aetherv1.StoredEvent_KIND_DATA
-	}
-	return false
+	return e.GetKind() == aetherv1.StoredEvent_KIND_DATA && IsActivityType(e.GetMediaType())
 }
 
 // Usage is a sum of token counts.
