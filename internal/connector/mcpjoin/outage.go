@@ -3,6 +3,7 @@ package mcpjoin
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"net/http"
@@ -27,7 +28,8 @@ const (
 func (u *toolUse) awaitServer(ctx context.Context) (http.Header, error) {
 	for began := time.Now(); ; delay.Sleep(ctx, minOutagePoll) {
 		header, err := u.reach(ctx)
-		if err == nil || ctx.Err() != nil || client.CodeOf(err) == client.CodePermissionDenied {
+		_, postponed := errors.AsType[*delay.PostponedError](err)
+		if err == nil || postponed || ctx.Err() != nil || client.CodeOf(err) == client.CodePermissionDenied {
 			return header, err
 		}
 		u.server.Logger().Warn("a tool call cannot reach the server", "task", u.call.ID, "error", err)

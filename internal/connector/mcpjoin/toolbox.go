@@ -19,7 +19,7 @@ import (
 )
 
 // seatPoll is how often a call looks for a free process beyond --max-callers.
-const seatPoll = 100 * time.Millisecond
+const seatPoll = 3 * time.Second
 
 // maxListed bounds the owners whose last list of tools is kept.
 const maxListed = 64
@@ -117,22 +117,15 @@ func describe(ctx context.Context, c *catalog.Client, name string) (object, erro
 	return nil, err
 }
 
-// acquire starts the server of h, and keeps it running until release is called. It waits for a free seat.
+// acquire starts the server of h, and keeps it running until release is called. Without a free seat, the error is a
+// [*delay.PostponedError], so that the call shows why it waits, and leaves its slot to the callers that have a seat.
 func (t *toolbox) acquire(ctx context.Context, h host) (release func(), err error) {
 	if t.seats == nil {
 		return t.server.Acquire(ctx)
 	}
-	for first := true; ; first = false {
-		_, release, err = t.seats.acquire(ctx, h)
-		if !errors.Is(err, errSeatsTaken) {
-			return release, err
-		}
-		if first {
-			t.server.Logger().Warn("a tool call waits until another caller's process is idle; see --max-callers and --idle")
-		}
-		slept := delay.Sleep(ctx, seatPoll)
-		if !slept {
-			return nil, context.Cause(ctx)
-		}
+	_, release, err = t.seats.acquire(ctx, h)
+	if errors.Is(err, errSeatsTaken) {
+		return nil, &delay.PostponedError{Reason: "the tool waits until another caller's process stops; see the connector's --max-callers and --idle", For: seatPoll}
 	}
+	return release, err
 }

@@ -193,7 +193,9 @@ func TestEachPersonHasAProcess(t *testing.T) {
 
 	sixth := web.endUser("cy")
 	waiting := sixth.send(assistant, "person {}")
-	s.connector.await(t, "a tool call waits", 1)
+	testwait.Eventually(t, "an operator sees why the tool call waits", func() bool {
+		return strings.Contains(s.Operator(t).Run(t, "calls", "tree", waiting.ID), "--max-callers")
+	})
 	web.endUser("bob").use("crash {}")
 	wantPrefix(t, sixth.read(waiting), "sv::web#cy")
 }
