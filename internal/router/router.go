@@ -46,6 +46,7 @@ type Router struct {
 	// The delivery path.
 	subs         subscriptions
 	redeliveries redeliveries
+	late         lateCommits
 	hub          *broadcast.Hub
 	pools        *pool.Manager
 	dead         *deadletter.Queue

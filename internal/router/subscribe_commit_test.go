@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 )
 
 // A session that leaves during a periodic commit must commit itself, because that commit may fail
@@ -96,4 +97,36 @@ func TestLeaveWhileBehind(t *testing.T) {
 	b.leave()
 	b = w.agent("b", client(0))
 	b.wants("1"+large, "2"+large)
+}
+
+// The acks of a session that ends while the store is unavailable are committed once it is back.
+func TestAcksSurviveACloseWithoutTheStore(t *testing.T) {
+	t.Parallel()
+	const address = "ag::w::i::b"
+	for name, recovers := range map[string]func(*world){
+		"the next session is on this gateway": func(*world) {},
+		"it is on another": func(w *world) {
+			before := w.committed(address).Position
+			w.r.commit(context.Background())
+			if w.committed(address).Position <= before {
+				w.t.Error("the position is not committed")
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := setup(t)
+			a, b := w.agent("a", client(0)), w.agent("b", client(0))
+			w.warm(a, b)
+			w.store.SetFault(storetest.Unavailable)
+			b.ack(1)
+			b.leave()
+			w.r.commit(context.Background())
+			w.store.SetFault(nil)
+			recovers(w)
+			b = w.agent("b", client(0))
+			a.send(address, "next", "")
+			b.wants("next")
+		})
+	}
 }

@@ -94,8 +94,9 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	}
 	if err != nil {
 		s.r.stats.CommitFailures.Add(1)
-		s.r.log.Warn("committing the positions of an ended session failed; its last messages may be redelivered", "error", err)
+		s.r.log.Warn("committing the positions of an ended session failed; retrying, but its last messages may be redelivered", "error", err)
 		s.keepInLease(watermark) // a session that resumes this one then repeats nothing
+		s.r.late.keep(s.reads.Identity, finals)
 		return
 	}
 	if s.reads.Lease.Lost() {

@@ -98,9 +98,9 @@ func TestLiveRedeliveriesAreFlagged(t *testing.T) {
 func TestUncommittedRedeliveriesAreFlagged(t *testing.T) {
 	t.Parallel()
 	for name, preventCommit := range map[string]func(*world, *session, bool){
-		"store unavailable": func(w *world, _ *session, on bool) {
-			if w.store.SetFault(nil); on {
-				w.store.SetFault(storetest.Unavailable)
+		"commits fail": func(w *world, _ *session, on bool) {
+			if on { // also the repeated one before the next session
+				w.store.SetFault(storetest.Only("Commit", storetest.Unavailable))
 			}
 		},
 		"lease lost": func(_ *world, b *session, on bool) {
