@@ -3,8 +3,10 @@ package sdk_test
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"reflect"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -78,25 +80,28 @@ func TestMetricReachesTheBridgeWithItsWorkspace(t *testing.T) {
 	}
 }
 
-func TestBridgeGetsOnlyTheMetricsOfItsWorkspaces(t *testing.T) {
+// logLines is a log's writer that a test can read.
+type logLines struct{ sync.Map }
+
+func (l *logLines) Write(line []byte) (int, error) {
+	l.Store(string(line), true)
+	return len(line), nil
+}
+
+func TestLogWarnsThatWorkspacesDoNotLimitAMetricsBridge(t *testing.T) {
 	t.Parallel()
-	g := gatewaytest.Start(t)
-	bridge := func(name string, scope ...string) *client.Client {
-		return connect(t, client.Options{Addr: g.Addr, Token: g.Token(workspaces(auth.KindMetricsBridge, "", scope...)), Identity: client.MetricsBridge(name)})
+	var lines logLines
+	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Logger = slog.New(slog.NewTextHandler(&lines, nil)) })
+	for name, scope := range map[string][]string{"limited": {"own"}, "plain": nil, "all": {"*"}} {
+		connect(t, client.Options{Addr: g.Addr, Token: g.Token(workspaces(auth.KindMetricsBridge, "", scope...)), Identity: client.MetricsBridge(name)})
 	}
-	scoped, unscoped := bridge("scoped", "own"), bridge("unscoped")
-	expect := func(c *client.Client, workspace string) {
-		t.Helper()
-		if got, err := receive(t, c).Metric(); err != nil || got.Metadata["workspace"] != workspace {
-			t.Errorf("got %+v, %v; want a metric of %s", got, err, workspace)
+	var warnings []string
+	for line := range lines.Range {
+		if strings.Contains(line.(string), "metrics of all workspaces") {
+			warnings = append(warnings, line.(string))
 		}
 	}
-	for _, workspace := range []string{"other", "own"} {
-		agent := connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken(workspace, "scale"), Identity: client.Agent(workspace, "scale", "1")})
-		if _, err := agent.SendMetric(t.Context(), client.MetricData{Entries: []client.MetricEntry{{Name: "kg", Qty: 1}}}); err != nil {
-			t.Fatal(err)
-		}
-		expect(unscoped, workspace)
+	if len(warnings) != 1 || !strings.Contains(warnings[0], "limited") {
+		t.Errorf("the warnings are %q", warnings)
 	}
-	expect(scoped, "own")
 }

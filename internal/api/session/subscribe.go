@@ -30,6 +30,10 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 		s.addresses = append(s.addresses, reads.Workers)
 	}
 	s.events = reads.Events
+	if named := s.principal.Workspaces.Names(); s.kind == acl.MetricsBridge && len(named) > 0 {
+		m.o.Logger.Warn("a metrics bridge gets the metrics of all workspaces, although its credential names only some",
+			"identity", s.identity, "workspaces", named)
+	}
 	reads.Identity, reads.Lease, reads.Echo = address.LeaseName(s.identity, s.home), s.lease, init.GetDelivery().GetEcho()
 	reads.Filters, reads.Observer = filters, s.principal
 	reads.Workspace = s.principal.Workspace
@@ -102,7 +106,7 @@ func subscriptions(p *acl.Principal, id auth.Identity) router.Reads {
 	case acl.WorkflowEngine:
 		reads.Events = p.Workspaces
 	case acl.MetricsBridge:
-		reads.Shared, reads.Metrics = []string{address.MetricReceiver().String()}, p.Workspaces
+		reads.Shared = []string{address.MetricReceiver().String()}
 	}
 	return reads
 }
