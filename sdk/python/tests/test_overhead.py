@@ -88,13 +88,34 @@ async def test_only_a_busy_link_gathers_requests(monkeypatch, in_flight, pieces,
         tasks.append(request())
         await sleep(0)
         for _ in range(pieces):
-            connected.live_piece()
+            connected.live_piece("call")
         for _ in range(5):
             await sleep(0)
     pause_ends.set()
     assert [await stream.sizes.get() for _ in sizes] == sizes
     connected.fail(aether.Closed("the test has ended"))
     await asyncio.wait(tasks)
+
+
+@pytest.mark.parametrize(
+    ("calls", "requests", "pauses"), [("a" * 20, 0, 0), ("abcdefgh", 0, 1), ("abcdefgh", 3, 0)]
+)
+async def test_only_a_link_with_many_answers_paces_its_text(monkeypatch, calls, requests, pauses):
+    stream, slept, sleep = Silent(), [], asyncio.sleep
+    monkeypatch.setattr(link.Session, "_decode", lambda *_: None)
+    monkeypatch.setattr(asyncio, "sleep", lambda seconds: slept.append(seconds) or sleep(0))
+    connected = link.Link(None, stream, None, pb.ConnectionAck(batch=True), None)
+    for call in calls:
+        connected.live_piece(call)
+    for _ in range(requests):
+        connected.post(pb.UpstreamMessage(task_query=pb.TaskQuery()))
+    writer = connected.spawn(connected._write(stream))
+    await stream.sizes.get()
+    connected.live_piece("a")
+    await stream.sizes.get()
+    assert len(slept) == pauses
+    connected.fail(aether.Closed("the test has ended"))
+    await asyncio.wait([writer])
 
 
 async def test_steps_go_on_together_after_a_confirmation(monkeypatch):

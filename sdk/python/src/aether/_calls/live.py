@@ -50,8 +50,8 @@ class LiveWriter:
         if not wanted or link is None or not link.supports(LIVE):
             self._budget = -1
             return had_budget and self._audience == pb.AUDIENCE_LIVE
-        piece = link.live_piece()
-        piece.task_id, piece.turn, piece.event = self._task_id, self._turn, self._events
+        piece = link.live_piece(self._task_id)
+        piece.turn, piece.event = self._turn, self._events
         piece.offset, piece.text = offset, bytes(data)
         if name or previous:
             piece.name, piece.previous_bytes = name, previous

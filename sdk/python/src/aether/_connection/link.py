@@ -28,6 +28,8 @@ _METHOD = "/aether.v1.AetherGateway/Connect"
 _MISSED_HEARTBEATS = 3
 _MAX_PIECES = 32
 _GATHER_FROM, _GATHER_PAUSES, _GATHER_PAUSE = 4, 4, 0.001
+_PACE_FROM, _PACE_PAUSE = 8, 0.005
+"""The writer pauses after a write that has the live text of that many calls, and little else."""
 _DRAIN_TIMEOUT = 30.0
 """How long the client listens to a draining gateway that named no time."""
 
@@ -85,6 +87,7 @@ class Link:
         self._live: list[pb.UpstreamMessage] = []
         self._live_room = 0
         """The pieces that the last of these frames still takes."""
+        self._live_calls: set[str] = set()
 
     @classmethod
     async def open(
@@ -182,14 +185,15 @@ class Link:
             self._outbox.append((batch.encode(frame), None))
             self._wake.set()
 
-    def live_piece(self) -> pb.LivePiece:
+    def live_piece(self, task_id: str) -> pb.LivePiece:
         """Queues a piece for the caller to fill. It goes before the queued requests."""
         if not self._live or not self._live_room:
             self._live.append(pb.UpstreamMessage())
             self._live_room, self._pieces = _MAX_PIECES, self._live[-1].live_output.pieces
             self._wake.set()
         self._live_room -= 1
-        return self._pieces.add()
+        self._live_calls.add(task_id)
+        return self._pieces.add(task_id=task_id)
 
     async def write(self, frame: pb.UpstreamMessage) -> None:
         """Queues a frame, and waits until the writer has taken it."""
@@ -287,8 +291,11 @@ class Link:
         while True:
             self._wake.clear()
             frames = owner.outgoing(self)
+            others = len(frames) + len(self._outbox)
+            streams_many = len(self._live_calls) >= max(_PACE_FROM, 4 * others)
             frames += [frame.SerializeToString() for frame in self._live]
             self._live.clear()
+            self._live_calls.clear()
             for _ in range(min(len(self._outbox), batch.MAX_FRAMES)):
                 encoded, taken = self._outbox.popleft()
                 frames.append(encoded)
@@ -302,7 +309,11 @@ class Link:
                     await self._stream.done_writing()
                     return
                 await self._wake.wait()
-            if len(self._responses) > _GATHER_FROM:
+            if streams_many:
+                # Each gRPC message costs this process, the gateway and the reader more than many
+                # tokens do. Without a pause, their number would grow until the processor is full.
+                await asyncio.sleep(_PACE_PAUSE)
+            elif len(self._responses) > _GATHER_FROM:
                 await self._gather()
 
     async def _gather(self) -> None:
@@ -310,7 +321,7 @@ class Link:
 
         gRPC hands over one message at a time. If a busy client answered each at once, its requests
         would share neither a message nor a commit, and so would their responses.
-        A link that mostly streams does not pause, because that would delay its live text.
+        A link that mostly streams does not wait for them, because that would delay its text.
         """
         for _ in range(_GATHER_PAUSES):
             queued = len(self._outbox)
