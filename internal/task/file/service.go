@@ -138,7 +138,7 @@ func (s *Service) Detach(ctx context.Context, taskID string) {
 func (s *Service) Discard(ctx context.Context, id, uploader string) error {
 	f, err := s.find(ctx, store.FileQuery{ID: id, Uploader: uploader})
 	if f != nil {
-		_, err = s.expire(ctx, id, false)
+		_, err = s.expire(ctx, f, false)
 	}
 	return s.failure(err)
 }
@@ -183,7 +183,7 @@ func (s *Service) expireAll(ctx context.Context, q store.FileQuery, force bool) 
 		}
 		for i := range files {
 			q.After = files[i].ID
-			if gone, err := s.expire(ctx, q.After, force); err != nil {
+			if gone, err := s.expire(ctx, &files[i], force); err != nil {
 				failures = append(failures, err)
 			} else if gone {
 				deleted++
@@ -196,20 +196,35 @@ func (s *Service) expireAll(ctx context.Context, q store.FileQuery, force bool) 
 }
 
 // expire deletes a file. Without force it keeps one that a call contains.
-func (s *Service) expire(ctx context.Context, id string, force bool) (deleted bool, err error) {
+func (s *Service) expire(ctx context.Context, f *store.File, force bool) (deleted bool, err error) {
 	if s.o.Blobs == nil {
 		return false, errNoStore()
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
 	// A forced deletion does not need the row: an upload may have written its blob after a sweep.
-	if expired, err := s.o.Store.ExpireFile(ctx, id, force, s.o.Now()); err != nil || !expired && !force {
+	if expired, err := s.o.Store.ExpireFile(ctx, f.ID, force, s.o.Now()); err != nil || !expired && !force {
 		return false, err
 	}
-	if err := s.o.Blobs.Delete(ctx, id); err != nil {
+	s.warnIfMissing(ctx, f)
+	if err := s.o.Blobs.Delete(ctx, f.ID); err != nil {
 		return false, err
 	}
-	return true, s.o.Store.RemoveFile(ctx, id)
+	return true, s.o.Store.RemoveFile(ctx, f.ID)
+}
+
+// warnIfMissing logs a stored file whose bytes are not in this gateway's store. They may be in another
+// one, as after a change of files.url, and the deletion of the row leaves no other record of them.
+func (s *Service) warnIfMissing(ctx context.Context, f *store.File) {
+	if f.State != store.FileStored || f.Size == 0 {
+		return
+	}
+	lastByte, err := s.o.Blobs.Open(ctx, f.ID, f.Size-1)
+	if err == nil {
+		_ = lastByte.Close()
+	} else if errors.Is(err, blob.ErrNotFound) {
+		s.o.Logger.Warn("a file to delete is missing from the file store; if another files.url has it, delete it there", "file", f.ID)
+	}
 }
 
 const needsStore = "this gateway has no file store; an operator enables files with the key files.url"

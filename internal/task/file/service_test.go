@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
@@ -162,6 +163,29 @@ func TestDeletionWaitsForAMissingDirectory(t *testing.T) {
 		must(0, os.Rename(moved, mounted))
 		f.sweepAfter(time.Hour)
 		f.want(0)
+	})
+}
+
+func TestDeletionNamesAFileOfAnotherStore(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		f := setup(t)
+		elsewhere := must(f.upload(f.announce(4), "abcd"))
+		var log strings.Builder
+		f.Service = file.New(file.Options{
+			Store:  f.db,
+			Blobs:  must(blob.OpenDirectory(t.TempDir())),
+			Logger: slog.New(slog.NewTextHandler(&log, nil)),
+		})
+		f.announce(4) // it never has bytes
+		must(f.upload(f.announce(0)))
+		must(f.upload(f.announce(4), "abcd"))
+
+		f.sweepAfter(time.Hour)
+
+		if got := log.String(); strings.Count(got, "level=WARN") != 1 || !strings.Contains(got, elsewhere.GetId()) {
+			t.Errorf("the log is %q, want one warning of the file %s", got, elsewhere.GetId())
+		}
 	})
 }
 

@@ -91,7 +91,7 @@ func (t *Transfer) Receive(r io.Reader, length int64) (*aetherv1.FileRef, error)
 		return nil, err
 	}
 	if err := t.receive(r, length); err != nil {
-		_, failed := t.s.expire(context.WithoutCancel(t.ctx), t.File.ID, true)
+		_, failed := t.s.expire(context.WithoutCancel(t.ctx), t.File, true)
 		_ = t.s.failure(failed) // a sweep repeats it
 		if rejected, ok := errors.AsType[*wireerr.Error](err); failed != nil && ok && rejected.Code == wireerr.Unavailable {
 			_ = t.s.failure(t.refund()) // otherwise that sweep frees the quota
