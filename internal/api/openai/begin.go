@@ -65,14 +65,13 @@ func begin(r *http.Request) (*completion, error) {
 	return c, c.start(ctx, q)
 }
 
-// markedCall returns the call of a request's marker, or nil. A marker means nothing to another owner or
-// model, or in a copy of its conversation.
-func (c *completion) markedCall(ctx context.Context, q *request, m *marker) (*httpapi.Call, error) {
+// markedCall returns the call of a request's marker, or nil. A marker means nothing to another owner.
+func (c *completion) markedCall(ctx context.Context, m *marker) (*httpapi.Call, error) {
 	call, err := c.caller.Read(ctx, m.callID)
 	if httpapi.IsNotFound(err) {
 		return nil, nil
 	}
-	if err != nil || !c.caller.Owns(call) || call.Target != q.to || call.Task.ContextID != q.contextID {
+	if err != nil || !c.caller.Owns(call) {
 		return nil, err
 	}
 	return call, nil

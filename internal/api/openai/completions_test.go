@@ -164,7 +164,7 @@ func TestOnlyTheOwnersNextMessageAnswersAQuestion(t *testing.T) {
 		t.Fatalf("the question is %q", asked)
 	}
 	// The agent echoes a message that is no reply.
-	for _, other := range []httpapitest.Client{service, service.With("Aether-End-User", "bob"), s.User("ann"), ann.With("Aether-Conversation", "copy")} {
+	for _, other := range []httpapitest.Client{service, service.With("Aether-End-User", "bob"), s.User("ann")} {
 		other.Post(completions, chat("refund", asked, "reject")).Want(200, content+"=reject")
 	}
 	ann.Post(completions, chat("refund", asked, "hi", "hi", "reject")).Want(200, content+"=reject")

@@ -19,6 +19,9 @@ const maxMarkers = 8
 // waitToken stands for a question's token in the marker of a call that waits for a manager, or in the background.
 const waitToken = "wait"
 
+// leftBehind is the notice about a call whose marker has reached another model, or a copy of its conversation.
+const leftBehind = "The model or the conversation has changed, so your message is not a reply to the call %s of %s, and its result will not appear here.\n\n"
+
 // backgroundWait returns the event that ends a response at a seq, or nil unless the call waits in the background at that status.
 func (c *completion) backgroundWait(status aetherv1.TaskStatus, seq uint64) *aetherv1.StoredEvent {
 	waits := status == aetherv1.TaskStatus_TASK_STATUS_HIBERNATED || status == aetherv1.TaskStatus_TASK_STATUS_WAITING_DEPENDENCY
@@ -31,7 +34,7 @@ func (c *completion) backgroundWait(status aetherv1.TaskStatus, seq uint64) *aet
 // followMarkers sets c.pending and c.results. It returns the call to which the request replies, or nil.
 func (c *completion) followMarkers(ctx context.Context, q *request) (asking *httpapi.Call, err error) {
 	for _, m := range q.markers {
-		call, err := c.markedCall(ctx, q, m)
+		call, err := c.markedCall(ctx, m)
 		if err != nil {
 			return nil, err
 		}
@@ -40,6 +43,10 @@ func (c *completion) followMarkers(ctx context.Context, q *request) (asking *htt
 		}
 		at := slices.IndexFunc(call.Events, func(e *aetherv1.StoredEvent) bool { return e.GetQuestionToken() == m.reply.QuestionToken })
 		switch {
+		case call.Target != q.to || call.Task.ContextID != q.contextID:
+			if m.reply.QuestionToken == waitToken || call.Question().GetQuestionToken() == m.reply.QuestionToken {
+				c.results = fmt.Sprintf(leftBehind, m.callID, call.Target) + c.results
+			}
 		case m.reply.QuestionToken != waitToken && (at < 0 || c.caller.IsAsked(call.Events[at])):
 			// After a reply that the call has taken, another text is a new request.
 			isReply := len(q.unanswered) == 0 || slices.Contains(q.unanswered, q.text) || call.Question().GetQuestionToken() == m.reply.QuestionToken

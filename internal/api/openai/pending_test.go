@@ -129,3 +129,34 @@ func TestAPaymentWaitsInTheBackground(t *testing.T) {
 	}
 	s.User("ann").With("Aether-Background", "soon").Post(completions, chat("pay")).Want(400)
 }
+
+func TestAnAnswerSaysThatAnotherModelOrConversationLeavesACallBehind(t *testing.T) {
+	t.Parallel()
+	s := start(t).Serve()
+	var serving sync.WaitGroup
+	t.Cleanup(serving.Wait)
+	renamed := s.Connect(client.Agent("shop", "refunds", "1"), s.AgentToken("shop", "refunds"))
+	serving.Go(func() {
+		_ = renamed.Serve(s.Ctx, func(_ context.Context, call *client.Call) error {
+			_, err := call.WriteString("approve")
+			return err
+		})
+	})
+	ann := s.User("ann")
+	for _, request := range []string{"refund boss", "refund"} {
+		asked := ann.Post(completions, chat(request)).Want(200)
+		reply := chat(request, asked.At(content), "approve")
+		toRenamed := strings.Replace(reply, "billing", "ag::shop::refunds::1", 1)
+		for _, r := range []*httpapitest.Response{ann.Post(completions, toRenamed), ann.With("Aether-Conversation", "copy").Post(completions, reply)} {
+			notice, answer, _ := strings.Cut(r.Want(200).At(content), "\n\n")
+			if !strings.Contains(notice, asked.Header.Get("Aether-Call-Id")) || answer != "approve" {
+				t.Errorf("after %q, the answer is %q", request, r.At(content))
+			}
+		}
+		ann.Get(callPath(asked)).Want(200, "status=waiting_input")
+		if request == "refund" { // a closed question needs no notice
+			ann.Post(completions, reply).Want(200, content+"=Done: approve.")
+			ann.Post(completions, toRenamed).Want(200, content+"=approve")
+		}
+	}
+}
