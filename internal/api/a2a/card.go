@@ -37,9 +37,12 @@ const (
 	maxIndent = 12
 )
 
+// cardReader reads the card of an address, if the caller has the permission.
+type cardReader func(context.Context, address.Address) (card.Entry, error)
+
 // agentOf returns the card of an address that the caller may call by A2A.
-func agentOf(ctx context.Context, c *httpapi.Caller, target address.Address) (card.Entry, error) {
-	e, err := c.Card(ctx, target)
+func agentOf(ctx context.Context, read cardReader, target address.Address) (card.Entry, error) {
+	e, err := read(ctx, target)
 	if err == nil && isMCP(&e) {
 		err = wireerr.New(wireerr.NotFound, "%s is an MCP server; its URL begins with /mcp/", target)
 	}
@@ -57,7 +60,7 @@ func (s *Server) serveCard(w http.ResponseWriter, r *http.Request, route httpapi
 		scope := "public"
 		if !route.Public {
 			scope = "private"
-			e, err = agentOf(r.Context(), httpapi.CallerOf(r.Context()), target)
+			e, err = agentOf(r.Context(), httpapi.CallerOf(r.Context()).Card, target)
 		}
 		if err == nil {
 			err = httpapi.Hold(r.Context(), cardCopies*int64(proto.Size(e.Card))+budget.JSON(e.Card.GetDocument(), budget.AllLevels).Overhead)

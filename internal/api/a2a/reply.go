@@ -31,7 +31,7 @@ func (x *agentRequest) reply(ctx context.Context, r *a2a.SendMessageRequest) (*h
 	case m.ContextID != "" && m.ContextID != contextOf(call):
 		return nil, invalid("the contextId is not that of the task")
 	}
-	in, err := x.inputForAgent(ctx, r)
+	in, err := x.inputForAgent(ctx, r, x.caller.CardForReply)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +50,13 @@ func (x *agentRequest) reply(ctx context.Context, r *a2a.SendMessageRequest) (*h
 // deliver gives an input to a call: as a message if it meets no question and the handler reads messages, and otherwise
 // as a reply or an interjection.
 func (x *agentRequest) deliver(ctx context.Context, call *httpapi.Call, in httpapi.Input) error {
-	if in.Unread && in.Question == 0 && in.QuestionToken == "" && !call.Settled() {
+	if in.Question != 0 || in.QuestionToken != "" {
+		return x.caller.Reply(ctx, call.Task.ID, in)
+	}
+	if err := x.caller.CheckSend(x.target); err != nil { // a call rule admits only replies
+		return err
+	}
+	if in.Unread && !call.Settled() {
 		err := x.caller.Send(ctx, call.Task.ID, in)
 		if !errors.Is(err, wait.ErrNoMessages) {
 			return err

@@ -10,7 +10,9 @@ import (
 	"github.com/a2aproject/a2a-go/v2/a2a"
 
 	"github.com/aether-gateway/gateway/client"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
+	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
 func TestAnApproverRepliesAndSeesOnlyTheQuestion(t *testing.T) {
@@ -88,4 +90,38 @@ func TestARetriedReplyAnswersNoLaterQuestion(t *testing.T) {
 			t.Fatalf("a retry has answered question %v", task.Metadata[questionKey])
 		}
 	}
+}
+
+func TestACallRuleLeavesAnOpenQuestionItsReplyAndNothingElse(t *testing.T) {
+	t.Parallel()
+	s := openResumable(t, func(ctx context.Context, call *client.Call) error {
+		_, err := call.Ask(ctx, "Refund?")
+		if err == nil {
+			<-ctx.Done()
+		}
+		return err
+	})
+	ann := s.As("ann")
+	task := s.Send(ann, ask("refund", ""))
+	operator := gatewaytest.Operator(t, s.Addr, s.OperatorToken("olga"))
+	rule := &adminv1.Rule{Effect: "deny", Grammar: "strict", Principal: "us::ann::*", Action: "call", Address: "tb::shop::billing"}
+	a2atest.Must(operator.AddRule(s.Ctx, &adminv1.AddRuleRequest{Rule: rule}))(t)
+	send := func(r *a2a.SendMessageRequest) error {
+		r.Config = &a2a.SendMessageConfig{ReturnImmediately: true}
+		_, err := ann.SendMessage(s.Ctx, r)
+		return err
+	}
+
+	yes := ask("yes", task.ID)
+	for range 2 { // the second is a retry
+		if err := send(yes); err != nil {
+			t.Fatalf("the reply got %v", err)
+		}
+	}
+	for _, r := range []*a2a.SendMessageRequest{ask("more", ""), ask("more", task.ID)} {
+		if err := send(r); err == nil || !strings.Contains(err.Error(), "403") {
+			t.Errorf("a message with the task id %q got %v", r.Message.TaskID, err)
+		}
+	}
+	wantErrorWith(t, send(replyTo(task, task.Metadata[questionKey], "more")), a2a.ErrInvalidParams, "already answered")
 }

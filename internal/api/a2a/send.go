@@ -86,7 +86,7 @@ func (x *agentRequest) send(ctx context.Context, r *a2a.SendMessageRequest) (*ht
 	if r.Message.TaskID != "" {
 		return x.reply(ctx, r)
 	}
-	in, err := x.inputForAgent(ctx, r)
+	in, err := x.inputForAgent(ctx, r, x.caller.Card)
 	if err != nil {
 		return nil, err
 	}
@@ -94,8 +94,8 @@ func (x *agentRequest) send(ctx context.Context, r *a2a.SendMessageRequest) (*ht
 }
 
 // inputForAgent checks a request against the agent's card, and encodes it.
-func (x *agentRequest) inputForAgent(ctx context.Context, r *a2a.SendMessageRequest) (httpapi.Input, error) {
-	agent, err := agentOf(ctx, x.caller, x.target)
+func (x *agentRequest) inputForAgent(ctx context.Context, r *a2a.SendMessageRequest, read cardReader) (httpapi.Input, error) {
+	agent, err := agentOf(ctx, read, x.target)
 	if err != nil {
 		return httpapi.Input{}, x.failed(err)
 	}

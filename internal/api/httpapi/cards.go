@@ -26,9 +26,29 @@ func (f *Frontend) PublicCard(ctx context.Context, a address.Address) (card.Entr
 // Card returns an address's card. It is ERR_PERMISSION_DENIED if the caller may not send to the
 // address, whether or not it has a card.
 func (c *Caller) Card(ctx context.Context, a address.Address) (card.Entry, error) {
-	if d := c.s.Router.Decide(&c.Principal, a); !d.Allowed {
-		return card.Entry{}, c.denied("send", a.String(), wireerr.New(wireerr.PermissionDenied, "%s", d.Message(&c.Principal, a)))
+	if err := c.CheckSend(a); err != nil {
+		return card.Entry{}, err
 	}
+	return c.readCard(ctx, a)
+}
+
+// CheckSend is ERR_PERMISSION_DENIED if the caller may not send to an address. It audits the denial.
+func (c *Caller) CheckSend(a address.Address) error {
+	if d := c.s.Router.Decide(&c.Principal, a); !d.Allowed {
+		return c.denied("send", a.String(), wireerr.New(wireerr.PermissionDenied, "%s", d.Message(&c.Principal, a)))
+	}
+	return nil
+}
+
+// CardForReply is like [Caller.Card], but ignores call rules, which leave open calls their replies.
+func (c *Caller) CardForReply(ctx context.Context, a address.Address) (card.Entry, error) {
+	if c.s.Router.Decide(&c.Principal, a).ByCallRule() {
+		return c.readCard(ctx, a)
+	}
+	return c.Card(ctx, a)
+}
+
+func (c *Caller) readCard(ctx context.Context, a address.Address) (card.Entry, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
 	e, err := c.s.Cards.Lookup(ctx, a)
