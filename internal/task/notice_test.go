@@ -3,6 +3,7 @@ package task
 import (
 	"context"
 	"path/filepath"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -126,5 +127,63 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 	}
 	if n := len(router.notices); n != 2 || router.notices[1].GetState() != "completed" {
 		t.Errorf("%d notices, the last %v", n, router.notices[n-1])
+	}
+}
+
+// A worker must learn of a cancellation or a pause that happens while the log is unavailable.
+func TestStopNoticeIsRepeatedUntilStored(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		events []machine.Event
+		want   []string
+	}{
+		"cancelled":            {[]machine.Event{machine.Cancel}, []string{"cancelled"}},
+		"paused":               {[]machine.Event{machine.Pause}, []string{"waiting_input"}},
+		"paused and cancelled": {[]machine.Event{machine.Pause, machine.Cancel}, []string{"cancelled"}},
+		"paused and resumed":   {[]machine.Event{machine.Pause, machine.Resume}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			var elapsed atomic.Int64
+			s, router := newService(t, func(o *Options) {
+				o.Now = func() time.Time { return time.Now().Add(time.Duration(elapsed.Load())) }
+			})
+			created, _, err := s.Creation.Create(t.Context(), store.Task{Type: "t", Workspace: "w", Creator: "ag::w::i::boss", Mode: store.TaskPool, Implementation: "pool"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			inputs := []machine.Input{machine.AssignWorker{To: machine.Holder{Identity: agent, Session: "s", Gateway: "g"}}, machine.Progress{Identity: agent}}
+			for _, event := range c.events {
+				inputs = append(inputs, machine.Command{Event: event})
+			}
+			for _, in := range inputs {
+				if _, err := s.Writer.Change(t.Context(), created.ID, in); err != nil {
+					t.Fatal(err)
+				}
+			}
+			// repeated loses the unconfirmed notices, and returns those that the worker gets later.
+			repeated := func() (states []string) {
+				router.notices, router.stored = nil, nil
+				elapsed.Add(int64(time.Minute))
+				if err := s.Notices.RepeatStops(t.Context()); err != nil {
+					t.Fatal(err)
+				}
+				for _, u := range router.notices {
+					if u.GetRecipient() == agent {
+						states = append(states, u.GetState())
+					}
+				}
+				return states
+			}
+			for range 2 {
+				if got := repeated(); !slices.Equal(got, c.want) {
+					t.Errorf("the worker got %q, want %q", got, c.want)
+				}
+			}
+			router.confirm()
+			if got := repeated(); got != nil {
+				t.Errorf("the worker got %q after the confirmation", got)
+			}
+		})
 	}
 }

@@ -21,6 +21,7 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.Cascades.SweepDeadlines},
 		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.Cascades.SweepParents},
 		{Name: "repeat the notices to creators", Every: repairEvery, Elected: true, Run: s.Notices.RenotifyAll},
+		{Name: "repeat the notices to workers", Every: repairEvery, Run: s.Notices.RepeatStops},
 		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.conversations.Sweep},
 		{Name: "cancel the calls of removed users", Every: time.Second, Elected: true, Run: s.Cascades.CancelCallsOfRemoved},
 		{Name: "enforce budgets", Every: cascade.BudgetsEvery, Elected: true, Run: s.Cascades.SweepBudgets},

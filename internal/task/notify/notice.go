@@ -70,13 +70,6 @@ func (s *Service) NotifiedRev(c *machine.Change) int64 {
 
 const maxMessageID = 64
 
-// NotifyStop notifies a worker that its task was cancelled, paused or ended by another principal.
-func (s *Service) NotifyStop(after *store.Task, worker string) {
-	u := s.noticeOf(after, worker)
-	u.Source, u.MessageId = after.Creator, ""
-	s.o.Errors.LogFailure("notifying a task's worker failed", s.o.Notify(u, nil))
-}
-
 // notifiedRevs buffers the revisions whose notices the log has confirmed, until a tick records
 // them in the store.
 type notifiedRevs struct {

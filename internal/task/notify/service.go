@@ -31,12 +31,13 @@ type Service struct {
 
 	reports       reports
 	notified      notifiedRevs
+	stops         stops
 	stopListening func()
 }
 
 // New returns a service.
 func New(o Options) *Service {
-	s := &Service{o: o}
+	s := &Service{o: o, stops: stops{sent: map[*aetherv1.ProgressUpdate]time.Time{}}}
 	s.stopListening = o.Presence.Listen(kindReported, s.onReportNotice)
 	return s
 }
