@@ -178,7 +178,7 @@ func (d *Dispatcher) explainQueuedLaunches(ctx context.Context) error {
 	queued, err := d.o.Store.QueuedTasks(ctx, store.TaskFilter{Launches: true}, maxLaunches)
 	for i := range queued {
 		t := &queued[i]
-		why := fmt.Sprintf("implementation %s is no longer registered", t.Implementation)
+		why := unregistered(t)
 		if entry := d.Launcher().Implementation(t.Workspace, t.Implementation); entry != nil {
 			why = fmt.Sprintf("no orchestrator with profile %s has claimed it yet", entry.Profile)
 		}

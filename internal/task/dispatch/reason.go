@@ -21,7 +21,10 @@ const (
 	maxExplained   = 32
 )
 
-const isUnknown = " is unknown: it is not registered, and no such worker has connected"
+const (
+	isUnknown = " is unknown: it is not registered, and no such worker has connected"
+	notBegun  = "its worker has not begun it yet"
+)
 
 // TargetUnknown reports whether a reason from [Explainer.Reason] says that nothing has the call's address.
 func TargetUnknown(t *store.Task, reason string) bool {
@@ -40,13 +43,14 @@ func hasReason(t *store.Task) bool {
 // paused reports whether an operator has paused a call's queue. A pause does not apply to other tasks.
 func (d *Dispatcher) paused(t *store.Task) bool { return t.IsCall() && d.o.Controls.Paused(t.Queue()) }
 
-// Reason returns why a call or a task has not started, or "" if it does not wait for a worker. It does not block.
+// Reason returns why a call or a task has not started or a task does not continue, or "" if it does not
+// wait for a worker. It does not block.
 func (d *Dispatcher) Reason(t *store.Task) string {
 	switch {
 	case !hasReason(t):
-		return ""
+		return d.reasonWithoutQueue(t)
 	case t.State != store.TaskQueued:
-		return "its worker has not begun it yet"
+		return notBegun
 	case d.paused(t):
 		return d.o.Controls.Reason(t)
 	case t.Blocked():
@@ -61,6 +65,24 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 		return "it waits for a worker of " + machine.QueueAddress(t) + " that has room and has not rejected it"
 	}
 	return cmp.Or(d.describeWorkers(t, d.localOccupancy(demandOf(t), false)), "it waits for a worker of "+machine.QueueAddress(t))
+}
+
+// reasonWithoutQueue returns the reason of a task that waits for a worker, but not in a worker's queue.
+func (d *Dispatcher) reasonWithoutQueue(t *store.Task) string {
+	switch {
+	case t.IsCall(), machine.IsReplica(t):
+	case t.State == store.TaskRunning && !t.DisconnectedAt.IsZero():
+		return "its worker is offline, and the attempt fails unless it returns"
+	case t.State == store.TaskAssigned && t.Mode == store.TaskSelf:
+		return notBegun
+	case t.State == store.TaskQueued && t.Launch != "" && !d.launchable(t.Workspace, t.Implementation) && t.Reason != unregistered(t):
+		return unregistered(t) // explainQueuedLaunches stores it only while other implementations are registered
+	}
+	return ""
+}
+
+func unregistered(t *store.Task) string {
+	return "implementation " + t.Implementation + " is no longer registered"
 }
 
 // describeWorkers returns the reason that the workers of a queued call give. It returns "" if one of them

@@ -125,6 +125,28 @@ func TestQueuedTaskHasAReason(t *testing.T) {
 		}
 		d.rewrite(second, func(c *store.Task) { c.DueAt = time.Now().Add(time.Hour) })
 		ann.wantReason(second, "next attempt")
+		d.rewrite(first, func(c *store.Task) { c.DisconnectedAt = time.Now() })
+		ann.wantReason(first, "its worker is offline")
+	})
+}
+
+func TestTaskWithoutAQueueHasAReason(t *testing.T) {
+	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+		launch := store.Task{State: store.TaskQueued, Mode: store.TaskTargeted, Workspace: "w", Implementation: "echo", Target: echo, Launch: echo}
+		for want, task := range map[string]store.Task{
+			"its worker has not begun it yet":             {State: store.TaskAssigned, Mode: store.TaskSelf},
+			"implementation echo is no longer registered": launch,
+		} {
+			if got := d.a.Tasks.Queries.Explain(t.Context(), &task).GetQueueReason(); got != want {
+				t.Errorf("the reason is %q, want %q", got, want)
+			}
+		}
+		launcher := &registry{}
+		launcher.set(tasktest.EchoEntry)
+		d.a.Tasks.Dispatcher().SetLauncher(launcher)
+		if got := d.a.Tasks.Dispatcher().Reason(&launch); got != "" {
+			t.Errorf("a launch of a registered implementation has the reason %q", got)
+		}
 	})
 }
 
