@@ -22,6 +22,20 @@ func TestEventKey(t *testing.T) {
 	}
 }
 
+// Decoding replaces each invalid character with U+FFFD, so different keys would share one conversation.
+func TestEventKeyMustBeUnicode(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"M\xfcller": "", `\ud83d`: "", `\ufffd\udc00`: "",
+		`\ud83d\ude00`: "😀", `\uFFFD\ufffd`: "\ufffd\ufffd", "\ufffd": "\ufffd",
+	} {
+		got, err := EventKey("/id").Of("", []byte(`{"id": "`+text+"\", \"note\": \"\xe9\"}"))
+		if got != want || (err != nil) != (want == "") {
+			t.Errorf("%q: got %q, %v; want %q", text, got, err, want)
+		}
+	}
+}
+
 func FuzzEventKey(f *testing.F) {
 	f.Add("a/~b", "value")
 	f.Add("/0/a", `[{"a": 1}]`)
