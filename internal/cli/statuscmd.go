@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -64,6 +65,11 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 			o.p.suggest(operatorFlags, "calls list --held"), o.p.suggest(operatorFlags, "calls retry"))
 	}
 	warnOfCleanups(ctx, o)
+	if overview, err := once(ctx, o, o.Overview, &adminv1.OverviewRequest{}); err != nil {
+		fmt.Fprintf(o.p.stdout, "\nthe health of the gateways is unknown: %s\n", lines(err.Error()))
+	} else {
+		warnOfDependencies(o.p.stdout, overview)
+	}
 	for _, n := range t.GetNearLimits() {
 		text, fix := describeLimit(census.NearLimit{Workspace: n.GetWorkspace(), Key: n.GetKey(), Used: n.GetUsed(), Limit: n.GetLimit()})
 		fmt.Fprintf(o.p.stdout, "\nwarning: %s\n    fix: %s\n", lines(text), lines(fix))
@@ -77,6 +83,17 @@ func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) er
 	}
 	fmt.Fprintf(o.p.stdout, "\nThe largest backlogs (%s shows more):\n", o.p.suggest(operatorFlags, "backlog list"))
 	return printBacklogs(o.p, "table", largest.GetBacklogs())
+}
+
+// warnOfDependencies prints the failed health checks of each gateway.
+func warnOfDependencies(w io.Writer, overview *adminv1.OverviewResponse) {
+	for _, g := range overview.GetGateways() {
+		for _, d := range g.GetDependencies() {
+			if !d.GetOk() {
+				fmt.Fprintf(w, "\nwarning: the check %q fails on the gateway %q: %s\n", d.GetName(), g.GetInstance(), lines(d.GetReason()))
+			}
+		}
+	}
 }
 
 type tasksQueuesCmd struct {
