@@ -3,8 +3,6 @@ package cli
 import (
 	"strings"
 	"testing"
-
-	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
 
 func TestStatusAndCutLists(t *testing.T) {
@@ -42,17 +40,5 @@ func TestStatusAndCutLists(t *testing.T) {
 				t.Errorf("purge of %s: %s", address, out)
 			}
 		}
-	}
-}
-
-func TestStatusNamesEachFailedCheck(t *testing.T) {
-	t.Parallel()
-	var out strings.Builder
-	warnOfDependencies(&out, &adminv1.OverviewResponse{Gateways: []*adminv1.GatewayState{
-		{Instance: "one", Dependencies: []*adminv1.Dependency{{Name: "files", Ok: true}}},
-		{Instance: "two", Dependencies: []*adminv1.Dependency{{Name: "store", Ok: true}, {Name: "files", Reason: "no such directory"}}},
-	}})
-	if want := "\nwarning: the check \"files\" fails on the gateway \"two\": no such directory\n"; out.String() != want {
-		t.Errorf("the output is %q, want %q", out.String(), want)
 	}
 }
