@@ -130,10 +130,14 @@ async def test_long_poll(world):
 async def test_fan_out_to_more_customers_than_a_tree_has_calls(own_world):
     campaign, mailer = recipe("A large fan-out")
     world, mailed = await own_world(AETHER_TASKS_MAX_TREE_CALLS="4"), []
+    unavailable = {12}
 
     def send_mail(customer):
         if customer == 0:
-            raise ValueError("no such mailbox")
+            raise aether.Drop("no such mailbox")
+        if customer in unavailable:
+            unavailable.remove(customer)
+            raise ConnectionError
         mailed.append(customer)
 
     await serve(world, campaign, list_customers=lambda: [*range(25), 3, 10], BATCH_SIZE=10)
