@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -94,9 +95,15 @@ func (s *Server) guard(srv any, ss grpc.ServerStream, info *grpc.StreamServerInf
 // errorMark is the trailer by which clients distinguish the gateway's errors from a proxy's.
 const errorMark = "aether-gateway"
 
+// statusCopy is a trailer with the status's number, a space and its message. HAProxy resets a stream
+// that the gateway ends first, and gRPC's C library then replaces the status but keeps the trailers.
+const statusCopy = "aether-status-bin"
+
 func markError(ctx context.Context, err *error) {
 	if *err != nil {
-		_ = grpc.SetTrailer(ctx, metadata.Pairs(errorMark, "1")) // it fails only if the call has ended
+		s := status.Convert(*err)
+		copied := fmt.Sprintf("%d %.512s", s.Code(), s.Message())
+		_ = grpc.SetTrailer(ctx, metadata.Pairs(errorMark, "1", statusCopy, copied)) // it fails only if the call has ended
 	}
 }
 

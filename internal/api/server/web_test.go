@@ -155,6 +155,9 @@ func TestStreamFlushesEachMessageAndItsStatus(t *testing.T) {
 			if got.Code() != codes.ResourceExhausted || got.Message() != "100% full: ü" || len(got.Details()) != 1 {
 				t.Errorf("ended with %v", got)
 			}
+			if copied := st.Trailer["aether-status-bin"]; copied != base64.RawStdEncoding.EncodeToString([]byte("8 100% full: ü")) {
+				t.Errorf("the copy of the status is %q", copied)
+			}
 			for key := range st.Trailer {
 				if key != strings.ToLower(key) {
 					t.Errorf("trailer %q is not in lower case", key)

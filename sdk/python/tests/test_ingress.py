@@ -1,6 +1,7 @@
 """Reconnects through a proxy that answers in place of the gateway."""
 
 import asyncio
+import base64
 import contextlib
 
 import pytest
@@ -25,9 +26,10 @@ def header_frame(stream, headers, *, last):
 
 
 @contextlib.asynccontextmanager
-async def ingress(headers, ack=None):
+async def ingress(headers, ack=None, *, reset=False):
     """Ends each HTTP/2 stream with the headers, after `ack` if there is one.
 
+    With `reset`, it then cancels the stream, as HAProxy does.
     Yields its address and a list of its hits.
     """
     hits, writers = [], []
@@ -52,7 +54,9 @@ async def ingress(headers, ack=None):
                 # gRPC reports INTERNAL in place of a status that interrupts its write.
                 if head[3] == 0:  # DATA
                     hits.append(headers)
-                    writer.write(respond(int.from_bytes(head[5:])))
+                    stream = int.from_bytes(head[5:])
+                    cancel = frame(3, 0, stream, (8).to_bytes(4)) if reset else b""  # RST_STREAM
+                    writer.write(respond(stream) + cancel)
 
     async with await asyncio.start_server(serve, "127.0.0.1", 0) as server:
         yield f"127.0.0.1:{server.sockets[0].getsockname()[1]}", hits
@@ -102,3 +106,17 @@ async def test_only_a_marked_status_ends_a_session_for_good(world, mark):
         client = await world.user(addr=address)
         assert (await notice(client, aether.notices.Disconnected)).final == bool(mark)
         await client.close(0)
+
+
+DENIED = {
+    "grpc-status": "7",
+    "grpc-message": "not allowed",
+    "aether-gateway": "1",
+    "aether-status-bin": base64.b64encode(b"7 not allowed").decode(),
+}
+
+
+async def test_a_rejection_outlasts_a_proxys_reset(world):
+    async with ingress(GRPC | DENIED, reset=True) as (address, _):
+        with pytest.raises(aether.PermissionDenied, match="not allowed"):
+            await world.user(addr=address)

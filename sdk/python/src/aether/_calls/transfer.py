@@ -138,7 +138,7 @@ async def _guarded(operation: Awaitable[T]) -> T:
     try:
         return task.result()
     except grpc.aio.AioRpcError as failure:
-        text = failure.details() or ""
+        _, text = status.status_of(failure)
         error = status.from_text(text) if text.startswith("ERR_") else status.from_rpc(failure)
         raise error from None
 

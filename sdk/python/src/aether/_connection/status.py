@@ -36,6 +36,8 @@ _TEMPORARY = {
 _REJECTIONS = _PERMANENT.keys() - {grpc.StatusCode.UNIMPLEMENTED, grpc.StatusCode.NOT_FOUND}
 """The codes with which a gateway rejects a handshake permanently."""
 _MARK = "aether-gateway"
+_STATUS_COPY = "aether-status-bin"
+_STATUSES = {str(status.value[0]): status for status in grpc.StatusCode}
 _HTTP_STATUS = re.compile(r"http/?2 header with status", re.IGNORECASE)
 
 
@@ -79,9 +81,19 @@ def from_response(response: pb.ErrorResponse) -> AetherError:
     return error
 
 
+def status_of(failure: grpc.aio.AioRpcError) -> tuple[grpc.StatusCode, str]:
+    """Returns the gateway's status and message, also if a proxy's reset has replaced them."""
+    if failure.code() == grpc.StatusCode.CANCELLED:
+        for key, value in failure.trailing_metadata() or ():
+            if key == _STATUS_COPY and isinstance(value, bytes):
+                number, _, message = value.decode(errors="replace").partition(" ")
+                return _STATUSES.get(number, failure.code()), message
+    return failure.code(), failure.details() or ""
+
+
 def from_rpc(failure: grpc.aio.AioRpcError) -> AetherError:
     """Returns the exception for the end of a stream. It is retryable if a reconnect may help."""
-    status, message = failure.code(), failure.details() or ""
+    status, message = status_of(failure)
     if code := _PERMANENT.get(status):
         prefix, _, rest = message.partition(": ")
         if prefix in _CLASSES:
