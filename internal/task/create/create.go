@@ -127,6 +127,9 @@ func (s *Service) createFor(ctx context.Context, c *access.Caller, r *aetherv1.C
 	if storeErr != nil {
 		return s.o.Errors.StoreError(storeErr)
 	}
+	if !created && (stored.Grant.SubjectType != t.Grant.SubjectType || stored.Grant.SubjectID != t.Grant.SubjectID) {
+		return wireerr.New(wireerr.KeyReused, "the idempotency key was used on behalf of another principal")
+	}
 	if !created && c.Trigger != nil {
 		s.warnOfReusedID(&stored, c.Trigger)
 	} else if !created && t.IsCall() {

@@ -144,6 +144,28 @@ func TestGrantFollowsItsTaskAndGuardsAResume(t *testing.T) {
 	})
 }
 
+func TestIdempotencyKeyDoesNotReturnTheTaskOfAnotherSubject(t *testing.T) {
+	tasktest.WithBoss(t, func(o *task.Options) { o.Grants = &tasktest.Grants{} }, func(t *testing.T, _ *tasktest.Cluster, boss *tasktest.Session) {
+		book := func(key, user string) *request {
+			r := &request{AssignmentMode: targeted, TargetAgentId: echo, IdempotencyKey: key}
+			if user != "" {
+				r.Authorization = &aetherv1.AuthorizationContext{Subject: &aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: user}}
+			}
+			return r
+		}
+		first := tasktest.CreateTask(t, boss, book("monday", "ann"))
+		tasktest.CreateTask(t, boss, book("tuesday", ""))
+		for _, r := range []*request{book("monday", "bob"), book("monday", ""), book("tuesday", "ann")} {
+			if response, err := boss.Node.Tasks.Creation.CreateFor(t.Context(), &boss.Caller, r); err == nil || err.Code != wireerr.KeyReused {
+				t.Errorf("%v: got %v, %v", r, response, err)
+			}
+		}
+		if again := tasktest.CreateTask(t, boss, book("monday", "ann")); again != first {
+			t.Errorf("the retry returned %s, want %s", again, first)
+		}
+	})
+}
+
 func TestRetryOfAnA2ACallCreatesOneSuccessor(t *testing.T) {
 	tasktest.WithBoss(t, nil, func(t *testing.T, c *tasktest.Cluster, boss *tasktest.Session) {
 		id := tasktest.CreateTask(t, boss, &request{TaskType: machine.TypeA2A, AssignmentMode: targeted, TargetAgentId: echo, Call: &aetherv1.CallRequest{}})

@@ -31,9 +31,9 @@ func (g *Grants) AssignTask(_ context.Context, _, identity string) error { retur
 // EndTask logs "ended".
 func (g *Grants) EndTask(context.Context, string) error { return g.record("ended") }
 
-// ForTask gives every task the grant "g".
-func (g *Grants) ForTask(context.Context, *access.Caller, *aetherv1.AuthorizationContext, *store.Task, address.Address) (store.TaskGrant, *wireerr.Error) {
-	return store.TaskGrant{GrantID: "g"}, nil
+// ForTask gives every task the grant "g", for the subject that the request names.
+func (g *Grants) ForTask(_ context.Context, _ *access.Caller, a *aetherv1.AuthorizationContext, _ *store.Task, _ address.Address) (store.TaskGrant, *wireerr.Error) {
+	return store.TaskGrant{GrantID: "g", SubjectType: a.GetSubject().GetPrincipalType(), SubjectID: a.GetSubject().GetPrincipalId()}, nil
 }
 
 // CheckTask fails if Revoked is set.

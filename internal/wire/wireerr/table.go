@@ -189,7 +189,7 @@ var table = []Entry{
 	},
 	{
 		KeyReused, false, false, Client, codes.AlreadyExists,
-		"The idempotency key of the call was used with another target, payload or conversation.",
+		"The idempotency key was used for another grant subject, or for a call with another target, payload or conversation.",
 	},
 	{
 		StaleQuestion, false, false, Client, codes.FailedPrecondition,
