@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -85,6 +86,44 @@ func TestGapCoversAnUnfinishedMessage(t *testing.T) {
 	c = w.agent("absent", client(0))
 	testwait.Eventually(w.t, "the session is live", func() bool { c.pump(); return c.live() })
 	c.wantsOneGap(store.GapRetention, absent)
+}
+
+// A worker gets a gap only if its pool was keeping a job that retention has removed (delivery rule C6).
+func TestGapCoversTheJobsOfAPool(t *testing.T) {
+	t.Parallel()
+	for _, job := range []string{"waiting", "returned", "done", "discarded"} {
+		t.Run(job, func(t *testing.T) {
+			inVirtualTime(t, func(t *testing.T, w *world) {
+				a, b := w.agent("a", client(0)), w.agent("b", client(0))
+				one := w.consumer(workersTopic, "one", func(r *Reads) { r.Durable = job != "discarded" })
+				if job == "returned" || job == "done" {
+					a.storesWithID(workersTopic, job)
+					id := one.gets(time.Second, job)[0].GetDeliveryId()
+					if job == "done" {
+						one.ack(id)
+					}
+				}
+				one.end(retry.Closed)
+				time.Sleep(time.Second)
+				if job == "waiting" || job == "discarded" {
+					a.storesWithID(workersTopic, job)
+				}
+				w.traffic(a, b, 20)
+				w.flush()
+				entries := w.log.Entries(0)
+				w.log.Trim(0, entries[len(entries)-1].Offset)
+				w.kill(a, b)
+				two := w.consumer(workersTopic, "two")
+				w.agent("a", client(0)).storesWithID(workersTopic, "new")
+				two.gets(5*time.Second, "new")
+				if job == "waiting" || job == "returned" {
+					two.wantsOneGap(store.GapRetention, workersTopic)
+				} else if gaps := two.reportedGaps(); len(gaps) != 0 {
+					t.Fatalf("got the gaps %v", gaps)
+				}
+			})
+		})
+	}
 }
 
 // An identity that missed nothing gets no gap, whether it was offline or its gateway died (delivery

@@ -164,8 +164,14 @@ func (rd *poolReader) addressHash() (address uint64, ok bool) {
 	return history.Hash(rd.address), true
 }
 
-// skipRemoved continues after the jobs that retention has removed.
-func (rd *poolReader) skipRemoved(first int64) { rd.advance(first - 1) }
+// skipRemoved reports the jobs that retention has removed, and continues after them. The reader stands
+// just before a position that its plan needs, so an old floor alone causes no gap.
+func (rd *poolReader) skipRemoved(first int64) {
+	if at := rd.at(); at+1 < first {
+		rd.pool.ReportRemoved(at + 1)
+		rd.advance(first - 1)
+	}
+}
 
 func (rd *poolReader) join()               {}
 func (rd *poolReader) reportDamage(uint64) {}

@@ -303,8 +303,23 @@ func (p *Pool) unreadable(j *job, err error) error {
 		return err
 	}
 	p.m.o.Logger.Warn("retention removed a pool job before its next attempt", "pool", p.address, "position", j.Position)
+	p.reportGap(int64(j.Position))
 	p.finish(j)
 	return nil
+}
+
+// ReportRemoved reports that retention has removed waiting jobs, from the position first on. It does
+// not block.
+func (p *Pool) ReportRemoved(first int64) {
+	p.m.o.Logger.Warn("retention removed pool jobs before their delivery", "pool", p.address, "position", first)
+	p.post(event{do: func() { p.reportGap(first) }})
+}
+
+// reportGap gives this gateway's workers a gap notice for jobs that retention has removed.
+func (p *Pool) reportGap(first int64) {
+	for _, w := range p.workers {
+		w.o.Inbox.ReportGap(store.GapRetention, first)
+	}
 }
 
 // send queues a job in a worker's mailbox, and reports false if that is full.
