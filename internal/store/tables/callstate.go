@@ -40,13 +40,12 @@ const (
 	orRenewBase = ` on conflict (task_id)
 		do update set base = excluded.base, keys = excluded.keys, bytes = excluded.bytes, turn = excluded.turn where b.turn between 1 and excluded.turn - 1`
 
-	lockVersion      = `select state_version from conversations where ` + isConversation
+	lockVersion      = `select state_version ` + thisConversation
 	completedWriters = `select id, case when attempt > 1 and keeps_state = 0 then 1 else 0 end from tasks
 		where (state = 'completed' or keeps_state = 1 and state not in ('assigned', 'running')) and id in
 		(select task_id from call_state where ` + isConversation + ` and version = ` + pending + `)
 		order by case when ended_at > 0 then ended_at else changed_at end, id`
 	commitWrites = `update call_state set version = $2 where task_id = $1 and version = ` + pending
-	setVersion   = `update conversations set state_version = $4 where ` + isConversation
 
 	// isOutdated finds a write n that a call c has not seen, if c was retried after its end. Only a write of the same
 	// key counts if the two calls run in parallel or are in one tree, because such calls expect to be merged.
@@ -165,7 +164,7 @@ func (t *Tables) commitState(w Writer, key store.ConversationKey) (version int64
 			return 0, err
 		}
 	}
-	_, err = w.Exec(setVersion, keyArgs(key, version)...)
+	_, err = w.Exec(t.updateOf(conversationUpdate{set: `state_version = $4`}), keyArgs(key, version)...)
 	return version, err
 }
 

@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"math"
@@ -9,11 +10,9 @@ import (
 )
 
 const (
-	ownConversations   = `select context_id, title, used_at, last_id from conversations where workspace = $1 and owner = $2 and `
-	nextConversations  = `(used_at, last_id) < ($3, $4) order by used_at desc, last_id desc limit $5`
-	listConversations  = ownConversations + nextConversations
-	renameConversation = `update conversations set title = $4, renamed = 1 where ` + isConversation
-	touchConversation  = `update conversations set used_at = $4 where ` + isConversation + ` and used_at < $4`
+	ownConversations  = `select context_id, title, used_at, last_id from conversations where workspace = $1 and owner = $2 and `
+	nextConversations = `(used_at, last_id) < ($3, $4) order by used_at desc, last_id desc limit $5`
+	listConversations = ownConversations + nextConversations
 
 	// insertPinned lists the last seq of each unsettled call, as JSON. orKeepPinned returns an earlier list instead.
 	insertPinned = `insert into call_histories (task_id, workspace, seqs) select id, workspace,
@@ -24,6 +23,25 @@ const (
 	orKeepPinned = ` on conflict (task_id) do update set workspace = excluded.workspace returning seqs`
 	lockCall     = `select 1 from tasks where id = $1`
 )
+
+var (
+	renameConversation = conversationUpdate{set: `title = $4, renamed = 1`}
+	touchConversation  = conversationUpdate{set: `used_at = $4`, onlyIf: `c.used_at < $4`}
+)
+
+// conversationUpdate changes the row c of the conversation whose key is the first three arguments. onlyIf may be empty.
+type conversationUpdate struct{ set, onlyIf string }
+
+// updateOf returns the statement of an update. Without statistics, PostgreSQL would run a plain one by reading all
+// conversations of the owner. A conflict always finds its row by the primary key, and the lock ensures that conflict.
+func (t *Tables) updateOf(u conversationUpdate) string {
+	change := ` set ` + u.set + ` where (` + cmp.Or(u.onlyIf, "true") + `)`
+	if t.o.ForUpdate == "" {
+		return `update conversations as c` + change + ` and ` + isConversation
+	}
+	return `insert into conversations as c select * ` + thisConversation + t.o.ForUpdate + `
+		on conflict (workspace, owner, context_id) do update` + change
+}
 
 // ListConversations implements [store.Conversations].
 func (t *Tables) ListConversations(ctx context.Context, workspace, owner string, after store.TaskPage, limit int, terms ...string) (all []store.Conversation, err error) {
@@ -64,7 +82,7 @@ func (t *Tables) RenameConversation(ctx context.Context, key store.ConversationK
 	}
 	var changed int64
 	err := t.db.Write(ctx, "rename a conversation", func(w Writer) (err error) {
-		changed, err = w.Exec(renameConversation, keyArgs(key, append([]byte{}, title...))...)
+		changed, err = w.Exec(t.updateOf(renameConversation), keyArgs(key, append([]byte{}, title...))...)
 		return err
 	})
 	if err == nil && changed == 0 {
@@ -76,7 +94,7 @@ func (t *Tables) RenameConversation(ctx context.Context, key store.ConversationK
 // TouchConversation implements [store.Conversations].
 func (t *Tables) TouchConversation(ctx context.Context, key store.ConversationKey) error {
 	return t.db.Write(ctx, "record the use of a conversation", func(w Writer) error {
-		_, err := w.Exec(touchConversation, keyArgs(key, t.now())...)
+		_, err := w.Exec(t.updateOf(touchConversation), keyArgs(key, t.now())...)
 		return err
 	})
 }

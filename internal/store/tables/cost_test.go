@@ -5,6 +5,7 @@ package tables_test
 import (
 	"fmt"
 	"math"
+	"strings"
 	"testing"
 	"time"
 
@@ -219,6 +220,47 @@ func TestCostOfQuota(t *testing.T) {
 		}
 		if e.report("500 and 5,000 foreign questions", costs[0], costs[1]); costs[1].blocks == 0 || costs[1].blocks > costs[0].blocks*11/10 {
 			t.Error("the count reads the questions")
+		}
+	})
+}
+
+// A new database has no statistics until autovacuum has analysed it, and a prepared statement keeps its plan till then.
+func TestCostOfAConversationWithoutStatistics(t *testing.T) {
+	testtier.Setup(t)
+	eachEngine(t, func(t *testing.T, e *engine) {
+		ctx := t.Context()
+		noWrites := func(*store.ThreadView) ([]*store.TaskWrite, error) { return nil, nil }
+		blocked := func(t *store.Task) {
+			t.ContextID, t.Gate = t.ID, store.GateQueue
+			t.IdempotencyKey = strings.Repeat(t.ID, 6) // its index is then deeper than that of workspaces
+		}
+		call := e.add(1, "ann", store.TaskQueued, blocked)[0].Task
+		call.IdempotencyKey = "unused"
+		key := call.Thread().ConversationKey
+		jobs := map[string]func(*tables.Tables) error{
+			"create": func(s *tables.Tables) error {
+				_, err := s.CreateCall(ctx, store.NewCall{Task: call}, noWrites)
+				return err
+			},
+			"admit": func(s *tables.Tables) error {
+				_, err := s.ChangeThread(ctx, call.Thread(), noWrites)
+				return err
+			},
+			"touch": func(s *tables.Tables) error { return s.TouchConversation(ctx, key) },
+		}
+		costs := map[string][]cost{}
+		for _, others := range []int{300, 2700} {
+			e.add(others, "ann", store.TaskQueued, blocked)
+			e.exec(`insert into conversations select workspace, conversation_owner, context_id, payload, 0, created_at, created_at, id, 0
+				from tasks where true on conflict do nothing`)
+			for name, job := range jobs {
+				costs[name] = append(costs[name], e.measureWith(&meter{e: e, locks: true}, job))
+			}
+		}
+		for name, c := range costs {
+			if e.report(name, c[0], c[1]); c[1].blocks == 0 || c[1].blocks > 2*c[0].blocks {
+				t.Errorf("%s reads the other conversations or their calls", name)
+			}
 		}
 	})
 }

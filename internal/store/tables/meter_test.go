@@ -115,7 +115,11 @@ func (e *engine) measureWith(m *meter, f func(*tables.Tables) error) cost {
 	defer m.run("rollback")
 	m.run("select 1 from tasks limit 0") // loads the schema
 	before := m.pages()
-	e.must(f(tables.New(m, tables.Options{Now: time.Now, Lateral: e.postgres})))
+	o := tables.Options{Now: time.Now, Lateral: e.postgres}
+	if m.locks && e.postgres {
+		o.ForUpdate, o.WritableWith = " for update", true
+	}
+	e.must(f(tables.New(m, o)))
 	m.blocks += m.pages() - before
 	return m.cost
 }
@@ -135,6 +139,7 @@ type meter struct {
 	e     *engine
 	conn  *sql.Conn
 	whole bool // see blocksOf
+	locks bool // run the statements with which PostgreSQL locks rows
 	cost
 }
 

@@ -8,11 +8,13 @@ import (
 
 // These statements take a conversation's key, and the id of a call in it.
 
-const (
-	// retitle follows the replacement of all calls.
-	retitle = `update conversations set title = $5 where ` + isConversation + ` and renamed = 0
-		and not exists (select 1 from tasks where ` + ofConversation + ` and gate <> 'replaced' and id <> $4)`
+// retitle follows the replacement of all calls.
+var retitle = conversationUpdate{
+	set:    `title = $5`,
+	onlyIf: `c.renamed = 0 and not exists (select 1 from tasks where ` + ofConversation + ` and gate <> 'replaced' and id <> $4)`,
+}
 
+const (
 	isReplaced = ofConversation + ` and gate <> 'replaced' and (created_at, id) >= ((select created_at from tasks where id = $4), $4)`
 	// withFamily finds the replaced calls and their descendants. A test for the link 'child' could select the index of trees.
 	withFamily = `with recursive family (id, context_id) as (select id, context_id from tasks where ` + isReplaced + `
@@ -81,8 +83,8 @@ func readBelow(r Reader, args []any) ([]store.Descendant, error) {
 
 // clearReplaced deletes the state of the calls that writes have replaced. If no earlier call is left, the new
 // call gives the conversation its title.
-func clearReplaced(w Writer, c *store.NewCall, writes []*store.TaskWrite) error {
-	if _, err := w.Exec(retitle, keyArgs(c.Task.Thread().ConversationKey, c.Task.ID, c.Title)...); err != nil {
+func (t *Tables) clearReplaced(w Writer, c *store.NewCall, writes []*store.TaskWrite) error {
+	if _, err := w.Exec(t.updateOf(retitle), keyArgs(c.Task.Thread().ConversationKey, c.Task.ID, c.Title)...); err != nil {
 		return err
 	}
 	var ids []string

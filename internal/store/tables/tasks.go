@@ -19,10 +19,15 @@ var (
 	selectByToken = selectTasks + `where token_hash = $1 and token_hash <> ''`
 	selectByKey   = selectTasks + `where (case when owner = '' then creator else owner end) = $1 and workspace = $2
 		and idempotency_key = $3 and idempotency_key <> ''`
+	// seekByKey takes the first entry at or after a key, which only the index of keys can do. For an equality,
+	// PostgreSQL without statistics would read all tasks of the workspace.
+	seekByKey = selectTasks + `where id = (select case when (` + keyColumns + `) = ($1, $2, $3) then id end from tasks
+		where (` + keyColumns + `) >= ($1, $2, $3) and idempotency_key <> '' order by ` + keyColumns + ` limit 1)`
 	selectLaunch = selectTasks + `where launch = $1 and launch <> '' and ended_at = 0`
 )
 
 const (
+	keyColumns    = `(case when owner = '' then creator else owner end), workspace, idempotency_key`
 	selectPayload = `select payload from tasks where id = $1`
 
 	deleteWaits   = `delete from task_waits where task = $1`

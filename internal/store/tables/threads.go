@@ -33,8 +33,6 @@ const (
 				when excluded.last_id > conversations.last_id then conversations.last_at else conversations.last_at + 1 end
 		returning last_at, ` + threadDefault
 	threadDefault = `coalesce((select gate from call_defaults d where d.workspace = $1 and d.implementation = $4 and d.target = $5), '')`
-	// lockThread writes the row, so that insertJoining notices the transaction.
-	lockThread = `update conversations set renamed = renamed where ` + isConversation + ` returning ` + threadDefault
 
 	// anyBlocked has an order, because PostgreSQL otherwise scans the table if it expects many matches.
 	anyBlocked = `select 1 from (select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) >= ($1, $2, $3, $4, $5)
@@ -54,6 +52,8 @@ const (
 )
 
 var (
+	// lockThread writes the row, so that insertJoining notices the transaction.
+	lockThread = conversationUpdate{set: `renamed = c.renamed`}
 	// selectOpen is one statement, so that it sees each call once. The key is [Options.Lateral].
 	selectOpen     = map[bool]string{false: unitedWindows(), true: joinedWindows()}
 	selectAdmitted = selectTasks + `where ` + ofThread + ` and gate between 'admitted' and 'admitted' order by gate, created_at, id limit ` + strconv.Itoa(nestedWindow)
@@ -132,7 +132,7 @@ func (t *Tables) CreateCall(ctx context.Context, c store.NewCall, decide store.T
 		if _, err := one(w, joinConversation, args, &createdAt, (*string)(&view.Default)); err != nil {
 			return err
 		}
-		existing, found, err := existingCall(w, &call, again)
+		existing, found, err := t.existingCall(w, &call, again)
 		if again = true; err != nil || found {
 			writes = []*store.TaskWrite{{Task: existing, Create: true, Done: existing.ID == call.ID}}
 			return cmp.Or(err, errCallExists)
@@ -147,7 +147,7 @@ func (t *Tables) CreateCall(ctx context.Context, c store.NewCall, decide store.T
 		if writes, err = t.applyDecision(w, view, decide); err != nil || len(view.Replaced) == 0 {
 			return err
 		}
-		return clearReplaced(w, &c, writes)
+		return t.clearReplaced(w, &c, writes)
 	})
 	if err != nil && !errors.Is(err, errCallExists) {
 		return nil, err
@@ -157,14 +157,18 @@ func (t *Tables) CreateCall(ctx context.Context, c store.NewCall, decide store.T
 
 // existingCall returns the task that has a call's idempotency key. With byID it first looks for the
 // call itself, which an earlier run of the transaction may have stored.
-func existingCall(r Reader, call *store.Task, byID bool) (existing store.Task, found bool, err error) {
+func (t *Tables) existingCall(r Reader, call *store.Task, byID bool) (existing store.Task, found bool, err error) {
 	if byID {
 		existing, found, err = readTask(r, selectTask, call.ID)
 	}
 	if err != nil || found || call.IdempotencyKey == "" {
 		return existing, found, err
 	}
-	return readTask(r, selectByKey, call.Owner, call.Workspace, call.IdempotencyKey)
+	query := selectByKey
+	if t.o.WritableWith {
+		query = seekByKey
+	}
+	return readTask(r, query, call.Owner, call.Workspace, call.IdempotencyKey)
 }
 
 // readForNewCall completes the view of a new call.
@@ -194,7 +198,7 @@ func (t *Tables) ChangeThread(ctx context.Context, th store.Thread, decide store
 	}
 	err = t.transactThread(ctx, what, func(w Writer) (err error) {
 		view := &store.ThreadView{}
-		if _, err := one(w, lockThread, threadArgs(th), (*string)(&view.Default)); err != nil {
+		if _, err := one(w, t.updateOf(lockThread)+` returning `+threadDefault, threadArgs(th), (*string)(&view.Default)); err != nil {
 			return err
 		}
 		if err := t.readOpen(w, th, view); err != nil {

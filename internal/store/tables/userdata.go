@@ -7,12 +7,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
+var clearTitle = conversationUpdate{set: `title = $4`, onlyIf: `c.renamed = 0`}
+
 const (
 	selectOwnedKeys = `select workspace, scope, implementation, key, form, value from kv
 		where owner = $1 and owner <> '' and (workspace, scope, implementation, key) > ($2, $3, $4, $5) and (expires_at is null or expires_at > $6)
 		order by workspace, scope, implementation, key limit $7`
 	selectWrittenState = `select key, value from call_state where task_id = $1 and key > $2 and deleted = 0 order by key limit $3`
-	clearTitle         = `update conversations set title = $4 where ` + isConversation + ` and renamed = 0`
 	// endMembership keeps the row, because the caches learn only of changed rows.
 	endMembership = `update members set until = 0, ruling = case when ruling = 2 then 2 else 0 end, change = $3, changed_at = $4
 		where user_id = $1 and workspace = $2 and (until > 0 or ruling = 1)`
@@ -85,7 +86,7 @@ func (t *Tables) WrittenState(ctx context.Context, id, after string, limit int) 
 // RemoveTraces implements [store.Conversations].
 func (t *Tables) RemoveTraces(ctx context.Context, call *store.Task) error {
 	return t.db.Transact(ctx, "remove a call from its conversation", func(w Writer) error {
-		if _, err := w.Exec(clearTitle, keyArgs(call.Thread().ConversationKey, []byte{})...); err != nil {
+		if _, err := w.Exec(t.updateOf(clearTitle), keyArgs(call.Thread().ConversationKey, []byte{})...); err != nil {
 			return err
 		}
 		return deleteStateOf(w, call.ID)
