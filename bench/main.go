@@ -171,6 +171,10 @@ func dispatch(o options) error {
 	if o.role != "" && o.role != nameRelease {
 		return takeRole(o.role)
 	}
+	// The tests' servers postpone autovacuum, which would leave a long cell without the statistics that a user's database has.
+	if err := os.Setenv("AETHER_TEST_AUTOVACUUM", "1"); err != nil {
+		return err
+	}
 	ctx, cancel := ossignal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer cancel()
 	if o.role == nameRelease {

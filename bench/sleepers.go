@@ -29,7 +29,7 @@ func sleepersCell(o options) cell {
 	calls := shrunk(10_000, o.shrink)
 	return isolated(cell{
 		Name: cellSleepers, Title: fmt.Sprintf("%d calls that sleep until the same second", calls), Systems: []string{nameRabbitMQ},
-		Shrunk: o.shrink > 1, rounds: 1, takes: deployTime + sleepMargin + 55*time.Second/time.Duration(o.shrink),
+		Shrunk: o.shrink > 1, rounds: 1, takes: deployTime + sleepMargin + 2*time.Minute/time.Duration(o.shrink),
 	}, func(ctx context.Context, d *deployment) (o outcome, err error) {
 		database, err := postgres.Open(ctx, d.services.database.URL(), postgres.Options{})
 		if err != nil {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -63,9 +62,6 @@ func (g *gauge) levels() (middle, last float64, err error) {
 
 // soak streams answers through `gateway serve` for six retention periods, and fails unless all gauges level off.
 func soak(ctx context.Context, o options) (err error) {
-	if err := os.Setenv("AETHER_TEST_AUTOVACUUM", "1"); err != nil {
-		return err
-	}
 	s, err := openSite(ctx, o)
 	if err != nil {
 		return err
