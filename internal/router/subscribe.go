@@ -81,9 +81,7 @@ type Subscription struct {
 func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Reads) (*Subscription, error) {
 	s := &Subscription{r: r, box: box, reads: reads, retryQueue: delay.NewQueue(r.spawn), saveQueue: delay.NewQueue(r.spawn)}
 	s.inherit()
-	if r.late.has(reads.Identity) {
-		_ = r.commitLate(ctx) // a failure causes redeliveries, and no loss
-	}
+	_ = r.commitLate(ctx, reads.Identity) // a failure causes redeliveries, and no loss
 	for _, address := range reads.Exclusive {
 		if err := s.open(ctx, address); err != nil {
 			return nil, err

@@ -16,7 +16,7 @@ const (
 
 // commit stores the positions that moved, in one statement.
 func (r *Router) commit(ctx context.Context) error {
-	if err := r.commitLate(ctx); err != nil {
+	if err := r.commitLate(ctx, ""); err != nil {
 		r.stats.CommitFailures.Add(1)
 	}
 	subs := slices.DeleteFunc(r.subs.list(), func(s *Subscription) bool { return !s.box.Progressed() })

@@ -4,8 +4,10 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 )
 
@@ -127,6 +129,40 @@ func TestAcksSurviveACloseWithoutTheStore(t *testing.T) {
 			b = w.agent("b", client(0))
 			a.send(address, "next", "")
 			b.wants("next")
+		})
+	}
+}
+
+func TestLateCommitCarriesTheAcksAfterAnUnfinishedMessage(t *testing.T) {
+	t.Parallel()
+	for _, first := range []string{"open", "nacked before the outage", "nacked during the outage"} {
+		t.Run(first, func(t *testing.T) {
+			inVirtualTime(t, func(t *testing.T, w *world) {
+				a, c := w.agent("a", client(0)), w.consumer(consumerAgent, "c")
+				w.warm(a, c)
+				c.ack(1)
+				a.stores(c.name, "first", "second")
+				got := c.gets(time.Second, "first", "second")
+				if first == "nacked before the outage" {
+					c.nackWith(got[0], retry.Nack{After: time.Minute})
+					c.gets(2 * time.Second)
+				}
+				w.store.SetFault(storetest.Unavailable)
+				if first == "nacked during the outage" {
+					c.nackWith(got[0], retry.Nack{After: time.Minute})
+				}
+				if err := c.box.AckOne(got[1].GetDeliveryId()); err != nil {
+					t.Fatal(err)
+				}
+				c.end(retry.Closed)
+				w.r.commit(t.Context())
+				w.store.SetFault(nil)
+				w.r.commit(t.Context())
+				if n := len(w.r.late.byIdentity); n != 0 {
+					t.Errorf("%d late commits remain", n)
+				}
+				w.consumer(consumerAgent, "c").gets(2*time.Minute, "first")
+			})
 		})
 	}
 }

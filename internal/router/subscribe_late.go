@@ -11,42 +11,76 @@ import (
 
 // lateCommits holds the final positions that ended sessions could not commit, by identity. The store
 // ignores one if the identity's next session has begun (delivery rule C1).
+//
+// It has one entry for each identity, and a session cannot begin to read an address without the store.
+// So the sessions that were open when an outage began bound its size.
 type lateCommits struct {
 	mu         sync.Mutex // a leaf
-	byIdentity map[string][]store.Commit
+	byIdentity map[string]*finalPositions
 }
 
-func (l *lateCommits) keep(identity string, commits []store.Commit) {
+// finalPositions is what an ending session commits.
+type finalPositions struct {
+	identity string
+	batch    []store.Commit                 // the positions that pass no retry
+	rows     map[store.Commit][]store.Retry // see [retry.Set.RowsFor]
+}
+
+func (l *lateCommits) keep(late *finalPositions) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.byIdentity == nil {
-		l.byIdentity = map[string][]store.Commit{}
+		l.byIdentity = map[string]*finalPositions{}
 	}
-	l.byIdentity[identity] = commits
+	l.byIdentity[late.identity] = late
 }
 
-func (l *lateCommits) has(identity string) bool {
+func (l *lateCommits) forget(late *finalPositions) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return len(l.byIdentity[identity]) > 0
+	if l.byIdentity[late.identity] == late {
+		delete(l.byIdentity, late.identity)
+	}
 }
 
-// commitLate tries again to commit the positions of ended sessions. After a failure it keeps them.
-func (r *Router) commitLate(ctx context.Context) error {
-	l := &r.late
+func (l *lateCommits) list(identity string) []*finalPositions {
 	l.mu.Lock()
-	tried := maps.Clone(l.byIdentity)
-	l.mu.Unlock()
+	defer l.mu.Unlock()
+	if identity == "" {
+		return slices.Collect(maps.Values(l.byIdentity))
+	}
+	if late, found := l.byIdentity[identity]; found {
+		return []*finalPositions{late}
+	}
+	return nil
+}
+
+// commitLate tries again to commit the positions of an identity's ended session, or those of all
+// identities for "". It keeps the positions that it could not commit.
+func (r *Router) commitLate(ctx context.Context, identity string) error {
+	tried := r.late.list(identity)
 	if len(tried) == 0 {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
-	if err := r.store.Commit(ctx, slices.Concat(slices.Collect(maps.Values(tried))...)); err != nil {
+	var batch []store.Commit
+	for _, late := range tried {
+		batch = append(batch, late.batch...)
+	}
+	if err := r.store.Commit(ctx, batch); err != nil {
 		return err
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	maps.DeleteFunc(l.byIdentity, func(identity string, commits []store.Commit) bool { return slices.Equal(commits, tried[identity]) })
+	for _, late := range tried {
+		for commit, rows := range late.rows {
+			above := func(stored int64) []store.Retry {
+				return slices.DeleteFunc(slices.Clone(rows), func(row store.Retry) bool { return int64(row.Position) <= stored })
+			}
+			if err := r.store.CommitPast(ctx, commit, above); err != nil {
+				return err
+			}
+		}
+		r.late.forget(late)
+	}
 	return nil
 }

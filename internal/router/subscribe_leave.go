@@ -67,9 +67,11 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 			}()
 		}
 	}
+	var unsaved error
 	for _, in := range s.inboxes {
 		if err := in.leaveRetries(ctx, how); err != nil {
-			s.r.log.Warn("storing the retries of an ended session failed; its messages will be redelivered", "address", in.Address, "error", err)
+			unsaved = err
+			s.r.log.Warn("storing the retries of an ended session failed; its messages may be redelivered", "address", in.Address, "error", err)
 		}
 	}
 	again := make([]deliveredUpTo, len(s.inboxes))
@@ -86,17 +88,17 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 		how.Left(watermark)
 	}
 	s.detach()
-	if len(finals)+apart == 0 {
+	if len(finals.batch)+apart == 0 {
 		return
 	}
-	if len(finals) > 0 {
-		err = errors.Join(err, s.r.store.Commit(ctx, finals))
+	if len(finals.batch) > 0 {
+		err = errors.Join(err, s.r.store.Commit(ctx, finals.batch))
 	}
-	if err != nil {
+	if err = errors.Join(err, unsaved); err != nil {
 		s.r.stats.CommitFailures.Add(1)
 		s.r.log.Warn("committing the positions of an ended session failed; retrying, but its last messages may be redelivered", "error", err)
 		s.keepInLease(watermark) // a session that resumes this one then repeats nothing
-		s.r.late.keep(s.reads.Identity, finals)
+		s.r.late.keep(finals)
 		return
 	}
 	if s.reads.Lease.Lost() {
@@ -105,7 +107,7 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	for i, in := range s.inboxes {
 		s.r.redeliveries.set(in.Address, again[i])
 	}
-	s.r.stats.Commits.Add(uint64(len(finals) + apart))
+	s.r.stats.Commits.Add(uint64(len(finals.batch) + apart))
 }
 
 // awaitTail waits until every live delivery has a position that can be committed, and until the
@@ -174,9 +176,10 @@ func (in *inbox) deliveredUpTo(watermark int64) deliveredUpTo {
 //
 // A successor finds a position that passes retries only in the store, so finalCommits commits those
 // itself. apart is their number.
-func (s *Subscription) finalCommits(ctx context.Context) (list []store.Commit, apart int, err error) {
+func (s *Subscription) finalCommits(ctx context.Context) (finals *finalPositions, apart int, err error) {
+	finals = &finalPositions{identity: s.reads.Identity, rows: map[store.Commit][]store.Retry{}}
 	if s.reads.Lease.Lost() {
-		return nil, 0, nil
+		return finals, 0, nil
 	}
 	for _, in := range s.inboxes {
 		position, log := in.progress()
@@ -184,11 +187,15 @@ func (s *Subscription) finalCommits(ctx context.Context) (list []store.Commit, a
 			continue
 		}
 		s.r.log.Debug("a session stops reading", "address", in.Address, "partition", in.p.id, "done", position, "at", in.At(), "fed", in.Fed(), "epoch", s.reads.Lease.Epoch)
-		if c := in.commitOf(position, log); in.retries.PassedBy(position) {
+		c := in.commitOf(position, log)
+		if rows := in.retries.RowsFor(c.Position); len(rows) > 0 {
+			finals.rows[c] = rows
+		}
+		if in.retries.PassedBy(position) {
 			apart, err = apart+1, errors.Join(err, in.retries.Commit(ctx, s.r.store, c))
 		} else {
-			list = append(list, c)
+			finals.batch = append(finals.batch, c)
 		}
 	}
-	return list, apart, err
+	return finals, apart, err
 }

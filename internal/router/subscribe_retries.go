@@ -301,11 +301,14 @@ func (in *inbox) leaveRetries(ctx context.Context, how Leaving) error {
 			in.retries.Put(*row, nil)
 		}
 	}
-	if err := in.writeRetries(ctx); err != nil || how.Hurry {
+	err := in.writeRetries(ctx) // it releases the deliveries that held the watermark back
+	if how.Hurry {
 		return err
 	}
-	// The write has released the deliveries that held the watermark back.
-	in.putDone()
+	in.putDone() // also after a failure, for the late commit
+	if err != nil {
+		return err
+	}
 	if last := in.Handed(in.watermark()); last != none {
 		if row, found := in.retries.Get(uint64(last)); !found {
 			in.retries.Put(row, nil)

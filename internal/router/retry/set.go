@@ -118,6 +118,18 @@ func (s *Set) Commit(ctx context.Context, to store.Retries, c store.Commit) erro
 	})
 }
 
+// RowsFor returns the retries that a position passes, and the results of [Done].
+func (s *Set) RowsFor(position uint64) (rows []store.Retry) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for at, r := range s.rows {
+		if _, done := AsDone(&r); done || at <= position {
+			rows = append(rows, r)
+		}
+	}
+	return rows
+}
+
 // Full reports whether the address has [MaxPending] delayed retries. It takes no lock.
 func (s *Set) Full() bool { return s.delayed.Load() >= MaxPending }
 
