@@ -230,9 +230,9 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 // running handlers and pending sends, writes the acknowledgements, and half-closes the
 // stream. The half-close reports a clean disconnect to the gateway and, for a task,
 // completes it. The gateway redelivers unhandled messages to the next session of this
-// identity; a pool's jobs return to the pool at once. Close does not wait for a
-// connection. Without one it still returns nil, and the gateway redelivers the
-// messages whose acknowledgements were not written.
+// identity; a pool's jobs return to the pool at once. If messages were acknowledged
+// without a connection, Close waits for the reconnect until ctx ends, and at most 30 s. If
+// those acknowledgements remain unsent, it logs a warning and still returns nil.
 //
 // If ctx ends first, the error has CodeGaveUp, pending sends fail, and Close cancels
 // the handlers' contexts without waiting for them. Message handlers then cost no
@@ -242,11 +242,16 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 func (c *Client) Close(ctx context.Context) error {
 	if c.closing.CompareAndSwap(false, true) {
 		err := c.finishWork(ctx)
-		if err != nil {
+		timedOut := err != nil
+		if !c.recv.awaitUnsentAcks(ctx) {
+			c.opts.failureLog().Warn("closing with unsent acks; their messages may be redelivered", "identity", c.opts.Identity.String())
+			timedOut = ctx.Err() != nil
+		}
+		if timedOut {
 			c.cutOff()
 		}
 		close(c.leave)
-		if err != nil {
+		if timedOut {
 			<-c.done
 			return err
 		}

@@ -3,6 +3,8 @@ package client
 import (
 	"context"
 	"errors"
+	"log/slog"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -163,4 +165,57 @@ func TestCloseWhileDisconnected(t *testing.T) {
 			}
 		})
 	})
+}
+
+func TestCloseWithUnsentAcks(t *testing.T) {
+	for name, tc := range map[string]struct {
+		timeout                time.Duration
+		reconnects, redelivers bool
+	}{
+		"the gateway returns":    {time.Hour, true, true},
+		"the message is gone":    {time.Hour, true, false},
+		"the context ends":       {time.Second, false, false},
+		"the gateway stays down": {time.Hour, false, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble(t, func(t *testing.T, g *gateway) {
+				var logged strings.Builder
+				o := g.options()
+				o.Logger = slog.New(slog.NewTextHandler(&logged, nil))
+				c, p := g.connect(o, g.welcome)
+				p.deliver(1, "a", "")
+				m, err := c.Receive(t.Context())
+				if err != nil {
+					t.Fatal(err)
+				}
+				g.refuse(true)
+				g.cut()
+				synctest.Wait()
+				m.Ack()
+				ctx, cancel := context.WithTimeout(t.Context(), tc.timeout)
+				defer cancel()
+				began, closed := time.Now(), make(chan error, 1)
+				go func() { closed <- c.Close(ctx) }()
+				if tc.reconnects {
+					pass(5 * time.Second)
+					g.refuse(false)
+					p = g.welcome()
+					if tc.redelivers {
+						p.deliver(1, "a", "")
+						if a := p.nextAck(); a.GetUpTo() != 1 {
+							t.Errorf("ack: %v", a)
+						}
+					}
+					expect(t, p.eof)
+					p.finish(nil)
+				}
+				if err := <-closed; err != nil || time.Since(began) > min(tc.timeout, 30*time.Second) {
+					t.Errorf("Close: %v after %s", err, time.Since(began))
+				}
+				if warned := strings.Contains(logged.String(), "unsent acks"); warned == tc.redelivers {
+					t.Errorf("warned: %t; log:\n%s", warned, &logged)
+				}
+			})
+		})
+	}
 }

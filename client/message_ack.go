@@ -19,6 +19,10 @@ const (
 	// nackFrame is how many nacks a frame carries: with the longest reasons they
 	// fill half of maxFrame.
 	nackFrame = maxFrame / 2 / diagnostic.MaxReason
+	// reconnectWait bounds the wait of Close for unsent acks, because its context may never end.
+	reconnectWait = 30 * time.Second
+	// redeliveryWait is how long a new session expects redeliveries. A message may have expired.
+	redeliveryWait = 2 * time.Second
 )
 
 // ackLog tracks the deliveries of one session and their acks. Not safe for concurrent use.

@@ -43,6 +43,10 @@ type receiver struct {
 	handling      int  // handlers that are running
 	prefetch      prefetcher
 	nacks         nackLog
+
+	// An ack is valid only in its delivery's session, so a later one must wait for the redelivery.
+	unsentAcks map[messageKey]struct{} // at most MaxUnacked
+	attachedAt time.Time
 }
 
 func newReceiver(c *Client) *receiver {
@@ -54,6 +58,8 @@ func newReceiver(c *Client) *receiver {
 		own:    newWindow(c.opts.DedupeWindow),
 		others: newWindow(c.opts.DedupeWindow),
 		nacks:  nackLog{limit: c.opts.MaxUnacked},
+
+		unsentAcks: make(map[messageKey]struct{}),
 	}
 	r.arrived.L, r.room.L = &r.mu, &r.mu
 	return r
@@ -70,7 +76,7 @@ func (r *receiver) window(m *Message) *window {
 func (r *receiver) attach(l *link) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.link, r.acks = l, ackLog{}
+	r.link, r.acks, r.attachedAt = l, ackLog{}, time.Now()
 	r.jobsExtension = l.supports(extensionJobs)
 	r.prefetch.enabled = r.jobsExtension && r.client.opts.Identity.kind == kindTask
 	if r.client.opts.Durable && !r.jobsExtension {
@@ -84,6 +90,9 @@ func (r *receiver) detach(l *link) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.link == l {
+		if time.Since(r.attachedAt) >= redeliveryWait {
+			clear(r.unsentAcks)
+		}
 		r.link, r.acks = nil, ackLog{}
 		r.prefetch = prefetcher{started: r.prefetch.started}
 		r.nacks.sessionEnded()
@@ -181,6 +190,7 @@ func (r *receiver) repeated(l *link, m *Message, id uint64) bool {
 	first, v := w.find(m.key)
 	switch {
 	case v != open:
+		delete(r.unsentAcks, m.key)
 		r.endOne(m, id, settlement{verdict: v, reason: "seen before"})
 	case first == nil:
 		w.begin(m.key, m)
@@ -351,6 +361,9 @@ func (r *receiver) settleLocked(m *Message, s settlement) {
 // endAll ends the deliveries of a message that the current session has made.
 func (r *receiver) endAll(m *Message, s settlement) {
 	if m.link != r.link {
+		if s.verdict == acked && !m.shared() && len(r.unsentAcks) < r.client.opts.MaxUnacked {
+			r.unsentAcks[m.key] = struct{}{}
+		}
 		return
 	}
 	for _, id := range m.deliveries {
@@ -408,6 +421,27 @@ func (r *receiver) flush(l *link, force bool) ([]*aetherv1.DeliveryAck, time.Dur
 		frames[0].Prefetch, r.prefetch.sent = want.proto(), want
 	}
 	return frames, check
+}
+
+// awaitUnsentAcks waits for the redeliveries that the unsent acks need. It reports whether all came.
+func (r *receiver) awaitUnsentAcks(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, reconnectWait)
+	defer cancel()
+	for waited := false; ; waited = true {
+		r.mu.Lock()
+		sent, overdue := len(r.unsentAcks) == 0, r.link != nil && time.Since(r.attachedAt) >= redeliveryWait
+		r.mu.Unlock()
+		if sent || overdue {
+			return sent || !waited // the acks of an earlier outage do not concern this close
+		}
+		select {
+		case <-time.After(redeliveryWait / 100):
+		case <-r.client.done:
+			return false
+		case <-ctx.Done():
+			return false
+		}
+	}
 }
 
 // stop hands nothing out any more, and releases the unstarted jobs; the first
