@@ -83,6 +83,34 @@ async def test_outcome_during_a_break_is_not_repeated(world, fails):
     assert (following.text, following.attempt) == (("first", 2) if fails else ("second", 1))
 
 
+async def acked_offline(world, pooled=False):
+    """Returns an offline client that has an unsent ack, and its proxy."""
+    proxy, user = await world.proxy(), await world.user()
+    client = await (world.worker if pooled else world.agent)(addr=proxy.addr)
+    await user.send(world.pool if pooled else client.address, "first")
+    message = await client.receive()
+    proxy.go_offline()
+    await notice(client, notices.Disconnected)
+    message.ack()
+    return client, proxy
+
+
+@pytest.mark.parametrize("pooled", [False, True], ids=["message", "job"])
+async def test_close_delivers_unsent_acks(world, pooled):
+    client, proxy = await acked_offline(world, pooled)
+    proxy.online = True
+    assert await client.close()
+    successor = await (world.worker() if pooled else world.agent(wait_for_identity=60))
+    await (await world.user("bob")).send(world.pool if pooled else successor.address, "second")
+    assert await texts(successor, 1) == ["second"]
+
+
+async def test_close_reports_unsent_acks(world, caplog):
+    client, _ = await acked_offline(world)
+    assert not await client.close(0.05)
+    assert "unsent acks" in caplog.text
+
+
 async def test_concurrency_keeps_each_senders_order(world):
     agent, alice, bob = await world.agent(), await world.user(), await world.user("bob")
     started, proceed = asyncio.Queue(), asyncio.Event()

@@ -515,7 +515,7 @@ class Client:
             raise self._connection.end_reason()
 
     async def close(self, timeout: float | None = None) -> bool:
-        """Waits for running handlers and pending sends, then disconnects cleanly.
+        """Waits for running handlers, pending sends and unsent acks, then disconnects cleanly.
 
         After `timeout`, by default `close_timeout`, or when it is cancelled, it cancels the
         handlers. Their messages and resumable calls lose no attempt, and other calls fail. It

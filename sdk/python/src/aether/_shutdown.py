@@ -68,6 +68,10 @@ class Shutdown:
         deadline = loop.time() + timeout
         try:
             finished = await self._within(timeout, self._finish_work)
+            acks_lost = False
+            if self._receiver.has_unsent_acks():
+                await self._within(deadline - loop.time(), self._receiver.await_unsent_acks)
+                acks_lost = self._receiver.report_unsent_acks()
             if finished and clean:
                 connection.leave()
                 remaining = min(max(deadline - loop.time(), _HANDOVER_TIMEOUT), _LEAVE_TIMEOUT)
@@ -77,7 +81,7 @@ class Shutdown:
         finally:
             connection.abort()
         await connection.done.wait()
-        return finished
+        return finished and not acks_lost
 
     async def _within(self, timeout: float, step: Callable[[], Awaitable[object]]) -> bool:
         """Returns False if the timeout or `force` interrupted the step."""

@@ -28,6 +28,9 @@ log = logging.getLogger("aether")
 _ACK_INTERVAL = 0.002
 """The seconds between the acks of a backlog. A gRPC write costs as much as several deliveries."""
 
+_REDELIVERY_WAIT = 2.0
+"""The seconds for which a new session expects redeliveries. A message may have expired."""
+
 _DEDUPE_WINDOW = 65_536
 _GAP_REASONS = {
     pb.HistoryGap.REASON_RETENTION: "retention",
@@ -71,6 +74,8 @@ class Receiver(Part):
         """The unsettled messages that the gateway would deliver again."""
         self._started_jobs: set[Delivery] = set()
         self._nacks = NackLog(options.max_unacked)
+        self._unsent_acks: set[bytes] = set()
+        """The messages acknowledged after their session's end. Each ack needs a redelivery."""
         self._stopped = False
         self._interrupted = False
 
@@ -108,6 +113,8 @@ class Receiver(Part):
 
     def detach(self) -> None:
         """Forgets the unstarted messages, which the gateway delivers again."""
+        if not self.has_unsent_acks():
+            self._unsent_acks.clear()
         self._link = None
         self._session += 1
         self._acks = AckLog()
@@ -182,6 +189,9 @@ class Receiver(Part):
         started = message in self._started_jobs
         self._started_jobs.discard(message)
         if message._session != self._session or self._link is None:
+            has_room = len(self._unsent_acks) < self._options.max_unacked
+            if settlement.verdict is Verdict.ACKED and not message._shared and has_room:
+                self._unsent_acks.add(message._key)
             return
         if started:
             self._prefetcher.measure(time.monotonic() - message._since, failed)
@@ -199,6 +209,21 @@ class Receiver(Part):
         self._stopped = True
         self._release_unstarted()
         self.adapt()
+
+    def has_unsent_acks(self) -> bool:
+        """Whether acks wait for redeliveries that may still come."""
+        overdue = self._link is not None and time.monotonic() - self._link.began >= _REDELIVERY_WAIT
+        return bool(self._unsent_acks) and not overdue
+
+    async def await_unsent_acks(self) -> None:
+        while self.has_unsent_acks() and not self._connection.done.is_set():  # noqa: ASYNC110 - it also depends on the time
+            await asyncio.sleep(_REDELIVERY_WAIT / 100)
+
+    def report_unsent_acks(self) -> bool:
+        """Warns of unsent acks, and returns whether there are any."""
+        if self._unsent_acks:
+            log.warning("closing with unsent acks; their messages may be redelivered")
+        return bool(self._unsent_acks)
 
     def interrupt(self) -> None:
         """Reports that the client ends on purpose, so that running handlers cost no attempt."""
@@ -243,6 +268,7 @@ class Receiver(Part):
         """Settles the duplicate of a processed message, and ties that of an open one to it."""
         window = self._broadcasts if message._shared else self._processed
         if verdict := window.get(message._key):
+            self._unsent_acks.discard(message._key)
             for delivery_id in message._ids:
                 self._acks.settle(delivery_id, Settlement(verdict, "duplicate"))
                 link.wake()
