@@ -18,6 +18,8 @@ export type Handler = (m: Message) => void | Promise<void>;
 
 /** How many shared messages are remembered to recognise a repeat. */
 const sharedWindow = 1024;
+/** How long a new session expects redeliveries. A message may have expired. */
+const redeliveryWaitMs = 2000;
 /** How many processed ones are remembered at least; a session may have 16 × maxUnacked beyond a hole. */
 const leastWindow = 4096;
 
@@ -85,6 +87,8 @@ export class Inbox {
   readonly #busy = new Set<string>(); // the senders whose messages are being handled
   readonly #prefetcher: Prefetcher<Entry>;
   #pool: Link | undefined; // the current session, if it takes a prefetch
+  readonly #unsentAcks = new Set<string>(); // acknowledged after their session's end, so each needs a redelivery
+  #redeliveriesUntil = Infinity; // infinite between sessions
   #handling = 0;
   #scheduled = false;
   #closed = false;
@@ -130,14 +134,26 @@ export class Inbox {
     return this.#handling;
   }
 
+  get unsentAcks(): number {
+    return this.#unsentAcks.size;
+  }
+
+  /** Whether unsent acks wait for redeliveries that may still come. */
+  get awaitsRedeliveries(): boolean {
+    return this.unsentAcks > 0 && this.parts.clock.now() < this.#redeliveriesUntil;
+  }
+
   /** A session has begun. */
   begin(link: Link): void {
+    this.#redeliveriesUntil = this.parts.clock.now() + redeliveryWaitMs;
     if (this.parts.pooled && link.supports(jobsExtension)) this.#pool = link;
     this.adapt();
   }
 
   /** The session has ended. The gateway delivers its unstarted jobs again, possibly to another worker. */
   end(): void {
+    if (!this.awaitsRedeliveries) this.#unsentAcks.clear();
+    this.#redeliveriesUntil = Infinity;
     this.#pool = undefined;
     this.releaseUnstarted();
   }
@@ -160,6 +176,7 @@ export class Inbox {
       return;
     }
     if (m.messageId !== "" && (acked ? this.#done : this.#seen).has(key)) {
+      this.#unsentAcks.delete(key);
       if (acked) this.tell(link, id, "acked", "");
       return;
     }
@@ -222,6 +239,7 @@ export class Inbox {
     // What failed is forgotten, because it is to be processed again.
     if (verdict === "requeued") this.rememberNack(entry, reason, clampMs(retryAfterMs));
     else if (verdict !== "released") this.#done.add(entry.key);
+    if (!entry.deliveries.at(-1)?.link.alive && verdict === "acked" && this.unsentAcks < this.parts.maxUnacked) this.#unsentAcks.add(entry.key);
     entry.deliveries.forEach(({ link, id }) => this.tell(link, id, verdict, reason, retryAfterMs));
     this.#prefetcher.settled(entry, verdict === "requeued");
     this.adapt();

@@ -564,7 +564,8 @@ export class Session {
 
   /**
    * Closes the session gracefully within `timeoutMs`: it starts no further handler, returns unstarted pool jobs, waits
-   * for the running handlers and pending sends, and sends the acknowledgements. Do not await it in a handler. An agent or
+   * for the running handlers and pending sends, and sends the acknowledgements, if necessary after a reconnect.
+   * Do not await it in a handler. An agent or
    * worker then takes up to 2 s to announce the close, so that its unfinished messages lose no attempt and its launch completes.
    *
    * After the timeout, running calls fail, unless they are resumable. Their signals abort, and `onListenerError` gets the number of abandoned
@@ -585,6 +586,7 @@ export class Session {
     await Promise.race([handled, overdue]); // handlers may still send
     this.#outbox.refuse(closed());
     await Promise.race([this.#outbox.drained(), overdue]);
+    if (this.#inbox.awaitsRedeliveries) await this.awaitUnsentAcks();
     await Promise.race([this.#connection.link?.flush(), overdue]);
     const [calls, messages] = [this.#serving.running, this.#inbox.running];
     if (calls + messages > 0 && this.state !== "closed") {
@@ -600,6 +602,12 @@ export class Session {
       announced.abort();
     }
     this.#connection.close();
+  }
+
+  private async awaitUnsentAcks(): Promise<void> {
+    const { signal } = this.#overdue;
+    while (this.#inbox.awaitsRedeliveries && this.state !== "closed" && !signal.aborted) await sleep(this.env.clock, 20, signal);
+    if (this.#inbox.unsentAcks > 0) this.#failed(new AetherError("CLIENT_CLOSED", "closing with unsent acks; their messages may be redelivered"));
   }
 
   private frame(link: Link, frame: DownstreamMessage): void {
