@@ -365,5 +365,8 @@ func (r *reader) resume(ctx context.Context, stored map[string]int64) (initial [
 		start = min(start, position)
 	}
 	r.done.position, r.committed.position = start, start
+	if r.f.identity == identity { // a trigger has no spans
+		initial = append(initial, r.resumeSpans(stored, end, log)...)
+	}
 	return initial, nil
 }

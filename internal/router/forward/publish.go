@@ -73,6 +73,7 @@ func (r *reader) forward(ctx context.Context, list []match) bool {
 			case err.Retryable:
 				failed = append(failed, list[i])
 			default:
+				r.endSpan(list[i].route)
 				r.f.stats.Rejected.Add(1)
 				r.f.rejections.add(r.f.o.Routes[list[i].route].Name, err)
 			}

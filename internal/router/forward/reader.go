@@ -36,6 +36,9 @@ type reader struct {
 	after     map[int]int64 // by route: the position at which it resumed
 	opened    store.LogRef  // the router's, before these positions were read
 
+	skipped     map[int][]span // by route
+	skippedUpTo int64          // the highest end among them
+
 	// window bounds the uncommitted messages when a batch begins.
 	batchSize, window int
 
@@ -57,6 +60,7 @@ type reader struct {
 	batchMS         int64         // when the first message in flight was sent, or 0
 	last            store.Witness // the last entry that its tail has queued
 	done, committed progress
+	spanKeys        map[int]string // by route: the key of the span that its commits extend
 }
 
 // match is a message that a route takes.
@@ -75,6 +79,7 @@ type progress struct {
 func (f *Forwarder) newReader(partition int, lease presence.Lease) *reader {
 	r := &reader{
 		f: f, partition: partition, lease: lease, last: store.Witness{Reader: backlog.NewReader()}, after: map[int]int64{}, republishers: map[string]*router.Republisher{},
+		skipped: map[int][]span{}, spanKeys: map[int]string{},
 		queued: make(chan struct{}, 1), dequeued: make(chan struct{}, 1), windowMoved: make(chan struct{}, 1),
 	}
 	for i := range f.o.Routes {
@@ -98,7 +103,13 @@ func (r *reader) keys(route int) []string {
 
 // appendCommits adds the commits of a route's position to a list. Equal routes share a key, which the list gets once.
 func (r *reader) appendCommits(list []store.Commit, route int, position int64, log store.LogRef) []store.Commit {
-	for _, key := range r.keys(route) {
+	keys := r.keys(route)
+	r.mu.Lock()
+	if key, open := r.spanKeys[route]; open {
+		keys = append(keys, key)
+	}
+	r.mu.Unlock()
+	for _, key := range keys {
 		if !slices.ContainsFunc(list, func(c store.Commit) bool { return c.Address == key }) {
 			list = append(list, store.Commit{Identity: r.f.identity, Address: key, Position: uint64(position), Epoch: r.lease.Epoch, Log: log})
 		}
@@ -137,7 +148,7 @@ func (r *reader) enqueue(ctx context.Context, e streams.Entry) {
 		position := int64(streams.At(e.Offset, it.Index()))
 		var kept envelope.View
 		for _, route := range r.routes {
-			if position <= r.after[route] || !r.f.selector.takes(route, &v) {
+			if position <= r.after[route] || !r.f.selector.takes(route, &v) || r.alreadySent(route, position, &v) {
 				continue
 			}
 			if kept.Raw() == nil {
