@@ -38,6 +38,9 @@ type File struct {
 // Charge returns the bytes that a file counts for.
 func (f *File) Charge() int64 { return 1024 + f.Size }
 
+// IsTombstone reports whether [Files.TombstoneFile] has written the row.
+func (f *File) IsTombstone() bool { return f.State == FileExpired && f.Secret == "" }
+
 // FileRole is the relation of a file to a call.
 type FileRole string
 
@@ -85,6 +88,9 @@ type Files interface {
 	// ExpireFile moves a file to [FileExpired], and reports whether it is in that state. Without force it
 	// keeps a file that a call contains, and updates its DueAt.
 	ExpireFile(ctx context.Context, id string, force bool, now time.Time) (bool, error)
+	// TombstoneFile replaces a file's row and links by an expired row that keeps only the id and the
+	// workspace. It does nothing if the row is missing.
+	TombstoneFile(ctx context.Context, id string, createdAt, dueAt time.Time) error
 	// RemoveFile deletes a file's row and links. A missing file is no error.
 	RemoveFile(ctx context.Context, id string) error
 }

@@ -168,6 +168,18 @@ func (t *Tables) ExpireFile(ctx context.Context, id string, force bool, now time
 	return expired && err == nil, err
 }
 
+// TombstoneFile implements [store.Files]. An update would not run the triggers that adjust the quota.
+func (t *Tables) TombstoneFile(ctx context.Context, id string, createdAt, dueAt time.Time) error {
+	return t.db.Transact(ctx, "replace a file by a tombstone", func(w Writer) error {
+		var workspace string
+		found, err := one(w, `delete from files where id = $1 returning workspace`, []any{id}, &workspace)
+		if err == nil && found {
+			_, err = w.Exec(insertFile, id, workspace, "", "", "", int64(0), "", "", string(store.FileExpired), millis(createdAt), millis(dueAt))
+		}
+		return err
+	})
+}
+
 // RemoveFile implements [store.Files].
 func (t *Tables) RemoveFile(ctx context.Context, id string) error {
 	return t.db.Write(ctx, "remove a file", func(w Writer) error {

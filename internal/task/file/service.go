@@ -30,6 +30,10 @@ const (
 	storeTimeout = 10 * time.Second
 	// maxLookups bounds the concurrent checks of tickets, which any client can cause. Further ones wait.
 	maxLookups = 4
+	// tombstoneLifetime is how long sweeps look for the missing bytes of a deleted file.
+	tombstoneLifetime = 30 * 24 * time.Hour
+	// minRecheck and maxRecheck bound the time between two such lookups.
+	minRecheck, maxRecheck = time.Minute, 24 * time.Hour
 )
 
 // Options configure a [Service]. Store is required.
@@ -206,25 +210,43 @@ func (s *Service) expire(ctx context.Context, f *store.File, force bool) (delete
 	if expired, err := s.o.Store.ExpireFile(ctx, f.ID, force, s.o.Now()); err != nil || !expired && !force {
 		return false, err
 	}
-	s.warnIfMissing(ctx, f)
-	if err := s.o.Blobs.Delete(ctx, f.ID); err != nil {
-		return false, err
+	unseen := s.probe(ctx, f)
+	if !errors.Is(unseen, blob.ErrNotFound) {
+		if err := s.o.Blobs.Delete(ctx, f.ID); err != nil {
+			return false, err
+		}
 	}
-	return true, s.o.Store.RemoveFile(ctx, f.ID)
+	if unseen != nil {
+		return !f.IsTombstone(), s.keepTombstone(ctx, f)
+	}
+	return !f.IsTombstone(), s.o.Store.RemoveFile(ctx, f.ID)
 }
 
-// warnIfMissing logs a stored file whose bytes are not in this gateway's store. They may be in another
-// one, as after a change of files.url, and the deletion of the row leaves no other record of them.
-func (s *Service) warnIfMissing(ctx context.Context, f *store.File) {
-	if f.State != store.FileStored || f.Size == 0 {
-		return
+// probe fails if a file was uploaded completely, and this gateway cannot open its bytes.
+func (s *Service) probe(ctx context.Context, f *store.File) error {
+	if f.SHA256 == "" && !f.IsTombstone() {
+		return nil
 	}
-	lastByte, err := s.o.Blobs.Open(ctx, f.ID, f.Size-1)
+	content, err := s.o.Blobs.Open(ctx, f.ID, max(f.Size-1, 0))
 	if err == nil {
-		_ = lastByte.Close()
-	} else if errors.Is(err, blob.ErrNotFound) {
-		s.o.Logger.Warn("a file to delete is missing from the file store; if another files.url has it, delete it there", "file", f.ID)
+		_ = content.Close()
 	}
+	return err
+}
+
+// keepTombstone makes later sweeps look for a file's bytes, with exponential backoff. They may be in
+// another store, as after a change of files.url.
+func (s *Service) keepTombstone(ctx context.Context, f *store.File) error {
+	now := s.o.Now()
+	if !f.IsTombstone() {
+		s.o.Logger.Warn("a file to delete is missing from the file store; if another files.url has it, return to that within 30 days or delete it there", "file", f.ID)
+		return s.o.Store.TombstoneFile(ctx, f.ID, now, now.Add(minRecheck))
+	}
+	age := now.Sub(f.CreatedAt)
+	if age >= tombstoneLifetime {
+		return s.o.Store.RemoveFile(ctx, f.ID)
+	}
+	return s.o.Store.TombstoneFile(ctx, f.ID, f.CreatedAt, now.Add(min(max(age, minRecheck), maxRecheck)))
 }
 
 const needsStore = "this gateway has no file store; an operator enables files with the key files.url"

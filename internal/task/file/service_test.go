@@ -189,6 +189,47 @@ func TestDeletionNamesAFileOfAnotherStore(t *testing.T) {
 	})
 }
 
+// eraseElsewhere uploads a file, and erases it on a gateway with another store, which it returns.
+func (f *fixture) eraseElsewhere() *fixture {
+	f.tb.Helper()
+	ctx, other := f.tb.Context(), *f
+	ref := must(f.upload(f.announce(4), "abcd"))
+	link := must(f.Link(ctx, ref.GetId(), "ann")).GetTicket()
+	other.Service = file.New(file.Options{Store: f.db, Blobs: must(blob.OpenDirectory(f.tb.TempDir()))})
+	must(other.Erase(ctx, "ann"))
+	if _, err := f.Begin(ctx, link, file.Down, nil); err == nil {
+		f.tb.Fatal("the erased file is readable")
+	}
+	if rows := must(f.db.Files(ctx, store.FileQuery{Uploader: "ann"})); len(rows) > 0 {
+		f.tb.Errorf("the erased uploader still has %v", rows)
+	}
+	return &other
+}
+
+func TestRollbackDeletesTheBytesInTheFormerStore(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		f := setup(t)
+		f.eraseElsewhere().sweepAfter(29 * 24 * time.Hour)
+		f.sweepAfter(24 * time.Hour)
+		f.want(0)
+	})
+}
+
+func TestTombstoneLastsThirtyDays(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		other := setup(t).eraseElsewhere()
+		for _, want := range []int64{1024, 1024, 0} {
+			must(other.upload(other.announce(4), "abcd")) // the same sweep deletes it
+			other.sweepAfter(10 * 24 * time.Hour)
+			if charged := must(other.db.UsageOf(t.Context(), "w"))[store.UsageFiles]; charged != want {
+				t.Errorf("%d bytes are charged, want %d", charged, want)
+			}
+		}
+	})
+}
+
 func TestBackupHasTheStoredFiles(t *testing.T) {
 	t.Parallel()
 	f, archive := setup(t), filepath.Join(t.TempDir(), "backup")

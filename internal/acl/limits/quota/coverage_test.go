@@ -73,7 +73,7 @@ var unguardedWrites = map[string]string{
 	"SettleCharges": byReports,
 	"SaveSchedule":  bySchedules,
 	"WaitTask":      byWaits,
-	"LinkFile":      byFileRefs, "AdvanceFile": noGrowth,
+	"LinkFile":      byFileRefs, "AdvanceFile": noGrowth, "TombstoneFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks":    "a report of at most 8 KiB per task, which counts; the router checks the quota for each report",
 	"MarkNotified": noGrowth, "MarkMessagesRead": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
