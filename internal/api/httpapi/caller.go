@@ -42,6 +42,7 @@ type Caller struct {
 	workspace  string
 	baseURL    string // of the links in its responses
 	linksOnly  bool   // see Route
+	lossyBody  bool   // decoding the body replaces invalid characters with U+FFFD
 	generation uint32
 	accounts   []*limits.Account // one for each operation
 	charge     *charge

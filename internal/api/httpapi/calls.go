@@ -3,6 +3,7 @@ package httpapi
 import (
 	"context"
 	"maps"
+	"strings"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -96,6 +97,9 @@ func (c *Caller) Create(ctx context.Context, r Request) (id string, err error) {
 
 // withRequest uploads the files of a request, and passes its wire form to use, with a context for the store.
 func (c *Caller) withRequest(ctx context.Context, r Request, use func(context.Context, *aetherv1.CreateTaskRequest) error) error {
+	if c.lossyBody && strings.Contains(r.ContextID, "\ufffd") { // different ids would share one conversation
+		return wireerr.InvalidField("context_id", "it is not valid Unicode")
+	}
 	create := &aetherv1.CreateTaskRequest{
 		TaskType: r.Type, Workspace: r.To.Workspace(), ContextId: r.ContextID, IdempotencyKey: r.Key, Metadata: map[string]string{},
 		SeparateLaunch: true, Priority: r.Priority, CorrelationId: r.Label,

@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/api/hook"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
@@ -310,6 +311,7 @@ func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, ne
 	if err := c.account(r.Context(), body, route.Opaque); err != nil {
 		return c.denied("http request", route.Workspace, err)
 	}
+	c.lossyBody = !route.Opaque && !input.IsUnicodeJSON(body)
 	ctx, stop := c.watch(r.Context(), f.closing, out, f.o.EndTimeout)
 	defer stop()
 	in := admitted(ctx, r, body)

@@ -52,6 +52,9 @@ func TestCallsAndTheirOptions(t *testing.T) {
 	}
 	s.User("bob").Post("calls", withFiles).Want(403, "error.field=files[0].uri")
 
+	ann.Post(callAndWait, say("hi", `"context_id":"\ufffd\ud83d\ude00"`)).Want(200, "context_id=\ufffd😀")
+	ann.Post(callAndWait, `{"to":"billing","context_id":"cut","text":"\ud83d"}`).Want(200, "text=\ufffd")
+
 	slow := ann.Post("calls", say("slow", `"context_id":"c"`)).Want(202)
 	ann.Post("calls", say("hi", `"context_id":"c","when_busy":"reject"`)).Want(409, "error.code=ERR_CONVERSATION_BUSY")
 	ann.Post("calls/"+slow.At("id")+"/cancel", "").Want(200, "status=cancelled")
@@ -146,6 +149,7 @@ func TestBadInputNamesItsFieldAndStartsNoCall(t *testing.T) {
 		{"end_user", say("hi", `"end_user":"bob"`)},
 		{"context_id", say("hi", `"context_id":"\u0000"`)},
 		{"context_id", say("hi", `"context_id":"`+strings.Repeat("é", 200)+`"`)},
+		{"context_id", say("hi", `"context_id":"a\ud83d"`)},
 		{"attempts", say("hi", `"attempts":1.5`)},
 		{"deadline", say("hi", `"deadline":-1`)},
 		{"when_busy", say("hi", `"when_busy":"wait"`)},

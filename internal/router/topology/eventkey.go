@@ -1,12 +1,13 @@
 package topology
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 // EventKey says where an event has its key: "subject", "subject.N" for the subject's Nth segment, or a JSON
@@ -16,8 +17,6 @@ type EventKey string
 var (
 	eventKeyForm    = regexp.MustCompile(`^(subject(\.[1-9][0-9]{0,2})?|/([^~]|~[01])*)$`)
 	unescapePointer = strings.NewReplacer("~1", "/", "~0", "~")
-	// writtenReplacement matches U+FFFD in a JSON string.
-	writtenReplacement = regexp.MustCompile(`\x{FFFD}|\\u(?i:fffd)`)
 )
 
 // Valid reports whether the text has one of the three forms.
@@ -80,8 +79,7 @@ func (k EventKey) inPayload(payload []byte) (string, error) {
 	if text == "" {
 		return "", fmt.Errorf("the event lacks its key %s: its payload has no number there, and no text or an empty one", k)
 	}
-	// Decoding turns each invalid character into U+FFFD, so different keys would become one.
-	if strings.Count(text, "\ufffd") > len(writtenReplacement.FindAll(bytes.ToValidUTF8(value, nil), -1)) {
+	if !input.IsUnicodeJSON(value) {
 		return "", fmt.Errorf("the event's key %s is not valid Unicode", k)
 	}
 	return text, nil
