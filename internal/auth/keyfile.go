@@ -69,7 +69,7 @@ func LoadKeys(files ...KeyFile) (*Keys, error) {
 		for _, one := range found {
 			k, err := loadKey(one)
 			if err != nil {
-				problems = append(problems, fmt.Errorf("%s: %w", one.Path, err))
+				problems = append(problems, fmt.Errorf("%s: %w", input.SecretPath(one.Path), err))
 				continue
 			}
 			keys = append(keys, k)

@@ -16,6 +16,8 @@ func TestASecretInPlaceOfItsFileIsNotShown(t *testing.T) {
 		"AETHER_AUTH_PROVIDERS=[{issuer: 'http://127.0.0.1:1', audiences: [a], client_id: c, client_secret_file: 'VALUE'}]",
 		"AETHER_POSTGRES_PASSWORD_FILE=VALUE",
 		"AETHER_TLS_KEY_FILE=VALUE",
+		"AETHER_JWT_KEY_FILE=VALUE",
+		"AETHER_JWT_KEY_FILE=HS256:VALUE",
 	} {
 		for value, shown := range map[string]string{"s3cr3t": "***", "/s3cr3t/s3cr3t=": "/***", dir + "/s3cr3t": dir + "/***"} {
 			environ := []string{strings.ReplaceAll(setting, "VALUE", value), "AETHER_POSTGRES_URL=postgres://u@127.0.0.1:1/d", "AETHER_DATA_DIR=" + dir}

@@ -320,7 +320,7 @@ func TestNotes(t *testing.T) {
 // Printed values can be set again and yield the same configuration.
 func TestPrintedValuesCanBeSet(t *testing.T) {
 	t.Parallel()
-	file := writeFile(t, "streams: {placement: [{prefix: metric}, {address: 'ag::w::i::s'}, {prefix: ag, workspace: 'w'}]}\njwt: {key_file: [a.hs256, 'HS256:b']}\n")
+	file := writeFile(t, "streams: {placement: [{prefix: metric}, {address: 'ag::w::i::s'}, {prefix: ag, workspace: 'w'}]}\njwt: {key_file: [a.hs256, 'HS256:b.hs256']}\n")
 	first, err := Load(Options{Mode: Dev, File: file})
 	if err != nil {
 		t.Fatal(err)

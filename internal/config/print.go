@@ -67,9 +67,9 @@ func (c *Config) text(k *Key) string {
 	case *[]KeyFile:
 		shown := make([]string, len(*v))
 		for i, f := range *v {
-			shown[i] = f.Path
+			shown[i] = input.SecretPath(f.Path)
 			if f.Alg != "" {
-				shown[i] = f.Alg + ":" + f.Path
+				shown[i] = f.Alg + ":" + shown[i]
 			}
 		}
 		return strings.Join(shown, ",")

@@ -72,7 +72,7 @@ func TestValuesAreReadAsWritten(t *testing.T) {
 		{file: "topics: [{workspace: $W}, {workspace: '${W}'}]", env: "W=a", key: "topics", want: `[{workspace: "$W"}, {workspace: "a"}]`, former: `[{workspace: "$W"}, {workspace: "${W}"}]`},
 		{file: "rate.messages: ${RATE}", env: "RATE=7", key: "rate.messages", want: "7"},
 		{file: "data_dir: ~/aether", env: "HOME=/home/jo", key: "data_dir", want: "/home/jo/aether"},
-		{file: "jwt.key_file: ['HS256:~/k', $HOME/l.pem]", env: "HOME=/home/jo", key: "jwt.key_file", want: "HS256:/home/jo/k,/home/jo/l.pem"},
+		{file: "jwt.key_file: ['HS256:~/k.hs256', $HOME/l.pem]", env: "HOME=/home/jo", key: "jwt.key_file", want: "HS256:/home/jo/k.hs256,/home/jo/l.pem"},
 		{env: `AETHER_AUTH_AUDIENCE="api"`, key: "auth.audience", want: "api", former: `"api"`},
 		{env: "AETHER_LOG_LEVEL='debug'\r", key: "log.level", want: "debug"},
 		{env: `AETHER_LOG_LEVEL=""`, key: "log.level", want: "info"},

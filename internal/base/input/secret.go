@@ -5,13 +5,14 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"slices"
 )
 
 // SecretPath returns the path of a secret's file for output. It replaces the part that does not exist with "***",
-// because a user may have given the secret itself in place of its path.
+// because a user may have given the secret itself in place of its path. A name with a key file's extension is no secret.
 func SecretPath(path string) string {
 	resolved := Path(path)
-	if path == "" || Exists(resolved) {
+	if path == "" || Exists(resolved) || slices.Contains([]string{".pem", ".hs256"}, filepath.Ext(path)) {
 		return path
 	}
 	dir := filepath.Dir(resolved)
@@ -24,7 +25,7 @@ func SecretPath(path string) string {
 // SecretError applies [SecretPath] to the error of reading a secret's file. It keeps nil.
 func SecretError(err error) error {
 	failed, ok := errors.AsType[*fs.PathError](err)
-	if !ok || Exists(failed.Path) {
+	if !ok || SecretPath(failed.Path) == failed.Path {
 		return err
 	}
 	return fmt.Errorf("%s %s: %w; the name is omitted, because it may be the secret itself", failed.Op, SecretPath(failed.Path), failed.Err)
