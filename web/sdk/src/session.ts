@@ -564,8 +564,7 @@ export class Session {
 
   /**
    * Closes the session gracefully within `timeoutMs`: it starts no further handler, returns unstarted pool jobs, waits
-   * for the running handlers and pending sends, and sends the acknowledgements, if necessary after a reconnect.
-   * Do not await it in a handler. An agent or
+   * for the running handlers and pending sends, and sends the acknowledgements, if necessary after a reconnect. Do not await it in a handler. An agent or
    * worker then takes up to 2 s to announce the close, so that its unfinished messages lose no attempt and its launch completes.
    *
    * After the timeout, running calls fail, unless they are resumable. Their signals abort, and `onListenerError` gets the number of abandoned
