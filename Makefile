@@ -204,7 +204,7 @@ model:
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/router/delivery/...
 
 .PHONY: bench
-bench: ## Write bench/report.md (about 85 minutes, on an idle machine); QUICK=1: 6 minutes; CELLS=a,b SYSTEMS=a,b: only print those
+bench: ## Write bench/report.md (about 90 minutes, on an idle machine); QUICK=1: 6 minutes; CELLS=a,b SYSTEMS=a,b: only print those
 	scripts/go.sh run -C bench . $(if $(QUICK),-quick,-full) $(if $(CELLS)$(SYSTEMS),-cells '$(CELLS)' -systems '$(SYSTEMS)',-report report.md)
 
 # Check recovery times and latencies on real servers (needs an idle machine): ONLY=stages

@@ -2,7 +2,7 @@
 //
 //	go run -C bench .                     about a minute and a half: the most important figures
 //	go run -C bench . -quick              about six minutes: every cell, with few samples
-//	go run -C bench . -full               about 85 minutes: every cell, the previous release, enough samples for a p99
+//	go run -C bench . -full               about 90 minutes: every cell, the previous release, enough samples for a p99
 //	go run -C bench . -report report.md   the same, written to bench/report.md
 //	go run -C bench . -cells python       only the calls from Python, against JetStream and DBOS
 //	go run -C bench . -cells jetstream    only the comparison with NATS JetStream; -shrink 10 makes it smaller

@@ -43,7 +43,7 @@ func (o *options) wants(chosen []string, name string) bool {
 func parseFlags(args []string) (options, error) {
 	var o options
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
-	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 85 minutes")
+	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 90 minutes")
 	set.BoolVar(&o.quick, "quick", false, "run all cells, with few samples: about 6 minutes")
 	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file")
 	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 6, with -full 10, with -quick 1; at full size, the shortest cells have at least 20, and slow ones fewer unless -cells names them)")
