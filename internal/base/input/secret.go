@@ -5,14 +5,16 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
-	"slices"
+	"strings"
 )
 
 // SecretPath returns the path of a secret's file for output. It replaces the part that does not exist with "***",
 // because a user may have given the secret itself in place of its path. A name with a key file's extension is no secret.
 func SecretPath(path string) string {
 	resolved := Path(path)
-	if path == "" || Exists(resolved) || slices.Contains([]string{".pem", ".hs256"}, filepath.Ext(path)) {
+	extension := filepath.Ext(path)
+	namesKeyFile := extension == ".pem" || strings.HasPrefix(extension, ".hs256")
+	if path == "" || Exists(resolved) || namesKeyFile {
 		return path
 	}
 	dir := filepath.Dir(resolved)
