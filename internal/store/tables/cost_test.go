@@ -232,7 +232,7 @@ func TestCostOfAConversationWithoutStatistics(t *testing.T) {
 		noWrites := func(*store.ThreadView) ([]*store.TaskWrite, error) { return nil, nil }
 		blocked := func(t *store.Task) {
 			t.ContextID, t.Gate = t.ID, store.GateQueue
-			t.IdempotencyKey = strings.Repeat(t.ID, 6) // its index is then deeper than that of workspaces
+			t.IdempotencyKey = strings.Repeat(t.ID, 6) // long keys make their index larger
 		}
 		call := e.add(1, "ann", store.TaskQueued, blocked)[0].Task
 		call.IdempotencyKey = "unused"
