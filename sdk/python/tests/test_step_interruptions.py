@@ -231,3 +231,39 @@ async def test_stop_uses_no_attempt_and_makes_no_failure_final(world, attempts):
         await world.command("tasks", "retry", answer.id)
     await (await user.attach(answer.id)).text()
     assert tries == ["a", "b", "b", "a"]
+
+
+@pytest.mark.parametrize("in_step", [False, True], ids=["handler", "step"])
+@pytest.mark.parametrize("deletes", [False, True], ids=["get", "delete"])
+async def test_state_waits_for_a_step_that_is_stored_after_its_time_limit(
+    world, monkeypatch, in_step, deletes
+):
+    available, spill, now_ms = asyncio.Event(), Files.spill, Run.now_ms
+
+    async def handle(call):
+        async def stalling(*args):
+            monkeypatch.setattr(Files, "spill", spill)
+            monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 7_200_000)
+            call._run.nudge()
+            await available.wait()
+            return await spill(*args)
+
+        async def book():
+            await call.state.put("room", "7")
+            monkeypatch.setattr(Files, "spill", stalling)
+
+        async def use():
+            asyncio.get_running_loop().call_later(0.1, available.set)
+            if deletes:
+                await call.state.delete("room")
+            return (await call.state.get("room") or b"none").decode()
+
+        with pytest.raises(TimeoutError):
+            async with call.timeout(3600):
+                await call.step("book", book)
+        room = await (call.step("use", use) if in_step else use())
+        await call.ask("Go on?", key="go")
+        return room
+
+    answer = await start(world, handle, strict=True)
+    assert await replying(answer, "yes") == ("none" if deletes else "7")

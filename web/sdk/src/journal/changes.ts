@@ -50,6 +50,12 @@ export class Changes {
 
   constructor(private readonly order: Order) {}
 
+  /** Returns what an access must wait for: an owner that has returned, and for which the handler can no longer wait. */
+  settling(key: string): Promise<unknown> | undefined {
+    const [owner] = this.#byKey.get(key)?.keys() ?? [];
+    return this.order.strict && owner?.storing && owner.signal.aborted ? Promise.allSettled([owner.storing]) : undefined;
+  }
+
   /** Throws if the call is strict, and a running step other than `user` has changed the key. */
   requireFree(key: string, user: StepRun | undefined): void {
     const [owner] = this.#byKey.get(key)?.keys() ?? [];

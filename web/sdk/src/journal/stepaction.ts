@@ -115,7 +115,11 @@ export class StepAction implements Action {
       const tried = await this.#try(step, scope, operation, isLast).then((value) => ({ value }), (error: unknown) => ({ error }));
       const copy: StepCopy | undefined = run.output.copies.get(name);
       run.output.copies.delete(name);
-      if ("value" in tried) return this.#storeValue(operation, step, tried.value, copy);
+      if ("value" in tried) {
+        const storing: Promise<Result> = this.#storeValue(operation, step, tried.value, copy);
+        step.storing = storing;
+        return storing;
+      }
       scope.done();
       await this.#discard(step);
       signal.throwIfAborted();

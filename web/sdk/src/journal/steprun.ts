@@ -23,6 +23,8 @@ export interface Step extends ActivityWriter {
 export class StepRun extends ActivityWriter implements Step {
   /** The function has returned or thrown. */
   ended: boolean = false;
+  /** Settles when the value that it has returned is stored or discarded. */
+  storing: Promise<unknown> | undefined;
   wrote: boolean = false;
   /** It has written after its signal aborted, so its output or its state is incomplete. */
   refused: boolean = false;

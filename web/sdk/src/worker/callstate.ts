@@ -93,11 +93,14 @@ export class CallState {
     const { engine, step } = this.#run;
     checkLabel("the key", change.key);
     if (change.key === "") throw invalid("the key is empty");
+    const settling = engine?.changes.settling(change.key);
+    if (settling !== undefined && step) await settling;
     if (engine && step?.ended === false) {
       if (!step.signal.aborted || step.isLate()) engine.changes.add(step, change);
       return step.signal.aborted ? step.refuse() : undefined;
     }
     await this.#operate("put", [change.delete ? "delete" : "put", change.key], options, async (own): Promise<Uint8Array> => {
+      if (settling !== undefined) await settling;
       const included = engine?.changes.overwrite(change.key);
       if (engine?.state.records && included) {
         engine.state.log.append(included);
@@ -132,6 +135,8 @@ export class CallState {
       if (query.op === Op.GET) engine?.changes.requireFree(query.key, reader);
       return engine?.changes.visible(reader, covers) ?? [];
     };
+    const settling = query.op === Op.GET ? engine?.changes.settling(query.key) : undefined;
+    if (settling !== undefined) await settling;
     const before: StateChange[] = visible(); // their steps may end during the request
     const { entries, more } = await this.#fetch(query, options);
     const changes: StateChange[] = [...before, ...visible()];

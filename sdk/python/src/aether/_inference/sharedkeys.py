@@ -32,6 +32,9 @@ class SharedKeys(Changes):
         self._seen: set[str] = set()
         """The keys for which this turn has made an entry in `note_seen`."""
 
+    async def settle(self, key: str) -> None:
+        """No step owns a key."""
+
     def add(self, step: Step, change: StateChange) -> None:
         replaced = self._by_key.get(change.key, {}).get(step)
         size = self._bytes.get(step, 0) + len(change.value)

@@ -1,5 +1,7 @@
 """The changes of the state that running steps have made."""
 
+import asyncio
+
 from .. import proto as pb
 from ..errors import CallLimit, InvalidArgument
 from .log import StateChange
@@ -22,6 +24,12 @@ class Changes:
         self._owners: dict[str, Step] = {}
         self._by_step: dict[Step, dict[str, StateChange]] = {}
         self._bytes: dict[Step, int] = {}
+
+    async def settle(self, key: str) -> None:
+        """Waits for an owner that has returned, and for which the handler can no longer wait."""
+        owner = self._owners.get(key)
+        if owner is not None and owner.settling is not None:
+            await asyncio.wait([owner.settling])
 
     def add(self, step: Step, change: StateChange) -> None:
         self._require_free(change.key, step)

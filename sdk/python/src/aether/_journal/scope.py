@@ -1,5 +1,6 @@
 """Tells the SDK in which step its caller runs."""
 
+import asyncio
 import contextvars
 
 from .._calls.output import Source
@@ -18,6 +19,8 @@ class Step:
         self.may_retry = True
         self.sent: set[str] = set()
         """The keys of its `call.send`."""
+        self.settling: asyncio.Task[None] | None = None
+        """The task that stores its result, if the handler has given it up after it returned."""
 
     @property
     def key(self) -> str:

@@ -73,6 +73,7 @@ class CallState:
             await self._change_outside_steps(change)
             return
         await asyncio.sleep(0)  # A loop of writes must not block the event loop.
+        await self._changes.settle(change.key)
         if step.source.open:
             self._changes.add(step, change)  # It counts if the step succeeds after Stop.
         await self._turn.check()
@@ -86,6 +87,7 @@ class CallState:
             await self._run.rules.put(self._run, change, self._store)
 
     async def _store(self, change: StateChange) -> None:
+        await self._changes.settle(change.key)
         entry = self._changes.overwrite(change.key)
         if entry and self._run and self._run.ordered:
             self._run.log.append(entry)
@@ -110,6 +112,8 @@ class CallState:
         return pb.CallStateResponse.FromString(data)
 
     async def _read_with_changes(self, request: _Op, step: Step | None) -> pb.CallStateResponse:
+        if request.op == _Op.OP_TYPE_GET:
+            await self._changes.settle(request.key)
         changes = self._changes.visible(step, request)  # Their steps may end during the request.
         page = await self._fetch(request)
         changes |= self._changes.visible(step, request)

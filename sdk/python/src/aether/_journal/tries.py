@@ -93,6 +93,7 @@ class StepOperation(Operation):
         self._cause: BaseException | None = None
         self.in_thread = False
         self._storing = False
+        self._returned: Step | None = None
         self.observer = run.rules.observe_step(self.id, function)
         self._tries = 0
         self._started = 0.0
@@ -119,6 +120,8 @@ class StepOperation(Operation):
         return failure
 
     def interrupt(self) -> bool:
+        if self._returned is not None:
+            self._returned.settling = self.task
         if self.in_thread and self.task is not None:
             self._run.work.unwanted.add(self.task)
             if type_of(self._run.last_end) == "timeout":
@@ -184,6 +187,7 @@ class StepOperation(Operation):
                 if is_last or stored.code == DROP or hint > _MAX_BACKOFF:
                     return await self._store_failure(stored, error)
             else:
+                self._returned = step
                 return await self._store_value(step, value)
             self._storing = False
             log.warning(_TRY_FAILED, tries, options.name, self._run.turn.call_id, stored.message)

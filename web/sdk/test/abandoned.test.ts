@@ -1,0 +1,43 @@
+import assert from "node:assert/strict";
+import { after, before, describe, test } from "node:test";
+import { deferred } from "../src/events.js";
+import { Site } from "./sessions.js";
+
+describe("a step that is stored after its time limit", { concurrency: 4, timeout: 120_000 }, () => {
+  let site: Site;
+  before(async () => {
+    site = await Site.start();
+  });
+  after(() => site.close());
+
+  for (const place of ["handler", "step"]) {
+    for (const access of ["get", "delete"]) {
+      test(`delays a ${access} of its key in a ${place}`, async () => {
+        const name: string = `${place}-${access}`;
+        const available = deferred<void>();
+        await (await site.replica(name)).serve(
+          async (call) => {
+            const use = async (): Promise<string> => {
+              setTimeout(available.resolve, 100);
+              if (access === "delete") await call.state.delete("room");
+              return new TextDecoder().decode(await call.state.get("room"));
+            };
+            // On a busy machine, the limit can pass before the function has run.
+            for (let round: number = 1, booked: boolean = false; !booked; round++) {
+              const stall = (): Promise<void> => {
+                booked = true;
+                return available.promise;
+              };
+              const book = (): Promise<unknown> => call.step({ name: `book ${round}`, parse: stall }, () => call.state.put("room", "7"));
+              await assert.rejects(call.timeout(200 * round, book), { code: "CLIENT_TIMEOUT" });
+            }
+            await call.write(await (place === "step" ? call.step("use", use) : use()));
+          },
+          { strict: true },
+        );
+        const answer = await (await site.user(name)).call(`tb::demo::${name}`, "");
+        assert.equal(await answer.text(), access === "get" ? "7" : "");
+      });
+    }
+  }
+});
