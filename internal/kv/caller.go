@@ -22,6 +22,8 @@ type Caller struct {
 	Implementation string
 	// Home is the result of [Service.Home].
 	Home string
+	// Foreign is set for a client other than our SDKs, which check a scope and its user themselves.
+	Foreign bool
 }
 
 // The stored scope values. They equal the wire's, with additional ones for checkpoints and engines.
@@ -100,6 +102,9 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 		return pl, err
 	}
 	if scope == aetherv1.KVOperation_SCOPE_UNSPECIFIED {
+		if user != "" && c.Foreign { // the public Python SDK sends no scope for a name that it does not know
+			return pl, wireerr.New(wireerr.InvalidArgument, "user_id is set without a scope, so all users would share the key; check the scope's spelling")
+		}
 		scope = aetherv1.KVOperation_SCOPE_WORKSPACE
 	}
 	if s.o.SharedScopes && scope == aetherv1.KVOperation_SCOPE_WORKSPACE {

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 func TestSharedScopesSpanImplementations(t *testing.T) {
@@ -20,4 +21,16 @@ func TestSharedScopesSpanImplementations(t *testing.T) {
 			t.Errorf("%s: another implementation reads %q in two workspaces; want %q", scope, got, want)
 		}
 	}
+}
+
+func TestUserWithoutAScopeIsRejected(t *testing.T) {
+	t.Parallel()
+	b, c := newFixture(t, nil), agent("w", "a", "1")
+	c.Foreign = true
+	op := put("k", "v")
+	b.do(c, op)
+	op.UserId = "u"
+	b.rejected(c, op, wireerr.InvalidArgument, "user_id")
+	op.Scope = aetherv1.KVOperation_SCOPE_GLOBAL
+	b.do(c, op)
 }
