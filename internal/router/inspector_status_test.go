@@ -75,3 +75,12 @@ func TestMessageAckedBeyondAnOpenOneIsNotPending(t *testing.T) {
 		}
 	})
 }
+
+func TestStatusOfAMessageBehindAFullWindow(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		a, b := w.agent("a", client(0)), w.agent("b", client(1))
+		a.storesWithID(consumerAgent, "open", "waiting")
+		b.gets(time.Second, "open")
+		w.wantsStatus("waiting", inspect.StateStored, "max_unacked")
+	})
+}

@@ -24,6 +24,8 @@ const retryTimeout = time.Second
 // ReasonOffline is the reason of a message that only waits for its receiver.
 const ReasonOffline = "its receiver is not connected"
 
+const reasonBehind = "its receiver is connected, but has yet to read or acknowledge earlier messages; delivery pauses at max_unacked"
+
 const reasonExpired = "it expired before delivery or redelivery"
 
 // Status is the status of one message.
@@ -213,6 +215,9 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 		s.State, s.Deliveries = state, deliveries
 		if state == inspect.StateDelivered {
 			f.describeRetry(ctx, a, s)
+		}
+		if state == inspect.StateStored {
+			s.Reason = reasonBehind
 		}
 		return
 	}
