@@ -60,6 +60,7 @@ import { Rpc, unsupported } from "./calls/rpc.js";
 import type { CallServer, ServeOptions } from "./worker/serve.js";
 import { JournalCache } from "./journal/cache.js";
 import { Serving } from "./worker/serve.js";
+import { keepByteOrderMarks } from "./base/protobuftext.js";
 import { onSigterm } from "./base/sigterm.js";
 import { Checkpoints } from "./services/checkpoints.js";
 import type { KeySpace } from "./services/keys.js";
@@ -165,6 +166,7 @@ export class Session {
     place: () => void,
     context: AsyncStorage,
   ) {
+    keepByteOrderMarks();
     this.windowId = tab?.windowId ?? "";
     this.checkpoints = new Checkpoints(this.#execute);
     const log = (reason: unknown) => console.error("aether: a handler or a listener failed:", reason);

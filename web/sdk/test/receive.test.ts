@@ -252,3 +252,15 @@ test("an answer goes to whom the question names", async () => {
   );
   await s.close();
 });
+
+test("an id keeps its leading byte order mark, and so is no duplicate", async () => {
+  const b = bench();
+  const s = await b.connect();
+  const ids: string[] = ["7", "\ufeff7"];
+  const seen: string[] = [];
+  s.on("message", (m) => void seen.push(m.id));
+  for (const id of ids) b.gateway.stream.message(id);
+  await b.clock.advance(100);
+  assert.deepEqual(seen, ids);
+  await s.close();
+});
