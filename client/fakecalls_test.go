@@ -197,6 +197,8 @@ func describeOperation(op *aetherv1.TaskOperation) string {
 		return "ask " + op.GetReason()
 	case op.GetOp() == aetherv1.TaskOperation_OP_TYPE_REJECT && !op.GetFinal():
 		return "return"
+	case op.GetFinal() && strings.Contains(op.GetReason(), string(CodeQuotaExceeded)):
+		return "fail finally " + op.GetReason()
 	}
 	return strings.TrimSpace(strings.ToLower(strings.TrimPrefix(op.GetOp().String(), "OP_TYPE_")) + " " + op.GetReason())
 }

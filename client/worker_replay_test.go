@@ -174,7 +174,7 @@ func TestHowAStepEnds(t *testing.T) {
 		"Drop passes":         {func(*Call) (any, error) { return 1, Drop(down) }, []string{"void s", "fail " + Drop(down).Error()}},
 		"Reject passes":       {func(call *Call) (any, error) { return 1, call.Reject("no") }, []string{"void s", "reject no"}},
 		"a panic passes":      {func(*Call) (any, error) { panic("x") }, []string{"void s", "fail the handler panicked"}},
-		"a rejected save":     {func(*Call) (any, error) { return "full", nil }, []string{`save s="full"`, "void s", "fail client: ERR_QUOTA_EXCEEDED: because"}},
+		"a rejected save":     {func(*Call) (any, error) { return "full", nil }, []string{`save s="full"`, "void s", "fail finally client: ERR_QUOTA_EXCEEDED: because"}},
 		"no JSON":             {func(*Call) (any, error) { return func() {}, nil }, failedWith("the step's result cannot be stored as JSON: json: unsupported type: func()")},
 		"too large":           {func(*Call) (any, error) { return strings.Repeat("x", 999), nil }, failedWith("the step's result has 1001 bytes; the limit is 1000")},
 		"half of a character": {func(call *Call) (any, error) { return call.Write([]byte{0xc3}) }, failedWith("the step's output ends inside a UTF-8 character")},

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -32,6 +33,9 @@ type resumption struct {
 	workerCtx context.Context // its parent, which outlasts a release and the handler's return
 	changes   stateChanges
 	inputs    inputPositions
+
+	// lostResult is set if the quota had no room for a step's result. A further attempt would repeat the step.
+	lostResult atomic.Bool
 
 	mu    sync.Mutex
 	steps map[string]bool // all of the call, by name: whether this run has used it
@@ -92,7 +96,7 @@ func (r *resumption) resume(ctx context.Context, s *callServer) (op *aetherv1.Ta
 	if end.Failure != nil {
 		op = insteadOf(op, engineError(end.Failure))
 	}
-	op.Final = op.GetFinal() || end.Final
+	op.Final = op.GetFinal() || end.Final || op.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL && r.lostResult.Load()
 	if end.Replayed && !op.GetFinal() {
 		const note = "; the step was not run again, because the handler went on after this failure in an earlier attempt"
 		op.Reason = diagnostic.Clean(op.GetReason()+note, diagnostic.MaxReason)

@@ -241,6 +241,9 @@ func (s *stepRun) storeValue(value *aetherv1.CallStep) (_ *journal.Result, err e
 		if lostTurn(err) {
 			s.run.lose()
 		}
+		if CodeOf(err) == CodeQuotaExceeded {
+			s.run.lostResult.Store(true)
+		}
 		if s.run.stopped() {
 			s.keepLate(step)
 		}

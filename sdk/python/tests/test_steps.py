@@ -397,3 +397,22 @@ async def test_serve_warns_of_a_loop_that_hides_its_timers(world, monkeypatch, c
         assert "hides its timers" not in caplog.text
         resumable.serve(print, resumable=True, strict=True)
     assert caplog.text.count("hides its timers") == 1
+
+
+@pytest.mark.parametrize("strict", [True, False])
+async def test_step_whose_result_exceeds_the_quota_runs_once(own_world, strict):
+    world, ran = await own_world(AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE="100KB"), []
+
+    async def pay(call):
+        ran.append(call.attempt)
+        await call.write("paid")
+        return "x" * 200_000
+
+    async def handle(call):
+        await call.step("pay", pay, call)
+
+    agent = await world.serving(handle, resumable=True, strict=strict)
+    answer = await (await world.user()).call(agent.address, "", attempts=2)
+    with pytest.raises(aether.CallFailed, match="ERR_QUOTA_EXCEEDED"):
+        await answer.text()
+    assert ran == [1]

@@ -16,8 +16,8 @@ export class Site {
 
   private constructor(readonly gateway: Gateway) {}
 
-  static async start(): Promise<Site> {
-    return new Site(await Gateway.start());
+  static async start(settings: Record<string, string> = {}): Promise<Site> {
+    return new Site(await Gateway.start(settings));
   }
 
   async open(options: Partial<ConnectOptions>, env: Environment = platform()): Promise<Session> {

@@ -297,3 +297,14 @@ test("without strict, a repeated change of the state is compared whole", () => {
   order.apply(newEntry({ kind: Kind.RESULT, id: "step:other#0", result: { included: first.encode(2) } }));
   assert.deepEqual([1, 2].map((last) => new Accesses(order, "step", "key").noteChange(value(last), 1)), [false, true]);
 });
+
+test("a step whose result exceeds the quota runs once", async (t) => {
+  const site: Site = await Site.start({ AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE: "100KB" });
+  t.after(() => site.close());
+  let runs: number = 0;
+  const pay = (): string => String(++runs).repeat(200_000);
+  await (await site.replica("bank")).serve(async (call) => void (await call.step("pay", pay)), { strict: true });
+  const answer: Answer = await (await site.user("ann")).call("tb::demo::bank", "", { attempts: 2 });
+  await assert.rejects(answer.text(), /ERR_QUOTA_EXCEEDED/);
+  assert.equal(runs, 1);
+});

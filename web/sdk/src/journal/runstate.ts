@@ -25,6 +25,8 @@ export interface Host {
 
 /** The turn to which a run belongs. */
 export interface OwnedTurn {
+  /** The quota had no room for a step's result, so a further attempt would repeat the step. */
+  lostResult: boolean;
   /** Rejects if the turn has ended. Await it before code that may have a side effect. */
   confirm(): Promise<void>;
   operate(operation: Operation): Promise<void>;

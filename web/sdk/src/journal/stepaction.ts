@@ -7,7 +7,7 @@ import type { Part } from "../calls/part.js";
 import { StepCopy } from "../calls/stepcopy.js";
 import { sleep } from "../clock.js";
 import { lostTurn } from "../connection/responses.js";
-import { AetherError, messageOf, reasonOf } from "../errors.js";
+import { AetherError, is, messageOf, reasonOf } from "../errors.js";
 import type { Deferred } from "../events.js";
 import { deferred } from "../events.js";
 import type { CallStep } from "../gen/aether/v1/application_pb.js";
@@ -242,6 +242,7 @@ export class StepAction implements Action {
       return result;
     } catch (error) {
       if (lostTurn(error)) run.turn.reject(error);
+      if (is(error, AetherError) && error.code === "ERR_QUOTA_EXCEEDED") run.turn.lostResult = true;
       keepIfLate();
       await this.#discard(step);
       throw error;

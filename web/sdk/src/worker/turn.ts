@@ -20,6 +20,7 @@ const workerStopped: string = "the worker stopped";
 /** One assignment of a call, from its claim to its last operation. */
 export class Turn implements OwnedTurn {
   readonly run: Run;
+  lostResult: boolean = false;
   readonly #life: AbortController = new AbortController();
   readonly #confirmation: Confirmation;
   #rejected: { error: unknown } | undefined;
@@ -100,7 +101,7 @@ export class Turn implements OwnedTurn {
     const rejected = this.#rejected;
     const question: string | undefined = thrown && is(thrown.error, NeedsInput) ? thrown.error.message : undefined;
     const next: NextAttempt = nextAttemptOf(thrown?.error);
-    const fail: Operation = { op: Op.FAIL, final: final || next.dropped, retryAfterMs: BigInt(next.delayMs) };
+    const fail: Operation = { op: Op.FAIL, final: final || next.dropped || this.lostResult, retryAfterMs: BigInt(next.delayMs) };
     let failure: { error: unknown } | undefined = rejected ?? (question === undefined ? thrown : undefined);
     if (!sleep && run.output.incomplete("")) failure ??= { error: invalid("the output ends inside a surrogate pair") };
     try {

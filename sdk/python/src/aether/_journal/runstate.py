@@ -45,6 +45,8 @@ class RunState:
         """Set while a strict run has not repeated its journal."""
         self.last_begin_turn = 0
         self._assigned_version: int = assignment.call.version
+        self.lost_result = False
+        """The quota had no room for a step's result, so a further attempt would repeat the step."""
         self._aborted = False
         self._marked = 0
         """The size of the output at the last WRITE."""

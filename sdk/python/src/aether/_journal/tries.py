@@ -20,7 +20,7 @@ from .._calls.stepcopy import StepCopy
 from .._calls.taskinfo import MAX_ATTEMPTS
 from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
-from ..errors import Diverged, StepFailed
+from ..errors import Diverged, QuotaExceeded, StepFailed
 from . import scope
 from .log import StateChange
 from .operation import Operation, Postponed
@@ -281,6 +281,9 @@ class StepOperation(Operation):
         try:
             state = self._changes.commit(step, result)
             return await self._store(result, saved, state, step.source)
+        except QuotaExceeded:
+            self._run.lost_result = True
+            raise
         finally:
             step.source.copy = None
             self._changes.drop(step)

@@ -285,6 +285,8 @@ class Turn:
     async def _operate(self, operation: pb.TaskOperation, run: Run | None = None) -> bool:
         """Returns False if the turn has ended. A `run` adds its last entries."""
         operation.task_id, operation.turn = self.call.id, self.number
+        if operation.op == _Operation.OP_TYPE_FAIL and self._run and self._run.lost_result:
+            operation.final = True
         try:
             if run is None:
                 await operate(self._connection, operation, patient=True)
