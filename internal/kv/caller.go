@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -22,8 +23,6 @@ type Caller struct {
 	Implementation string
 	// Home is the result of [Service.Home].
 	Home string
-	// Foreign is set for a client other than our SDKs, which check a scope and its user themselves.
-	Foreign bool
 }
 
 // The stored scope values. They equal the wire's, with additional ones for checkpoints and engines.
@@ -96,15 +95,21 @@ func (s *Service) workspace(c *Caller, named string) (string, *wireerr.Error) {
 	return named, nil
 }
 
+// warnOfIgnoredUser logs at most once a minute. The request is valid, but may be a mistake: the public Python
+// SDK sends the default scope for a name that it does not know.
+func (s *Service) warnOfIgnoredUser(c *Caller, scope string) {
+	now, last := time.Now().Unix(), s.warnedAt.Load()
+	if now-last >= 60 && s.warnedAt.CompareAndSwap(last, now) {
+		s.o.Logger.Warn("a key request names a user, but all users share its scope; check the scope's spelling", "identity", c.Identity, "scope", scope)
+	}
+}
+
 // place resolves a scope to the keys that it means for the caller.
 func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, user string) (pl place, err *wireerr.Error) {
 	if err = c.checkKind(); err != nil {
 		return pl, err
 	}
 	if scope == aetherv1.KVOperation_SCOPE_UNSPECIFIED {
-		if user != "" && c.Foreign { // the public Python SDK sends no scope for a name that it does not know
-			return pl, wireerr.New(wireerr.InvalidArgument, "user_id is set without a scope, so all users would share the key; check the scope's spelling")
-		}
 		scope = aetherv1.KVOperation_SCOPE_WORKSPACE
 	}
 	if s.o.SharedScopes && scope == aetherv1.KVOperation_SCOPE_WORKSPACE {
@@ -137,6 +142,9 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 			return place{}, wireerr.New(wireerr.InvalidArgument, "user_id must name the user of this scope")
 		}
 		sp.Owner = user
+	}
+	if user != "" && sp.Owner != user {
+		s.warnOfIgnoredUser(c, scopeName)
 	}
 	if sp.Scope == scopeUserShared && !s.sharesWorkspace(c, user) {
 		return place{}, wireerr.New(wireerr.PermissionDenied, "the user is not a member of any of the caller's workspaces")

@@ -1,10 +1,11 @@
 package kv
 
 import (
+	"log/slog"
+	"strings"
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 func TestSharedScopesSpanImplementations(t *testing.T) {
@@ -23,14 +24,25 @@ func TestSharedScopesSpanImplementations(t *testing.T) {
 	}
 }
 
-func TestUserWithoutAScopeIsRejected(t *testing.T) {
+func TestUserThatTheScopeIgnoresIsLogged(t *testing.T) {
 	t.Parallel()
-	b, c := newFixture(t, nil), agent("w", "a", "1")
-	c.Foreign = true
-	op := put("k", "v")
-	b.do(c, op)
-	op.UserId = "u"
-	b.rejected(c, op, wireerr.InvalidArgument, "user_id")
-	op.Scope = aetherv1.KVOperation_SCOPE_GLOBAL
-	b.do(c, op)
+	var log strings.Builder
+	b := newFixture(t, func(o *Options) { o.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
+	for _, c := range []struct {
+		scope    aetherv1.KVOperation_Scope
+		user     string
+		warnings int
+	}{
+		{aetherv1.KVOperation_SCOPE_UNSPECIFIED, "", 0},
+		{aetherv1.KVOperation_SCOPE_USER, "u", 0},
+		{aetherv1.KVOperation_SCOPE_UNSPECIFIED, "u", 1},
+	} {
+		op := put("k", "v")
+		op.Scope, op.UserId = c.scope, c.user
+		b.do(agent("w", "a", "1"), op)
+		b.do(agent("w", "a", "1"), op)
+		if got := strings.Count(log.String(), "all users share its scope"); got != c.warnings {
+			t.Errorf("%v with user %q: %d warnings, want %d", c.scope, c.user, got, c.warnings)
+		}
+	}
 }
