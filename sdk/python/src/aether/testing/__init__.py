@@ -11,7 +11,7 @@ import pytest
 
 from ._gateway import DevGateway
 from ._sent import Sent
-from ._tester import STOP, AgentTester, ArgumentChanged, CallHeld, Outcome, RunsDiffer
+from ._tester import STOP, AgentTester, ArgumentChanged, CallHeld, Outcome, RunsDiffer, Script
 
 __all__ = [
     "STOP",
@@ -21,6 +21,7 @@ __all__ = [
     "DevGateway",
     "Outcome",
     "RunsDiffer",
+    "Script",
     "Sent",
     "agent_tester",
 ]
