@@ -118,6 +118,34 @@ func TestATreeIsShownWithItsStepsAndCancelledAsAWhole(t *testing.T) {
 	testwait.Eventually(t, "the child is cancelled", func() bool { return len(rowsOf(t, dir, "calls", "list", "--state", "cancelled")) == 2 })
 }
 
+func TestATreeShowsTheStepThatHoldsItUp(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	fail := make(chan struct{}, 1)
+	servePool(t, g, dir, "shop", func(ctx context.Context, call *client.Call) error {
+		_, err := client.RunStepWith(ctx, call, client.StepOptions{Name: "charge", Attempts: 2}, func(ctx context.Context, _ *client.Call) (string, error) {
+			select {
+			case <-fail:
+			case <-ctx.Done():
+			}
+			return "", io.EOF
+		})
+		return err
+	}, client.ServeStrict())
+	id := mustCall(t, connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann"), "tb::demo::shop")
+	shows := func(reason string) bool {
+		return regexp.MustCompile(`└─ step charge +unfinished .*` + reason).MatchString(succeed(t, nil, "calls", "tree", id, "--data-dir", dir))
+	}
+	testwait.Eventually(t, "the tree has the hanging step", func() bool { return shows("it has not returned") })
+	fail <- struct{}{}
+	testwait.Eventually(t, "the tree has the failed try", func() bool { return shows("try 1 has failed") })
+	succeed(t, nil, "calls", "cancel", id, "--data-dir", dir)
+	if shows("") {
+		t.Error("the cancelled call has an unfinished step")
+	}
+}
+
 func TestCallShowsAQuestionAndItsApproverReplies(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -33,6 +33,7 @@ type callTree struct {
 	children []*callTree
 	// divergences are the runs that differed from the journal.
 	divergences []*adminv1.CallDivergence
+	unfinished  []*adminv1.UnfinishedStep
 }
 
 // Run prints trees from their roots.
@@ -142,9 +143,10 @@ func readTree(ctx context.Context, o *operator, root *adminv1.Call, nodes map[st
 func (t *callTree) readSteps(ctx context.Context, o *operator) (err error) {
 	stepsOf := func(page *adminv1.ListCallStepsResponse) []*adminv1.CallStep {
 		t.divergences = append(t.divergences, page.GetDivergences()...)
+		t.unfinished = append(t.unfinished, page.GetUnfinished()...)
 		return page.GetSteps()
 	}
-	t.steps, err = gather(ctx, o, o.ListCallSteps, &adminv1.ListCallStepsRequest{CallId: t.GetCallId()}, everything, stepsOf)
+	t.steps, err = gather(ctx, o, o.ListCallSteps, &adminv1.ListCallStepsRequest{CallId: t.GetCallId(), IncludeUnfinished: true}, everything, stepsOf)
 	return err
 }
 
@@ -168,7 +170,7 @@ func (t *callTree) appendRows(rows [][]string, branch, indent string) [][]string
 	rows = append(rows, []string{branch + name, t.GetStatus(), t.GetTarget(), callReason(t.Call)})
 	for i, d := range t.divergences {
 		fork := "├─ "
-		if i == len(t.divergences)-1 && len(t.steps)+len(t.children) == 0 {
+		if i == len(t.divergences)-1 && len(t.steps)+len(t.children)+len(t.unfinished) == 0 {
 			fork = "└─ "
 		}
 		rows = append(rows, []string{indent + fork + "replay", "diverged", "", "the handler " + cmp.Or(d.GetDescription(), "differs from its journal")})
@@ -176,7 +178,7 @@ func (t *callTree) appendRows(rows [][]string, branch, indent string) [][]string
 	steps := slices.SortedStableFunc(slices.Values(t.steps), func(a, b *adminv1.CallStep) int { return cmp.Compare(a.GetAtMs(), b.GetAtMs()) })
 	for children := t.children; len(steps)+len(children) > 0; {
 		branch, below := indent+"├─ ", indent+"│  "
-		if len(steps)+len(children) == 1 {
+		if len(steps)+len(children)+len(t.unfinished) == 1 {
 			branch, below = indent+"└─ ", indent+"   "
 		}
 		if len(steps) > 0 && (len(children) == 0 || steps[0].GetAtMs() <= children[0].GetCreatedAtMs()) {
@@ -185,7 +187,24 @@ func (t *callTree) appendRows(rows [][]string, branch, indent string) [][]string
 			rows, children = children[0].appendRows(rows, branch, below), children[1:]
 		}
 	}
+	for i, step := range t.unfinished {
+		fork := "├─ "
+		if i == len(t.unfinished)-1 {
+			fork = "└─ "
+		}
+		rows = append(rows, []string{indent + fork + "step " + step.GetName(), "unfinished", "", unfinishedReason(step)})
+	}
 	return rows
+}
+
+func unfinishedReason(step *adminv1.UnfinishedStep) string {
+	switch {
+	case step.GetFailedTries() > 0:
+		return fmt.Sprintf("try %d has failed, and the next is due at %s; the agent's log has the error", step.GetFailedTries(), clock(step.GetDueAtMs()))
+	case step.GetDueAtMs() > 0:
+		return "it has asked for another try at " + clock(step.GetDueAtMs())
+	}
+	return "it has not returned"
 }
 
 func treeObjects(trees []*callTree) []map[string]any {
@@ -201,7 +220,11 @@ func treeObjects(trees []*callTree) []map[string]any {
 		for _, d := range t.divergences {
 			divergences = append(divergences, object(d))
 		}
-		o["divergences"] = divergences
+		unfinished := []map[string]any{}
+		for _, step := range t.unfinished {
+			unfinished = append(unfinished, object(step))
+		}
+		o["divergences"], o["unfinished"] = divergences, unfinished
 		objects = append(objects, o)
 	}
 	return objects

@@ -215,7 +215,7 @@ func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsReq
 	if isViewer(ctx) && r.GetIncludeData() {
 		return nil, errOperatorsOnly
 	}
-	_, err := s.visible(ctx, r.GetCallId())
+	call, err := s.visible(ctx, r.GetCallId())
 	if err != nil {
 		return nil, err
 	}
@@ -234,6 +234,11 @@ func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsReq
 			step.Files = callFiles(x.Files)
 		}
 		response.Steps = append(response.Steps, step)
+	}
+	if r.GetPageToken() == "" && r.GetIncludeUnfinished() && !call.State.Over() {
+		if response.Unfinished, err = s.unfinishedSteps(ctx, call.ID); err != nil {
+			return nil, err
+		}
 	}
 	if r.GetPageToken() == "" && !isViewer(ctx) {
 		response.Divergences, err = s.divergences(ctx, r.GetCallId())

@@ -27,6 +27,18 @@ func (s *Service) divergences(ctx context.Context, id string) (list []*adminv1.C
 	return list, nil
 }
 
+// unfinishedSteps returns the steps for which a call waits.
+func (s *Service) unfinishedSteps(ctx context.Context, id string) (list []*adminv1.UnfinishedStep, err error) {
+	steps, err := journal.UnfinishedSteps(ctx, s.o.Store, id)
+	if err != nil {
+		return nil, s.storeError("read the call's journal", err)
+	}
+	for _, step := range steps {
+		list = append(list, &adminv1.UnfinishedStep{Name: step.Name, FailedTries: step.FailedTries, DueAtMs: step.DueAtMS})
+	}
+	return list, nil
+}
+
 // writeJournal exports the entries of a call's journal. They have copies of replies, state and children's answers.
 func (x *export) writeJournal(ctx context.Context, id string) error {
 	return journal.EachEntry(ctx, x.o.Store, id, func(e *aetherv1.JournalEntry) {

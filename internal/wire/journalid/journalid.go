@@ -7,6 +7,7 @@ package journalid
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -15,6 +16,20 @@ const EndlessWait = "callback"
 
 // IsStep reports whether an id, or the key of a hibernation, belongs to a step.
 func IsStep(id string) bool { return strings.HasPrefix(id, "step:") }
+
+// StepName returns the name that the handler has given a step.
+func StepName(id string) string {
+	if number := strings.LastIndex(id, "#"); number >= 0 {
+		id = id[:number]
+	}
+	return strings.TrimPrefix(id, "step:")
+}
+
+// MakesFailuresFinal reports whether a new attempt keeps the failures that precede the begin of an operation.
+func MakesFailuresFinal(id string) bool {
+	kind, _, _ := strings.Cut(id, ":")
+	return slices.Contains([]string{"step", "child", "ask", "put", "reply", "send", "receive"}, kind)
+}
 
 // IsChild reports whether an operation makes a child.
 func IsChild(id string) bool { return strings.HasPrefix(id, "child:") }

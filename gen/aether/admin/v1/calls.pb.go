@@ -1505,10 +1505,12 @@ type ListCallStepsRequest struct {
 	// Also return the results.
 	IncludeData bool `protobuf:"varint,2,opt,name=include_data,json=includeData,proto3" json:"include_data,omitempty"`
 	// At most 500, which is also the default. A page with results also ends at about 2 MiB.
-	PageSize      int32  `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
-	PageToken     string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	PageSize  int32  `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	// Also return the unfinished steps of an open call. For that, the gateway reads its whole journal.
+	IncludeUnfinished bool `protobuf:"varint,5,opt,name=include_unfinished,json=includeUnfinished,proto3" json:"include_unfinished,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *ListCallStepsRequest) Reset() {
@@ -1569,13 +1571,22 @@ func (x *ListCallStepsRequest) GetPageToken() string {
 	return ""
 }
 
+func (x *ListCallStepsRequest) GetIncludeUnfinished() bool {
+	if x != nil {
+		return x.IncludeUnfinished
+	}
+	return false
+}
+
 // ListCallStepsResponse is a page of steps.
 type ListCallStepsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Steps         []*CallStep            `protobuf:"bytes,1,rep,name=steps,proto3" json:"steps,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
 	// On the first page: the last 20, oldest first.
-	Divergences   []*CallDivergence `protobuf:"bytes,3,rep,name=divergences,proto3" json:"divergences,omitempty"`
+	Divergences []*CallDivergence `protobuf:"bytes,3,rep,name=divergences,proto3" json:"divergences,omitempty"`
+	// On the first page: at most 500, by name.
+	Unfinished    []*UnfinishedStep `protobuf:"bytes,4,rep,name=unfinished,proto3" json:"unfinished,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1631,6 +1642,75 @@ func (x *ListCallStepsResponse) GetDivergences() []*CallDivergence {
 	return nil
 }
 
+func (x *ListCallStepsResponse) GetUnfinished() []*UnfinishedStep {
+	if x != nil {
+		return x.Unfinished
+	}
+	return nil
+}
+
+// UnfinishedStep is a step that the handler has begun, and that has no result yet.
+type UnfinishedStep struct {
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Name        string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	FailedTries uint32                 `protobuf:"varint,2,opt,name=failed_tries,json=failedTries,proto3" json:"failed_tries,omitempty"`
+	// When its latest try is or was due. It is 0 during the first try.
+	DueAtMs       int64 `protobuf:"varint,3,opt,name=due_at_ms,json=dueAtMs,proto3" json:"due_at_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UnfinishedStep) Reset() {
+	*x = UnfinishedStep{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UnfinishedStep) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UnfinishedStep) ProtoMessage() {}
+
+func (x *UnfinishedStep) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UnfinishedStep.ProtoReflect.Descriptor instead.
+func (*UnfinishedStep) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *UnfinishedStep) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *UnfinishedStep) GetFailedTries() uint32 {
+	if x != nil {
+		return x.FailedTries
+	}
+	return 0
+}
+
+func (x *UnfinishedStep) GetDueAtMs() int64 {
+	if x != nil {
+		return x.DueAtMs
+	}
+	return 0
+}
+
 // CallDivergence is a run of a handler that differed from its call's journal.
 type CallDivergence struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1645,7 +1725,7 @@ type CallDivergence struct {
 
 func (x *CallDivergence) Reset() {
 	*x = CallDivergence{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1657,7 +1737,7 @@ func (x *CallDivergence) String() string {
 func (*CallDivergence) ProtoMessage() {}
 
 func (x *CallDivergence) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1670,7 +1750,7 @@ func (x *CallDivergence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallDivergence.ProtoReflect.Descriptor instead.
 func (*CallDivergence) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *CallDivergence) GetAtMs() int64 {
@@ -1715,7 +1795,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1727,7 +1807,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1740,7 +1820,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *CallStep) GetName() string {
@@ -1816,7 +1896,7 @@ type ListCallFailuresRequest struct {
 
 func (x *ListCallFailuresRequest) Reset() {
 	*x = ListCallFailuresRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1828,7 +1908,7 @@ func (x *ListCallFailuresRequest) String() string {
 func (*ListCallFailuresRequest) ProtoMessage() {}
 
 func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1841,7 +1921,7 @@ func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresRequest.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ListCallFailuresRequest) GetCallId() string {
@@ -1861,7 +1941,7 @@ type ListCallFailuresResponse struct {
 
 func (x *ListCallFailuresResponse) Reset() {
 	*x = ListCallFailuresResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1873,7 +1953,7 @@ func (x *ListCallFailuresResponse) String() string {
 func (*ListCallFailuresResponse) ProtoMessage() {}
 
 func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1886,7 +1966,7 @@ func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresResponse.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ListCallFailuresResponse) GetFailures() []*CallFailure {
@@ -1910,7 +1990,7 @@ type CallFailure struct {
 
 func (x *CallFailure) Reset() {
 	*x = CallFailure{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1922,7 +2002,7 @@ func (x *CallFailure) String() string {
 func (*CallFailure) ProtoMessage() {}
 
 func (x *CallFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1935,7 +2015,7 @@ func (x *CallFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallFailure.ProtoReflect.Descriptor instead.
 func (*CallFailure) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *CallFailure) GetAttempt() int32 {
@@ -1988,7 +2068,7 @@ type RetryCallsRequest struct {
 
 func (x *RetryCallsRequest) Reset() {
 	*x = RetryCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2000,7 +2080,7 @@ func (x *RetryCallsRequest) String() string {
 func (*RetryCallsRequest) ProtoMessage() {}
 
 func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[24]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2013,7 +2093,7 @@ func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsRequest.ProtoReflect.Descriptor instead.
 func (*RetryCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{24}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *RetryCallsRequest) GetFilter() *CallFilter {
@@ -2083,7 +2163,7 @@ type RetryCallsResponse struct {
 
 func (x *RetryCallsResponse) Reset() {
 	*x = RetryCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2095,7 +2175,7 @@ func (x *RetryCallsResponse) String() string {
 func (*RetryCallsResponse) ProtoMessage() {}
 
 func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[25]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2108,7 +2188,7 @@ func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsResponse.ProtoReflect.Descriptor instead.
 func (*RetryCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{25}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *RetryCallsResponse) GetCalls() []*RetriedCall {
@@ -2142,7 +2222,7 @@ type RetriedCall struct {
 
 func (x *RetriedCall) Reset() {
 	*x = RetriedCall{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2154,7 +2234,7 @@ func (x *RetriedCall) String() string {
 func (*RetriedCall) ProtoMessage() {}
 
 func (x *RetriedCall) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[26]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2167,7 +2247,7 @@ func (x *RetriedCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetriedCall.ProtoReflect.Descriptor instead.
 func (*RetriedCall) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{26}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *RetriedCall) GetCallId() string {
@@ -2225,7 +2305,7 @@ type CallCounts struct {
 
 func (x *CallCounts) Reset() {
 	*x = CallCounts{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2237,7 +2317,7 @@ func (x *CallCounts) String() string {
 func (*CallCounts) ProtoMessage() {}
 
 func (x *CallCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[27]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2250,7 +2330,7 @@ func (x *CallCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallCounts.ProtoReflect.Descriptor instead.
 func (*CallCounts) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{27}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *CallCounts) GetRunning() int64 {
@@ -2309,7 +2389,7 @@ type ListReplicasRequest struct {
 
 func (x *ListReplicasRequest) Reset() {
 	*x = ListReplicasRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2321,7 +2401,7 @@ func (x *ListReplicasRequest) String() string {
 func (*ListReplicasRequest) ProtoMessage() {}
 
 func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[28]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2334,7 +2414,7 @@ func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasRequest.ProtoReflect.Descriptor instead.
 func (*ListReplicasRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{28}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ListReplicasRequest) GetWorkspace() string {
@@ -2371,7 +2451,7 @@ type ListReplicasResponse struct {
 
 func (x *ListReplicasResponse) Reset() {
 	*x = ListReplicasResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[29]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2383,7 +2463,7 @@ func (x *ListReplicasResponse) String() string {
 func (*ListReplicasResponse) ProtoMessage() {}
 
 func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[29]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2396,7 +2476,7 @@ func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasResponse.ProtoReflect.Descriptor instead.
 func (*ListReplicasResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{29}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ListReplicasResponse) GetImplementations() []*Replicas {
@@ -2440,7 +2520,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[30]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2452,7 +2532,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[30]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2465,7 +2545,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{30}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Replicas) GetWorkspace() string {
@@ -2662,17 +2742,25 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"reassigned\x18\x01 \x01(\x03R\n" +
 	"reassigned\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x18\n" +
-	"\askipped\x18\x03 \x03(\tR\askipped\"\x8e\x01\n" +
+	"\askipped\x18\x03 \x03(\tR\askipped\"\xbd\x01\n" +
 	"\x14ListCallStepsRequest\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12!\n" +
 	"\finclude_data\x18\x02 \x01(\bR\vincludeData\x12\x1b\n" +
 	"\tpage_size\x18\x03 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x04 \x01(\tR\tpageToken\"\xb3\x01\n" +
+	"page_token\x18\x04 \x01(\tR\tpageToken\x12-\n" +
+	"\x12include_unfinished\x18\x05 \x01(\bR\x11includeUnfinished\"\xf4\x01\n" +
 	"\x15ListCallStepsResponse\x12/\n" +
 	"\x05steps\x18\x01 \x03(\v2\x19.aether.admin.v1.CallStepR\x05steps\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12A\n" +
-	"\vdivergences\x18\x03 \x03(\v2\x1f.aether.admin.v1.CallDivergenceR\vdivergences\"e\n" +
+	"\vdivergences\x18\x03 \x03(\v2\x1f.aether.admin.v1.CallDivergenceR\vdivergences\x12?\n" +
+	"\n" +
+	"unfinished\x18\x04 \x03(\v2\x1f.aether.admin.v1.UnfinishedStepR\n" +
+	"unfinished\"c\n" +
+	"\x0eUnfinishedStep\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12!\n" +
+	"\ffailed_tries\x18\x02 \x01(\rR\vfailedTries\x12\x1a\n" +
+	"\tdue_at_ms\x18\x03 \x01(\x03R\adueAtMs\"e\n" +
 	"\x0eCallDivergence\x12\x13\n" +
 	"\x05at_ms\x18\x01 \x01(\x03R\x04atMs\x12\x1c\n" +
 	"\toperation\x18\x02 \x01(\tR\toperation\x12 \n" +
@@ -2759,7 +2847,7 @@ func file_aether_admin_v1_calls_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_calls_proto_rawDescData
 }
 
-var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 31)
+var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 32)
 var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*CallFilter)(nil),               // 0: aether.admin.v1.CallFilter
 	(*Call)(nil),                     // 1: aether.admin.v1.Call
@@ -2780,19 +2868,20 @@ var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*ReassignCallsResponse)(nil),    // 16: aether.admin.v1.ReassignCallsResponse
 	(*ListCallStepsRequest)(nil),     // 17: aether.admin.v1.ListCallStepsRequest
 	(*ListCallStepsResponse)(nil),    // 18: aether.admin.v1.ListCallStepsResponse
-	(*CallDivergence)(nil),           // 19: aether.admin.v1.CallDivergence
-	(*CallStep)(nil),                 // 20: aether.admin.v1.CallStep
-	(*ListCallFailuresRequest)(nil),  // 21: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallFailuresResponse)(nil), // 22: aether.admin.v1.ListCallFailuresResponse
-	(*CallFailure)(nil),              // 23: aether.admin.v1.CallFailure
-	(*RetryCallsRequest)(nil),        // 24: aether.admin.v1.RetryCallsRequest
-	(*RetryCallsResponse)(nil),       // 25: aether.admin.v1.RetryCallsResponse
-	(*RetriedCall)(nil),              // 26: aether.admin.v1.RetriedCall
-	(*CallCounts)(nil),               // 27: aether.admin.v1.CallCounts
-	(*ListReplicasRequest)(nil),      // 28: aether.admin.v1.ListReplicasRequest
-	(*ListReplicasResponse)(nil),     // 29: aether.admin.v1.ListReplicasResponse
-	(*Replicas)(nil),                 // 30: aether.admin.v1.Replicas
-	(*v1.ConversationEntry)(nil),     // 31: aether.v1.ConversationEntry
+	(*UnfinishedStep)(nil),           // 19: aether.admin.v1.UnfinishedStep
+	(*CallDivergence)(nil),           // 20: aether.admin.v1.CallDivergence
+	(*CallStep)(nil),                 // 21: aether.admin.v1.CallStep
+	(*ListCallFailuresRequest)(nil),  // 22: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallFailuresResponse)(nil), // 23: aether.admin.v1.ListCallFailuresResponse
+	(*CallFailure)(nil),              // 24: aether.admin.v1.CallFailure
+	(*RetryCallsRequest)(nil),        // 25: aether.admin.v1.RetryCallsRequest
+	(*RetryCallsResponse)(nil),       // 26: aether.admin.v1.RetryCallsResponse
+	(*RetriedCall)(nil),              // 27: aether.admin.v1.RetriedCall
+	(*CallCounts)(nil),               // 28: aether.admin.v1.CallCounts
+	(*ListReplicasRequest)(nil),      // 29: aether.admin.v1.ListReplicasRequest
+	(*ListReplicasResponse)(nil),     // 30: aether.admin.v1.ListReplicasResponse
+	(*Replicas)(nil),                 // 31: aether.admin.v1.Replicas
+	(*v1.ConversationEntry)(nil),     // 32: aether.v1.ConversationEntry
 }
 var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	5,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
@@ -2800,24 +2889,25 @@ var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	1,  // 2: aether.admin.v1.Call.failed_descendant:type_name -> aether.admin.v1.Call
 	2,  // 3: aether.admin.v1.Call.hold:type_name -> aether.admin.v1.CallHold
 	0,  // 4: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	31, // 5: aether.admin.v1.GetTranscriptResponse.entries:type_name -> aether.v1.ConversationEntry
+	32, // 5: aether.admin.v1.GetTranscriptResponse.entries:type_name -> aether.v1.ConversationEntry
 	1,  // 6: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
 	0,  // 7: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
 	0,  // 8: aether.admin.v1.ReassignCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	20, // 9: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
-	19, // 10: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
-	6,  // 11: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
-	23, // 12: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
-	0,  // 13: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	26, // 14: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
-	30, // 15: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
-	27, // 16: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
-	5,  // 17: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
-	18, // [18:18] is the sub-list for method output_type
-	18, // [18:18] is the sub-list for method input_type
-	18, // [18:18] is the sub-list for extension type_name
-	18, // [18:18] is the sub-list for extension extendee
-	0,  // [0:18] is the sub-list for field type_name
+	21, // 9: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
+	20, // 10: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
+	19, // 11: aether.admin.v1.ListCallStepsResponse.unfinished:type_name -> aether.admin.v1.UnfinishedStep
+	6,  // 12: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
+	24, // 13: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
+	0,  // 14: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	27, // 15: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
+	31, // 16: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
+	28, // 17: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
+	5,  // 18: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
+	19, // [19:19] is the sub-list for method output_type
+	19, // [19:19] is the sub-list for method input_type
+	19, // [19:19] is the sub-list for extension type_name
+	19, // [19:19] is the sub-list for extension extendee
+	0,  // [0:19] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }
@@ -2834,7 +2924,7 @@ func file_aether_admin_v1_calls_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_calls_proto_rawDesc), len(file_aether_admin_v1_calls_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   31,
+			NumMessages:   32,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/calls.proto.
  */
 export const file_aether_admin_v1_calls: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSKDAgoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJEgwKBGhlbGQYDiABKAgi+wUKBENhbGwSDwoHY2FsbF9pZBgBIAEoCRIOCgZzdGF0dXMYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg4KBnRhcmdldBgEIAEoCRIOCgZjYWxsZXIYBSABKAkSDgoGd29ya2VyGAYgASgJEhIKCmNvbnRleHRfaWQYByABKAkSEQoJcGFyZW50X2lkGAggASgJEgwKBGxpbmsYCSABKAkSDwoHYXR0ZW1wdBgKIAEoBRIUCgxtYXhfYXR0ZW1wdHMYCyABKAUSEgoKY3JlYXRlZF9hdBgMIAEoAxIOCgZyZWFzb24YDSABKAkSEgoKc3RlcF9jb3VudBgOIAEoBRIVCg1jcmVhdGVkX2F0X21zGA8gASgDEhUKDXN0YXJ0ZWRfYXRfbXMYECABKAMSEwoLZW5kZWRfYXRfbXMYESABKAMSFgoOZGVhZGxpbmVfYXRfbXMYEiABKAMSEQoJZHVlX2F0X21zGBMgASgDEhoKEmRpc2Nvbm5lY3RlZF9hdF9tcxgUIAEoAxIPCgdyb290X2lkGBUgASgJEgwKBGhlbGQYHCABKAgSFAoHdmVyc2lvbhgdIAEoDUgAiAEBEhUKDWF3YWl0ZWRfaW5wdXQYKCABKAkSDQoFdGl0bGUYFiABKAkSFAoMaW5wdXRfdG9rZW5zGBcgASgDEhUKDW91dHB1dF90b2tlbnMYGCABKAMSKwoGbGF1bmNoGBkgASgLMhsuYWV0aGVyLmFkbWluLnYxLkxhc3RMYXVuY2gSMAoRcXVldWVkX2Rlc2NlbmRhbnQYGiABKAsyFS5hZXRoZXIuYWRtaW4udjEuQ2FsbBIwChFmYWlsZWRfZGVzY2VuZGFudBgbIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEicKBGhvbGQYHiABKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbEhvbGQSEgoKY2hhdF90aXRsZRgpIAEoCRIPCgdleGNlcnB0GCogAygJQgoKCF92ZXJzaW9uIuIBCghDYWxsSG9sZBINCgVhdF9tcxgBIAEoAxIOCgZ3b3JrZXIYAiABKAkSEwoLZGVzY3JpcHRpb24YAyABKAkSEQoJdHJhY2ViYWNrGAQgASgJEg8KB21pc3NpbmcYBSADKAkSFQoNbWlzc2luZ19jb3VudBgGIAEoBRIXCg9oYW5kbGVyX3ZlcnNpb24YByABKA0SEwoLdW50aWxfcmV0cnkYCCABKAgSFQoIaW5zZXJ0ZWQYCSABKAlIAIgBARIVCg1taXNzaW5nX25hbWVzGAogAygJQgsKCV9pbnNlcnRlZCJQChNDb250aW51ZUNhbGxSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSDwoHbWlzc2luZxgCIAMoCRIXCg9oYW5kbGVyX3ZlcnNpb24YAyABKA0iFgoUQ29udGludWVDYWxsUmVzcG9uc2UiPQoKTGFzdExhdW5jaBIPCgd0YXNrX2lkGAEgASgJEg4KBnN0YXR1cxgCIAEoCRIOCgZyZWFzb24YAyABKAkiRgoIQ2FsbEZpbGUSDAoEbmFtZRgBIAEoCRISCgptZWRpYV90eXBlGAIgASgJEgwKBHNpemUYAyABKAQSCgoCaWQYBCABKAkiNwoTTGlua0NhbGxGaWxlUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEg8KB2ZpbGVfaWQYAiABKAkiJAoUTGlua0NhbGxGaWxlUmVzcG9uc2USDAoEcGF0aBgBIAEoCSK4AQoQTGlzdENhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCRIPCgdkZXRhaWxzGAQgASgIEhQKB3ZlcnNpb24YBSABKA1IAIgBARIOCgZzZWFyY2gYBiABKAkSDQoFY2hhdHMYByABKAhCCgoIX3ZlcnNpb24iOwoUR2V0VHJhbnNjcmlwdFJlcXVlc3QSDwoHY2FsbF9pZBgBIAEoCRISCgpwYWdlX3Rva2VuGAIgASgJIl8KFUdldFRyYW5zY3JpcHRSZXNwb25zZRItCgdlbnRyaWVzGAEgAygLMhwuYWV0aGVyLnYxLkNvbnZlcnNhdGlvbkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJ2ChFMaXN0Q2FsbHNSZXNwb25zZRIkCgVjYWxscxgBIAMoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRINCgV0b3RhbBgDIAEoAxITCgt0b3RhbF9leGFjdBgEIAEoCCJlChJDYW5jZWxDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISDgoGcmVhc29uGAIgASgJEhIKCnBhZ2VfdG9rZW4YAyABKAkiUwoTQ2FuY2VsQ2FsbHNSZXNwb25zZRIRCgljYW5jZWxsZWQYASABKAMSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhAKCHdhcm5pbmdzGAMgAygJIpABChRSZWFzc2lnbkNhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIQCghhcHByb3ZlchgCIAEoCRIUCgxuZXdfYXBwcm92ZXIYAyABKAkSDwoHZHJ5X3J1bhgEIAEoCBISCgpwYWdlX3Rva2VuGAUgASgJIlUKFVJlYXNzaWduQ2FsbHNSZXNwb25zZRISCgpyZWFzc2lnbmVkGAEgASgDEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIPCgdza2lwcGVkGAMgAygJImQKFExpc3RDYWxsU3RlcHNSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSFAoMaW5jbHVkZV9kYXRhGAIgASgIEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIpABChVMaXN0Q2FsbFN0ZXBzUmVzcG9uc2USKAoFc3RlcHMYASADKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbFN0ZXASFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEjQKC2RpdmVyZ2VuY2VzGAMgAygLMh8uYWV0aGVyLmFkbWluLnYxLkNhbGxEaXZlcmdlbmNlIkcKDkNhbGxEaXZlcmdlbmNlEg0KBWF0X21zGAEgASgDEhEKCW9wZXJhdGlvbhgCIAEoCRITCgtkZXNjcmlwdGlvbhgDIAEoCSK4AQoIQ2FsbFN0ZXASDAoEbmFtZRgBIAEoCRIPCgdhdHRlbXB0GAIgASgFEg4KBmZhaWxlZBgDIAEoCBISCgptZWRpYV90eXBlGAQgASgJEgwKBGRhdGEYBSABKAwSDQoFYXRfbXMYBiABKAMSKAoFZmlsZXMYByADKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbGUSEwoLZHVyYXRpb25fbXMYCCABKAMSDQoFdHJpZXMYCSABKAUiKgoXTGlzdENhbGxGYWlsdXJlc1JlcXVlc3QSDwoHY2FsbF9pZBgBIAEoCSJKChhMaXN0Q2FsbEZhaWx1cmVzUmVzcG9uc2USLgoIZmFpbHVyZXMYASADKAsyHC5hZXRoZXIuYWRtaW4udjEuQ2FsbEZhaWx1cmUiTwoLQ2FsbEZhaWx1cmUSDwoHYXR0ZW1wdBgBIAEoBRINCgVhdF9tcxgCIAEoAxINCgVjYXVzZRgDIAEoCRIRCgl0cmFjZWJhY2sYBCABKAki3gEKEVJldHJ5Q2FsbHNSZXF1ZXN0EisKBmZpbHRlchgBIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsRmlsdGVyEhcKD2ZhaWxlZF9zaW5jZV9tcxgCIAEoAxIXCg9mYWlsZWRfdW50aWxfbXMYAyABKAMSFgoOZXJyb3JfY29udGFpbnMYBCABKAkSDgoGcmVhc29uGAUgASgJEh0KFWluY2x1ZGVfbm9uX3Jlc3VtYWJsZRgGIAEoCBIPCgdkcnlfcnVuGAcgASgIEhIKCnBhZ2VfdG9rZW4YCCABKAkiWgoSUmV0cnlDYWxsc1Jlc3BvbnNlEisKBWNhbGxzGAEgAygLMhwuYWV0aGVyLmFkbWluLnYxLlJldHJpZWRDYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJmCgtSZXRyaWVkQ2FsbBIPCgdjYWxsX2lkGAEgASgJEg4KBnRhcmdldBgCIAEoCRIPCgdza2lwcGVkGAMgASgJEhQKDHN0YXJ0c19hZ2FpbhgEIAEoCBIPCgd3YXJuaW5nGAUgASgJInYKCkNhbGxDb3VudHMSDwoHcnVubmluZxgBIAEoAxIOCgZxdWV1ZWQYAiABKAMSDwoHd2FpdGluZxgDIAEoAxIOCgZmYWlsZWQYBCABKAMSGAoQb2xkZXN0X3F1ZXVlZF9tcxgFIAEoAxIMCgRoZWxkGAYgASgDIk8KE0xpc3RSZXBsaWNhc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIncKFExpc3RSZXBsaWNhc1Jlc3BvbnNlEjIKD2ltcGxlbWVudGF0aW9ucxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5SZXBsaWNhcxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSEgoKaW5jb21wbGV0ZRgDIAEoCCLDAQoIUmVwbGljYXMSEQoJd29ya3NwYWNlGAEgASgJEhYKDmltcGxlbWVudGF0aW9uGAIgASgJEhIKCnJlZ2lzdGVyZWQYAyABKAgSEAoIcmVwbGljYXMYBCABKAMSDQoFc2xvdHMYBSABKAMSKgoFY2FsbHMYBiABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIrCgZsYXVuY2gYByABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaEI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM", [file_aether_v1_call]);
+  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSKDAgoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJEgwKBGhlbGQYDiABKAgi+wUKBENhbGwSDwoHY2FsbF9pZBgBIAEoCRIOCgZzdGF0dXMYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg4KBnRhcmdldBgEIAEoCRIOCgZjYWxsZXIYBSABKAkSDgoGd29ya2VyGAYgASgJEhIKCmNvbnRleHRfaWQYByABKAkSEQoJcGFyZW50X2lkGAggASgJEgwKBGxpbmsYCSABKAkSDwoHYXR0ZW1wdBgKIAEoBRIUCgxtYXhfYXR0ZW1wdHMYCyABKAUSEgoKY3JlYXRlZF9hdBgMIAEoAxIOCgZyZWFzb24YDSABKAkSEgoKc3RlcF9jb3VudBgOIAEoBRIVCg1jcmVhdGVkX2F0X21zGA8gASgDEhUKDXN0YXJ0ZWRfYXRfbXMYECABKAMSEwoLZW5kZWRfYXRfbXMYESABKAMSFgoOZGVhZGxpbmVfYXRfbXMYEiABKAMSEQoJZHVlX2F0X21zGBMgASgDEhoKEmRpc2Nvbm5lY3RlZF9hdF9tcxgUIAEoAxIPCgdyb290X2lkGBUgASgJEgwKBGhlbGQYHCABKAgSFAoHdmVyc2lvbhgdIAEoDUgAiAEBEhUKDWF3YWl0ZWRfaW5wdXQYKCABKAkSDQoFdGl0bGUYFiABKAkSFAoMaW5wdXRfdG9rZW5zGBcgASgDEhUKDW91dHB1dF90b2tlbnMYGCABKAMSKwoGbGF1bmNoGBkgASgLMhsuYWV0aGVyLmFkbWluLnYxLkxhc3RMYXVuY2gSMAoRcXVldWVkX2Rlc2NlbmRhbnQYGiABKAsyFS5hZXRoZXIuYWRtaW4udjEuQ2FsbBIwChFmYWlsZWRfZGVzY2VuZGFudBgbIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEicKBGhvbGQYHiABKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbEhvbGQSEgoKY2hhdF90aXRsZRgpIAEoCRIPCgdleGNlcnB0GCogAygJQgoKCF92ZXJzaW9uIuIBCghDYWxsSG9sZBINCgVhdF9tcxgBIAEoAxIOCgZ3b3JrZXIYAiABKAkSEwoLZGVzY3JpcHRpb24YAyABKAkSEQoJdHJhY2ViYWNrGAQgASgJEg8KB21pc3NpbmcYBSADKAkSFQoNbWlzc2luZ19jb3VudBgGIAEoBRIXCg9oYW5kbGVyX3ZlcnNpb24YByABKA0SEwoLdW50aWxfcmV0cnkYCCABKAgSFQoIaW5zZXJ0ZWQYCSABKAlIAIgBARIVCg1taXNzaW5nX25hbWVzGAogAygJQgsKCV9pbnNlcnRlZCJQChNDb250aW51ZUNhbGxSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSDwoHbWlzc2luZxgCIAMoCRIXCg9oYW5kbGVyX3ZlcnNpb24YAyABKA0iFgoUQ29udGludWVDYWxsUmVzcG9uc2UiPQoKTGFzdExhdW5jaBIPCgd0YXNrX2lkGAEgASgJEg4KBnN0YXR1cxgCIAEoCRIOCgZyZWFzb24YAyABKAkiRgoIQ2FsbEZpbGUSDAoEbmFtZRgBIAEoCRISCgptZWRpYV90eXBlGAIgASgJEgwKBHNpemUYAyABKAQSCgoCaWQYBCABKAkiNwoTTGlua0NhbGxGaWxlUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEg8KB2ZpbGVfaWQYAiABKAkiJAoUTGlua0NhbGxGaWxlUmVzcG9uc2USDAoEcGF0aBgBIAEoCSK4AQoQTGlzdENhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCRIPCgdkZXRhaWxzGAQgASgIEhQKB3ZlcnNpb24YBSABKA1IAIgBARIOCgZzZWFyY2gYBiABKAkSDQoFY2hhdHMYByABKAhCCgoIX3ZlcnNpb24iOwoUR2V0VHJhbnNjcmlwdFJlcXVlc3QSDwoHY2FsbF9pZBgBIAEoCRISCgpwYWdlX3Rva2VuGAIgASgJIl8KFUdldFRyYW5zY3JpcHRSZXNwb25zZRItCgdlbnRyaWVzGAEgAygLMhwuYWV0aGVyLnYxLkNvbnZlcnNhdGlvbkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJ2ChFMaXN0Q2FsbHNSZXNwb25zZRIkCgVjYWxscxgBIAMoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRINCgV0b3RhbBgDIAEoAxITCgt0b3RhbF9leGFjdBgEIAEoCCJlChJDYW5jZWxDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISDgoGcmVhc29uGAIgASgJEhIKCnBhZ2VfdG9rZW4YAyABKAkiUwoTQ2FuY2VsQ2FsbHNSZXNwb25zZRIRCgljYW5jZWxsZWQYASABKAMSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhAKCHdhcm5pbmdzGAMgAygJIpABChRSZWFzc2lnbkNhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIQCghhcHByb3ZlchgCIAEoCRIUCgxuZXdfYXBwcm92ZXIYAyABKAkSDwoHZHJ5X3J1bhgEIAEoCBISCgpwYWdlX3Rva2VuGAUgASgJIlUKFVJlYXNzaWduQ2FsbHNSZXNwb25zZRISCgpyZWFzc2lnbmVkGAEgASgDEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIPCgdza2lwcGVkGAMgAygJIoABChRMaXN0Q2FsbFN0ZXBzUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJEhQKDGluY2x1ZGVfZGF0YRgCIAEoCBIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCRIaChJpbmNsdWRlX3VuZmluaXNoZWQYBSABKAgixQEKFUxpc3RDYWxsU3RlcHNSZXNwb25zZRIoCgVzdGVwcxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5DYWxsU3RlcBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSNAoLZGl2ZXJnZW5jZXMYAyADKAsyHy5hZXRoZXIuYWRtaW4udjEuQ2FsbERpdmVyZ2VuY2USMwoKdW5maW5pc2hlZBgEIAMoCzIfLmFldGhlci5hZG1pbi52MS5VbmZpbmlzaGVkU3RlcCJHCg5VbmZpbmlzaGVkU3RlcBIMCgRuYW1lGAEgASgJEhQKDGZhaWxlZF90cmllcxgCIAEoDRIRCglkdWVfYXRfbXMYAyABKAMiRwoOQ2FsbERpdmVyZ2VuY2USDQoFYXRfbXMYASABKAMSEQoJb3BlcmF0aW9uGAIgASgJEhMKC2Rlc2NyaXB0aW9uGAMgASgJIrgBCghDYWxsU3RlcBIMCgRuYW1lGAEgASgJEg8KB2F0dGVtcHQYAiABKAUSDgoGZmFpbGVkGAMgASgIEhIKCm1lZGlhX3R5cGUYBCABKAkSDAoEZGF0YRgFIAEoDBINCgVhdF9tcxgGIAEoAxIoCgVmaWxlcxgHIAMoCzIZLmFldGhlci5hZG1pbi52MS5DYWxsRmlsZRITCgtkdXJhdGlvbl9tcxgIIAEoAxINCgV0cmllcxgJIAEoBSIqChdMaXN0Q2FsbEZhaWx1cmVzUmVxdWVzdBIPCgdjYWxsX2lkGAEgASgJIkoKGExpc3RDYWxsRmFpbHVyZXNSZXNwb25zZRIuCghmYWlsdXJlcxgBIAMoCzIcLmFldGhlci5hZG1pbi52MS5DYWxsRmFpbHVyZSJPCgtDYWxsRmFpbHVyZRIPCgdhdHRlbXB0GAEgASgFEg0KBWF0X21zGAIgASgDEg0KBWNhdXNlGAMgASgJEhEKCXRyYWNlYmFjaxgEIAEoCSLeAQoRUmV0cnlDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISFwoPZmFpbGVkX3NpbmNlX21zGAIgASgDEhcKD2ZhaWxlZF91bnRpbF9tcxgDIAEoAxIWCg5lcnJvcl9jb250YWlucxgEIAEoCRIOCgZyZWFzb24YBSABKAkSHQoVaW5jbHVkZV9ub25fcmVzdW1hYmxlGAYgASgIEg8KB2RyeV9ydW4YByABKAgSEgoKcGFnZV90b2tlbhgIIAEoCSJaChJSZXRyeUNhbGxzUmVzcG9uc2USKwoFY2FsbHMYASADKAsyHC5hZXRoZXIuYWRtaW4udjEuUmV0cmllZENhbGwSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJImYKC1JldHJpZWRDYWxsEg8KB2NhbGxfaWQYASABKAkSDgoGdGFyZ2V0GAIgASgJEg8KB3NraXBwZWQYAyABKAkSFAoMc3RhcnRzX2FnYWluGAQgASgIEg8KB3dhcm5pbmcYBSABKAkidgoKQ2FsbENvdW50cxIPCgdydW5uaW5nGAEgASgDEg4KBnF1ZXVlZBgCIAEoAxIPCgd3YWl0aW5nGAMgASgDEg4KBmZhaWxlZBgEIAEoAxIYChBvbGRlc3RfcXVldWVkX21zGAUgASgDEgwKBGhlbGQYBiABKAMiTwoTTGlzdFJlcGxpY2FzUmVxdWVzdBIRCgl3b3Jrc3BhY2UYASABKAkSEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkidwoUTGlzdFJlcGxpY2FzUmVzcG9uc2USMgoPaW1wbGVtZW50YXRpb25zGAEgAygLMhkuYWV0aGVyLmFkbWluLnYxLlJlcGxpY2FzEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRISCgppbmNvbXBsZXRlGAMgASgIIsMBCghSZXBsaWNhcxIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSEgoKcmVnaXN0ZXJlZBgDIAEoCBIQCghyZXBsaWNhcxgEIAEoAxINCgVzbG90cxgFIAEoAxIqCgVjYWxscxgGIAEoCzIbLmFldGhlci5hZG1pbi52MS5DYWxsQ291bnRzEisKBmxhdW5jaBgHIAEoCzIbLmFldGhlci5hZG1pbi52MS5MYXN0TGF1bmNoQj9aPWdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL2FkbWluL3YxO2FkbWludjFiBnByb3RvMw", [file_aether_v1_call]);
 
 /**
  * CallFilter selects calls; empty fields match all.
@@ -880,6 +880,13 @@ export type ListCallStepsRequest = Message<"aether.admin.v1.ListCallStepsRequest
    * @generated from field: string page_token = 4;
    */
   pageToken: string;
+
+  /**
+   * Also return the unfinished steps of an open call. For that, the gateway reads its whole journal.
+   *
+   * @generated from field: bool include_unfinished = 5;
+   */
+  includeUnfinished: boolean;
 };
 
 /**
@@ -911,6 +918,13 @@ export type ListCallStepsResponse = Message<"aether.admin.v1.ListCallStepsRespon
    * @generated from field: repeated aether.admin.v1.CallDivergence divergences = 3;
    */
   divergences: CallDivergence[];
+
+  /**
+   * On the first page: at most 500, by name.
+   *
+   * @generated from field: repeated aether.admin.v1.UnfinishedStep unfinished = 4;
+   */
+  unfinished: UnfinishedStep[];
 };
 
 /**
@@ -919,6 +933,37 @@ export type ListCallStepsResponse = Message<"aether.admin.v1.ListCallStepsRespon
  */
 export const ListCallStepsResponseSchema: GenMessage<ListCallStepsResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_calls, 18);
+
+/**
+ * UnfinishedStep is a step that the handler has begun, and that has no result yet.
+ *
+ * @generated from message aether.admin.v1.UnfinishedStep
+ */
+export type UnfinishedStep = Message<"aether.admin.v1.UnfinishedStep"> & {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * @generated from field: uint32 failed_tries = 2;
+   */
+  failedTries: number;
+
+  /**
+   * When its latest try is or was due. It is 0 during the first try.
+   *
+   * @generated from field: int64 due_at_ms = 3;
+   */
+  dueAtMs: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.UnfinishedStep.
+ * Use `create(UnfinishedStepSchema)` to create a new message.
+ */
+export const UnfinishedStepSchema: GenMessage<UnfinishedStep> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 19);
 
 /**
  * CallDivergence is a run of a handler that differed from its call's journal.
@@ -951,7 +996,7 @@ export type CallDivergence = Message<"aether.admin.v1.CallDivergence"> & {
  * Use `create(CallDivergenceSchema)` to create a new message.
  */
 export const CallDivergenceSchema: GenMessage<CallDivergence> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 19);
+  messageDesc(file_aether_admin_v1_calls, 20);
 
 /**
  * CallStep is a stored step; see aether.v1.CallStep.
@@ -1016,7 +1061,7 @@ export type CallStep = Message<"aether.admin.v1.CallStep"> & {
  * Use `create(CallStepSchema)` to create a new message.
  */
 export const CallStepSchema: GenMessage<CallStep> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 20);
+  messageDesc(file_aether_admin_v1_calls, 21);
 
 /**
  * ListCallFailuresRequest names a call.
@@ -1035,7 +1080,7 @@ export type ListCallFailuresRequest = Message<"aether.admin.v1.ListCallFailuresR
  * Use `create(ListCallFailuresRequestSchema)` to create a new message.
  */
 export const ListCallFailuresRequestSchema: GenMessage<ListCallFailuresRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 21);
+  messageDesc(file_aether_admin_v1_calls, 22);
 
 /**
  * ListCallFailuresResponse has the last 20 failures, newest first.
@@ -1054,7 +1099,7 @@ export type ListCallFailuresResponse = Message<"aether.admin.v1.ListCallFailures
  * Use `create(ListCallFailuresResponseSchema)` to create a new message.
  */
 export const ListCallFailuresResponseSchema: GenMessage<ListCallFailuresResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 22);
+  messageDesc(file_aether_admin_v1_calls, 23);
 
 /**
  * CallFailure is the error with which a handler ended an attempt.
@@ -1090,7 +1135,7 @@ export type CallFailure = Message<"aether.admin.v1.CallFailure"> & {
  * Use `create(CallFailureSchema)` to create a new message.
  */
 export const CallFailureSchema: GenMessage<CallFailure> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 23);
+  messageDesc(file_aether_admin_v1_calls, 24);
 
 /**
  * RetryCallsRequest retries a page of the failed root calls and held calls that match a filter.
@@ -1154,7 +1199,7 @@ export type RetryCallsRequest = Message<"aether.admin.v1.RetryCallsRequest"> & {
  * Use `create(RetryCallsRequestSchema)` to create a new message.
  */
 export const RetryCallsRequestSchema: GenMessage<RetryCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 24);
+  messageDesc(file_aether_admin_v1_calls, 25);
 
 /**
  * RetryCallsResponse lists the matching calls of a page.
@@ -1178,7 +1223,7 @@ export type RetryCallsResponse = Message<"aether.admin.v1.RetryCallsResponse"> &
  * Use `create(RetryCallsResponseSchema)` to create a new message.
  */
 export const RetryCallsResponseSchema: GenMessage<RetryCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 25);
+  messageDesc(file_aether_admin_v1_calls, 26);
 
 /**
  * RetriedCall is the result for one call.
@@ -1223,7 +1268,7 @@ export type RetriedCall = Message<"aether.admin.v1.RetriedCall"> & {
  * Use `create(RetriedCallSchema)` to create a new message.
  */
 export const RetriedCallSchema: GenMessage<RetriedCall> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 26);
+  messageDesc(file_aether_admin_v1_calls, 27);
 
 /**
  * CallCounts counts calls by their state.
@@ -1277,7 +1322,7 @@ export type CallCounts = Message<"aether.admin.v1.CallCounts"> & {
  * Use `create(CallCountsSchema)` to create a new message.
  */
 export const CallCountsSchema: GenMessage<CallCounts> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 27);
+  messageDesc(file_aether_admin_v1_calls, 28);
 
 /**
  * ListReplicasRequest asks for a page of implementations.
@@ -1310,7 +1355,7 @@ export type ListReplicasRequest = Message<"aether.admin.v1.ListReplicasRequest">
  * Use `create(ListReplicasRequestSchema)` to create a new message.
  */
 export const ListReplicasRequestSchema: GenMessage<ListReplicasRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 28);
+  messageDesc(file_aether_admin_v1_calls, 29);
 
 /**
  * ListReplicasResponse is a page of implementations, by workspace and name.
@@ -1341,7 +1386,7 @@ export type ListReplicasResponse = Message<"aether.admin.v1.ListReplicasResponse
  * Use `create(ListReplicasResponseSchema)` to create a new message.
  */
 export const ListReplicasResponseSchema: GenMessage<ListReplicasResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 29);
+  messageDesc(file_aether_admin_v1_calls, 30);
 
 /**
  * Replicas describes the workers of an implementation in a workspace.
@@ -1398,5 +1443,5 @@ export type Replicas = Message<"aether.admin.v1.Replicas"> & {
  * Use `create(ReplicasSchema)` to create a new message.
  */
 export const ReplicasSchema: GenMessage<Replicas> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 30);
+  messageDesc(file_aether_admin_v1_calls, 31);
 
