@@ -81,8 +81,9 @@ type Config struct {
 		JWKSMaxStale time.Duration
 		Certificates []CertificateEntry
 		// FailureRate is per second and address, 0 for no limit.
-		FailureRate int64
-		UserAgents  AgentPatterns
+		FailureRate  int64
+		UserAgents   AgentPatterns
+		ScopeMetrics bool
 	}
 	TLS struct {
 		CertFile, KeyFile, ClientCA string

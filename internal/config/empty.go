@@ -13,10 +13,11 @@ const userAgentsKey = "auth.user_agents"
 
 // openWhenEmpty says what each such key allows.
 var openWhenEmpty = map[string]string{
-	userAgentsKey:       "users reach every agent of their workspace",
-	"auth.jwks_kinds":   "the issuer behind auth.jwks_url may assert any kind of principal",
-	"tls.cert_file":     "the ports serve without TLS",
-	"tasks.hide_errors": "users read the errors of handlers",
+	userAgentsKey:        "users reach every agent of their workspace",
+	"auth.jwks_kinds":    "the issuer behind auth.jwks_url may assert any kind of principal",
+	"tls.cert_file":      "the ports serve without TLS",
+	"tasks.hide_errors":  "users read the errors of handlers",
+	"auth.scope_metrics": "a metrics bridge gets the metrics of all workspaces",
 }
 
 // openOptions says the same of the options in the entries of a list, by the list's key.

@@ -74,6 +74,11 @@ var accessKeys = []Key{
 		field: func(c *Config) any { return &c.Auth.UserAgents },
 	},
 	{
+		Name: "auth.scope_metrics", Type: TypeBool, Default: "false",
+		Doc:   "A metrics bridge whose credential names workspaces gets only their metrics. Set it on all gateways.",
+		field: func(c *Config) any { return &c.Auth.ScopeMetrics },
+	},
+	{
 		Name: "auth.failure_rate", Type: TypeInt, Default: "5", Min: 0, Max: 1_000_000,
 		Doc: "Rate limit on failed authentications per second and IP address (per /64 for IPv6), with a burst of twenty times that. Above " +
 			"it, failed attempts get a retry-later error; valid credentials still connect. 0 is no limit.",

@@ -72,6 +72,8 @@ type Options struct {
 	MaxRules int
 	// UserAgents lists the agents that users may reach, as auth.user_agents does; nil means all.
 	UserAgents []string
+	// ScopeMetrics is [session.Options.ScopeMetrics].
+	ScopeMetrics bool
 	// StartAttempts bounds the attempts of one launch, and StartBudgets the launches per minute.
 	StartAttempts int32
 	StartBudgets  orchestrator.Budgets
@@ -295,7 +297,7 @@ func New(o Options) *Gateway {
 	g.Sessions = session.NewManager(session.Options{
 		Grants: g.Grants, Tasks: g.Tasks, Shares: o.Store.Shares(), Workers: o.Workers, Launchers: g.Orchestration, Cards: g.Cards, Proxy: g.Proxy,
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
-		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
+		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval, ScopeMetrics: o.ScopeMetrics,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow, TaskGrace: o.TaskGrace, Peers: g.Peers,
 		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.startRelay(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV, Refusals: g.refusals,
 	})

@@ -38,6 +38,8 @@ type Reads struct {
 	DeadLetters bool
 	// Events are the workspaces whose event addresses the session reads.
 	Events acl.WorkspaceSet
+	// Metrics limits the metrics that the session gets to those of some workspaces, unless it is empty.
+	Metrics acl.WorkspaceSet
 	// Identity is the session's identity. It recognises the session's own broadcasts.
 	Identity string
 	// Workspace is the session's workspace. Its quota counts the session's rows, and only its

@@ -42,6 +42,7 @@ func (s *Subscription) newListeners(names []string) []listening {
 	list := make([]listening, len(names))
 	for i, name := range names {
 		list[i] = listening{s.r.partitionOf(name), broadcast.NewListener(name, s.box, s.reads.Identity, s.reads.Echo, s.reads.Filters)}
+		list[i].Metrics = s.reads.Metrics
 	}
 	return list
 }

@@ -97,11 +97,34 @@ func TestLogWarnsThatWorkspacesDoNotLimitAMetricsBridge(t *testing.T) {
 	}
 	var warnings []string
 	for line := range lines.Range {
-		if strings.Contains(line.(string), "metrics of all workspaces") {
+		if strings.Contains(line.(string), "auth.scope_metrics") {
 			warnings = append(warnings, line.(string))
 		}
 	}
 	if len(warnings) != 1 || !strings.Contains(warnings[0], "limited") {
 		t.Errorf("the warnings are %q", warnings)
 	}
+}
+
+func TestBridgeGetsOnlyTheMetricsOfItsWorkspaces(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t, func(o *gateway.Options) { o.ScopeMetrics = true })
+	bridge := func(name string, scope ...string) *client.Client {
+		return connect(t, client.Options{Addr: g.Addr, Token: g.Token(workspaces(auth.KindMetricsBridge, "", scope...)), Identity: client.MetricsBridge(name)})
+	}
+	scoped, unscoped := bridge("scoped", "own"), bridge("unscoped")
+	expect := func(c *client.Client, workspace string) {
+		t.Helper()
+		if got, err := receive(t, c).Metric(); err != nil || got.Metadata["workspace"] != workspace {
+			t.Errorf("got %+v, %v; want a metric of %s", got, err, workspace)
+		}
+	}
+	for _, workspace := range []string{"other", "own"} {
+		agent := connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken(workspace, "scale"), Identity: client.Agent(workspace, "scale", "1")})
+		if _, err := agent.SendMetric(t.Context(), client.MetricData{Entries: []client.MetricEntry{{Name: "kg", Qty: 1}}}); err != nil {
+			t.Fatal(err)
+		}
+		expect(unscoped, workspace)
+	}
+	expect(scoped, "own")
 }

@@ -30,8 +30,10 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 		s.addresses = append(s.addresses, reads.Workers)
 	}
 	s.events = reads.Events
-	if named := s.principal.Workspaces.Names(); s.kind == acl.MetricsBridge && len(named) > 0 {
-		m.o.Logger.Warn("a metrics bridge gets the metrics of all workspaces, although its credential names only some",
+	if s.kind == acl.MetricsBridge && m.o.ScopeMetrics {
+		reads.Metrics = s.principal.Workspaces
+	} else if named := s.principal.Workspaces.Names(); s.kind == acl.MetricsBridge && len(named) > 0 {
+		m.o.Logger.Warn("a metrics bridge gets the metrics of all workspaces, although its credential names only some; set auth.scope_metrics to limit it",
 			"identity", s.identity, "workspaces", named)
 	}
 	reads.Identity, reads.Lease, reads.Echo = address.LeaseName(s.identity, s.home), s.lease, init.GetDelivery().GetEcho()

@@ -1,6 +1,7 @@
 package broadcast
 
 import (
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/delivery/ring"
 	"github.com/aether-gateway/gateway/internal/router/filter"
@@ -12,6 +13,10 @@ import (
 
 // Listener is one session's subscription to a shared address.
 type Listener struct {
+	// Metrics limits a listener of the metrics to those of some workspaces, unless it is empty.
+	// It must not change after [Topic.Join].
+	Metrics acl.WorkspaceSet
+
 	name   string
 	box    *delivery.Mailbox
 	cursor *delivery.Cursor
@@ -43,6 +48,12 @@ func (l *Listener) setFilter(f *filter.Set) {
 	if a, err := address.Parse(l.name); err == nil {
 		l.fair = a.Prefix() == address.PrefixMetric || f.Fair(a.Prefix())
 	}
+}
+
+// covers reports whether the listener may receive a message of its address. The ring need not ask,
+// because metrics are queued fairly.
+func (l *Listener) covers(v *envelope.View) bool {
+	return l.Metrics.IsEmpty() || l.Metrics.Covers(string(v.Workspace))
 }
 
 // Topic is a shared address with listeners on this gateway.
@@ -129,7 +140,7 @@ func (t *Topic) Deliver(v *envelope.View, position uint64) {
 	}
 	matched := t.audience.classes.Match(v.Subject)
 	for _, l := range t.members {
-		if l.interest.Takes(matched) && (l.echo || string(v.Source) != l.source) {
+		if l.interest.Takes(matched) && l.covers(v) && (l.echo || string(v.Source) != l.source) {
 			t.receivers = append(t.receivers, l)
 		}
 	}
@@ -182,7 +193,7 @@ func (t *Topic) publish(v *envelope.View, except *Listener, ballots map[*deliver
 		t.hub.o.Delivered.Add(uint64(readers))
 	}
 	for _, l := range t.audience.fair {
-		if l == except || !l.interest.Takes(matched) {
+		if l == except || !l.interest.Takes(matched) || !l.covers(v) {
 			continue
 		}
 		if s.Frame == nil {
