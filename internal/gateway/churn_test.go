@@ -49,7 +49,7 @@ func (forgetful) ChangeRetries(context.Context, store.LogRef, string, []store.Re
 	return nil
 }
 
-func (forgetful) CommitPast(context.Context, store.Commit, func(int64) []store.Retry) error {
+func (forgetful) CommitPast(context.Context, store.Commit, func(int64) []store.Retry, ...uint64) error {
 	return nil
 }
 

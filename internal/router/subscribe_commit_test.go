@@ -166,3 +166,36 @@ func TestLateCommitCarriesTheAcksAfterAnUnfinishedMessage(t *testing.T) {
 		})
 	}
 }
+
+func TestRetryAckedDuringAnOutageIsNotRepeated(t *testing.T) {
+	t.Parallel()
+	for _, to := range []string{consumerAgent, workersTopic} {
+		for _, session := range []string{"stays", "closes", "inherits the retry and closes"} {
+			t.Run(to+" "+session, func(t *testing.T) {
+				inVirtualTime(t, func(t *testing.T, w *world) {
+					a, c := w.agent("a", client(0)), w.consumer(to, "c")
+					a.storesWithID(to, "retried")
+					c.nackWith(c.gets(time.Second, "retried")[0], retry.Nack{After: 5 * time.Second})
+					c.gets(2 * time.Second)
+					if session == "inherits the retry and closes" {
+						c.end(retry.Closed)
+						c = w.consumer(to, "c")
+					}
+					again := c.gets(10*time.Second, "retried")[0]
+					w.store.SetFault(storetest.Unavailable)
+					time.AfterFunc(10*time.Second, func() { w.store.SetFault(nil) }) // a worker's close waits for it
+					c.ack(again.GetDeliveryId())
+					if session != "stays" {
+						c.end(retry.Closed)
+					}
+					time.Sleep(11 * time.Second)
+					if session == "stays" {
+						c.gets(time.Second)
+						c.end(retry.Closed)
+					}
+					w.consumer(to, "c").gets(2 * time.Minute)
+				})
+			})
+		}
+	}
+}

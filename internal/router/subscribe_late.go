@@ -22,8 +22,14 @@ type lateCommits struct {
 // finalPositions is what an ending session commits.
 type finalPositions struct {
 	identity string
-	batch    []store.Commit                 // the positions that pass no retry
-	rows     map[store.Commit][]store.Retry // see [retry.Set.RowsFor]
+	batch    []store.Commit // the positions that pass no retry
+	rows     map[store.Commit]finalRetries
+}
+
+// finalRetries are the changes of retries that go with a position.
+type finalRetries struct {
+	put    []store.Retry // see [retry.Set.RowsFor]
+	remove []uint64
 }
 
 func (l *lateCommits) keep(late *finalPositions) {
@@ -74,9 +80,9 @@ func (r *Router) commitLate(ctx context.Context, identity string) error {
 	for _, late := range tried {
 		for commit, rows := range late.rows {
 			above := func(stored int64) []store.Retry {
-				return slices.DeleteFunc(slices.Clone(rows), func(row store.Retry) bool { return int64(row.Position) <= stored })
+				return slices.DeleteFunc(slices.Clone(rows.put), func(row store.Retry) bool { return int64(row.Position) <= stored })
 			}
-			if err := r.store.CommitPast(ctx, commit, above); err != nil {
+			if err := r.store.CommitPast(ctx, commit, above, rows.remove...); err != nil {
 				return err
 			}
 		}

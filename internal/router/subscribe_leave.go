@@ -177,7 +177,7 @@ func (in *inbox) deliveredUpTo(watermark int64) deliveredUpTo {
 // A successor finds a position that passes retries only in the store, so finalCommits commits those
 // itself. apart is their number.
 func (s *Subscription) finalCommits(ctx context.Context) (finals *finalPositions, apart int, err error) {
-	finals = &finalPositions{identity: s.reads.Identity, rows: map[store.Commit][]store.Retry{}}
+	finals = &finalPositions{identity: s.reads.Identity, rows: map[store.Commit]finalRetries{}}
 	if s.reads.Lease.Lost() {
 		return finals, 0, nil
 	}
@@ -188,8 +188,8 @@ func (s *Subscription) finalCommits(ctx context.Context) (finals *finalPositions
 		}
 		s.r.log.Debug("a session stops reading", "address", in.Address, "partition", in.p.id, "done", position, "at", in.At(), "fed", in.Fed(), "epoch", s.reads.Lease.Epoch)
 		c := in.commitOf(position, log)
-		if rows := in.retries.RowsFor(c.Position); len(rows) > 0 {
-			finals.rows[c] = rows
+		if put, remove := in.retries.RowsFor(c.Position), in.retries.Removed(); len(put)+len(remove) > 0 {
+			finals.rows[c] = finalRetries{put, remove}
 		}
 		if in.retries.PassedBy(position) {
 			apart, err = apart+1, errors.Join(err, in.retries.Commit(ctx, s.r.store, c))

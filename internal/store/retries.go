@@ -42,8 +42,9 @@ type Retries interface {
 	// CommitPast is [Positions.Commit] for a position that passes retries. In the same
 	// transaction it stores the retries that above returns for the stored position, or for -1
 	// without one. So a database that has lost those retries never gets the position without
-	// them. An older epoch or generation changes nothing. above may be called more than once.
-	CommitPast(ctx context.Context, c Commit, above func(stored int64) []Retry) error
+	// them. It also deletes the retries at remove. An older epoch or generation changes nothing.
+	// above may be called more than once.
+	CommitPast(ctx context.Context, c Commit, above func(stored int64) []Retry, remove ...uint64) error
 	// ExpireRetries deletes the retries that were written before a time and returns
 	// their number.
 	ExpireRetries(ctx context.Context, before time.Time) (int64, error)

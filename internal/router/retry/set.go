@@ -17,10 +17,11 @@ type Set struct {
 	saving  store.Lock // orders calls of Save and Commit
 	delayed atomic.Int32
 
-	mu      sync.Mutex
-	rows    map[uint64]store.Retry
-	changed map[uint64]struct{}
-	waiting map[uint64][]func() // see Put
+	mu       sync.Mutex
+	rows     map[uint64]store.Retry
+	changed  map[uint64]struct{}
+	waiting  map[uint64][]func() // see Put
+	removing []uint64            // the removals of the last Save, which may still run
 }
 
 // Load adds a retry that the store already has.
@@ -130,6 +131,16 @@ func (s *Set) RowsFor(position uint64) (rows []store.Retry) {
 	return rows
 }
 
+// Removed returns the positions of the removed retries that the store may still have.
+func (s *Set) Removed() []uint64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.DeleteFunc(slices.AppendSeq(slices.Clone(s.removing), maps.Keys(s.changed)), func(position uint64) bool {
+		_, kept := s.rows[position]
+		return kept
+	})
+}
+
 // Full reports whether the address has [MaxPending] delayed retries. It takes no lock.
 func (s *Set) Full() bool { return s.delayed.Load() >= MaxPending }
 
@@ -173,7 +184,7 @@ func (s *Set) takeChanges() (put []store.Retry, remove []uint64, waiting map[uin
 			remove = append(remove, position)
 		}
 	}
-	waiting = maps.Clone(s.waiting)
+	waiting, s.removing = maps.Clone(s.waiting), remove
 	clear(s.changed)
 	clear(s.waiting)
 	return put, remove, waiting

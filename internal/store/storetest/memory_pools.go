@@ -66,7 +66,7 @@ func (m *Memory) changeRetries(log store.LogRef, address string, put []store.Ret
 }
 
 // CommitPast implements [store.Retries].
-func (m *Memory) CommitPast(ctx context.Context, c store.Commit, above func(stored int64) []store.Retry) error {
+func (m *Memory) CommitPast(ctx context.Context, c store.Commit, above func(stored int64) []store.Retry, remove ...uint64) error {
 	return m.call(ctx, "CommitPast", func() error {
 		p, found := m.positions[consumerKey{c.Identity, c.Address}]
 		if c.Epoch < p.row.Epoch || m.isEarlier(c.Log) {
@@ -76,7 +76,7 @@ func (m *Memory) CommitPast(ctx context.Context, c store.Commit, above func(stor
 		if found {
 			stored = int64(p.row.Position)
 		}
-		err := m.changeRetries(c.Log, c.Address, above(stored), nil)
+		err := m.changeRetries(c.Log, c.Address, above(stored), remove)
 		if err == nil {
 			m.commit(c)
 		}

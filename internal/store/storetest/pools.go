@@ -147,15 +147,15 @@ func retriesAreKept(t *testing.T, b *fixture) {
 
 func commitPastRetries(t *testing.T, b *fixture) {
 	var asked []int64
-	commit := func(position, epoch uint64, retry store.Retry) error {
+	commit := func(position, epoch uint64, retry store.Retry, remove ...uint64) error {
 		return b.s.CommitPast(t.Context(), at("a", "a", position, epoch), func(stored int64) []store.Retry {
 			asked = append(asked, stored)
 			return []store.Retry{retry}
-		})
+		}, remove...)
 	}
 	succeeds(t, commit(5, 2, store.Retry{Position: 3}))
 	succeeds(t, commit(9, 2, store.Retry{Position: 7}))
-	succeeds(t, commit(20, 1, store.Retry{Position: 15})) // fenced
+	succeeds(t, commit(20, 1, store.Retry{Position: 15}, 3)) // fenced
 	if commit(30, 2, store.Retry{Position: 25, Holder: "\xff"}) == nil {
 		t.Error("a retry that cannot be stored is no error")
 	}
@@ -164,6 +164,10 @@ func commitPastRetries(t *testing.T, b *fixture) {
 	got, err := b.s.Retries(t.Context(), "a")
 	succeeds(t, err)
 	equals(t, got, []store.Retry{{Position: 3}, {Position: 7}})
+	succeeds(t, commit(9, 2, store.Retry{Position: 7}, 3))
+	got, err = b.s.Retries(t.Context(), "a")
+	succeeds(t, err)
+	equals(t, got, []store.Retry{{Position: 7}})
 }
 
 func onlyUnusedPoolsExpire(t *testing.T, b *fixture) {

@@ -73,7 +73,7 @@ func (t *Tables) ChangeRetries(ctx context.Context, log store.LogRef, address st
 }
 
 // CommitPast implements [store.Retries].
-func (t *Tables) CommitPast(ctx context.Context, c store.Commit, above func(stored int64) []store.Retry) error {
+func (t *Tables) CommitPast(ctx context.Context, c store.Commit, above func(stored int64) []store.Retry, remove ...uint64) error {
 	commits := []store.Commit{c}
 	if _, err := roundsOf(commits); err != nil {
 		return err
@@ -88,7 +88,7 @@ func (t *Tables) CommitPast(ctx context.Context, c store.Commit, above func(stor
 		if err := vouch(w, c.Log); err != nil {
 			return err
 		}
-		if err := changeRetries(w, c.Address, now, above(stored), nil); err != nil {
+		if err := changeRetries(w, c.Address, now, above(stored), remove); err != nil {
 			return err
 		}
 		return commit(w)
