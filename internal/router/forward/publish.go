@@ -58,6 +58,7 @@ func (b *batch) settle(id uint64, err *wireerr.Error) {
 // forward publishes messages, and retries in order those that fail with a retryable error. It
 // reports false if ctx ends or the lease is lost first.
 func (r *reader) forward(ctx context.Context, list []match) bool {
+	all, rejected := list, map[copyKey]bool{}
 	for n := 0; !r.lease.Lost(); n++ {
 		b := r.publish(list)
 		select {
@@ -73,12 +74,13 @@ func (r *reader) forward(ctx context.Context, list []match) bool {
 			case err.Retryable:
 				failed = append(failed, list[i])
 			default:
-				r.endSpan(list[i].route)
+				rejected[copyKey{list[i].route, list[i].position}] = true
 				r.f.stats.Rejected.Add(1)
 				r.f.rejections.add(r.f.o.Routes[list[i].route].Name, err)
 			}
 		}
 		if list = failed; len(list) == 0 {
+			r.splitSpans(all, rejected)
 			return true
 		}
 		if !delay.Sleep(ctx, backoff.Delay(n)) {

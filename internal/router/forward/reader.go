@@ -60,7 +60,8 @@ type reader struct {
 	batchMS         int64         // when the first message in flight was sent, or 0
 	last            store.Witness // the last entry that its tail has queued
 	done, committed progress
-	spanKeys        map[int]string // by route: the key of the span that its commits extend
+	spans           map[int][]ownSpan // by route, oldest first
+	spanCount       map[int]int       // by route; includes those of earlier leases
 }
 
 // match is a message that a route takes.
@@ -79,7 +80,7 @@ type progress struct {
 func (f *Forwarder) newReader(partition int, lease presence.Lease) *reader {
 	r := &reader{
 		f: f, partition: partition, lease: lease, last: store.Witness{Reader: backlog.NewReader()}, after: map[int]int64{}, republishers: map[string]*router.Republisher{},
-		skipped: map[int][]span{}, spanKeys: map[int]string{},
+		skipped: map[int][]span{}, spans: map[int][]ownSpan{}, spanCount: map[int]int{},
 		queued: make(chan struct{}, 1), dequeued: make(chan struct{}, 1), windowMoved: make(chan struct{}, 1),
 	}
 	for i := range f.o.Routes {
@@ -103,16 +104,19 @@ func (r *reader) keys(route int) []string {
 
 // appendCommits adds the commits of a route's position to a list. Equal routes share a key, which the list gets once.
 func (r *reader) appendCommits(list []store.Commit, route int, position int64, log store.LogRef) []store.Commit {
-	keys := r.keys(route)
-	r.mu.Lock()
-	if key, open := r.spanKeys[route]; open {
-		keys = append(keys, key)
-	}
-	r.mu.Unlock()
-	for _, key := range keys {
+	add := func(key string, position int64) {
 		if !slices.ContainsFunc(list, func(c store.Commit) bool { return c.Address == key }) {
 			list = append(list, store.Commit{Identity: r.f.identity, Address: key, Position: uint64(position), Epoch: r.lease.Epoch, Log: log})
 		}
+	}
+	for _, key := range r.keys(route) {
+		add(key, position)
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.spans[route] = slices.DeleteFunc(r.spans[route], func(s ownSpan) bool { return s.upTo <= r.committed.position })
+	for _, s := range r.spans[route] {
+		add(s.key, min(position, s.upTo))
 	}
 	return list
 }

@@ -2,6 +2,7 @@ package forward
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -24,6 +25,18 @@ type span struct {
 	after, upTo         int64
 	fingerprint, target string
 	selection           topology.Route // only From and Filter
+}
+
+// maxSpans bounds the spans that rejections add for a definition in a partition, so that they cannot fill the store.
+const maxSpans = 1024
+
+// unended is the end of a span that no rejection has ended.
+const unended = math.MaxInt64
+
+// ownSpan is a span that a reader's commits extend, but not beyond upTo.
+type ownSpan struct {
+	key  string
+	upTo int64
 }
 
 func spanName(route *topology.Route, after int64) string {
@@ -54,7 +67,7 @@ func (r *reader) resumeSpans(stored map[string]int64, end int64, log store.LogRe
 	for _, route := range r.routes {
 		fingerprint := routes[route].Fingerprint()
 		configured[fingerprint] = append(configured[fingerprint], route)
-		r.spanKeys[route] = backlog.RouteKey(r.partition, spanName(&routes[route], r.after[route]))
+		r.beginSpan(route, r.after[route])
 	}
 	for key, upTo := range stored {
 		s, ok := parseSpan(strings.TrimPrefix(key, backlog.RouteKey(r.partition, "")), upTo)
@@ -66,10 +79,13 @@ func (r *reader) resumeSpans(stored map[string]int64, end int64, log store.LogRe
 			continue
 		}
 		owners := configured[s.fingerprint]
+		for _, route := range owners {
+			r.spanCount[route]++
+		}
 		for _, route := range r.routes {
 			switch {
 			case slices.Contains(owners, route) && s.after <= upTo && upTo == r.after[route]:
-				r.spanKeys[route] = key
+				r.spans[route][0].key = key
 			case len(owners) == 0 && upTo > r.after[route] && s.target == routes[route].To.String():
 				r.skipped[route] = append(r.skipped[route], s)
 				r.skippedUpTo = max(r.skippedUpTo, upTo)
@@ -86,10 +102,33 @@ func (r *reader) alreadySent(route int, position int64, v *envelope.View) bool {
 	})
 }
 
-// endSpan keeps a rejected message out of a route's span. The next span begins only with the next
-// lease, so that rejections cannot fill the store with rows.
-func (r *reader) endSpan(route int) {
+func (r *reader) beginSpan(route int, after int64) {
+	r.spans[route] = append(r.spans[route], ownSpan{backlog.RouteKey(r.partition, spanName(&r.f.o.Routes[route], after)), unended})
+	r.spanCount[route]++
+}
+
+// copyKey identifies the copy that a route makes of a message.
+type copyKey struct {
+	route    int
+	position int64
+}
+
+// splitSpans keeps the rejected messages of a finished batch out of their routes' spans.
+func (r *reader) splitSpans(list []match, rejected map[copyKey]bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	delete(r.spanKeys, route)
+	for i := range list {
+		route, position := list[i].route, list[i].position
+		spans, sent := r.spans[route], !rejected[copyKey{route, position}]
+		open, full := len(spans) > 0 && spans[len(spans)-1].upTo == unended, r.spanCount[route] >= maxSpans
+		switch {
+		case open && !sent:
+			spans[len(spans)-1].upTo = position - 1
+			if full {
+				r.f.o.Logger.Warn("a route has too many rejections to record; a rollback to the routes that it replaced may repeat its further copies", "route", r.f.o.Routes[route].Name)
+			}
+		case !open && sent && !full:
+			r.beginSpan(route, position-1)
+		}
+	}
 }

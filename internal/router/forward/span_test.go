@@ -2,6 +2,7 @@ package forward
 
 import (
 	"fmt"
+	"log/slog"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -9,6 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // The subjects x and y are sent under each configuration. "x1" is the x of the second configuration.
@@ -58,5 +60,58 @@ func TestRollbackForwardsWhatTheTargetLacks(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+func TestRollbackSkipsTheCopiesAfterARejectedOne(t *testing.T) {
+	t.Parallel()
+	const source, target = "ag::w::i::in", "tb::w::i"
+	synctest.Test(t, func(t *testing.T) {
+		x := path(t, "x", source, "x", target)
+		w := setup(t, x)
+		configure := func(route topology.Route) {
+			w.f.Stop(t.Context())
+			o := w.f.o
+			o.Routes = []topology.Route{route}
+			w.f = Start(o)
+			time.Sleep(2 * commitInterval)
+		}
+		a := w.agent("a")
+		send := func(text string) {
+			if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: source, Subject: "x", Payload: []byte(text)}); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(2 * commitInterval)
+		}
+		configure(path(t, "merged", source, "", target))
+		send("rejected") // the pool has no worker
+		w.count(&w.f.stats.Rejected, 1)
+		worker := w.worker("1")
+		send("accepted")
+		worker.wants("accepted")
+		configure(x)
+		send("new")
+		worker.wants("rejected", "new")
+	})
+}
+
+func TestRejectionsSplitABatchIntoBoundedSpans(t *testing.T) {
+	t.Parallel()
+	var logged strings.Builder
+	o := Options{Routes: []topology.Route{path(t, "x", "ag::w::i::in", "", "tb::w::i")}, Logger: slog.New(slog.NewTextHandler(&logged, nil))}
+	r := &reader{f: &Forwarder{o: o}, spans: map[int][]ownSpan{}, spanCount: map[int]int{}}
+	list, rejected := []match{}, map[copyKey]bool{}
+	for position := int64(1); position < 4*maxSpans; position++ {
+		list, rejected[copyKey{0, position}] = append(list, match{position: position}), position%3 != 1
+	}
+	r.splitSpans(list, rejected)
+	commits := r.appendCommits(nil, 0, 4*maxSpans, store.LogRef{})[len(r.keys(0)):]
+	for i, c := range commits {
+		if s, _ := parseSpan(strings.TrimPrefix(c.Address, "route::0::"), int64(c.Position)); s.after != int64(3*i) || s.upTo != s.after+1 {
+			t.Fatalf("span %d is %+v", i, s)
+		}
+	}
+	if len(commits) != maxSpans || strings.Count(logged.String(), "too many rejections") != 1 {
+		t.Errorf("%d spans; log:\n%s", len(commits), &logged)
 	}
 }
