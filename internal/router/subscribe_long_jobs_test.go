@@ -358,7 +358,7 @@ func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 		if want := []inspect.PoolInfo{{Address: workersTopic, Durable: true, Backlog: 1, Exact: true}}; err != nil || !slices.Equal(list, want) {
 			t.Errorf("pools: %+v, %v", list, err)
 		}
-		if err := w.r.inspector.DeletePool(t.Context(), workersTopic); err != nil || !a.sendsJob(workersTopic, "3").GetNoConsumers() {
+		if _, err := w.r.inspector.DeletePool(t.Context(), workersTopic); err != nil || !a.sendsJob(workersTopic, "3").GetNoConsumers() {
 			t.Errorf("after the deletion: %v", err)
 		}
 		w.consumer(workersTopic, "three").gets(time.Minute)

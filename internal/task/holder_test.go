@@ -116,6 +116,29 @@ func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
 	}
 }
 
+func TestInheritedTaskHasAReasonUntilItIsClaimed(t *testing.T) {
+	t.Parallel()
+	s, _ := newService(t)
+	id := queueFor(t, s, 1, machine.Spec{})
+	for _, step := range []struct {
+		session, process string
+		claims, waits    bool
+	}{{"s1", "old", true, false}, {"s2", "new", false, true}, {"s3", "old", false, false}, {"s4", "new", true, false}} {
+		x := join(s, step.session, step.process)
+		if step.claims {
+			x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id})
+		}
+		task, _, err := s.o.Store.Task(t.Context(), id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if info := s.Queries.Explain(t.Context(), &task); strings.Contains(info.String(), "inherited") != step.waits {
+			t.Errorf("%+v: %v", step, info)
+		}
+		x.end(false)
+	}
+}
+
 func TestOperationIsAppliedOnceAndOnlyToItsAttempt(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)

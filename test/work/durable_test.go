@@ -192,3 +192,29 @@ func TestReplayToAPoolWithoutConsumersKeepsTheDeadLetter(t *testing.T) {
 		log.await(t, "job")
 	})
 }
+
+func TestStatusOfADeletedJob(t *testing.T) {
+	onOwnDev(t, func(t *testing.T, d *deployment) {
+		var log jobLog
+		producer := d.producer()
+		send := func(job string) (state func() string) {
+			receipt, err := producer.Send(bounded(t), d.pool(), []byte(job))
+			must(t, err)
+			return func() string {
+				found, err := d.admin().FindMessage(bounded(t), &adminv1.FindMessageRequest{MessageId: receipt.MessageID})
+				must(t, err)
+				return found.GetMessages()[0].GetState()
+			}
+		}
+		worker := d.connect(client.Options{Identity: d.worker(), Durable: true, Handler: log.handler("worker", nil)})
+		done := send("done")
+		log.await(t, "done")
+		must(t, worker.Close(bounded(t)))
+		deleted := send("deleted")
+		d.cli("pools", "delete", d.pool())
+		waits.Await(t, "the state skipped", func() bool { return deleted() == "skipped" })
+		if state := done(); state != "stored" {
+			t.Errorf("the finished job is %s", state)
+		}
+	})
+}

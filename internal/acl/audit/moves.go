@@ -15,6 +15,7 @@ const (
 	MailSkip   = "mail skip"
 	MailPurge  = "mail purge"
 	MailReplay = "mail replay"
+	PoolDelete = "pools delete"
 )
 
 // Move is the range of positions that an action skipped or replays. Its record holds it as JSON in
@@ -68,7 +69,7 @@ func (m Moves) Skipped(ctx context.Context, address string, position uint64, sen
 				continue
 			}
 			switch x.Action {
-			case MailSkip, MailPurge:
+			case MailSkip, MailPurge, PoolDelete:
 				if move, ok := moveIn(x.Detail); ok && move.First <= position && position <= move.Last {
 					return x.Actor, x.At, true, nil
 				}

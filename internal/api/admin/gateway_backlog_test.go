@@ -260,3 +260,16 @@ func TestInvalidBacklogRequests(t *testing.T) {
 		t.Errorf("an invalid page token: %v", err)
 	}
 }
+
+func TestUnreadMessageHasAReason(t *testing.T) {
+	t.Parallel()
+	m := newMailbox(t)
+	agent := m.agent()
+	m.user.Send(gatewaytest.WithID(gatewaytest.Chat(gatewaytest.Echo, "1", "m"), "m"))
+	agent.Message()
+	gatewaytest.AwaitStatus(t, m.user, "m", aetherv1.MessageStatus_STATE_DELIVERED)
+	found, err := m.op.FindMessage(gatewaytest.Within(t, waitLimit), &adminv1.FindMessageRequest{MessageId: "m"})
+	if err != nil || !strings.Contains(found.String(), "reads no messages") {
+		t.Errorf("%v, %v", found, err)
+	}
+}

@@ -37,24 +37,26 @@ func (s *Service) ListPools(ctx context.Context, r *adminv1.ListPoolsRequest) (*
 
 // DeletePool implements the service.
 func (s *Service) DeletePool(ctx context.Context, r *adminv1.DeletePoolRequest) (*adminv1.DeletePoolResponse, error) {
-	err := s.deletePool(ctx, r.GetAddress())
-	s.recordAction(ctx, audit.Operate, "pools delete", r.GetAddress(), err)
+	detail, err := s.deletePool(ctx, r.GetAddress())
+	s.recordActionDetail(ctx, audit.Operate, audit.PoolDelete, r.GetAddress(), detail, err)
 	if err != nil {
 		return nil, err
 	}
 	return &adminv1.DeletePoolResponse{Address: r.GetAddress()}, nil
 }
 
-func (s *Service) deletePool(ctx context.Context, text string) error {
+func (s *Service) deletePool(ctx context.Context, text string) (detail string, err error) {
 	a, err := address.Parse(text)
 	if err != nil || a.Prefix() != address.PrefixTaskBroadcast {
-		return status.Errorf(codes.InvalidArgument, "%.256q is not a pool; a pool's address is tb::WORKSPACE::IMPLEMENTATION", text)
+		return "", status.Errorf(codes.InvalidArgument, "%.256q is not a pool; a pool's address is tb::WORKSPACE::IMPLEMENTATION", text)
 	}
-	switch err := s.o.Inspector.DeletePool(ctx, a.String()); {
+	switch dropped, err := s.o.Inspector.DeletePool(ctx, a.String()); {
 	case errors.Is(err, store.ErrNotFound):
-		return status.Errorf(codes.NotFound, "there is no pool %s; `gateway pools list` shows the pools", a)
+		return "", status.Errorf(codes.NotFound, "there is no pool %s; `gateway pools list` shows the pools", a)
 	case err != nil:
-		return s.storeError("delete the pool", err)
+		return "", s.storeError("delete the pool", err)
+	case dropped.First <= dropped.Last:
+		detail = audit.Move{First: uint64(dropped.First), Last: uint64(dropped.Last)}.Detail()
 	}
-	return nil
+	return detail, nil
 }

@@ -74,9 +74,9 @@ func (x *Inspector) Pool(ctx context.Context, state *store.PoolState, limit uint
 	return info, err
 }
 
-// DeletePool drops a pool's backlog and retries, and ends its durability. It returns
-// [store.ErrNotFound] for an unknown pool.
-func (x *Inspector) DeletePool(ctx context.Context, address string) error {
+// DeletePool drops a pool's backlog and retries, and ends its durability. It returns the backlog's
+// positions, or [store.ErrNotFound] for an unknown pool.
+func (x *Inspector) DeletePool(ctx context.Context, address string) (store.Range, error) {
 	return x.o.Pools.Delete(ctx, address)
 }
 

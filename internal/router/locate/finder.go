@@ -264,6 +264,7 @@ func (f *Finder) describeIdleJob(ctx context.Context, a address.Address, s *Stat
 		s.Reason = "no worker has it in flight; the state of its pool is temporarily unavailable"
 	case !queued && row == nil:
 		s.Reason = "it no longer waits: a worker has taken it, or it was dropped; the gateway does not record which jobs workers acknowledged"
+		f.checkSkipped(ctx, s)
 	case expired:
 		s.State, s.Reason = inspect.StateExpired, reasonExpired
 	case row != nil && row.Nacks+row.Crashes > 0:

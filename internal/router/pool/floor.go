@@ -40,20 +40,22 @@ func removeRetries(rows store.PoolRetries, above int64) error {
 }
 
 // Delete drops a pool's backlog and retries, and ends its durability. Jobs in flight and
-// connected workers stay. It returns [store.ErrNotFound] for an unknown pool.
-func (m *Manager) Delete(ctx context.Context, address string) error {
+// connected workers stay. It returns the backlog's positions, or [store.ErrNotFound] for an unknown pool.
+func (m *Manager) Delete(ctx context.Context, address string) (dropped store.Range, err error) {
 	end, ref, err := m.read(ctx, address, Log.End)
 	if err != nil {
-		return err
+		return dropped, err
 	}
-	return m.change(ctx, address, nil, func(state *store.PoolState, rows store.PoolRetries) error {
+	err = m.change(ctx, address, nil, func(state *store.PoolState, rows store.PoolRetries) error {
 		if err := rows.Vouch(ref); err != nil {
 			return err
 		}
+		dropped = store.Range{First: state.Floor + 1, Last: end}
 		state.Floor, state.Durable, state.GraceUntilMS = max(state.Floor, end), false, 0
 		state.SkipFrom, state.SkipTo = 0, 0
 		return removeRetries(rows, -1)
 	})
+	return dropped, err
 }
 
 // Adopt stores a pool of the first release with its open jobs, unless the pool is

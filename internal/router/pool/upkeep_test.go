@@ -172,7 +172,7 @@ func TestGraceWindowFollowsOnlyALostWorker(t *testing.T) {
 func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		g := w.start()
-		if err := g.Delete(t.Context(), address); !errors.Is(err, store.ErrNotFound) {
+		if _, err := g.Delete(t.Context(), address); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("deleting an unknown pool: %v", err)
 		}
 		g.join("one", durable).end(retry.Closed)
@@ -186,7 +186,8 @@ func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 		k.nack("a", time.Second)
 		k.gets(moment, "b")
 
-		w.must(g.Delete(t.Context(), address))
+		_, err := g.Delete(t.Context(), address)
+		w.must(err)
 		w.wantOpen(1, 0)
 		k.ack("b")
 		w.send("new")

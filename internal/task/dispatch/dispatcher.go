@@ -140,6 +140,7 @@ func (d *Dispatcher) Open(readers Readers) {
 	d.o.Peers.HandleFrequent(kindCreate, d.handleCreate)
 	d.o.Peers.HandleFrequent(kindAssign, d.handleAssign)
 	d.o.Peers.Handle(kindRecall, d.handleRecall)
+	d.o.Peers.Handle(kindProcess, d.handleProcess)
 	d.o.Peers.Handle(kindLend, d.handleLend)
 	d.o.Peers.Handle(kindOccupancy, d.handleOccupancy)
 	d.o.Peers.Handle(kindLingers, d.handleLingers)

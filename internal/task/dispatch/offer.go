@@ -12,6 +12,7 @@ import (
 const (
 	kindCandidate = "task.willing" // return your best worker of a pool
 	kindAssign    = "task.hand"    // assign a task to one of your workers
+	kindProcess   = "task.process" // return the client instance of the worker that holds a task
 	kindRecall    = "task.recall"  // return a task to its worker, which is connected to you
 )
 

@@ -116,10 +116,11 @@ func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 
 // Explainer looks up the reasons of the calls that one request reads. It is not safe for concurrent use.
 type Explainer struct {
-	d        *Dispatcher
-	until    time.Time
-	reasons  map[demand]string
-	admitted admittedCalls
+	d         *Dispatcher
+	until     time.Time
+	reasons   map[demand]string
+	admitted  admittedCalls
+	processes map[string]string // the client instances of holders, by session
 	// Operator reports that the reader may see the output of a replica that has failed.
 	Operator bool
 }
@@ -129,11 +130,15 @@ func (d *Dispatcher) Explainer(operator bool) *Explainer { return &Explainer{d: 
 
 // Reason is [Dispatcher.Reason] with what the store and the other gateways know.
 func (e *Explainer) Reason(ctx context.Context, t *store.Task) string {
-	if !hasReason(t) || !assignable(t) && !t.Blocked() || e.d.paused(t) {
+	if !mayBeInherited(t) && (!hasReason(t) || !assignable(t) && !t.Blocked() || e.d.paused(t)) {
 		return e.d.Reason(t)
 	}
 	if e.reasons == nil {
 		e.reasons, e.admitted, e.until = map[demand]string{}, admittedCalls{}, time.Now().Add(explainTimeout)
+		e.processes = map[string]string{}
+	}
+	if mayBeInherited(t) {
+		return e.inheritedReason(ctx, t)
 	}
 	if t.Blocked() {
 		return e.blockedReason(ctx, t)
@@ -152,6 +157,33 @@ func (e *Explainer) Reason(ctx context.Context, t *store.Task) string {
 		reason += "; a replica failed: " + failure
 	}
 	return reason
+}
+
+// mayBeInherited reports whether a task's connected holder may be another process than the one that began it.
+func mayBeInherited(t *store.Task) bool {
+	return t.State == store.TaskRunning && !t.IsCall() && t.Mode != store.TaskStart && !machine.IsReplica(t) &&
+		t.HolderInstance != "" && t.HolderGateway != "" && t.DisconnectedAt.IsZero()
+}
+
+// inheritedReason asks the holder's gateway, because the row names only the process that has claimed the task.
+func (e *Explainer) inheritedReason(ctx context.Context, t *store.Task) string {
+	if _, known := e.processes[t.HolderSession]; !known && len(e.processes) < maxExplained {
+		ctx, cancel := context.WithDeadline(ctx, e.until)
+		defer cancel()
+		response, _ := e.d.o.Peers.Call(ctx, t.HolderGateway, kindProcess, []byte(t.ID)) // the read succeeds without it
+		e.processes[t.HolderSession] = string(response)
+	}
+	if process := e.processes[t.HolderSession]; process != "" && process != t.HolderInstance {
+		return "a new process of its worker has inherited it, and has not claimed it yet"
+	}
+	return ""
+}
+
+func (d *Dispatcher) handleProcess(_ context.Context, id []byte) []byte {
+	if w, _ := d.workers.holderOf(string(id)); w != nil {
+		return []byte(w.Instance)
+	}
+	return nil
 }
 
 // blockedReason names the exclusive call for which a call waits, so that its caller can stop that one.
