@@ -219,3 +219,28 @@ func TestCloseWithUnsentAcks(t *testing.T) {
 		})
 	}
 }
+
+func TestLateCloseWarnsOfUnsentAcks(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		var logged strings.Builder
+		o := g.options()
+		o.Logger = slog.New(slog.NewTextHandler(&logged, nil))
+		c, p := g.connect(o, g.welcome)
+		p.deliver(1, "a", "")
+		m, err := c.Receive(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		g.cut()
+		p = g.welcome()
+		pass(2 * redeliveryWait)
+		m.Ack()
+		closed := make(chan error, 1)
+		go func() { closed <- c.Close(t.Context()) }()
+		expect(t, p.eof)
+		p.finish(nil)
+		if err := <-closed; err != nil || !strings.Contains(logged.String(), "unsent acks") {
+			t.Errorf("Close: %v; log:\n%s", err, &logged)
+		}
+	})
+}

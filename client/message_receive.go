@@ -427,12 +427,12 @@ func (r *receiver) flush(l *link, force bool) ([]*aetherv1.DeliveryAck, time.Dur
 func (r *receiver) awaitUnsentAcks(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, reconnectWait)
 	defer cancel()
-	for waited := false; ; waited = true {
+	for {
 		r.mu.Lock()
 		sent, overdue := len(r.unsentAcks) == 0, r.link != nil && time.Since(r.attachedAt) >= redeliveryWait
 		r.mu.Unlock()
 		if sent || overdue {
-			return sent || !waited // the acks of an earlier outage do not concern this close
+			return sent
 		}
 		select {
 		case <-time.After(redeliveryWait / 100):

@@ -100,6 +100,8 @@ async def test_close_delivers_unsent_acks(world, pooled):
     client, proxy = await acked_offline(world, pooled)
     proxy.online = True
     assert await client.close()
+    if pooled:  # A lost worker's job comes again only after a delay, so "second" would overtake it.
+        assert world.pool not in await world.command("pools", "list")
     successor = await (world.worker() if pooled else world.agent(wait_for_identity=60))
     await (await world.user("bob")).send(world.pool if pooled else successor.address, "second")
     assert await texts(successor, 1) == ["second"]
@@ -108,6 +110,16 @@ async def test_close_delivers_unsent_acks(world, pooled):
 async def test_close_reports_unsent_acks(world, caplog):
     client, _ = await acked_offline(world)
     assert not await client.close(0.05)
+    assert "unsent acks" in caplog.text
+
+
+async def test_late_close_reports_unsent_acks(world, caplog, monkeypatch):
+    monkeypatch.setattr("aether._messages.receiver._REDELIVERY_WAIT", 0)
+    client, proxy = await acked_offline(world, pooled=True)
+    assert await texts(await world.worker(), 1) == ["first"]  # So the client gets no redelivery.
+    proxy.online = True
+    await notice(client, notices.Connected)
+    await client.close()
     assert "unsent acks" in caplog.text
 
 

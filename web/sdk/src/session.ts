@@ -587,7 +587,7 @@ export class Session {
     await Promise.race([handled, overdue]); // handlers may still send
     this.#outbox.refuse(closed());
     await Promise.race([this.#outbox.drained(), overdue]);
-    if (this.#inbox.awaitsRedeliveries) await this.awaitUnsentAcks();
+    if (this.#inbox.unsentAcks > 0) await this.awaitUnsentAcks();
     await Promise.race([this.#connection.link?.flush(), overdue]);
     const [calls, messages] = [this.#serving.running, this.#inbox.running];
     if (calls + messages > 0 && this.state !== "closed") {

@@ -5,7 +5,7 @@ import type { Message } from "../src/index.js";
 import { settled } from "./clock.js";
 import { bench } from "./gateway.js";
 
-for (const outcome of ["redelivers", "has lost the message", "stays down"]) {
+for (const outcome of ["redelivers", "has lost the message", "returned long ago", "stays down"]) {
   test(`close with an unsent ack, if the gateway ${outcome}`, async () => {
     const b = bench();
     const errors: unknown[] = [];
@@ -20,6 +20,7 @@ for (const outcome of ["redelivers", "has lost the message", "stays down"]) {
     b.gateway.stream.cut();
     await settled();
     messages[0]?.ack();
+    if (outcome === "returned long ago") await b.clock.advance(5000);
     const closing = session.close();
     await b.clock.advance(1000);
     if (outcome === "redelivers") b.gateway.stream.message("m1", { redelivered: true });

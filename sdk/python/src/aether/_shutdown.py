@@ -67,11 +67,13 @@ class Shutdown:
         loop = asyncio.get_running_loop()
         deadline = loop.time() + timeout
         try:
+            # The acks of an earlier outage cause a warning, but do not fail this close.
+            recent = self._receiver.has_unsent_acks()
             finished = await self._within(timeout, self._finish_work)
-            acks_lost = False
             if self._receiver.has_unsent_acks():
+                recent = True
                 await self._within(deadline - loop.time(), self._receiver.await_unsent_acks)
-                acks_lost = self._receiver.report_unsent_acks()
+            acks_lost = self._receiver.report_unsent_acks() and recent
             if finished and clean:
                 connection.leave()
                 remaining = min(max(deadline - loop.time(), _HANDOVER_TIMEOUT), _LEAVE_TIMEOUT)
