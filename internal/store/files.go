@@ -33,13 +33,12 @@ type File struct {
 	// DueAt is when the file expires unless a call contains it. It is zero once a call is known to. The
 	// deletion of a linked call makes the file due at once.
 	DueAt time.Time
+	// Tombstone reports that [Files.TombstoneFile] has written the row.
+	Tombstone bool
 }
 
 // Charge returns the bytes that a file counts for.
 func (f *File) Charge() int64 { return 1024 + f.Size }
-
-// IsTombstone reports whether [Files.TombstoneFile] has written the row.
-func (f *File) IsTombstone() bool { return f.State == FileExpired && f.Secret == "" }
 
 // FileRole is the relation of a file to a call.
 type FileRole string

@@ -18,7 +18,7 @@ func tombstoneKeepsOnlyTheID(t *testing.T, b *fixture) {
 	}
 	files, err := b.s.Files(ctx, store.FileQuery{DueBy: due})
 	b.noError(err)
-	if len(files) != 1 || !files[0].IsTombstone() || files[0].Uploader != "" || files[0].Name != "" {
+	if len(files) != 1 || !files[0].Tombstone || files[0].Uploader != "" || files[0].Name != "" {
 		t.Errorf("got %+v, want one tombstone", files)
 	}
 	usage, err := b.s.UsageOf(ctx, "w")

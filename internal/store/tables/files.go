@@ -13,8 +13,8 @@ import (
 var _ store.Files = (*Tables)(nil)
 
 const (
-	fileColumns = `id, workspace, uploader, name, media_type, size, sha256, secret, state, created_at, due_at`
-	insertFile  = `insert into files (` + fileColumns + `) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11) on conflict do nothing`
+	fileColumns = `id, workspace, uploader, name, media_type, size, sha256, secret, state, created_at, due_at, tombstone`
+	insertFile  = `insert into files (` + fileColumns + `) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) on conflict do nothing`
 	insertLink  = `insert into file_links (task_id, file_id, role, linked_at) values ($1, $2, $3, $4) on conflict do nothing`
 	advanceFile = `update files set state = $2, sha256 = $3, due_at = $4 where id = $1 and state = $5 and due_at > $6`
 	fileState   = `select state from files where id = $1`
@@ -41,7 +41,7 @@ func (t *Tables) AddFile(ctx context.Context, f store.File, handledCall string) 
 		return err
 	}
 	return t.db.Transact(ctx, "add a file", func(w Writer) error {
-		_, err := w.Exec(insertFile, f.ID, f.Workspace, f.Uploader, f.Name, f.MediaType, f.Size, f.SHA256, f.Secret, string(f.State), millis(f.CreatedAt), millis(f.DueAt))
+		_, err := w.Exec(insertFile, f.ID, f.Workspace, f.Uploader, f.Name, f.MediaType, f.Size, f.SHA256, f.Secret, string(f.State), millis(f.CreatedAt), millis(f.DueAt), zeroOrOne(f.Tombstone))
 		if err == nil && handledCall != "" {
 			_, err = w.Exec(insertLink, handledCall, f.ID, string(store.FileOfHandler), millis(f.CreatedAt))
 		}
@@ -59,9 +59,9 @@ func (t *Tables) Files(ctx context.Context, q store.FileQuery) (files []store.Fi
 		files = nil
 		return r.Query(query, args, func(scan Scan) error {
 			var f store.File
-			var created, due int64
-			err := scan(&f.ID, &f.Workspace, &f.Uploader, &f.Name, &f.MediaType, &f.Size, &f.SHA256, &f.Secret, (*string)(&f.State), &created, &due)
-			f.CreatedAt, f.DueAt = timeOf(created), timeOf(due)
+			var created, due, tombstone int64
+			err := scan(&f.ID, &f.Workspace, &f.Uploader, &f.Name, &f.MediaType, &f.Size, &f.SHA256, &f.Secret, (*string)(&f.State), &created, &due, &tombstone)
+			f.CreatedAt, f.DueAt, f.Tombstone = timeOf(created), timeOf(due), tombstone != 0
 			files = append(files, f)
 			return err
 		})
@@ -174,7 +174,7 @@ func (t *Tables) TombstoneFile(ctx context.Context, id string, createdAt, dueAt 
 		var workspace string
 		found, err := one(w, `delete from files where id = $1 returning workspace`, []any{id}, &workspace)
 		if err == nil && found {
-			_, err = w.Exec(insertFile, id, workspace, "", "", "", int64(0), "", "", string(store.FileExpired), millis(createdAt), millis(dueAt))
+			_, err = w.Exec(insertFile, id, workspace, "", "", "", int64(0), "", "", string(store.FileExpired), millis(createdAt), millis(dueAt), int64(1))
 		}
 		return err
 	})

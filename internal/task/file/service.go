@@ -217,14 +217,14 @@ func (s *Service) expire(ctx context.Context, f *store.File, force bool) (delete
 		}
 	}
 	if unseen != nil {
-		return !f.IsTombstone(), s.keepTombstone(ctx, f)
+		return !f.Tombstone, s.keepTombstone(ctx, f)
 	}
-	return !f.IsTombstone(), s.o.Store.RemoveFile(ctx, f.ID)
+	return !f.Tombstone, s.o.Store.RemoveFile(ctx, f.ID)
 }
 
 // probe fails if a file was uploaded completely, and this gateway cannot open its bytes.
 func (s *Service) probe(ctx context.Context, f *store.File) error {
-	if f.SHA256 == "" && !f.IsTombstone() {
+	if f.SHA256 == "" && !f.Tombstone {
 		return nil
 	}
 	content, err := s.o.Blobs.Open(ctx, f.ID, max(f.Size-1, 0))
@@ -238,7 +238,7 @@ func (s *Service) probe(ctx context.Context, f *store.File) error {
 // another store, as after a change of files.url.
 func (s *Service) keepTombstone(ctx context.Context, f *store.File) error {
 	now := s.o.Now()
-	if !f.IsTombstone() {
+	if !f.Tombstone {
 		s.o.Logger.Warn("a file to delete is missing from the file store; if another files.url has it, return to that within 30 days or delete it there", "file", f.ID)
 		return s.o.Store.TombstoneFile(ctx, f.ID, now, now.Add(minRecheck))
 	}
