@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"runtime/debug"
+	"strings"
 
 	"google.golang.org/grpc/mem"
 
@@ -104,6 +105,7 @@ func (s *served) request(head *aetherv1.ProxyHttpRequest) (*http.Request, error)
 	if err != nil {
 		return nil, err
 	}
+	u.RawPath, u.RawQuery = escapeRest(u.RawPath), strings.ReplaceAll(u.RawQuery, " ", "%20")
 	req := &http.Request{
 		Method: head.GetMethod(), URL: u, RequestURI: head.GetPath(), Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1,
 		Header: expand(head.GetHeaders(), nil), Body: http.NoBody, Host: "aether",
@@ -116,6 +118,20 @@ func (s *served) request(head *aetherv1.ProxyHttpRequest) (*http.Request, error)
 		req.Body, req.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
 	}
 	return req.WithContext(s.ctx), nil
+}
+
+// escapeRest completes the escaping of a path. If one byte lacks it, [url.URL] encodes the decoded path
+// instead, in which %2F has become a separator.
+func escapeRest(path string) string {
+	var escaped strings.Builder
+	for i := range len(path) {
+		part := path[i : i+1]
+		if !strings.Contains("%/!'()*,;[]", part) {
+			part = url.PathEscape(part)
+		}
+		escaped.WriteString(part)
+	}
+	return escaped.String()
 }
 
 // requestBody is the chunked body of an incoming call.
