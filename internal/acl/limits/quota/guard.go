@@ -139,6 +139,11 @@ func (g guarded) StageJournalPart(ctx context.Context, call *store.Task, part st
 func (g guarded) AddCallInput(ctx context.Context, call *store.Task, in store.CallInput) error {
 	done, err := g.m.reserve(ctx, write{call.Workspace, in.Size(), acceptedWork})
 	if err != nil {
+		// A retry needs no room, and room would not help a call that has ended.
+		in.OnlyRetry = true
+		if outcome := g.Store.AddCallInput(ctx, call, in); !errors.Is(outcome, store.ErrFull) {
+			return outcome
+		}
 		return err
 	}
 	defer done()

@@ -185,3 +185,18 @@ func TestFullWorkspaceGetsNoNewCardsOrGrants(t *testing.T) {
 	grant.Workspaces = []string{"other"}
 	must(t, s.AddGrants(t.Context(), []store.Grant{grant}, 10))
 }
+
+func TestFullWorkspaceConfirmsAStoredInput(t *testing.T) {
+	t.Parallel()
+	ctx := t.Context()
+	s, log := newGuarded(t)
+	call, _, err := storetest.CreateTask(ctx, s, newTask("call"))
+	must(t, err)
+	body := store.CallInput{List: "payment", Digest: []byte("first"), Data: []byte("paid")}
+	must(t, s.AddCallInput(ctx, &call, body))
+	log.messages.Store(2 * limit)
+
+	must(t, s.AddCallInput(ctx, &call, body))
+	body.Digest = []byte("second")
+	wantFull(t, "a new body", s.AddCallInput(ctx, &call, body))
+}
