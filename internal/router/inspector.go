@@ -25,28 +25,28 @@ func (r *Router) openInspector() {
 }
 
 // stateOf implements [inspect.Inspector.Progress].
-func (r *Router) stateOf(topic string, position uint64) (s inspect.State, deliveries uint32, held bool) {
+func (r *Router) stateOf(topic string, position uint64) (s inspect.State, deliveries uint32, worker string, held bool) {
 	p := r.partitionOf(topic)
 	p.mu.Lock()
 	t, tailAt := p.findString(topic), p.tailAt
 	p.mu.Unlock()
 	switch {
 	case t == nil:
-		return inspect.StateUnknown, 0, false
+		return inspect.StateUnknown, 0, "", false
 	case t.inbox != nil:
 		s, deliveries = t.inbox.stateOf(position, tailAt)
-		return s, deliveries, true
+		return s, deliveries, "", true
 	case t.workers != nil:
 		for _, sub := range r.subs.list() {
 			if sub.reads.Workers != topic {
 				continue
 			}
 			if open, attempts := isOpen(sub.jobs, position); open && attempts > 0 {
-				return inspect.StateDelivered, attempts, true
+				return inspect.StateDelivered, attempts, sub.reads.Identity, true
 			}
 		}
 	}
-	return inspect.StateStored, 0, true
+	return inspect.StateStored, 0, "", true
 }
 
 func (in *inbox) stateOf(position uint64, tailAt int64) (s inspect.State, deliveries uint32) {

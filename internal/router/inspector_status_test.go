@@ -22,7 +22,14 @@ func (w *world) wantsStatus(id string, state inspect.State, reason string) {
 	leases := local.New(nil)
 	peers := rpc.NewPeers(leases, nil)
 	defer peers.Close()
-	list := locate.New(w.r.inspector, leases, peers, nil, nil).Recent(w.t.Context(), id, nil)
+	finder := locate.New(w.r.inspector, leases, peers, nil, nil)
+	if told := finder.Recent(w.t.Context(), id, nil); len(told) != 1 || strings.Contains(told[0].Reason, "ta::") {
+		w.t.Errorf("%s: the sender gets %+v, want one status that names no worker", id, told)
+	}
+	list, _, err := finder.Stored(w.t.Context(), id, time.Time{})
+	if err != nil {
+		w.t.Fatal(err)
+	}
 	if len(list) != 1 || list[0].State != state || !strings.Contains(list[0].Reason, reason) {
 		w.t.Errorf("%s: got %+v, want the state %d and %q", id, list, state, reason)
 	}
@@ -54,7 +61,8 @@ func TestStatusOfAJobThatAFullQueueDropped(t *testing.T) {
 		a.storesWithID(workersTopic, "running")
 		one.gets(time.Second, "running")
 		a.storesWithID(workersTopic, "queued", "dropped")
-		w.wantsStatus("queued", inspect.StateStored, "waits for a worker; the pool has 1")
+		w.wantsStatus("running", inspect.StateDelivered, "the worker ta::w::i::1 has it")
+		w.wantsStatus("queued", inspect.StateStored, "waits for a worker; the pool has 1; a worker gets no job while")
 		w.wantsStatus("dropped", inspect.StateRefused, "queue was full")
 	}, declareWorkers(t, func(d *topology.Topic) { d.Queue, d.OnFull = 1, topology.DropNewest }))
 }

@@ -61,7 +61,7 @@ type Options struct {
 	// Deleted returns a test for the indexed messages of an address whose workspace was deleted.
 	Deleted func(key string) func(backlog.Message) bool
 	// Progress implements [Inspector.Progress] from the router's sessions.
-	Progress   func(topic string, position uint64) (s State, deliveries uint32, held bool)
+	Progress   func(topic string, position uint64) (s State, deliveries uint32, worker string, held bool)
 	MaxPayload int
 	Now        func() time.Time
 }

@@ -27,8 +27,9 @@ const (
 )
 
 // Progress returns the state of a stored message in this gateway's sessions, and its number of
-// deliveries while it is open. held is false if no session here reads its address.
-func (x *Inspector) Progress(topic string, position uint64) (s State, deliveries uint32, held bool) {
+// deliveries while it is open. worker is the identity that has an open job.
+// held is false if no session here reads its address.
+func (x *Inspector) Progress(topic string, position uint64) (s State, deliveries uint32, worker string, held bool) {
 	return x.o.Progress(topic, position)
 }
 

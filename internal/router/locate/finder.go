@@ -34,6 +34,8 @@ type Status struct {
 	State inspect.State
 	// Deliveries counts the deliveries of a message that is still open. It is 0 otherwise.
 	Deliveries uint32
+	// worker has the job in flight. Only operators learn it.
+	worker string
 	// Reason explains the state to people.
 	Reason string
 	// Disposition says why the message is done without an ack, if a gateway remembers that.
@@ -54,7 +56,7 @@ type Moves interface {
 type Router interface {
 	FindRecent(id string) []inspect.Found
 	FindStored(ctx context.Context, id string, since time.Time) (list []inspect.Found, whole bool, err error)
-	Progress(topic string, position uint64) (s inspect.State, deliveries uint32, held bool)
+	Progress(topic string, position uint64) (s inspect.State, deliveries uint32, worker string, held bool)
 	Disposition(topic string, origin, seq, position uint64) inspect.Disposition
 	CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error)
 	Retry(ctx context.Context, a address.Address, position uint64) (*store.Retry, error)
@@ -117,7 +119,16 @@ func (f *Finder) Stored(ctx context.Context, id string, since time.Time) (list [
 			return nil, false, err
 		}
 	}
-	return f.describe(ctx, id, found, nil), whole, nil
+	list = f.describe(ctx, id, found, nil)
+	for i := range list {
+		if s := &list[i]; s.worker != "" {
+			if s.Reason != "" {
+				s.Reason += "; "
+			}
+			s.Reason += "the worker " + s.worker + " has it"
+		}
+	}
+	return list, whole, nil
 }
 
 func (f *Finder) describe(ctx context.Context, id string, found []inspect.Found, wanted func(source, topic string) bool) []Status {
@@ -202,7 +213,7 @@ func (f *Finder) checkSkipped(ctx context.Context, s *Status) bool {
 
 // exclusive asks the receiver's gateway, or else the store.
 func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
-	state, deliveries, held := f.router.Progress(s.Topic, s.Position)
+	state, deliveries, _, held := f.router.Progress(s.Topic, s.Position)
 	if !held {
 		if e, known := f.dir.Lookup(s.Topic); known && e.Instance != f.dir.Self().ID {
 			state, deliveries, held = f.remoteProgress(ctx, e.Instance, s)
@@ -271,6 +282,10 @@ func (f *Finder) describeIdleJob(ctx context.Context, a address.Address, s *Stat
 		s.Reason = f.retryReason(row)
 	default:
 		s.Reason = fmt.Sprintf("it waits for a worker; the pool has %d", workers)
+		if workers > 0 {
+			s.Reason += "; a worker gets no job while it is full, has no handler for messages, " +
+				"or runs a job of the same sender without the option unordered"
+		}
 	}
 }
 
@@ -287,7 +302,7 @@ func (f *Finder) workers(ctx context.Context, s *Status) {
 	responses, _ := f.peers.CallAll(ctx, kindProgress, encodeRequest(s))
 	for _, a := range responses {
 		if p, ok := readProgress(a.Payload, a.Err); ok && p.State == inspect.StateDelivered {
-			s.State, s.Deliveries = p.State, p.Deliveries
+			s.State, s.Deliveries, s.worker = p.State, p.Deliveries, p.Worker
 		}
 	}
 }
@@ -324,6 +339,7 @@ type progress struct {
 	Held        bool                `json:"held"`
 	State       inspect.State       `json:"state"`
 	Deliveries  uint32              `json:"deliveries"`
+	Worker      string              `json:"worker,omitempty"`
 	Disposition inspect.Disposition `json:"fate,omitempty"`
 }
 
@@ -355,7 +371,7 @@ func (f *Finder) serveProgress(_ context.Context, b []byte) []byte {
 	var at progressRequest
 	var p progress
 	if json.Unmarshal(b, &at) == nil {
-		p.State, p.Deliveries, p.Held = f.router.Progress(at.Topic, at.Position)
+		p.State, p.Deliveries, p.Worker, p.Held = f.router.Progress(at.Topic, at.Position)
 		p.Disposition = f.router.Disposition(at.Topic, at.Origin, at.Seq, at.Position)
 	}
 	answer, _ := json.Marshal(p)
