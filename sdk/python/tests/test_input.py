@@ -273,6 +273,15 @@ def test_body_follows_its_charset(declared, used):
     assert (body.text, body.json()) == ('"Müller"', "Müller")
 
 
+@pytest.mark.parametrize(
+    ("declared", "used", "text"),
+    [("Windows-31J", "cp932", "日本"), ("windows-874", "cp874", "ไทย")],
+)
+def test_body_with_a_charset_that_python_names_differently(declared, used, text):
+    body = aether.CallbackBody(text.encode(used), f"text/plain; charset={declared}", None)
+    assert body.text == text
+
+
 @pytest.mark.parametrize("strict", [True, False])
 async def test_wait_for_a_message_frees_the_worker(world, strict):
     def handle(call):

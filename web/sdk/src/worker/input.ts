@@ -132,10 +132,19 @@ export class Inputs {
       if ((this.#bodies.get(name) ?? 0) !== position) continue; // another branch has got it
       this.#bodies.set(name, position + 1);
       const { data, mediaType, atMs } = fromBinary(StoredEventSchema, result.data.slice());
-      const text: string = decoderOf(mediaType).decode(data);
+      const text: string = decodeBody(mediaType, data);
       return { text, data, mediaType, timestamp: new Date(Number(atMs)), json: (): unknown => JSON.parse(text) };
     }
   }
+}
+
+/** Decodes the body of a callback by the charset of its media type. */
+export function decodeBody(mediaType: string, data: Uint8Array): string {
+  let decoder: TextDecoder = decoderOf(mediaType);
+  // TextDecoder takes "utf-16" for little-endian, whatever the byte order mark says.
+  if (decoder.encoding === "utf-16le" && data[0] === 0xfe && data[1] === 0xff) decoder = new TextDecoder("utf-16be");
+  // Without streaming, some releases of Node read Windows-1252 as Latin-1.
+  return decoder.decode(data, { stream: true }) + decoder.decode();
 }
 
 function decoderOf(mediaType: string): TextDecoder {

@@ -20,6 +20,17 @@ from .receive import ReadMessages, Receive
 from .run import Run
 from .scope import require_outside_step
 
+_CODECS = {
+    "iso-8859-8-i": "iso-8859-8",
+    "windows-31j": "cp932",
+    "windows-874": "cp874",
+    "windows-949": "cp949",
+    "x-euc-jp": "euc-jp",
+    "x-gbk": "gbk",
+    "x-sjis": "cp932",
+}
+"""Charsets of the web that some releases of Python know only by another name."""
+
 
 @dataclasses.dataclass(frozen=True, slots=True)
 class CallbackBody:
@@ -40,7 +51,8 @@ class CallbackBody:
         headers = email.message.Message()
         headers["Content-Type"] = self.media_type
         try:
-            return self.data.decode(headers.get_content_charset("utf-8"), "replace")
+            charset = headers.get_content_charset("utf-8")
+            return self.data.decode(_CODECS.get(charset, charset), "replace")
         except (LookupError, ValueError):
             return self.data.decode(errors="replace")
 
