@@ -212,3 +212,14 @@ async def test_a_signal_that_interrupts_a_handler_ends_the_program(world, text, 
     await process.stdout.readline()
     process.send_signal(number)
     assert await process.wait() == code
+
+
+async def test_drop_of_a_message_is_logged(world, caplog):
+    agent, user = await world.agent(), await world.user()
+
+    async def handle(message):
+        raise aether.Drop("not a PDF")
+
+    agent.on_message(handle)
+    await user.send(agent.address, "", message_id="scan-7", track="first")
+    assert any("scan-7" in line and "not a PDF" in line for line in caplog.messages)

@@ -328,6 +328,7 @@ export class Inbox {
     if (failure) this.settle(message, next.dropped ? "dropped" : "requeued", messageOf(failure.reason), next.delayMs);
     else if (!this.parts.manual) this.settle(message, "acked", "");
     if (this.#handling === 0) this.#idle.splice(0).forEach((f) => f());
+    if (next.dropped) console.warn(`aether: the handler dropped the message ${message.id} from ${message.source}: ${messageOf(failure?.reason)}`);
     if (failure && !chosen(next)) this.parts.failed(failure.reason);
   }
 }

@@ -4,7 +4,7 @@ import logging
 
 from .._base import checks as check
 from .acks import Settlement
-from .message import Drop, RetryAfter
+from .message import Drop, Message, RetryAfter
 
 log = logging.getLogger("aether")
 
@@ -17,7 +17,7 @@ def leaves(error: BaseException) -> list[BaseException]:
 
 
 def settlement_of(error: BaseException, attempt: int, subject: object) -> Settlement:
-    """Translates a handler's exception, and logs an unexpected one.
+    """Translates a handler's exception, and logs one that is unexpected or drops a message.
 
     In a group, a `Drop` counts first, and then the longest `RetryAfter`.
     """
@@ -25,7 +25,10 @@ def settlement_of(error: BaseException, attempt: int, subject: object) -> Settle
     if not all(isinstance(leaf, Drop | RetryAfter) for leaf in raised):
         log.warning("attempt %d at %r failed", attempt, subject, exc_info=error)
     if drops := [leaf for leaf in raised if isinstance(leaf, Drop)]:
-        return Settlement.drop(drops[0])
+        dropped = Settlement.drop(drops[0])
+        if isinstance(subject, Message):  # The gateway keeps the reason only for a call.
+            log.warning("the handler dropped %r: %s", subject, dropped.reason)
+        return dropped
     if retries := [leaf for leaf in raised if isinstance(leaf, RetryAfter)]:
         longest = max(retries, key=lambda retry: retry.delay)
         return Settlement.retry(longest, longest.delay)
