@@ -265,7 +265,7 @@ func (in *inbox) resumeRetries() {
 			inTurn[row.Position] = false
 		}
 		switch {
-		case row.Crashes > stored.Crashes && policy.Exhausted(&row) || row.Crashes >= policy.MaxCrashes:
+		case policy.Crashed(&stored, &row):
 			in.deadLetter(&row, "", in.Mailbox().Recheck)
 		case ahead && row.Nacks == 0:
 			inTurn[row.Position] = true

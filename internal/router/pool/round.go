@@ -241,7 +241,7 @@ func (r *round) claimRetry(row store.Retry, local *job, due bool) bool {
 	if !due || row.Holder != "" && row.Loss == 0 && r.now.Before(r.p.m.holdUntil()) {
 		return false
 	}
-	if retry.Resolve(&j.Retry, false); r.p.settings.Retry.Exhausted(&j.Retry) {
+	if retry.Resolve(&j.Retry, false); r.p.settings.Retry.Crashed(&row, &j.Retry) {
 		r.dead = append(r.dead, j)
 		return true
 	}

@@ -234,3 +234,24 @@ func TestSuspectDoesNotIdleAWorkerWithALongJob(t *testing.T) {
 		busy.gets(0, "late")
 	})
 }
+
+// A dead letter without an error would be listed as a crash.
+func TestLoweredMaxAttemptsKeepsTheHandlersError(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		old := w.start().join("old")
+		w.send("a")
+		old.gets(0, "a")
+		old.nack("a", time.Minute)
+		lowered := *w.settings.Load()
+		lowered.Retry.MaxAttempts = 1
+		w.settings.Store(&lowered)
+		k := w.start().join("new")
+		old.end(retry.Closed)
+		k.gets(2*time.Minute, "a*1")
+		k.nack("a", 0)
+		k.gets(time.Minute)
+		if dead := w.log.deadLetters(); len(dead) != 1 || dead[0].lastError != "failed" {
+			t.Fatalf("the dead letters are %+v", dead)
+		}
+	})
+}

@@ -78,3 +78,10 @@ func (p Policy) Exhausted(r *store.Retry) bool {
 
 // Last reports whether one more nack exhausts the message.
 func (p Policy) Last(r *store.Retry) bool { return Failed(r)+1 >= p.MaxAttempts }
+
+// Crashed reports whether r must be dead-lettered without a further delivery. stored is r before
+// [Resolve]. A message that only a lowered MaxAttempts has exhausted gets one more attempt, which
+// gives its dead letter the handler's error.
+func (p Policy) Crashed(stored, r *store.Retry) bool {
+	return r.Crashes > stored.Crashes && p.Exhausted(r) || r.Crashes >= p.MaxCrashes
+}
