@@ -76,8 +76,19 @@ func (p *partition) reportDeadLetter(topic string, v *envelope.View, f *deadlett
 		"attempts", f.Attempts, "source", string(v.Source), "message_id", string(v.MessageID))
 }
 
-// Publish stores one message for a principal without a session, and waits for the log. It implements
-// [deadletter.Republisher].
+// replay implements [deadletter.Republisher]. It warns if the sender could no longer act for the
+// message's subject, but stores the message, as earlier releases do.
+func (r *Router) replay(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, err error) {
+	lapsed := len(e.OnBehalf) > 0 && r.authorities != nil && !r.authorities.Covers(p, e.OnBehalf, to, e.Workspace)
+	duplicate, err = r.Publish(ctx, p, to, e)
+	if lapsed && err == nil && !duplicate {
+		r.log.Warn("replayed a dead letter on behalf of a subject, although no grant permits that any more",
+			"topic", to.String(), "source", e.Source, "message_id", e.MessageID)
+	}
+	return duplicate, err
+}
+
+// Publish stores one message for a principal without a session, and waits for the log.
 func (r *Router) Publish(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, _ error) {
 	results := make(chan Result, 1)
 	x := r.NewRepublisher(RepublisherOptions{Source: e.Source, OnResult: func(_ uint64, res Result) {

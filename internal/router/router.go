@@ -87,7 +87,7 @@ func New(o Options) *Router {
 	producer := "gw-" + o.Boot.String()
 	r.dead = deadletter.New(deadletter.Options{
 		Driver: o.Driver, Partition: o.Placement.Count(), Producer: producer, Origin: r.origin, Timeout: o.PublishTimeout,
-		Workspaces: r.workspaces, Republish: r.Publish, Now: r.now, Logger: r.log,
+		Workspaces: r.workspaces, Republish: r.replay, Now: r.now, Logger: r.log,
 	})
 	r.deadJobs = delay.NewQueue(r.spawn)
 	r.launches.timers, r.launches.due = delay.NewQueue(r.spawn), map[string]time.Time{}

@@ -19,6 +19,8 @@ type Authorities interface {
 	// been checked. onBehalf is the subject as an encoded, immutable PrincipalRef, or nil if the
 	// sender acts for itself. unknown reports that an outdated cache may be the cause of err.
 	Authorize(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (onBehalf []byte, unknown bool, err *wireerr.Error)
+	// Covers reports whether any cached grant permits such a send now.
+	Covers(p *acl.Principal, onBehalf []byte, to address.Address, workspace string) bool
 	// Lookup refreshes the cache. It fails if the store is unavailable.
 	Lookup(ctx context.Context) error
 }

@@ -1,7 +1,9 @@
 package grants
 
 import (
+	"bytes"
 	"context"
+	"slices"
 	"unicode/utf8"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -80,6 +82,23 @@ func (s *Service) Authorize(p *acl.Principal, session string, a *aetherv1.Author
 		return nil, cacheMiss, err
 	}
 	return e.onBehalf, false, nil
+}
+
+// Covers reports whether any valid grant lets p send to an address on behalf of a subject. It is
+// for a stored message, which names neither its grant nor its session. It scans the whole cache.
+func (s *Service) Covers(p *acl.Principal, onBehalf []byte, to address.Address, workspace string) bool {
+	var held []*entry
+	s.cache.mu.RLock()
+	for _, e := range s.cache.grants {
+		if bytes.Equal(e.onBehalf, onBehalf) && refersTo(e.DelegateType, e.DelegateID, p) {
+			held = append(held, e)
+		}
+	}
+	s.cache.mu.RUnlock()
+	u := Use{Actor: p, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to}
+	return slices.ContainsFunc(held, func(e *entry) bool {
+		return s.checkChain(e, &u) == nil && s.checkSubjectPermission(e, &u) == nil
+	})
 }
 
 // checkUse finds the grant that u names and checks that it covers u, from memory.
