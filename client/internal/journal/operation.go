@@ -11,8 +11,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
-// unstoredBegin is how long a strict step that has started at once runs before its BEGIN is stored.
-const unstoredBegin = 10 * time.Millisecond
+// How long a step that has started at once runs before its BEGIN is stored. Without strict, only an operator
+// who looks for a hanging step needs that entry.
+const (
+	unstoredStrictBegin = 10 * time.Millisecond
+	unstoredBegin       = 30 * time.Second
+)
 
 // ErrInterrupted means that an operation has no result, because its context or the run has ended.
 var ErrInterrupted = errors.New("the operation was interrupted")
@@ -229,8 +233,12 @@ func (r *Run) perform(op *Operation, storeFirst bool) (err error) {
 	if err != nil || ctx.Err() != nil || r.ctx.Err() != nil {
 		return ErrInterrupted
 	}
-	if r.Strict() && op.Type == Step && !storeFirst {
-		storing := time.AfterFunc(unstoredBegin, func() { _ = r.flush() }) // a failure ends the run
+	if op.Type == Step && !storeFirst {
+		wait := unstoredBegin
+		if r.Strict() {
+			wait = unstoredStrictBegin
+		}
+		storing := time.AfterFunc(wait, func() { _ = r.flush() }) // a failure ends the run
 		defer storing.Stop()
 	}
 	result, err = op.Perform(ctx)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/task/journal"
 )
 
 // crashAfter begins a call, and lets another worker continue it ten seconds after the first has crashed.
@@ -145,4 +146,19 @@ func TestDeployRunsEachCleanUpOnce(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The connector of a joined tool runs without strict.
+func TestHangingStepIsVisibleWithoutStrict(t *testing.T) {
+	inScene(t, func(s *scene) {
+		answer := s.start(func(ctx context.Context, call *client.Call) error {
+			return errors.Join(s.step(ctx, call, "check", 0), s.step(ctx, call, "tool", time.Minute))
+		})
+		time.Sleep(31 * time.Second)
+		steps, err := journal.UnfinishedSteps(s.ctx, s.Database.Store(), answer.ID)
+		if len(steps) != 1 || steps[0].Name != "tool" {
+			t.Errorf("the unfinished steps: %v, %v", steps, err)
+		}
+		s.want(answer, "", "check tool")
+	})
 }
