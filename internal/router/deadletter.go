@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // DeadLetters returns the dead-letter queue.
@@ -76,16 +77,18 @@ func (p *partition) reportDeadLetter(topic string, v *envelope.View, f *deadlett
 		"attempts", f.Attempts, "source", string(v.Source), "message_id", string(v.MessageID))
 }
 
-// replay implements [deadletter.Republisher]. It warns if the sender could no longer act for the
-// message's subject, but stores the message, as earlier releases do.
+// replay implements [deadletter.Republisher]. A replay is a new message, so its sender needs a valid
+// grant to act for the subject.
 func (r *Router) replay(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, err error) {
-	lapsed := len(e.OnBehalf) > 0 && r.authorities != nil && !r.authorities.Covers(p, e.OnBehalf, to, e.Workspace)
-	duplicate, err = r.Publish(ctx, p, to, e)
-	if lapsed && err == nil && !duplicate {
-		r.log.Warn("replayed a dead letter on behalf of a subject, although no grant permits that any more",
-			"topic", to.String(), "source", e.Source, "message_id", e.MessageID)
+	if len(e.OnBehalf) > 0 && r.authorities != nil && !r.authorities.Covers(p, e.OnBehalf, to, e.Workspace) {
+		if err := r.authorities.Lookup(ctx); err != nil { // the cache may lack a new grant
+			return false, err
+		}
+		if !r.authorities.Covers(p, e.OnBehalf, to, e.Workspace) {
+			return false, wireerr.New(wireerr.PermissionDenied, "no grant lets it act for the subject; `gateway grant issue` issues one")
+		}
 	}
-	return duplicate, err
+	return r.Publish(ctx, p, to, e)
 }
 
 // Publish stores one message for a principal without a session, and waits for the log.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"math"
 	"strings"
 	"sync"
@@ -365,39 +364,37 @@ func TestLargestMessageWithALongErrorBecomesADeadLetter(t *testing.T) {
 	})
 }
 
-// oneGrant authorises every send for the user u. valid is its state at a replay.
-type oneGrant struct{ valid bool }
+// oneGrant authorises every send for the user u. At a replay, the grant is valid once a lookup has cached it.
+type oneGrant struct{ stored, cached bool }
 
-func (oneGrant) Authorize(*acl.Principal, string, *aetherv1.AuthorizationContext, address.Address, string) (onBehalf []byte, unknown bool, err *wireerr.Error) {
+func (*oneGrant) Authorize(*acl.Principal, string, *aetherv1.AuthorizationContext, address.Address, string) (onBehalf []byte, unknown bool, err *wireerr.Error) {
 	return []byte("\x0a\x04user\x12\x01u"), false, nil
 }
-func (g oneGrant) Covers(*acl.Principal, []byte, address.Address, string) bool { return g.valid }
-func (oneGrant) Lookup(context.Context) error                                  { return nil }
 
-func TestReplayWarnsOfAnEndedGrant(t *testing.T) {
+func (g *oneGrant) Covers(*acl.Principal, []byte, address.Address, string) bool { return g.cached }
+
+func (g *oneGrant) Lookup(context.Context) error {
+	g.cached = g.stored
+	return nil
+}
+
+func TestReplayNeedsAValidGrant(t *testing.T) {
 	t.Parallel()
-	for _, valid := range []bool{true, false} {
-		var warned atomic.Bool
-		watch := func(_ []string, a slog.Attr) slog.Attr {
-			if strings.Contains(a.Value.String(), "no grant permits") {
-				warned.Store(true)
-			}
-			return a
-		}
-		w := withDeadLetters(t, func(o *Options) {
-			o.Logger = slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{ReplaceAttr: watch}))
-		})
-		w.r.SetAuthorities(oneGrant{valid})
-		a, b := w.agent("a", client(0)), w.agent("b", client(0))
-		m := &aetherv1.SendMessage{TargetTopic: b.name, Payload: []byte("bad"), Authorization: &aetherv1.AuthorizationContext{GrantId: "g"}}
-		if err := a.sender.Send(m); err != nil {
-			t.Fatal(err)
-		}
-		b.reject("bad")
-		testwait.Eventually(t, "the dead letter is stored", func() bool { return w.r.stats.DeadLetters.Load() == 1 })
-		list, _ := w.deadLetters(0, 1)
-		if _, _, err := w.r.dead.Replay(t.Context(), list[0].Position); err != nil || warned.Load() == valid {
-			t.Errorf("valid %t: warned %t, error %v", valid, warned.Load(), err)
-		}
+	w, grant := withDeadLetters(t, func(*Options) {}), &oneGrant{}
+	w.r.SetAuthorities(grant)
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	m := &aetherv1.SendMessage{TargetTopic: b.name, Payload: []byte("bad"), Authorization: &aetherv1.AuthorizationContext{GrantId: "g"}}
+	if err := a.sender.Send(m); err != nil {
+		t.Fatal(err)
+	}
+	b.reject("bad")
+	testwait.Eventually(t, "the dead letter is stored", func() bool { return w.r.stats.DeadLetters.Load() == 1 })
+	list, _ := w.deadLetters(0, 1)
+	if _, _, err := w.r.dead.Replay(t.Context(), list[0].Position); err == nil || !strings.Contains(err.Error(), "no grant") {
+		t.Fatalf("the replay without a grant: %v", err)
+	}
+	grant.stored = true
+	if _, _, err := w.r.dead.Replay(t.Context(), list[0].Position); err != nil {
+		t.Errorf("the replay under a new grant: %v", err)
 	}
 }

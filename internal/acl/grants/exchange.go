@@ -277,7 +277,7 @@ func (s *Service) add(ctx context.Context, action string, list ...store.Grant) *
 	err := s.o.Store.AddGrants(ctx, list, s.o.MaxPerSubject)
 	switch {
 	case errors.Is(err, store.ErrFull):
-		return wireerr.New(wireerr.QuotaExceeded, "too many grants, in total or for this subject (limit %d per subject); revoke some", s.o.MaxPerSubject).After(time.Minute)
+		return wireerr.New(wireerr.QuotaExceeded, "too many grants, in total or for this subject (limit %d per subject); revoke some, which count for another hour", s.o.MaxPerSubject).After(time.Minute)
 	case err != nil && wireerr.From(err).Code == wireerr.QuotaExceeded:
 		return wireerr.From(err)
 	case errors.Is(err, store.ErrNotFound):

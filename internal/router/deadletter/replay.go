@@ -81,8 +81,7 @@ func (q *Queue) retrigger(ctx context.Context, name string, m *aetherv1.MessageE
 	return callID, nil
 }
 
-// resend republishes a message under a new id. It keeps the subject of a grant, even if the grant
-// has ended.
+// resend republishes a message under a new id.
 func (q *Queue) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id string) (duplicate bool, err error) {
 	to, err := address.Parse(m.GetTopic())
 	if err != nil {
