@@ -267,3 +267,34 @@ async def test_state_waits_for_a_step_that_is_stored_after_its_time_limit(
 
     answer = await start(world, handle, strict=True)
     assert await replying(answer, "yes") == ("none" if deletes else "7")
+
+
+@pytest.mark.parametrize("strict", [True, False])
+@pytest.mark.parametrize("further", [False, True])
+async def test_step_that_ends_in_time_counts_although_it_is_stored_late(
+    world, monkeypatch, strict, further
+):
+    ran, runs = [], []
+    send, now_ms = Log._send, Run.now_ms
+
+    async def slow(log, batch):
+        if any(item.step for item in batch):
+            monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 7_200_000)
+            runs[-1].nudge()
+            await asyncio.sleep(0.05)
+        await send(log, batch)
+
+    async def handle(call):
+        outcome = "expired"
+        with contextlib.suppress(TimeoutError):
+            async with call.timeout(3600):
+                outcome = await call.step("pay", str, "paid")
+                if further:
+                    await call.step("too late", ran.append, 1)
+        return outcome
+
+    monkeypatch.setattr(Log, "_send", slow)
+    monkeypatch.setattr(Run, "now_ms", lambda run: runs.append(run) or now_ms(run))
+    agent = await world.serving(handle, resumable=True, strict=strict)
+    assert await (await (await world.user()).call(agent.address, "")).text() == "paid"
+    assert not ran

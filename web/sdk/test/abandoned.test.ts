@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
+import type { Interceptor } from "@connectrpc/connect";
+import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import { deferred } from "../src/events.js";
 import { Site } from "./sessions.js";
 
@@ -9,6 +12,37 @@ describe("a step that is stored after its time limit", { concurrency: 4, timeout
     site = await Site.start();
   });
   after(() => site.close());
+
+  for (const further of [false, true]) {
+    test(`counts if it has ended in time${further ? ", and the next one does not start" : ""}`, async () => {
+      const name: string = `in-time-${further}`;
+      const limitMs: number = 2000;
+      let outage: Promise<void> | undefined;
+      const stall: Interceptor = (next) => async (request) => {
+        await outage;
+        return next(request);
+      };
+      const agent = await site.replica(name, { transport: (baseUrl) => createGrpcWebTransport({ baseUrl, interceptors: [stall] }) });
+      await agent.serve(
+        async (call) => {
+          const seen: string[] = [];
+          const pay = (): string => {
+            outage = delay(limitMs + 100);
+            return "paid";
+          };
+          const order = async (): Promise<void> => {
+            seen.push(await call.step("pay", pay));
+            if (further) await call.step("ship", () => seen.push("shipped"));
+          };
+          await call.timeout(limitMs, order).catch(() => seen.push("expired"));
+          await call.write(seen.join(" "));
+        },
+        { strict: true },
+      );
+      const answer = await (await site.user(name)).call(`tb::demo::${name}`, "");
+      assert.equal(await answer.text(), further ? "paid expired" : "paid");
+    });
+  }
 
   for (const place of ["handler", "step"]) {
     for (const access of ["get", "delete"]) {

@@ -161,7 +161,17 @@ export class Waits {
     }
     // A callback may have come in time.
     const caughtUp: boolean[] = [...state.receives].map(([operation, receive]) => receive.catchUp(operation, timer, due));
-    if (!releases && !caughtUp.includes(false) && (timer.isNew || this.catchingUp.size === 0)) this.work.end(timer, newResult({ atMs: due, failed: typeOf(timer.id) === "timeout" }));
+    if (releases || caughtUp.includes(false) || (!timer.isNew && this.catchingUp.size > 0) || this.#onlyStoresSteps(due)) return;
+    const isLimit: boolean = typeOf(timer.id) === "timeout";
+    if (isLimit && this.work.nextEnded()) this.work.admit(false); // the limit may cancel what follows that result
+    this.work.end(timer, newResult({ atMs: due, failed: isLimit }));
+  }
+
+  /** Whether the running steps have all ended by a time, and wait only for the gateway. */
+  #onlyStoresSteps(dueMs: bigint): boolean {
+    const { open, order } = this.state;
+    const results = [...open.values()].filter((o) => typeOf(o.id) === "step" && o.running && !o.result && !o.cancelled).map((o) => order.results.get(o.id));
+    return results.length > 0 && results.every((result) => result !== undefined && result.atMs <= dueMs);
   }
 
   /** Whether a timer of an earlier run is due, and the handler has not got it. Work that it would have prevented must not start. */

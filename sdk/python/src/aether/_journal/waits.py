@@ -173,10 +173,23 @@ class Waits:
         caught_up = [receive.catch_up(timer, due) for receive in run.receives.values()]
         if not all(caught_up):
             return  # A callback may have come in time.
+        if self._only_stores_steps(due):
+            return
         if timer.new or not self.catching_up:
-            self._work.end(
-                timer, pb.JournalResult(at_ms=due, failed=type_of(timer.id) == "timeout")
-            )
+            is_limit = type_of(timer.id) == "timeout"
+            if is_limit and self._work.next_ended():
+                self._work.admit(False)  # The limit may cancel what follows that result.
+            self._work.end(timer, pb.JournalResult(at_ms=due, failed=is_limit))
+
+    def _only_stores_steps(self, due_ms: int) -> bool:
+        """Whether the running steps have all ended by a time, and wait only for the gateway."""
+        run = self._run
+        results = [
+            run.order.results.get(o.id)
+            for o in run.open.values()
+            if type_of(o.id) == "step" and o.task in self._work.busy and not o.cancelled
+        ]
+        return bool(results) and all(r is not None and r.at_ms <= due_ms for r in results)
 
     def has_missed_timer(self, operations: Iterable[Operation]) -> bool:
         """Whether a timer of an earlier run is due. No step starts before it could cancel that."""
