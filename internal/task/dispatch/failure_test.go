@@ -155,3 +155,24 @@ func TestBulkRetrySkipsWhatItWouldHarm(t *testing.T) {
 		retry(operator.BulkRetry{Cause: "tree", NonResumable: true}, map[string]string{"detached": "it is a detached child", "root": ""})
 	})
 }
+
+func TestRetryWarnsOfAStepThatTheQuotaHasRejected(t *testing.T) {
+	withDispatching(t, hideErrors, func(t *testing.T, d *dispatching) {
+		w, ann := d.server(d.a, echo, resumableSlots(8)), d.caller(d.b, "ann")
+		rejected := ann.call(echo, "rejected")
+		w.start().failWith("ERR_QUOTA_EXCEEDED: the workspace w has no room for 900 bytes in its storage quota of 4096 bytes; nothing is stored")
+		ann.call(echo, "other")
+		w.start().failWith(providerError)
+		for _, dryRun := range []bool{true, false} {
+			results, _, err := d.b.Tasks.Operator.RetryCalls(t.Context(), operator.BulkRetry{DryRun: dryRun}, "")
+			if err != nil || len(results) != 2 {
+				t.Fatal(results, err)
+			}
+			for _, x := range results {
+				if strings.Contains(x.Warning, "runs again") != (x.ID == rejected) {
+					t.Errorf("with DryRun %t, the result is %+v", dryRun, x)
+				}
+			}
+		}
+	})
+}

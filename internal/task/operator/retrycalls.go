@@ -43,7 +43,7 @@ type Retried struct {
 	ID, Target string
 	// Skipped says why the call was not retried, or is empty.
 	Skipped string
-	// StartsAgain is [machine.StartsAgain]. Warning says what the retry may leave undone, or is empty.
+	// StartsAgain is [machine.StartsAgain]. Warning says what the retry may repeat or leave undone, or is empty.
 	StartsAgain bool
 	Warning     string
 }
@@ -87,13 +87,22 @@ func (s *Service) RetryCalls(ctx context.Context, r BulkRetry, token string) (re
 				case rejected != nil:
 					result.Skipped = rejected.Message
 				case !calls[i].Held():
-					result.StartsAgain, result.Warning = machine.StartsAgain(retried), retryWarning(retried)
+					result.StartsAgain, result.Warning = machine.StartsAgain(retried), withQuotaWarning(retryWarning(retried), calls[i].Reason)
 				}
 			}
 			return nil
 		})
 	}
 	return results, next, s.o.Errors.Rejection(group.Wait())
+}
+
+// withQuotaWarning extends the warning about a call that has failed at the storage quota.
+// The rejected write has left no record, so only the text of the cause shows it.
+func withQuotaWarning(warning, cause string) string {
+	if !strings.Contains(cause, "bytes in its storage quota") {
+		return warning
+	}
+	return strings.TrimPrefix(warning+"; if the storage quota has rejected a step's result, that step runs again, with the same step key", "; ")
 }
 
 // failedOrHeld returns a page of calls, oldest first. The reason of a held one is the cause of its hold.
