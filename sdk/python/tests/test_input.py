@@ -147,6 +147,24 @@ async def test_bodies_that_came_in_time_count_although_the_worker_is_late(shop, 
     assert await answer.text() == "shipped"
 
 
+async def test_wait_after_a_time_limit_returns_the_unread_body(shop, monkeypatch):
+    async def handle(call, callback):
+        with contextlib.suppress(TimeoutError):
+            async with call.timeout(DAY):
+                await call.step("note", str, (await callback.wait()).text)
+        return (await callback.wait(timeout=1)).text
+
+    answer, url = await shop.start(handle)
+    await hibernated(answer)
+    await shop.agent.close()
+    for body in ("pending", "paid"):
+        await post(url, body)
+    now_ms = Run.now_ms
+    monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 2 * DAY * 1000)
+    await shop.serve(handle)
+    assert await answer.text() == "paid"
+
+
 async def test_new_attempt_keeps_the_url_and_the_body_and_does_not_pay_twice(shop):
     cards = []
 
