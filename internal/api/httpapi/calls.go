@@ -206,7 +206,12 @@ func (c *Caller) Read(ctx context.Context, id string) (*Call, error) {
 
 // Cancel cancels a call. It is ERR_TURN_ENDED if the call has ended.
 func (c *Caller) Cancel(ctx context.Context, id string) error {
-	return c.operate(ctx, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: id})
+	return c.CancelWithReason(ctx, id, "")
+}
+
+// CancelWithReason is [Caller.Cancel] for a cancellation that the caller may not have intended.
+func (c *Caller) CancelWithReason(ctx context.Context, id, reason string) error {
+	return c.operate(ctx, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: id, Reason: reason})
 }
 
 func (c *Caller) operate(ctx context.Context, op *aetherv1.TaskOperation) error {

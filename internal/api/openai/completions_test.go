@@ -284,7 +284,8 @@ func TestOnlyTheHangUpOfItsOwnStreamCancelsACall(t *testing.T) {
 	stopped := ann.Post(completions, streamed(chat("slow")))
 	stopped.Until(deltaContent)
 	stopped.Body.Close()
-	ann.Get(callPath(stopped)+"?wait=3600").Want(200, "status=cancelled")
+	ann.Get(callPath(stopped)+"?wait=3600").Want(200, "status=cancelled",
+		"error.message=the call has ended as cancelled, because its client closed the stream or lost the connection")
 
 	keyed := ann.With("Idempotency-Key", "k")
 	drained := keyed.Post(completions, streamed(chat("slow")))

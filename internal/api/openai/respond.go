@@ -244,6 +244,7 @@ func (c *completion) stopAfterHangUp(ctx context.Context) {
 	}
 	call, err := c.caller.Outline(ctx, c.callID)
 	if err == nil && !call.Settled() {
-		_ = c.caller.Cancel(ctx, c.callID) // the client has left, and cannot get an error
+		const reason = "the call has ended as cancelled, because its client closed the stream or lost the connection"
+		_ = c.caller.CancelWithReason(ctx, c.callID, reason) // the client has left, and cannot get an error
 	}
 }
