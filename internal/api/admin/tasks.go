@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
@@ -16,6 +17,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
@@ -38,9 +40,43 @@ func taskMessage(i *aetherv1.TaskInfo) *adminv1.Task {
 		Attempt: i.GetAttempt(), MaxAttempts: i.GetMaxAttempts(), Error: i.GetError(), Metadata: i.GetMetadata(),
 		SubjectType: i.GetSubjectType(), SubjectId: i.GetSubjectId(), AuthorityGrantId: i.GetAuthorityGrantId(), CreatorActorId: i.GetCreatorActorId(),
 		ParentTaskId: i.GetParentTaskId(), RootTaskId: i.GetRootTaskId(), DisconnectedAt: i.GetDisconnectedAt(), PausedAt: i.GetPausedAt(),
-		ContextId: i.GetContextId(), CorrelationId: i.GetCorrelationId(), QueueReason: i.GetQueueReason(),
+		ContextId: i.GetContextId(), CorrelationId: i.GetCorrelationId(), QueueReason: cmp.Or(i.GetQueueReason(), waitReason(i)),
 		ReportTimeoutMs: i.GetReportTimeoutMs(), LastReport: reportMessage(i.GetLastReport()),
 	}
+}
+
+// maxWaitReason bounds the reason in each row of a list. It has room for 64 dependencies.
+const maxWaitReason = 3 << 10
+
+// waitReason says what a suspended task waits for, because operators do not get its WaitSpec. It returns ""
+// for a call, whose tree shows that.
+func waitReason(i *aetherv1.TaskInfo) string {
+	suspended := []aetherv1.TaskStatus{
+		aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT, aetherv1.TaskStatus_TASK_STATUS_WAITING_AUTHORITY,
+		aetherv1.TaskStatus_TASK_STATUS_WAITING_DEPENDENCY, aetherv1.TaskStatus_TASK_STATUS_HIBERNATED,
+	}
+	if i.GetCall() || !slices.Contains(suspended, i.GetStatus()) {
+		return ""
+	}
+	var reasons []string
+	w := i.GetWaitSpec()
+	if tasks := w.GetDependsOn(); len(tasks) > 0 {
+		conjunction := " and "
+		if w.GetWakeOnAny() {
+			conjunction = " or "
+		}
+		reasons = append(reasons, "it waits for the end of "+strings.Join(tasks, conjunction))
+	}
+	if principal := w.GetExpectedPrincipal(); principal != "" {
+		reasons = append(reasons, "it expects input from "+principal)
+	}
+	if request := w.GetAuthorityRequestId(); request != "" {
+		reasons = append(reasons, "it waits for the authority request "+request)
+	}
+	if ms := w.GetScheduledWakeUnixMs(); ms > 0 {
+		reasons = append(reasons, "it wakes at "+time.UnixMilli(ms).UTC().Format(time.RFC3339))
+	}
+	return diagnostic.Clean(strings.Join(reasons, "; "), maxWaitReason)
 }
 
 // reportMessage converts a stored report. It returns nil for nil.
